@@ -1,66 +1,340 @@
-# The words of the lessons in both languages: one thing has one name, here and on the page.
-# Chinese as in the documentation of Kubernetes. Kinds of objects keep their English names.
-keep:
-  - API
-  - CA
-  - ConfigMap
-  - containerd
-  - CRI
-  - Deployment
-  - DNS
-  - etcd
-  - flannel
-  - kube-proxy
-  - kubeadm
-  - kubeconfig
-  - kubectl
-  - kubelet
-  - nginx
-  - Node
-  - Pod
-  - Raft
-  - ReplicaSet
-  - Secret
-  - Service
-terms:
-  address: 地址
-  API server: API 服务器
-  browser: 浏览器
-  certificate: 证书
-  cluster: 集群
-  console: 控制台
-  container: 容器
-  control plane: 控制平面
-  fingerprint: 指纹
-  image: 镜像
-  journal: 日志
-  kernel: 内核
-  label: 标签
-  laptop: 笔记本电脑
-  leader: 领导者
-  list (what the API server keeps): 清单
-  load balancer: 负载均衡器
-  machine: 机器
-  node: 节点
-  owner: 属主
-  phase: 阶段
-  port: 端口
-  process: 进程
-  ready: 就绪
-  repository: 软件源
-  restart: 重启
-  router: 路由器
-  runtime: 容器运行时
-  scheduler: 调度器
-  selector: 选择算符
-  stage: 舞台
-  static Pod: 静态 Pod
-  swap: 交换空间
-  taint: 污点
-  template: 模板
-  term: 任期
-  token: 令牌
-  toleration: 容忍度
-  version: 版本
-  visitor: 访客
-  worker: 工作机器
+# The terms of the lessons, with the definitions that a learner sees on tap. Chinese names follow
+# kubernetes.io/zh-cn. A lesson introduces a term by writing it in **bold**. English plurals in -s are
+# recognized; other spellings go under `forms`. A name with a capital letter must be written with it.
+
+# what-is-kubernetes
+cluster:
+  en:
+    name: cluster
+    definition: "A set of machines that Kubernetes manages together to run your applications."
+  zh:
+    name: 集群
+    definition: 由 Kubernetes 统一管理、用来运行应用的一组机器。
+node:
+  en:
+    name: node
+    definition: "A machine that is part of a cluster."
+  zh:
+    name: 节点
+    definition: 集群中的一台机器。
+container:
+  en:
+    name: container
+    definition: "A running program, started from an image and isolated from the other programs on its machine."
+  zh:
+    name: 容器
+    definition: 从镜像启动的运行中的程序，与同一台机器上的其他程序相互隔离。
+image:
+  en:
+    name: image
+    definition: "A package with a program and all the files that it needs. Containers are started from it."
+  zh:
+    name: 镜像
+    definition: 把程序和它需要的所有文件打成的包，容器由它启动。
+kubectl:
+  en:
+    name: kubectl
+    definition: "The command-line tool that sends your requests to a cluster."
+  zh:
+    name: kubectl
+    definition: 向集群发送请求的命令行工具。
+pod:
+  en:
+    name: Pod
+    definition: "The smallest unit that Kubernetes runs: one or more containers that share an IP address."
+  zh:
+    name: Pod
+    definition: Kubernetes 运行的最小单位：共用一个 IP 地址的一个或多个容器。
+
+# your-first-manifest
+manifest:
+  en:
+    name: manifest
+    definition: "A file, usually in YAML, that describes the objects you want in the cluster."
+  zh:
+    name: 清单
+    definition: 描述你希望集群中有哪些对象的文件，通常用 YAML 编写。
+deployment:
+  en:
+    name: Deployment
+    definition: "An object that keeps a number of identical Pods running, and replaces them when you change their template."
+  zh:
+    name: Deployment
+    definition: 让指定数量的相同 Pod 保持运行的对象；模板改变时，它会替换这些 Pod。
+label:
+  en:
+    name: label
+    definition: "A key and a value on an object, such as app=web, used to group and find objects."
+  zh:
+    name: 标签
+    definition: 附在对象上的键值对，例如 app=web，用来分组和查找对象。
+service:
+  en:
+    name: Service
+    definition: "An object that gives a group of Pods one stable address and name."
+  zh:
+    name: Service
+    definition: 为一组 Pod 提供固定地址和名称的对象。
+
+# your-first-pod
+api-server:
+  en:
+    name: API server
+    definition: "The component that receives every request to the cluster and stores its objects."
+  zh:
+    name: API 服务器
+    definition: 接收所有发往集群的请求并保存对象的组件。
+scheduler:
+  en:
+    name: scheduler
+    definition: "The component that chooses a node for each new Pod."
+  zh:
+    name: 调度器
+    definition: 为每个新 Pod 选择节点的组件。
+kubelet:
+  en:
+    name: kubelet
+    definition: "The program on each node that starts the containers of its Pods and keeps them running."
+  zh:
+    name: kubelet
+    definition: 每个节点上的程序，负责启动该节点上 Pod 的容器并让它们保持运行。
+pause-container:
+  en:
+    name: pause container
+    definition: "A container in every Pod that does nothing but hold the Pod's IP address."
+  zh:
+    name: pause 容器
+    definition: 每个 Pod 里都有的容器，唯一的作用是持有 Pod 的 IP 地址。
+
+# a-pod-drifts-away
+selector:
+  en:
+    name: selector
+    definition: "A condition on labels, such as app=web, that picks a group of objects."
+  zh:
+    name: 选择算符
+    definition: 针对标签的条件，例如 app=web，用来选出一组对象。
+owner:
+  en:
+    name: owner
+    definition: "The object that is responsible for another one. Deleting the owner also deletes what it owns."
+  zh:
+    name: 属主
+    definition: 对另一个对象负责的对象。删除属主时，它拥有的对象也会被删除。
+replicaset:
+  en:
+    name: ReplicaSet
+    definition: "An object that keeps a given number of Pods that match its selector. Deployments create ReplicaSets."
+  zh:
+    name: ReplicaSet
+    definition: 让符合其选择算符的 Pod 保持指定数量的对象，通常由 Deployment 创建。
+
+# one-too-many
+pod-template:
+  en:
+    name: Pod template
+    definition: "The part of a Deployment or ReplicaSet that describes each new Pod."
+  zh:
+    name: Pod 模板
+    definition: Deployment 或 ReplicaSet 中用来描述每个新 Pod 的部分。
+controller:
+  en:
+    name: controller
+    definition: "A program that compares the wanted state with the actual state, again and again, and corrects the difference."
+  zh:
+    name: 控制器
+    definition: 不断比较期望状态和实际状态并消除差异的程序。
+
+# nobody-lives-here
+cluster-ip:
+  en:
+    name: ClusterIP
+    definition: "The virtual IP address of a Service. It works only inside the cluster."
+  zh:
+    name: ClusterIP
+    definition: Service 的虚拟 IP 地址，只能在集群内部使用。
+node-port:
+  en:
+    name: NodePort
+    definition: "A type of Service that is also reachable from outside, on the same port of every node."
+  zh:
+    name: NodePort
+    definition: 一种 Service 类型：从集群外部通过任一节点的同一个端口也能访问。
+endpoint:
+  en:
+    name: endpoint
+    definition: "The address and port of one Pod behind a Service."
+  zh:
+    name: 端点
+    definition: Service 背后某个 Pod 的地址和端口。
+kube-proxy:
+  en:
+    name: kube-proxy
+    definition: "The program on each node that writes the rules which forward a Service's traffic to its Pods."
+  zh:
+    name: kube-proxy
+    definition: 每个节点上的程序，负责写入规则，把发往 Service 的流量转发给 Pod。
+
+# cut-off
+overlay-network:
+  en:
+    name: overlay network
+    definition: "A network for Pods that wraps their packets in packets between the nodes."
+  zh:
+    name: 覆盖网络
+    definition: 供 Pod 使用的网络：把 Pod 的数据包封装在节点之间的数据包里传输。
+flannel:
+  en:
+    name: flannel
+    definition: "A network plugin that connects the Pods of all nodes through an overlay network."
+  zh:
+    name: flannel
+    definition: 一种网络插件，通过覆盖网络连通所有节点上的 Pod。
+
+# a-new-coat-of-paint
+rolling-update:
+  en:
+    name: rolling update
+    definition: "Replacing a Deployment's Pods a few at a time, so that the application stays available."
+  zh:
+    name: 滚动更新
+    definition: 分批替换 Deployment 的 Pod，使应用在更新期间保持可用。
+revision:
+  en:
+    name: revision
+    definition: "One version of a Deployment's Pod template, kept so that you can return to it."
+  zh:
+    name: 修订版本
+    definition: Deployment 的 Pod 模板的一个历史版本，可以回滚到它。
+
+# pull-the-plug
+taint:
+  en:
+    name: taint
+    definition: "A mark on a node that keeps Pods away unless they tolerate it."
+  zh:
+    name: 污点
+    definition: 节点上的标记，不能容忍它的 Pod 不会留在该节点上或被调度过去。
+toleration:
+  en:
+    name: toleration
+    definition: "A setting of a Pod that allows it to run on a node with a matching taint."
+  zh:
+    name: 容忍度
+    definition: Pod 的一项设置，允许它在带有相应污点的节点上运行。
+eviction:
+  en:
+    name: eviction
+    definition: "Ending a Pod so that it leaves its node."
+  zh:
+    name: 驱逐
+    definition: 终止某个 Pod，使它离开所在的节点。
+control-plane:
+  en:
+    name: control plane
+    definition: "The components that manage a cluster: the API server, etcd, the scheduler and the controllers."
+  zh:
+    name: 控制平面
+    definition: 管理集群的一组组件：API 服务器、etcd、调度器和各个控制器。
+
+# build-one-yourself
+container-runtime:
+  en:
+    name: container runtime
+    definition: "The program on each node that pulls images and runs containers, such as containerd."
+  zh:
+    name: 容器运行时
+    definition: 每个节点上负责拉取镜像和运行容器的程序，例如 containerd。
+kubeadm:
+  en:
+    name: kubeadm
+    definition: "The tool that sets up a control plane and joins nodes to it."
+  zh:
+    name: kubeadm
+    definition: 用来搭建控制平面并把节点加入集群的工具。
+static-pod:
+  en:
+    name: static Pod
+    definition: "A Pod that the kubelet runs from a file on its node, without the API server."
+  zh:
+    name: 静态 Pod
+    definition: kubelet 根据节点上的文件直接运行的 Pod，不依赖 API 服务器。
+kubeconfig:
+  en:
+    name: kubeconfig
+    definition: "A file with a cluster's address and the credentials to use it."
+  zh:
+    name: kubeconfig
+    definition: 保存集群地址和访问凭据的文件。
+etcd:
+  en:
+    name: etcd
+    definition: "The database in which the API server stores all objects."
+  zh:
+    name: etcd
+    definition: API 服务器用来保存所有对象的数据库。
+network-plugin:
+  en:
+    name: network plugin
+    definition: "The program that gives Pods their IP addresses and connects them, through the Container Network Interface (CNI)."
+  zh:
+    name: 网络插件
+    definition: 通过容器网络接口（CNI）为 Pod 分配 IP 地址并连通它们的程序。
+bootstrap-token:
+  en:
+    name: bootstrap token
+    definition: "A short-lived secret with which a new machine proves that it may join a cluster."
+  zh:
+    name: 引导令牌
+    definition: 有效期很短的凭据，新机器用它证明自己可以加入集群。
+quorum:
+  en:
+    name: quorum
+    definition: "More than half of the members of etcd. They must agree before a change is stored."
+  zh:
+    name: 法定人数
+    definition: etcd 成员中超过半数的部分；它们达成一致后，变更才会被保存。
+
+# challenges
+namespace:
+  en:
+    name: namespace
+    definition: "A named group of objects in a cluster. Names only have to be unique within it."
+  zh:
+    name: 命名空间
+    definition: 集群中一组对象的命名范围，对象名称只需在其中唯一。
+configmap:
+  en:
+    name: ConfigMap
+    definition: "An object that stores settings as keys and values, outside the image."
+  zh:
+    name: ConfigMap
+    definition: 用键值对保存配置的对象，使配置与镜像分开。
+secret:
+  en:
+    name: Secret
+    definition: "An object that stores passwords, tokens or keys."
+  zh:
+    name: Secret
+    definition: 保存密码、令牌或密钥的对象。
+readiness-probe:
+  en:
+    name: readiness probe
+    definition: "A repeated check that decides whether a Pod receives traffic from its Services."
+  zh:
+    name: 就绪探针
+    definition: 定期执行的检查，决定 Pod 是否接收来自 Service 的流量。
+liveness-probe:
+  en:
+    name: liveness probe
+    definition: "A repeated check of a container. When it keeps failing, the kubelet restarts the container."
+  zh:
+    name: 存活探针
+    definition: 对容器定期执行的检查；连续失败时，kubelet 会重启该容器。
+finalizer:
+  en:
+    name: finalizer
+    definition: "An entry in an object's metadata that delays its deletion until the entry is removed."
+  zh:
+    name: 终结器
+    definition: 对象元数据中的条目；在它被移除之前，对象不会真正被删除。

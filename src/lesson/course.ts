@@ -27,6 +27,10 @@ export type LearnerAction =
   | { readonly fault: string }
   | { readonly waitMs: number }
   | { readonly write: string; readonly text: string }
+  /** Opens an address in the laptop's browser. */
+  | { readonly visit: string }
+  /** Answers a question of a question-only step. */
+  | { readonly quiz: string; readonly choice: readonly string[] }
   /** What a goal asks for: typed, or clicked on the stage. */
   | { readonly tell: string; readonly answer: string | ToldObject };
 

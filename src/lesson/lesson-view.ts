@@ -15,6 +15,8 @@ export interface LessonView {
   readonly goals: readonly GoalView[];
   readonly prediction?: PredictionView;
   readonly quiz?: QuizView;
+  /** Of a question-only step, in order. Each is answered with the move `quiz`. */
+  readonly questions?: readonly QuizView[];
   /** On request, one after the other. */
   readonly hints: readonly string[];
   /** Those that have come by themselves, the newest last. */

@@ -14,8 +14,26 @@ export type PartialObject = Readonly<Record<string, unknown>> & { readonly kind:
  */
 export type LessonKind = 'lesson' | 'challenge' | 'demo' | 'sandbox';
 
+/** The broad area of a lesson or a challenge. */
+export type Topic =
+  | 'basics'
+  | 'workloads'
+  | 'networking'
+  | 'configuration'
+  | 'storage'
+  | 'scheduling'
+  | 'security'
+  | 'observability'
+  | 'cluster';
+
+export type Difficulty = 'beginner' | 'intermediate' | 'advanced';
+
 /** Where a lesson stands among others. */
 export interface Syllabus {
+  readonly topic?: Topic;
+  readonly difficulty?: Difficulty;
+  /** Ids of the exam bullets that it teaches, such as `D2.2`: see `read/exam-bullets-data.ts`. */
+  readonly bullets?: readonly string[];
   /** Lessons that it builds on. */
   readonly requires?: readonly string[];
   /** Notions, such as `deployment.rolling-update`. */
@@ -37,13 +55,23 @@ export interface Lesson extends Syllabus {
   readonly steps: readonly Step[];
 }
 
-/** What is there before the first step begins. */
+/** A file that a setup writes and does not apply. */
+export interface StarterFile {
+  /** Absolute, or relative to the home directory. */
+  readonly path: string;
+  readonly text: string;
+  /** The laptop without it. */
+  readonly machine?: string;
+}
+
+/** Prepares the cluster before the lesson, or one of its steps, begins. */
 export interface Setup {
+  readonly files?: readonly StarterFile[];
   /** Files in the learner's home directory, which are applied. */
   readonly apply: readonly { readonly path: string; readonly text: string }[];
   /** What is done after that, where no learner sees it. */
   readonly run?: readonly SetupAction[];
-  /** When the lesson begins. */
+  /** The lesson or step begins when this is true. */
   readonly until?: Expression;
 }
 
@@ -53,8 +81,16 @@ export type SetupAction =
 
 export interface Step extends Permissions {
   readonly id: string;
+  /** The edition of the lesson that added this step; 1 without it. */
+  readonly edition?: number;
+  readonly setup?: Setup;
+  /** The manifest that the step is about: the editor opens it. Relative to the learner's home. */
+  readonly open?: string;
   readonly predict?: Prediction;
+  /** Empty in a question-only step. */
   readonly goals: readonly Goal[];
+  /** Makes it a question-only step, which is solved when all of them are answered correctly. */
+  readonly questions?: readonly Quiz[];
   readonly hints: readonly Hint[];
   readonly quiz?: Quiz;
   /** Where to look when something happens. */

@@ -11,6 +11,8 @@ export interface LessonResult {
   readonly at: string;
   /** Steps that were solved, by id. */
   readonly reached: readonly string[];
+  /** The edition of the lesson that was taken; 1 without it. */
+  readonly edition?: number;
 }
 
 export interface ResultFile extends SessionFile {
@@ -33,10 +35,11 @@ export function reachedIn(view: {
 export function resultOf(session: unknown): LessonResult | undefined {
   const { result } = session as { readonly result?: Partial<LessonResult> };
   if (typeof result !== 'object' || result === null) return undefined;
-  const { name, at, reached } = result;
+  const { name, at, reached, edition = 1 } = result;
   return {
     name: typeof name === 'string' ? name : '',
     at: typeof at === 'string' ? at : '',
     reached: Array.isArray(reached) ? reached.filter((id) => typeof id === 'string') : [],
+    edition: Number.isInteger(edition) && edition > 1 ? edition : 1,
   };
 }

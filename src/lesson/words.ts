@@ -1,16 +1,47 @@
 /** What a lesson says, in one language: parsed from its Markdown, everything by id. */
 
-/** A piece of a sentence. A label (`app=web`) has the colour that it has on the stage. */
+/** A piece of a sentence. */
 export type Span =
-  string | { readonly strong: string } | { readonly code: string } | { readonly label: string };
+  | string
+  /** With `term`, it introduces that term of the glossary. */
+  | { readonly strong: string; readonly term?: string }
+  | { readonly emphasis: string }
+  | { readonly code: string }
+  /** `app=web`: it has the colour that the label has in the cluster view. */
+  | { readonly label: string }
+  /** The first use of a glossary term in a text, as it is written there. */
+  | { readonly mention: string; readonly term: string }
+  /** `href` always starts with `https://`. */
+  | { readonly link: string; readonly href: string };
 
-/**
- * A paragraph; a command that types itself at a click (a fenced block); or something that the hand
- * does to the cluster at a click (a fenced block of the language `fault`, such as `power-off {home}`
- * or `kill-pause {web}`, in the words of `faultOf`). Names of objects stand in braces: `{stray}`.
- */
+/** A part of a text. Names of objects stand in braces, `{stray}`, except in a listing. */
 export type Block =
-  { readonly text: readonly Span[] } | { readonly command: string } | { readonly fault: string };
+  /** A paragraph. */
+  | { readonly text: readonly Span[] }
+  | { readonly list: readonly (readonly Span[])[]; readonly isOrdered?: true }
+  /** Code that is shown and is not a button. */
+  | { readonly listing: string; readonly language: 'yaml' | 'sh' | 'text' }
+  /** A button that types a command. */
+  | { readonly command: string }
+  /** A button that causes a fault, in the words of `faultOf`: `power-off {home}`. */
+  | { readonly fault: string }
+  /** A button that opens an address in the laptop's browser. */
+  | { readonly visit: string };
+
+/** A glossary entry in one language. */
+export interface Term {
+  readonly name: string;
+  /** One sentence of plain text. */
+  readonly definition: string;
+}
+
+/** The end of a lesson, and its part of the cheat sheet. */
+export interface Recap {
+  /** All of it, as it is shown. */
+  readonly blocks: readonly Block[];
+  /** The lines of its `sh` listings, each split from its comment. */
+  readonly commands: readonly { readonly command: string; readonly comment: string }[];
+}
 
 export interface LessonWords {
   readonly title: string;
@@ -19,6 +50,9 @@ export interface LessonWords {
   readonly steps: Readonly<Record<string, StepWords>>;
   /** What one has seen, when the last step is solved. */
   readonly end: readonly Block[];
+  readonly recap?: Recap;
+  /** The glossary terms that its spans refer to, by id. */
+  readonly terms?: Readonly<Record<string, Term>>;
 }
 
 export interface StepWords {
@@ -33,6 +67,8 @@ export interface StepWords {
   readonly fails: Readonly<Record<string, readonly Span[]>>;
   readonly hints: Readonly<Record<string, readonly Block[]>>;
   readonly quiz?: QuizWords;
+  /** Of a question-only step, by id. */
+  readonly questions?: Readonly<Record<string, QuizWords>>;
   /** What a cue shows, for those who do not see it move. */
   readonly cues: Readonly<Record<string, readonly Span[]>>;
   /** For whoever presents it, not for the audience: of the step (by its id), a goal or a cue. */
