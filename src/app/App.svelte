@@ -55,6 +55,10 @@
     if (action.isForAll === true) return void (isPresenting = true);
     if (action.fault !== undefined) return void world.act({ type: 'fault', fault: action.fault });
     if (action.look !== undefined) return stage.lookAt(action.look);
+    if (action.visit !== undefined) {
+      tab = 'console';
+      return dock.openAddress(action.visit);
+    }
     if (action.command === undefined) return;
     dock.show('console');
     if (tab !== 'stage' || action.isDraft === true) tab = 'console';

@@ -39,8 +39,7 @@
     editor?.openText(name, text);
   }
 
-  /** An address in the console was clicked. */
-  function openAddress(url: string): void {
+  export function openAddress(url: string): void {
     show('browser');
     void world.act({ type: 'visit', url });
   }

@@ -13,6 +13,8 @@ export interface Action {
   /** Typed, but left for the learner to finish. */
   readonly isDraft?: boolean;
   readonly fault?: Fault;
+  /** An address to open in the laptop's browser. */
+  readonly visit?: string;
   /** The stage goes to these things; without any, it shows all. */
   readonly look?: readonly string[];
   readonly isBreaking?: boolean;

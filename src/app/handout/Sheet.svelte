@@ -35,6 +35,7 @@
   const lineOf = (action: LearnerAction): string => {
     if ('command' in action) return action.command;
     if ('fault' in action) return printed.now.byHand(action.fault);
+    if ('visit' in action) return printed.now.visit(action.visit);
     if ('tell' in action)
       return `→ ${typeof action.answer === 'string' ? action.answer : action.answer.name}`;
     return 'write' in action ? `${action.write}:\n${action.text}` : '';
@@ -44,10 +45,12 @@
 {#snippet blocks(all: readonly Block[], names: PlayedStep['names'])}
   {#each all as block, index (index)}
     {#if 'text' in block}<p><Text spans={block.text} {names} /></p>
-    {:else}<pre><Text
-          spans={['command' in block ? block.command : printed.now.byHand(block.fault)]}
-          {names}
-        /></pre>{/if}
+    {:else if 'list' in block}
+      <svelte:element this={block.isOrdered ? 'ol' : 'ul'} class="list">
+        {#each block.list as spans, number (number)}<li><Text {spans} {names} /></li>{/each}
+      </svelte:element>
+    {:else if 'listing' in block}<pre>{block.listing}</pre>
+    {:else}<pre><Text spans={[lineOf(block)]} {names} /></pre>{/if}
   {/each}
 {/snippet}
 
@@ -164,6 +167,11 @@
     margin: 0.3em 0;
     padding: 0;
     list-style: none;
+  }
+  .list {
+    display: block;
+    padding-left: 1.4em;
+    list-style: revert;
   }
   i {
     display: inline-block;

@@ -70,8 +70,9 @@ class Rehearsal {
 }
 
 /** There is no console to see it typed. */
-function act({ command, fault }: Action): void {
+function act({ command, fault, visit }: Action): void {
   if (fault !== undefined) void world.act({ type: 'fault', fault });
+  else if (visit !== undefined) void world.act({ type: 'visit', url: visit });
   else void world.act({ type: 'line', terminal: world.terminal, text: command ?? '' });
 }
 

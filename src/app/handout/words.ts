@@ -12,6 +12,7 @@ const en = {
   name: 'Name',
   inTheEnd: 'The cluster in the end',
   solution: (title: string) => `Solution: ${title}`,
+  visit: (address: string) => `Open in the browser: ${address}`,
   byHand: (fault: string) => `By hand: ${fault}`,
 };
 
@@ -25,6 +26,7 @@ const zh: typeof en = {
   name: '姓名',
   inTheEnd: '集群最后的样子',
   solution: (title) => `答案：${title}`,
+  visit: (address) => `在浏览器中打开：${address}`,
   byHand: (fault) => `动手：${fault}`,
 };
 

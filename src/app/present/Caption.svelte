@@ -5,6 +5,8 @@
    */
   import type { Block } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
+  import { isButton } from '../reader/action-at.ts';
+  import Blocks from '../reader/Blocks.svelte';
   import Cue from '../reader/Cue.svelte';
   import { lesson } from '../reader/lesson.svelte.ts';
   import Said from '../reader/Said.svelte';
@@ -19,28 +21,32 @@
   const options = $derived(Object.entries(step?.predict?.options ?? {}));
 
   const LETTERS = 'ABCDEFGH';
-  const spansOf = (blocks: readonly Block[] = []) =>
-    blocks.flatMap((block) => ('text' in block ? [block.text] : []));
 </script>
+
+<!-- Buttons are left out: the class sees what they do. -->
+{#snippet text(blocks: readonly Block[], isMain: boolean)}
+  {#each blocks as block, index (index)}
+    {#if 'text' in block}<p class:main={isMain}><Said spans={block.text} isInControl /></p>
+    {:else if !isButton(block)}<Blocks blocks={[block]} {onact} />{/if}
+  {/each}
+{/snippet}
 
 <section class="caption" aria-live="polite">
   {#if lesson.isAtEnd}
-    {#each spansOf(lesson.words?.end) as spans, index (index)}
-      <p class="main"><Said {spans} /></p>
-    {/each}
+    {@render text(lesson.words?.end ?? [], true)}
   {:else if step === undefined}
     <p class="main">{lesson.words?.title ?? '…'}</p>
     <p>{lesson.words?.about ?? told.now.preparing}</p>
   {:else}
     {#if lesson.isOver}
-      {#each spansOf(step.done) as spans, index (index)}<p class="main"><Said {spans} /></p>{/each}
+      {@render text(step.done, true)}
     {:else if cue}
       {#key cue.id}<div class="main"><Cue {cue} words={step.cues} {onact} /></div>{/key}
     {:else if step.predict}
-      {#each spansOf(step.task) as spans, index (index)}<p><Said {spans} /></p>{/each}
+      {@render text(step.task, false)}
       <p class="main"><Said spans={step.predict.question} /></p>
     {:else}
-      {#each spansOf(step.task) as spans, index (index)}<p class="main"><Said {spans} /></p>{/each}
+      {@render text(step.task, true)}
     {/if}
     {#if options.length > 0}
       <ol class:known={outcome !== undefined}>

@@ -95,7 +95,9 @@
     {#if phase === 'question'}
       {#each demo.actions as action, index (index)}
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
-        {:else if 'fault' in action}<code>{lesson.filled(action.fault)}</code>{/if}
+        {:else if 'fault' in action}<code>{lesson.filled(action.fault)}</code>
+        {:else if 'visit' in action}<code>{lesson.filled(action.visit)}</code>
+        {:else if 'write' in action}<code>{action.write}</code>{/if}
       {/each}
     {:else if phase === 'playing'}<p>{told.now.thenWait}</p>
     {:else if phase === 'over' && following}

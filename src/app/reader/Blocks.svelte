@@ -1,15 +1,17 @@
 <script lang="ts" module>
-  /** What can be done: now; after something else; or it belongs to what is over. */
+  /** Whether a button can be used now, after a prediction, or belongs to a step that is solved. */
   export type Look = 'ready' | 'waiting' | 'over';
 </script>
 
 <script lang="ts">
-  /** Paragraphs of a lesson, and what can be done at a click: a command, or a fault. */
+  /** The text of a lesson: paragraphs, lists, listings, and buttons. */
   import type { Block } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
   import Command from './Command.svelte';
   import Fault from './Fault.svelte';
+  import Listing from './Listing.svelte';
   import Said from './Said.svelte';
+  import Visit from './Visit.svelte';
 
   let {
     blocks,
@@ -24,6 +26,25 @@
 
 {#each blocks as block, index (index)}
   {#if 'text' in block}<p><Said spans={block.text} /></p>
+  {:else if 'list' in block}
+    <svelte:element this={block.isOrdered ? 'ol' : 'ul'} class="list">
+      {#each block.list as spans, number (number)}<li><Said {spans} /></li>{/each}
+    </svelte:element>
+  {:else if 'listing' in block}<Listing listing={block.listing} language={block.language} />
   {:else if 'command' in block}<Command command={block.command} {look} {onact} />
+  {:else if 'visit' in block}<Visit address={block.visit} {look} {onact} />
   {:else}<Fault fault={block.fault} {look} {onact} />{/if}
 {/each}
+
+<style>
+  .list {
+    display: grid;
+    gap: 0.25em;
+    margin: 0;
+    padding-left: 1.35em;
+    line-height: var(--reading, inherit);
+  }
+  .list li::marker {
+    color: var(--quiet);
+  }
+</style>

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A command that types itself into the console, to be seen; by hand it counts as well. */
   import type { Action } from '../actions.ts';
+  import './action.css';
   import type { Look } from './Blocks.svelte';
   import CommandText from './CommandText.svelte';
   import { lesson } from './lesson.svelte.ts';
@@ -25,51 +26,9 @@
   }
 </script>
 
-<button class="command" class:typed={isTyped} disabled={isOff} onclick={type}>
+<button class="command action" class:typed={isTyped} disabled={isOff} onclick={type}>
   <CommandText {command} />
   {#if !isOver}
     <span class="do">{isTyped ? said.now.typeAgain : said.now.typeIt}</span>
   {/if}
 </button>
-
-<style>
-  .command {
-    display: block;
-    width: 100%;
-    border: 1px solid var(--accent);
-    border-radius: 10px;
-    overflow: hidden;
-    text-align: left;
-    transition:
-      border-color 200ms var(--ease),
-      opacity 200ms var(--ease);
-  }
-  .do {
-    display: block;
-    padding: 8px 12px 9px;
-    background: var(--accent);
-    color: var(--on-accent);
-    font-size: 14px;
-    font-weight: 620;
-    text-align: center;
-    transition: filter 150ms var(--ease);
-  }
-  .command:hover:enabled .do {
-    filter: brightness(1.1);
-  }
-  /** It was done: now the cluster is what there is to look at. */
-  .typed .do {
-    background: var(--sunken);
-    color: var(--ink);
-    font-weight: 500;
-  }
-  .command:disabled {
-    border-color: var(--hairline);
-    opacity: 1;
-  }
-  .command:disabled .do {
-    background: var(--sunken);
-    color: var(--quiet);
-    font-weight: 500;
-  }
-</style>

@@ -1,12 +1,13 @@
 <script lang="ts">
   /** Where one had to find the way oneself: how much one changed, and how little is enough. */
   import type { StepWords } from '../../worker/protocol.ts';
+  import { isButton } from './action-at.ts';
   import { lesson } from './lesson.svelte.ts';
   import { said } from './words/index.ts';
 
   let { words }: { words: StepWords } = $props();
 
-  const isGuided = $derived(words.task.some((block) => !('text' in block)));
+  const isGuided = $derived(words.task.some(isButton));
   const actions = $derived(lesson.actions ?? 0);
 </script>
 

@@ -46,7 +46,7 @@
           disabled={!prediction.isOpen || lesson.isInPast}
           onclick={() => lesson.answer(option)}
         >
-          <span><Said spans={question.options[option] ?? [option]} /></span>
+          <span><Said spans={question.options[option] ?? [option]} isInControl /></span>
           {#if isTrue}<small>{said.now.cameTrue}</small>
           {:else if outcome !== undefined && prediction.answer === option}
             <small>{said.now.yourGuess}</small>

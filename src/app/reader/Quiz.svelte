@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A question on what one has seen. A wrong answer is answered, too, and one can try again. */
   import { untrack } from 'svelte';
-  import type { QuizView, StepWords } from '../../worker/protocol.ts';
+  import { plainText, type QuizView, type StepWords } from '../../worker/protocol.ts';
   import { world } from '../world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import Said from './Said.svelte';
@@ -12,10 +12,7 @@
   const uid = $props.id();
   const isOver = $derived(quiz.isRight === true || lesson.isInPast);
   const textOf = (option: string) => words.options[option] ?? [option];
-  const plain = (option: string): string =>
-    textOf(option)
-      .map((span) => lesson.filled(typeof span === 'string' ? span : Object.values(span).join('')))
-      .join('');
+  const plain = (option: string): string => lesson.filled(plainText(textOf(option)));
 
   /** What is chosen and not answered yet: options, in an order, or the partner of each. */
   let draft = $state<string[]>(
@@ -59,7 +56,7 @@
         class:right={isChosen && quiz.isRight}
         aria-pressed={isChosen}
         disabled={isOver}
-        onclick={() => choose(option)}><Said spans={textOf(option)} /></button
+        onclick={() => choose(option)}><Said spans={textOf(option)} isInControl /></button
       >
     {/each}
   {:else if quiz.type === 'multi'}
@@ -71,14 +68,14 @@
           disabled={isOver}
           onchange={() => toggle(option)}
         />
-        <span><Said spans={textOf(option)} /></span>
+        <span><Said spans={textOf(option)} isInControl /></span>
       </label>
     {/each}
   {:else if quiz.type === 'order'}
     <ol>
       {#each draft as option, index (option)}
         <li class="option">
-          <span><Said spans={textOf(option)} /></span>
+          <span><Said spans={textOf(option)} isInControl /></span>
           <button
             class="button"
             aria-label={said.now.earlier(plain(option))}
@@ -97,7 +94,7 @@
   {:else}
     {#each quiz.options as option, index (option)}
       <label class="pair">
-        <span><Said spans={textOf(option)} /></span>
+        <span><Said spans={textOf(option)} isInControl /></span>
         <select bind:value={draft[index]} disabled={isOver}>
           <option value={undefined}>…</option>
           {#each quiz.partners ?? [] as partner (partner)}

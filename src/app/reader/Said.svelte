@@ -1,34 +1,63 @@
 <script lang="ts">
-  /** A sentence of a lesson; a label in it has the colour that it has on the stage. */
-  import type { Span } from '../../worker/protocol.ts';
+  /** A sentence of a lesson. A label has the colour that it has in the cluster view. */
+  import { type Span, textOfSpan } from '../../worker/protocol.ts';
   import { hueOf } from '../../scene/text.ts';
   import { lesson } from './lesson.svelte.ts';
+  import Term from './Term.svelte';
 
-  let { spans }: { spans: readonly Span[] } = $props();
+  let {
+    spans,
+    isInControl = false,
+  }: {
+    spans: readonly Span[];
+    /** Inside a button or a label, terms and links are plain text. */
+    isInControl?: boolean;
+  } = $props();
 
-  /** Letters of a name that is not broken at its hyphens. */
+  /** Code up to this length is not broken at its hyphens. */
   const LONGEST_WHOLE = 20;
 
   const hue = (pair: string): number => {
     const [key = '', value = ''] = pair.split('=');
     return hueOf(key, value);
   };
+  const termOf = (span: Span) =>
+    typeof span === 'object' && 'term' in span && !isInControl
+      ? lesson.words?.terms?.[span.term ?? '']
+      : undefined;
 </script>
 
-{#each spans as span, index (index)}{#if typeof span === 'string'}{lesson.filled(
-      span,
-    )}{:else if 'strong' in span}<strong>{lesson.filled(span.strong)}</strong
-    >{:else if 'code' in span}{@const code = lesson.filled(span.code)}<code
-      class:whole={code.length <= LONGEST_WHOLE}>{code}</code
-    >{:else}<span class="label" style:--hue="var(--hue-{hue(span.label)})">{span.label}</span
-    >{/if}{/each}
+{#snippet piece(span: Span)}
+  {@const text = lesson.filled(textOfSpan(span))}
+  {#if typeof span === 'string' || 'mention' in span}{text}{:else if 'strong' in span}<strong
+      >{text}</strong
+    >{:else if 'emphasis' in span}<em>{text}</em>{:else if 'code' in span}<code
+      class:whole={text.length <= LONGEST_WHOLE}>{text}</code
+    >{:else if 'label' in span}<span class="label" style:--hue="var(--hue-{hue(text)})">{text}</span
+    >{:else if isInControl}{text}{:else}<a href={span.href} target="_blank" rel="noopener">{text}</a
+    >{/if}
+{/snippet}
+
+{#each spans as span, index (index)}{@const term = termOf(span)}{#if term}<Term {term}
+      >{@render piece(span)}</Term
+    >{:else}{@render piece(span)}{/if}{/each}
 
 <style>
   strong {
     font-weight: 640;
   }
+  em:lang(zh) {
+    font-weight: 600;
+  }
+  a {
+    color: var(--accent);
+    text-underline-offset: 0.22em;
+  }
   code {
-    font-size: 0.9em;
+    padding: 0.05em 0.25em;
+    border-radius: 4px;
+    background: color-mix(in srgb, var(--ink) 7%, transparent);
+    font-size: 0.88em;
     overflow-wrap: anywhere;
   }
   .whole {

@@ -8,6 +8,7 @@
   import Goals from './Goals.svelte';
   import { lesson } from './lesson.svelte.ts';
   import Onward from './Onward.svelte';
+  import Said from './Said.svelte';
   import { show } from './show.svelte.ts';
   import { said } from './words/index.ts';
 
@@ -29,6 +30,12 @@
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
         {:else if 'fault' in action}<Fault fault={action.fault} look="over" {onact} />
         {:else if 'write' in action}{said.now.showWrites} <code>{action.write}</code>
+        {:else if 'visit' in action}{said.now.showVisits} <code>{lesson.filled(action.visit)}</code>
+        {:else if 'quiz' in action}
+          {said.now.showAnswers}
+          {#each action.choice as option (option)}
+            <p><Said spans={words.questions?.[action.quiz]?.options[option] ?? [option]} /></p>
+          {/each}
         {:else if 'tell' in action}
           {#if typeof action.answer === 'string'}
             {said.now.showAnswers} <code>{lesson.filled(action.answer)}</code>

@@ -28,7 +28,12 @@ export async function perform(
     return until(() => !isOn() || world.now >= end);
   }
   if ('write' in action) await world.act({ type: 'file', path: action.write, text });
-  else if ('tell' in action) {
+  else if ('quiz' in action)
+    await world.move({ do: 'quiz', quiz: action.quiz, answer: [...action.choice] });
+  else if ('visit' in action) {
+    act({ id: 'lesson', text, visit: text });
+    await pass(isWatched ? TYPED_MS : LOOKS_EVERY_MS);
+  } else if ('tell' in action) {
     const answer = typeof action.answer === 'string' ? text : { ...action.answer, name: text };
     await world.move({ do: 'tell', goal: action.tell, answer });
   } else if ('fault' in action) act({ id: 'lesson', text, fault: faultOf(text) });
@@ -50,7 +55,8 @@ const textOf = (action: LearnerAction): string => {
   if ('command' in action) return action.command;
   if ('fault' in action) return action.fault;
   if ('write' in action) return action.text;
-  if ('waitMs' in action) return '';
+  if ('visit' in action) return action.visit;
+  if ('waitMs' in action || 'quiz' in action) return '';
   return typeof action.answer === 'string' ? action.answer : action.answer.name;
 };
 

@@ -62,6 +62,7 @@ function filled(span: Span, { actual, want }: Shortfall): Span {
   const put = (text: string): string =>
     text.replaceAll('{actual}', actual).replaceAll('{want}', want);
   if (typeof span === 'string') return put(span);
-  if ('strong' in span) return { strong: put(span.strong) };
-  return 'code' in span ? { code: put(span.code) } : { label: put(span.label) };
+  if ('strong' in span) return { ...span, strong: put(span.strong) };
+  if ('code' in span) return { code: put(span.code) };
+  return 'label' in span ? { label: put(span.label) } : span;
 }

@@ -14,8 +14,10 @@ export const en = {
   fetchFailed: 'The lesson could not be fetched. Is there a network?',
   fetchAgain: 'Try again',
   // A step
-  typeIt: 'Type it for me',
-  typeAgain: 'Type it again',
+  typeIt: 'Run',
+  visit: 'Open',
+  showVisits: 'Opens in the browser',
+  typeAgain: 'Again',
   guess: 'First, a guess',
   skip: 'Skip the question',
   watch: 'Now watch what comes true…',

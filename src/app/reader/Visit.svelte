@@ -1,0 +1,23 @@
+<script lang="ts">
+  /** A button that opens an address in the laptop's browser. */
+  import type { Action } from '../actions.ts';
+  import './action.css';
+  import type { Look } from './Blocks.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import { said } from './words/index.ts';
+
+  let { address, look, onact }: { address: string; look: Look; onact: (action: Action) => void } =
+    $props();
+
+  const url = $derived(lesson.filled(address));
+  const isOff = $derived(look === 'waiting' || lesson.isInPast || lesson.isMissing(address));
+</script>
+
+<button
+  class="visit action"
+  disabled={isOff}
+  onclick={() => onact({ id: 'lesson', text: url, visit: url })}
+>
+  <code>{url}</code>
+  <span class="do">{said.now.visit}</span>
+</button>
