@@ -1,7 +1,18 @@
+import { type AddressInfo, createServer } from 'node:net';
 import { defineConfig } from '@playwright/test';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
 
-const PORT = Number(process.env['E2E_PORT'] ?? 4173);
+/** Returns a port that nothing listens on. */
+async function freePort(): Promise<string> {
+  const server = createServer();
+  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
+  const { port } = server.address() as AddressInfo;
+  await new Promise((closed) => server.close(closed));
+  return String(port);
+}
+
+// Playwright's workers load this file again, and inherit the port through the environment.
+const PORT = (process.env['E2E_PORT'] ??= await freePort());
 const address = `http://127.0.0.1:${PORT}`;
 
 /** The built page in a real browser: build it first. */
@@ -11,12 +22,16 @@ export default defineConfig({
   // Much of a test is waiting for the cluster's clock: on two cores three are quicker than two.
   workers: 3,
   // Nothing is timed: these only end what hangs, on the busiest computer.
-  timeout: 600_000,
-  expect: { timeout: 120_000 },
+  timeout: 300_000,
+  expect: { timeout: 60_000 },
   reporter: 'list',
   use: {
     baseURL: address,
-    actionTimeout: 120_000,
+    actionTimeout: 60_000,
+    // Actions, console and errors of each failed test, and its last screen. A film and DOM snapshots
+    // would cost CPU time in every test: `--trace on` records them.
+    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false, sources: false },
+    screenshot: 'only-on-failure',
     viewport: { width: 1440, height: 900 },
     // It fetches the whole program for each page; tests of what it does allow it.
     serviceWorkers: 'block',
@@ -27,6 +42,7 @@ export default defineConfig({
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --port ${PORT} --strictPort --host 127.0.0.1`,
     url: address,
-    reuseExistingServer: true,
+    // A server that is already there may serve another checkout's build.
+    reuseExistingServer: false,
   },
 });

@@ -31,7 +31,6 @@ step('unit and browser tests', 'vitest/vitest.mjs', [
 ]);
 if (patterns.length === 0) {
   process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = join(results, 'e2e.json');
-  process.env.E2E_PORT ??= '4471';
   step('the page in a browser', '@playwright/test/cli.js', ['test', '--reporter=list,json']);
 }
 

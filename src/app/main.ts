@@ -11,6 +11,13 @@ import { world } from './world.svelte.ts';
 
 addEventListener('vite:preloadError', () => (world.notice = missingFile()));
 
+// Browser tests wait for commands and advance simulated time through this (tests/e2e/clock.ts).
+if (navigator.webdriver) {
+  const kubarium = { world, prompts: undefined as number | undefined };
+  world.onTerminal(({ prompts }) => (kubarium.prompts = prompts));
+  Object.assign(globalThis, { kubarium });
+}
+
 const target = document.getElementById('app');
 // public/browser-check.js takes it away where the page cannot work.
 if (target === null) throw new Error('the page has no #app');

@@ -31,6 +31,24 @@ describe('the director', () => {
     expect(bench.playback.canUndo).toBe(true);
   }, 60_000);
 
+  it('plays only as much simulated time as is allowed, and counts prompts', async () => {
+    const bench = await opened(100);
+    const prompts = async () => (await bench.picture()).terminals[0]?.prompts ?? NaN;
+    await bench.director.setPace(100, 0);
+    const before = await prompts();
+    const { now } = bench;
+    await bench.director.act(line('sleep 5'));
+    await bench.director.setPace(10);
+    await bench.pass(200);
+    expect([bench.now, bench.playback.factor]).toEqual([now, 0]);
+    await bench.director.setPace(100, 4_000);
+    await bench.pass(200);
+    expect([bench.now, await prompts()]).toEqual([now + 4_000, before]);
+    await bench.director.setPace(100, Infinity);
+    await bench.pass(200);
+    expect(await prompts()).toBe(before + 1);
+  });
+
   it('takes two inputs at once, wherever the clock stands', async () => {
     const bench = await opened(1);
     const { director } = bench;

@@ -49,16 +49,8 @@ import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import type { Played } from './playback/played.ts';
+import { budgetMs, frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
 import { Timeline } from './playback/timeline.ts';
-
-/** Real ms between two updates, and how much of it the simulation may use. */
-const frameMs = 16;
-const budgetMs = 11;
-/** Real ms of work on checkpoints in a frame, and how little else there must be to do for it. */
-const spareMs = 8;
-const quietMs = 4;
-/** Real ms of a seek between two looks at what else is wanted. */
-const seekMs = 24;
 
 export class SessionDirector extends Queries implements Director {
   private readonly environment: DirectorEnvironment;
@@ -162,7 +154,8 @@ export class SessionDirector extends Queries implements Director {
     this.publisher.stir();
   }
 
-  async setPace(pace: Pace): Promise<void> {
+  async setPace(pace: Pace, allowance = this.pacer.allowance): Promise<void> {
+    this.pacer.allowance = allowance;
     this.pacer.pace = pace;
     this.publisher.stir();
     const { engine, isPlaying } = this;
@@ -423,13 +416,14 @@ export class SessionDirector extends Queries implements Director {
 
   private async advance(passed: number, real: number): Promise<void> {
     const { engine, pacer } = this;
-    if (engine === undefined) return;
+    if (engine === undefined || pacer.allowance <= 0) return;
     // The world waits until what is told has been read.
     const isWaiting = (): boolean => engine.isBeforeNews && pacer.isReading(real);
     if (isWaiting()) return;
     const isHurried = !isReading(engine.lesson?.view, engine.now);
     pacer.pass(passed, real, isHurried && this.convergence.isConverging(real, engine.observer));
-    let until = engine.now + passed * pacer.factor;
+    const end = engine.now + pacer.allowance;
+    let until = Math.min(end, engine.now + passed * pacer.factor);
     const limits = this.limits(budgetMs, pacer.isExplaining);
     for (;;) {
       const going = engine.advance(until, limits);
@@ -443,6 +437,7 @@ export class SessionDirector extends Queries implements Director {
       if (engine.noticed !== undefined) pacer.notice(engine.noticed, real);
       until = Math.min(until, engine.now + passed * pacer.factor);
     }
+    if (pacer.allowance < Infinity && end < Infinity) pacer.allowance = end - engine.now;
     this.played();
     enterFaults(engine, this.timeline);
   }
@@ -470,7 +465,7 @@ export class SessionDirector extends Queries implements Director {
     return {
       isPlaying,
       pace: pacer.pace,
-      factor: isPlaying ? pacer.shown : 0,
+      factor: isPlaying && pacer.allowance > 0 ? pacer.shown : 0,
       ...timeline.playbackAt(engine?.now ?? 0),
       isSeeking: this.seeking.isUnderWay,
       ...(stoppedBy === undefined ? {} : { stoppedBy }),

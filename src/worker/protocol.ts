@@ -216,6 +216,8 @@ export interface TerminalText {
   readonly text: string;
   /** True while the shell waits for a command. */
   readonly isAtPrompt: boolean;
+  /** How many prompts the shell has shown: it grows by one when a command line has finished. */
+  readonly prompts?: number;
 }
 
 // ── Playback ──────────────────────────────────────────────────────────────────────────────────
@@ -423,7 +425,8 @@ export interface Director {
   refusedIn(line: string): Promise<string | undefined>;
   play(): Promise<void>;
   pause(): Promise<void>;
-  setPace(pace: Pace): Promise<void>;
+  /** @param allowance simulated ms after which the clock stops, until more is allowed. For tests. */
+  setPace(pace: Pace, allowance?: number): Promise<void>;
   setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void>;
   /** To a moment of this branch. */
   seek(at: number): Promise<void>;

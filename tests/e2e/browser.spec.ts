@@ -1,16 +1,26 @@
 import { expect, test } from '@playwright/test';
-import { complaints, consoleText, openPage, readyPods, run, setSpeed } from './page.ts';
+import {
+  advanceUntil,
+  holdClock,
+  complaints,
+  consoleText,
+  openPage,
+  readyPods,
+  run,
+  setSpeed,
+} from './page.ts';
 
 test('one sees one’s website: a reload finds another Pod', async ({ page }) => {
   const heard = complaints(page);
   await openPage(page);
-  await setSpeed(page, '10');
+  await holdClock(page);
   await run(page, 'kubectl create deployment web --image=nginxdemos/hello --replicas=2');
   await run(page, 'kubectl create service nodeport web --tcp=80 --node-port=30080');
-  await expect(readyPods(page, 'web-')).toHaveCount(2);
+  await advanceUntil(page, readyPods(page, 'web-').nth(1));
   // A node learns of a ready Pod a moment later.
   await run(page, 'until curl -so /dev/null 192.168.56.11:30080; do sleep 1; done; echo open');
   await expect.poll(() => consoleText(page)).toMatch(/\nopen\s/);
+  await setSpeed(page, '1');
   await page.getByRole('tab', { name: 'Browser' }).click();
   await page.getByRole('button', { name: 'web 192.168.56.11:30080' }).click();
   // The page names its Pod, and so does history.

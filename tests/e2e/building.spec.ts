@@ -1,6 +1,6 @@
 /** The stage in worlds whose cluster is built by hand, or has three control planes. */
 import { expect, test } from '@playwright/test';
-import { complaints, onStage, openPage, run, setSpeed } from './page.ts';
+import { complaints, onStage, openPage, startCommand, setSpeed } from './page.ts';
 
 test('a phase of `kubeadm init` shows what it has made, and the node why it is NotReady', async ({
   page,
@@ -10,7 +10,7 @@ test('a phase of `kubeadm init` shows what it has made, and the node why it is N
   const tank = page.locator('[data-key="state/control-plane"]');
   await expect(tank).toContainText('keeps restarting');
   await setSpeed(page, '10');
-  await run(page, 'ssh control-plane kubeadm init');
+  await startCommand(page, 'ssh control-plane kubeadm init');
   await expect(onStage(page, 'show-join-command: done')).toBeAttached();
   await expect(tank).toHaveText('NotReady: no Pod network');
   await page.locator('[data-key="machine/control-plane/step/etcd"]').click();

@@ -1,7 +1,7 @@
 /** A mistake in the simulation itself: said clearly, nothing is lost, and there is a way on. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { consoleText, onStage, openPage, run } from './page.ts';
+import { consoleText, onStage, openPage, run, startCommand } from './page.ts';
 
 /** Whoever reads this line in a worker throws. */
 const trap = `{
@@ -22,7 +22,7 @@ test('a worker that throws: a message, the session as a file, and the last good 
   await openPage(page);
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
   await expect(onStage(page, /^Deployment web/)).toBeAttached();
-  await run(page, 'echo boom');
+  await startCommand(page, 'echo boom');
 
   const dialog = page.getByRole('dialog', { name: 'The simulation stopped' });
   await expect(dialog).toContainText('the trap was sprung');

@@ -1,5 +1,14 @@
 import { expect, type Page, test } from '@playwright/test';
-import { complaints, consoleText, kept, onStage, openPage, run, setSpeed } from './page.ts';
+import {
+  complaints,
+  consoleText,
+  kept,
+  onStage,
+  openPage,
+  run,
+  startCommand,
+  setSpeed,
+} from './page.ts';
 
 test('writes a manifest with help, compares it, applies it, and loses nothing', async ({
   page,
@@ -55,7 +64,7 @@ test('kubectl edit opens its file here, and goes on when it is saved', async ({ 
   await setSpeed(page, '10');
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
   await expect(onStage(page, /^Deployment web/)).toBeAttached();
-  await run(page, 'kubectl edit deployment web');
+  await startCommand(page, 'kubectl edit deployment web');
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Please edit the object below');
   await expect(page.getByText('The console waits for this file')).toBeVisible();
@@ -66,7 +75,7 @@ test('kubectl edit opens its file here, and goes on when it is saved', async ({ 
   await page.getByRole('button', { name: 'Save and close' }).click();
   await expect.poll(() => consoleText(page)).toContain('Edit cancelled, no changes made.');
 
-  await run(page, 'kubectl edit deployment web');
+  await startCommand(page, 'kubectl edit deployment web');
   await expect(lines).toContainText('Please edit the object below');
   await lines.click();
   await page.keyboard.press('Control+Home');

@@ -1,7 +1,16 @@
 /** What the browser keeps of a session, and what happens when it keeps nothing. */
 import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
-import { consoleText, kept, onStage, openPage, readyPods, run, setSpeed } from './page.ts';
+import {
+  consoleText,
+  kept,
+  onStage,
+  openPage,
+  readyPods,
+  run,
+  startCommand,
+  setSpeed,
+} from './page.ts';
 
 const create = async (page: Page, name: string): Promise<void> => {
   await run(page, `kubectl create deployment ${name} --image=nginx:1.27`);
@@ -141,7 +150,7 @@ test('comes back at its speed, and shows how it was left until the world is ther
   await expect(page.getByText('Replaying…')).toBeVisible();
   await expect(page.locator('div.sea')).toHaveClass(/waiting/);
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/mine created');
-  await run(page, 'echo typed meanwhile');
+  await startCommand(page, 'echo typed meanwhile');
   letGo();
   await expect.poll(() => consoleText(page)).toMatch(/\ntyped meanwhile\s/);
   await expect(page.locator('div.sea')).not.toHaveClass(/waiting/);

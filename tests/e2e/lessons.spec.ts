@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { complaints, consoleText, run, setSpeed } from './page.ts';
+import { complaints, consoleText, run, startCommand, setSpeed } from './page.ts';
 
 const lessons = ['your-first-pod', 'pull-the-plug'];
 
@@ -109,7 +109,7 @@ test('a step refuses what it denies; a lesson leads to the one that it builds on
       'step',
     );
   }
-  await run(page, 'kubectl set image pods --all nginx=nginx:1.28');
+  await startCommand(page, 'kubectl set image pods --all nginx=nginx:1.28');
   await expect(page.locator('.notice')).toContainText('without “kubectl set image pod”');
   await run(
     page,

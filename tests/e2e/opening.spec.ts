@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { consoleText, onStage, readyPods, run, setSpeed } from './page.ts';
+import { consoleText, onStage, readyPods, startCommand, setSpeed } from './page.ts';
 
 /** Holds back files of the page until they are let go. */
 async function hold(page: Page, files: RegExp): Promise<() => void> {
@@ -20,7 +20,7 @@ test('the cluster is seen before the world is here, and what is typed meanwhile 
   await expect(onStage(page, /worker-2.*Ready/)).toBeVisible();
   await expect.poll(() => consoleText(page)).toContain('learner@laptop:~$');
   const recorded = await page.getByRole('treeitem').allInnerTexts();
-  await run(page, 'kubectl get nodes');
+  await startCommand(page, 'kubectl get nodes');
   await expect.poll(() => consoleText(page)).toContain('$ kubectl get nodes');
   const said = page.getByRole('status').filter({ hasText: 'Starting the cluster' });
   await expect(said).toContainText('your command waits its turn');
@@ -36,10 +36,10 @@ test('a first command needs the first file only; what needs more waits for the r
 }) => {
   const letGo = await hold(page, /rest-|descriptions-/);
   await page.goto('./?lang=en');
-  await run(page, 'kubectl get nodes');
+  await startCommand(page, 'kubectl get nodes');
   await expect.poll(() => consoleText(page)).toMatch(/worker-2\s+Ready/);
-  await run(page, 'kubectl apply -f nginx-deployment.yaml');
-  await run(page, 'echo typed meanwhile');
+  await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
+  await startCommand(page, 'echo typed meanwhile');
   letGo();
   await setSpeed(page, '10');
   await expect(readyPods(page, 'nginx-deployment')).toHaveCount(3);
@@ -68,7 +68,7 @@ test('what does not arrive is asked for again, then said, and there is a way on'
   await page.context().route(/rest-/, (route) => route.abort());
   await reload.click();
   await setSpeed(page, '10');
-  await run(page, 'kubectl apply -f nginx-deployment.yaml');
+  await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
   await expect(reload).toBeVisible();
   await page.context().unroute(/rest-/);
   await expect.poll(() => consoleText(page)).toContain('nginx-deployment created');

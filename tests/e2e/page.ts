@@ -1,6 +1,9 @@
 /** How a test uses the page: by what a learner sees and reads. */
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { countPrompts, releaseClock, waitForPrompts } from './clock.ts';
+
+export { advance, advanceUntil, holdClock, releaseClock } from './clock.ts';
 
 /** xterm.js times its idle work and warns, at any log level, when the computer was busy meanwhile. */
 const aboutTheComputer = /^task queue exceeded allotted deadline by \d+ms$/;
@@ -67,14 +70,48 @@ async function readStore(): Promise<string> {
 /** Where one types. */
 export const consoleField = (page: Page): Locator => page.locator('.xterm-helper-textarea');
 
-/** Types a command and waits for the prompt after it. */
-export async function run(page: Page, command: string): Promise<void> {
+/**
+ * Types a command and presses Enter, without waiting for anything. For commands that keep running
+ * (`kubectl edit`, `get -w`), that the lesson refuses, or that are typed ahead.
+ */
+export async function startCommand(page: Page, command: string): Promise<void> {
   await consoleField(page).focus();
-  await page.keyboard.type(`${command}\n`);
+  for (const line of command.split('\n')) {
+    // One input event instead of three per letter; console.spec.ts tests single keys.
+    await page.keyboard.insertText(line);
+    await page.keyboard.press('Enter');
+  }
 }
 
+/** Waits until the shell is at its prompt. Advances the clock if the test holds it. */
+export async function waitForPrompt(page: Page): Promise<void> {
+  await waitForPrompts(page, 0);
+}
+
+/** Waits for the prompt, does something that enters command lines, and waits until they finish. */
+export async function untilFinished(
+  page: Page,
+  enter: () => Promise<void>,
+  lines = 1,
+): Promise<void> {
+  await waitForPrompt(page);
+  const before = await countPrompts(page);
+  await enter();
+  await waitForPrompts(page, before + lines);
+}
+
+/**
+ * Runs a command and waits for the prompt after it. `consoleText` follows the screen by up to a
+ * second, so poll it.
+ */
+export async function run(page: Page, command: string): Promise<void> {
+  await untilFinished(page, () => startCommand(page, command), command.split('\n').length);
+}
+
+/** Chooses a speed on the timeline. Simulated time follows the wall clock from then on. */
 export async function setSpeed(page: Page, speed: string): Promise<void> {
   await page.getByLabel('Speed').selectOption(speed);
+  await releaseClock(page, speed === 'explain' ? speed : Number(speed));
 }
 
 /** Lines of the stage's tree that begin with these words. */

@@ -1,13 +1,13 @@
 /** Who does what, and why: told sentence by sentence, at the reader's pace. */
 import { expect, test } from '@playwright/test';
-import { complaints, consoleField, consoleText, openPage, run } from './page.ts';
+import { complaints, consoleField, consoleText, openPage, startCommand } from './page.ts';
 
 test('a bare Pod has a story; F8 goes through it, from the console too', async ({ page }) => {
   const heard = complaints(page);
   await openPage(page);
   const story = page.getByRole('list', { name: 'Who does what, and why' });
   const newest = story.locator('.newest');
-  await run(page, 'kubectl run web --image=nginx');
+  await startCommand(page, 'kubectl run web --image=nginx');
   await expect(story).toContainText('You created the Pod web: it is to run nginx.');
   // From the beginning again, sentence by sentence: the console has the keyboard.
   await page.getByRole('slider', { name: 'Moment on the timeline' }).focus();

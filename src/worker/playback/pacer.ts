@@ -38,6 +38,8 @@ const pausedMs = 250;
 
 export class Pacer {
   pace: Pace = 'explain';
+  /** Simulated ms that may still be played. Only browser tests set a limit. */
+  allowance = Infinity;
   private measure = { real: -Infinity, now: 0, last: -Infinity, pace: this.pace };
   private kept: number | undefined;
   private explained = 1;

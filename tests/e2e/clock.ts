@@ -1,0 +1,129 @@
+/**
+ * Simulated time under a test's control. After `holdClock` the simulation moves only in `advance`,
+ * `advanceUntil` and `run`, whatever the wall clock does. A reload or `setSpeed` ends that.
+ */
+import { expect, type Locator, type Page } from '@playwright/test';
+import type { Director, Pace, Playback } from '../../src/worker/protocol.ts';
+
+/** What src/app/main.ts exposes to an automated browser. `isHeld` is set by this file. */
+declare const kubarium: {
+  readonly prompts: number | undefined;
+  readonly world: {
+    readonly director: Director;
+    readonly opened: Promise<void>;
+    readonly playback: Playback;
+    readonly now: number;
+    readonly resets: number;
+    readonly isOpening: boolean;
+    readonly isAtPrompt: boolean;
+  };
+  isHeld?: boolean;
+};
+
+/** The speed at which allowed time is played. */
+const PACE = 100;
+/** Real ms between two checks of a condition. */
+const intervals = [20];
+
+/** Waits until the simulation is open and the page has received its current state. */
+async function synchronize(page: Page): Promise<void> {
+  await page.waitForFunction(() => 'kubarium' in globalThis);
+  await page.evaluate(async () => {
+    const { world } = kubarium;
+    await world.opened;
+    const { resets } = world;
+    const { now = 0 } = await world.director.figures();
+    const isBehind = (): boolean => world.now < now && world.resets === resets;
+    while (world.isOpening || world.playback.isSeeking || isBehind()) {
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+  });
+}
+
+/** Stops simulated time. Unlike Pause, it also stays stopped when the learner does something. */
+export async function holdClock(page: Page): Promise<void> {
+  await page.waitForFunction(() => 'kubarium' in globalThis);
+  await page.evaluate(async (pace) => {
+    await kubarium.world.opened;
+    await kubarium.world.director.setPace(pace, 0);
+    kubarium.isHeld = true;
+  }, PACE);
+  await synchronize(page);
+}
+
+/** Lets simulated time follow the wall clock again, at this speed. */
+export async function releaseClock(page: Page, pace: Pace = 'explain'): Promise<void> {
+  await page.evaluate(async (speed) => {
+    if (kubarium.isHeld !== true) return;
+    kubarium.isHeld = false;
+    await kubarium.world.director.setPace(speed, Infinity);
+  }, pace);
+}
+
+const isClockHeld = (page: Page): Promise<boolean> => page.evaluate(() => kubarium.isHeld === true);
+
+/** Plays so many simulated ms, or up to a breakpoint, and holds the clock there. */
+export async function advance(page: Page, ms: number): Promise<void> {
+  if (!(await isClockHeld(page))) await holdClock(page);
+  await page.evaluate(
+    async ([pace, allowed]) => {
+      const { world } = kubarium;
+      const { resets, playback, director } = world;
+      const { now = 0 } = await director.figures();
+      await director.setPace(pace, allowed);
+      await director.play();
+      const isStopped = (): boolean => world.playback !== playback && !!world.playback.stoppedBy;
+      while (world.now < now + allowed - 0.001 && world.resets === resets && !isStopped()) {
+        await new Promise((resolve) => setTimeout(resolve, 10));
+      }
+      // What the page draws from that state is there after the next frame.
+      if (!document.hidden) await new Promise(requestAnimationFrame);
+    },
+    [PACE, ms] as const,
+  );
+}
+
+interface AdvanceOptions {
+  /** Simulated ms between two checks. By default 250 at first, growing to 5,000. */
+  readonly step?: number;
+  /** Simulated ms after which the clock stays where it is; 10 minutes by default. */
+  readonly limit?: number;
+}
+
+/**
+ * Advances simulated time until a locator matches something, or a function returns true, and holds
+ * the clock there. The function must not wait: `async () => (await pods.count()) === 3`.
+ */
+export async function advanceUntil(
+  page: Page,
+  condition: Locator | (() => Promise<boolean>),
+  { step, limit = 600_000 }: AdvanceOptions = {},
+): Promise<void> {
+  const isMet =
+    typeof condition === 'function' ? condition : async () => (await condition.count()) > 0;
+  if (!(await isClockHeld(page))) await holdClock(page);
+  let passed = 0;
+  const check = async (): Promise<boolean> => {
+    if (await isMet()) return true;
+    const ms = Math.min(step ?? Math.min(5_000, 250 + Math.round(passed / 4)), limit - passed);
+    if (ms > 0) await advance(page, ms);
+    passed += ms;
+    return await isMet();
+  };
+  const message = `advancing simulated time until ${String(condition)}`;
+  await expect.poll(check, { message, intervals, timeout: 120_000 }).toBe(true);
+}
+
+/** Returns how many prompts the console's shell has shown. */
+export const countPrompts = (page: Page): Promise<number> =>
+  page.evaluate(() => kubarium.prompts ?? 0);
+
+/** Waits until the shell is at its prompt and has shown at least so many. */
+export async function waitForPrompts(page: Page, count: number): Promise<void> {
+  await synchronize(page);
+  const isAtPrompt = (): Promise<boolean> =>
+    page.evaluate((least) => kubarium.world.isAtPrompt && (kubarium.prompts ?? -1) >= least, count);
+  if (await isClockHeld(page)) return await advanceUntil(page, isAtPrompt);
+  const message = 'waiting for the prompt (use startCommand for a command that keeps running)';
+  await expect.poll(isAtPrompt, { message, intervals }).toBe(true);
+}
