@@ -1,15 +1,15 @@
 /// <reference types="vitest/config" />
 /**
- * Lessons as modules: `lessons/ID/lesson.yaml` and `lessons/broken/ID.yaml` are a LessonModule each, with
- * `?solutions` its Solutions, and with `?list` what a list says of a broken cluster;
- * `lessons/courses/ID.yaml` is a Course. What is wrong in their files is told with its line, by the build and
- * on the page of the development server.
+ * Lessons as modules. `lessons/ID/lesson.yaml` and `lessons/broken/ID.yaml` are a LessonModule each; with
+ * `?solutions` its Solutions, with `?list` its CatalogueEntry, and with `?recap` its CheatSheetEntry.
+ * `lessons/courses/ID.yaml` is a Course. The build and the development server report errors with their lines.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import { readerOf } from '../src/cli/lesson/folder.ts';
-import type { BrokenEntry, LessonModule, Solutions } from '../src/lesson/course.ts';
+import { catalogueEntryOf, cheatSheetEntryOf } from '../src/lesson/catalogue-entry.ts';
+import type { LessonModule, Solutions } from '../src/lesson/course.ts';
 import {
   type LessonSource,
   type Problem,
@@ -19,15 +19,16 @@ import {
   readLesson,
 } from '../src/lesson/read/index.ts';
 
-const lessonFile = /^(.*\/lessons)\/([^/]+)\/lesson\.yaml(?:\?(solutions))?$/;
+const lessonFile = /^(.*\/lessons)\/([^/]+)\/lesson\.yaml(?:\?(list|recap|solutions))?$/;
 const courseFile = /^(.*\/lessons)\/courses\/([^/]+)\.yaml$/;
 
 const brokenFile = /^(.*\/lessons)\/broken\/([^/]+)\.yaml(?:\?(list|solutions))?$/;
 const all = [lessonFile, courseFile, brokenFile];
 
 const isLesson = (id: string): boolean => all.some((file) => file.test(id));
-/** It names all that there are. */
-const isList = (id: string): boolean => id.endsWith('/src/app/lessons.ts');
+/** Returns whether a module lists the lessons with a glob, and so changes when one is added. */
+const isList = (id: string): boolean =>
+  /\/src\/app\/(lessons|catalogue\/(entries|recaps))\.ts$/.test(id);
 
 export function lessons(): Plugin {
   return {
@@ -73,13 +74,6 @@ function onlyPart(
 
 const moduleOf = ({ lesson, words, par }: LessonSource): LessonModule => ({ lesson, words, par });
 
-/** What a list says of a broken cluster. */
-const entryOf = ({ lesson: { id, minutes }, words: { en, zh } }: LessonSource): BrokenEntry => ({
-  id,
-  minutes,
-  title: { en: en.title, zh: zh.title },
-});
-
 const solutionsOf = ({ proofs }: LessonSource): Solutions =>
   Object.values(proofs.solutions).map((solution) =>
     Object.fromEntries(
@@ -92,7 +86,8 @@ const solutionsOf = ({ proofs }: LessonSource): Solutions =>
 
 const parts: Readonly<Record<string, (source: LessonSource) => unknown>> = {
   module: moduleOf,
-  list: entryOf,
+  list: catalogueEntryOf,
+  recap: cheatSheetEntryOf,
   solutions: solutionsOf,
 };
 

@@ -2,6 +2,7 @@
   /** The page: the reader's column, bar, stage, timeline, dock; the inspector of what is selected. */
   import { flushSync, onMount } from 'svelte';
   import type { Action } from './actions.ts';
+  import Address from './Address.svelte';
   import { leaveInspector } from './areas.ts';
   import Bar from './Bar.svelte';
   import { shell } from './console/console.svelte.ts';
@@ -10,6 +11,7 @@
   import Icon from './Icon.svelte';
   import Keys from './Keys.svelte';
   import Notice from './Notice.svelte';
+  import { place } from './reader/place.svelte.ts';
   import Reader from './reader/Reader.svelte';
   import { hasColumn, hasTwoColumns, isNarrow } from './room.ts';
   import { isEmbedded } from './role.ts';
@@ -44,9 +46,6 @@
 
   // Before the effects of all that reads its colours from the page.
   $effect.pre(() => applySettings());
-  $effect(() => {
-    document.title = words.now.appName;
-  });
 
   onMount(() => void world.start());
 
@@ -119,7 +118,8 @@
   }
 </script>
 
-<Keys {actions} onescape={escape} ontype={bringConsole} />
+<Address />
+{#if place.page === undefined}<Keys {actions} onescape={escape} ontype={bringConsole} />{/if}
 <svelte:body
   ondragover={(event) => {
     event.preventDefault();

@@ -48,6 +48,9 @@
     </svg>
     {words.now.appName}
   </h1>
+  <a class="button" href="#lessons" title={words.now.catalogue}
+    ><Icon name="book" /><span class="word">{words.now.catalogue}</span></a
+  >
   <Popover
     label={words.now.session}
     text={words.now.session}
@@ -150,6 +153,9 @@
     fill: var(--paper);
     stroke: var(--ready);
     stroke-width: 1.7;
+  }
+  a {
+    text-decoration: none;
   }
   .space {
     flex: 1;

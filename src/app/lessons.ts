@@ -27,17 +27,21 @@ export function lessonAfter(id: string): Course['lessons'][number] | undefined {
   return all.find((_, at) => all[at - 1]?.id === id);
 }
 
+export const hasLesson = (id: string): boolean => loaderOf(modules, id) !== undefined;
+
 /** Rejects when there is no such lesson, or when it cannot be fetched. */
 export const loadLesson = (id: string): Promise<LessonModule> => loadFrom(modules, id);
 
 /** How its steps can be solved; rejects as `loadLesson` does. */
 export const loadSolutions = (id: string): Promise<Solutions> => loadFrom(solutions, id);
 
-async function loadFrom<Part>(
-  parts: Readonly<Record<string, () => Promise<Part>>>,
-  id: string,
-): Promise<Part> {
-  const load = parts[`../../lessons/${id}/lesson.yaml`] ?? parts[`../../lessons/broken/${id}.yaml`];
+type Loaders<Part> = Readonly<Record<string, () => Promise<Part>>>;
+
+const loaderOf = <Part>(parts: Loaders<Part>, id: string): (() => Promise<Part>) | undefined =>
+  parts[`../../lessons/${id}/lesson.yaml`] ?? parts[`../../lessons/broken/${id}.yaml`];
+
+async function loadFrom<Part>(parts: Loaders<Part>, id: string): Promise<Part> {
+  const load = loaderOf(parts, id);
   if (load === undefined) throw new Error(`there is no lesson "${id}"`);
   return await load();
 }

@@ -26,7 +26,7 @@ import { download } from './download.ts';
 import { IDLE } from './idle.ts';
 import { opening } from './opening.ts';
 import { afterFile, type Notice } from './notice.ts';
-import { fetchLesson } from './reader/fetch-lesson.ts';
+import { fetchLesson, missingLessonNotice } from './reader/fetch-lesson.ts';
 import { lessonInAddress, showInAddress } from './session/address.ts';
 import { checkSession, isRefusal, lessonOf } from './session/check.ts';
 import { isEmbedded, isGuest } from './role.ts';
@@ -143,10 +143,6 @@ class World {
         this.say(words.now.unwatched, 'good');
       },
     });
-    addEventListener('hashchange', () => {
-      const asked = lessonInAddress();
-      if (asked !== undefined && asked !== this.lessonId) void this.openLesson(asked);
-    });
   }
 
   #hearLine(isThere: boolean): void {
@@ -227,7 +223,7 @@ class World {
   async #openLesson(id: string, isAnew = false, taken?: SessionFile): Promise<boolean> {
     const found = await fetchLesson(id);
     if (found === undefined) {
-      this.say(words.now.noLesson, 'bad');
+      this.notice = await missingLessonNotice(id);
       return false;
     }
     const { lesson } = found;
@@ -310,7 +306,7 @@ class World {
       this.isOpening = false;
       this.lessonId = lessonId;
     }
-    showInAddress(this.lessonId);
+    showInAddress(this.lessonId, this.isOpen && this.lessonId !== lessonId);
     return refusal;
   }
 

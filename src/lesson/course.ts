@@ -1,7 +1,7 @@
 /** The order of lessons, and what a list of them needs to say. */
 import type { ToldObject } from '../world/session-file.ts';
-import type { Lesson } from './lesson.ts';
-import type { LessonWords } from './words.ts';
+import type { Difficulty, Lesson, LessonKind, Topic } from './lesson.ts';
+import type { LessonWords, Recap, Span, Term } from './words.ts';
 
 export interface Course {
   readonly id: string;
@@ -45,9 +45,35 @@ export interface LessonModule {
   readonly par: Readonly<Record<string, number>>;
 }
 
-/** What a list says of a broken cluster. */
-export interface BrokenEntry {
+export interface Bilingual<Text = string> {
+  readonly en: Text;
+  readonly zh: Text;
+}
+
+/** What the catalogue shows and searches of a lesson, a challenge, a demo or a sandbox. */
+export interface CatalogueEntry extends CourseEntry {
+  readonly kind: LessonKind;
+  readonly topic?: Topic;
+  readonly difficulty?: Difficulty;
+  readonly requires: readonly string[];
+  /** The ids of all its steps. */
+  readonly steps: readonly string[];
+  /** The ids of the steps that were added after its first edition. */
+  readonly addedSteps: readonly string[];
+  /** The names of the glossary terms that it introduces. */
+  readonly terms: readonly Bilingual[];
+  /** The commands of its recap. */
+  readonly commands: readonly { readonly command: string; readonly comment: Bilingual }[];
+}
+
+/** A lesson's part of the cheat sheet, in one language. */
+export interface CheatSheetPart {
+  readonly terms: readonly Term[];
+  readonly facts: readonly (readonly Span[])[];
+  readonly commands: Recap['commands'];
+  readonly links: readonly { readonly link: string; readonly href: string }[];
+}
+
+export interface CheatSheetEntry extends Bilingual<CheatSheetPart> {
   readonly id: string;
-  readonly minutes: number;
-  readonly title: { readonly en: string; readonly zh: string };
 }

@@ -12,7 +12,10 @@ import type { MachineView, Wait } from './machine-views.ts';
 export { nodeMonitorGracePeriodMs } from '../k8s/controllers/node-lifecycle/grace-period.ts';
 
 export type {
-  BrokenEntry,
+  Bilingual,
+  CatalogueEntry,
+  CheatSheetEntry,
+  CheatSheetPart,
   Course,
   LearnerAction,
   LessonModule,

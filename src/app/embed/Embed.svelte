@@ -7,6 +7,7 @@
   import type { Action } from '../actions.ts';
   import Icon from '../Icon.svelte';
   import { fetchLesson } from '../reader/fetch-lesson.ts';
+  import { closeCatalogue } from '../reader/place.svelte.ts';
   import { addressOfLesson } from '../session/address.ts';
   import { settings } from '../settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
@@ -65,6 +66,7 @@
           return `there is no lesson "${asked.lesson.slice(0, 60)}"`;
         }
         await world.openLesson(asked.lesson, asked.isAnew);
+        closeCatalogue();
         return undefined;
       case 'run':
         onact({ id: 'embed', text: asked.command, command: asked.command });

@@ -7,7 +7,7 @@
   import Cue from '../reader/Cue.svelte';
   import { lesson } from '../reader/lesson.svelte.ts';
   import Onward from '../reader/Onward.svelte';
-  import { place } from '../reader/place.svelte.ts';
+  import { showCatalogue } from '../reader/place.svelte.ts';
   import Said from '../reader/Said.svelte';
   import Steps from '../reader/Steps.svelte';
   import { addressOfHandout } from '../session/address.ts';
@@ -62,7 +62,7 @@
 
 <header class="head">
   <div class="row">
-    <button class="course" onclick={() => (place.isListing = true)}>{told.now.demo}</button>
+    <button class="course" onclick={() => showCatalogue('demos')}>{told.now.demo}</button>
     <a href={addressOfHandout(id, words.language)} target="_blank" rel="noopener"
       >{told.now.handout}</a
     >

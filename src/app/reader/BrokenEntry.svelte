@@ -1,13 +1,28 @@
 <script lang="ts">
-  /** The way to the broken clusters, below the lessons. */
-  import Icon from '../Icon.svelte';
+  /** A link to the challenges in the catalogue. */
   import { broken } from './broken-words.ts';
-  import Entry from './Entry.svelte';
-  import { place } from './place.svelte.ts';
 </script>
 
-<Entry
-  title={broken.now.broken}
-  about={broken.now.about}
-  onopen={() => (place.isListing = place.isBroken = true)}><Icon name="bolt" /></Entry
->
+<a href="#challenges"><b>{broken.now.broken}</b><span>{broken.now.about}</span></a>
+
+<style>
+  a {
+    display: grid;
+    gap: 2px;
+    padding: 13px 16px 14px;
+    border: 1px solid var(--hairline);
+    border-radius: 12px;
+    color: inherit;
+    text-decoration: none;
+  }
+  a:hover {
+    border-color: var(--rim);
+  }
+  b {
+    font-weight: 640;
+  }
+  span {
+    color: var(--quiet);
+    font-size: 14px;
+  }
+</style>

@@ -6,7 +6,7 @@
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
   import Below from './Below.svelte';
-  import { place } from './place.svelte.ts';
+  import { showCatalogue } from './place.svelte.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';
   import { suggestionForStuck } from './stuck.ts';
   import type { Suggestion } from './suggestions.ts';
@@ -74,7 +74,7 @@
 </div>
 <Below isLarge />
 <div class="foot">
-  <button class="button" onclick={() => (place.isListing = true)}>{said.now.lessons}</button>
+  <button class="button" onclick={() => showCatalogue()}>{said.now.lessons}</button>
 </div>
 
 <style>

@@ -5,16 +5,11 @@
   import Free from './Free.svelte';
   import Lesson from './Lesson.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import Lessons from './Lessons.svelte';
-  import { place } from './place.svelte.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 </script>
 
-{#if place.isListing && place.isBroken}
-  {#await import('./Broken.svelte') then { default: Broken }}<Broken />{/await}
-{:else if place.isListing}<Lessons />
-{:else if world.lessonId !== undefined && lesson.isDemo}
+{#if world.lessonId !== undefined && lesson.isDemo}
   {#await import('../present/Demo.svelte') then { default: Demo }}
     {#if world.lessonId !== undefined}<Demo id={world.lessonId} {onact} />{/if}
   {/await}

@@ -16,7 +16,7 @@
   import Hints from './Hints.svelte';
   import { lesson } from './lesson.svelte.ts';
   import Past from './Past.svelte';
-  import { place } from './place.svelte.ts';
+  import { showCatalogue } from './place.svelte.ts';
   import Onward from './Onward.svelte';
   import Prediction from './Prediction.svelte';
   import Show from './Show.svelte';
@@ -72,8 +72,7 @@
   });
 
   function list(): void {
-    place.isBroken = lesson.isBroken;
-    place.isListing = true;
+    showCatalogue(lesson.isBroken ? 'challenges' : 'lessons');
   }
 </script>
 

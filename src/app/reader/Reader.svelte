@@ -5,7 +5,6 @@
   import { settings } from '../settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
-  import { place } from './place.svelte.ts';
   import Welcome from './Welcome.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
@@ -21,7 +20,7 @@
   /** Somebody who has neither begun nor done anything. */
   const isNew = $derived.by(() => {
     void world.version;
-    if (world.lessonId !== undefined || settings.hasLookedAround || place.isListing) return false;
+    if (world.lessonId !== undefined || settings.hasLookedAround) return false;
     // Who asks for a world by its name has something in mind.
     if (new URLSearchParams(location.search).has('world')) return false;
     return !world.model.ticks.some(({ kind }) => kind === 'input' || kind === 'fault');

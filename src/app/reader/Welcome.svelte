@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What this is, in two sentences, and the way in. */
+  /** Greets a first-time visitor. Begin opens the first lesson of the path. */
   import { isServed } from '../served.ts';
   import { addressOfLesson } from '../session/address.ts';
   import { settings } from '../settings.svelte.ts';
@@ -20,7 +20,7 @@
   <h2>{words.now.welcome}</h2>
   <p>{words.now.welcomeWhat}</p>
   {#if isServed()}
-    <!-- The cluster of this page is others', too: a lesson is not held on it. -->
+    <!-- A served cluster is shared, so the lesson opens in a tab with a cluster of its own. -->
     {#await firstLesson() then lesson}
       <a class="big" href={addressOfLesson(lesson)} target="_blank" rel="noopener"
         >{words.now.begin}</a
@@ -31,9 +31,12 @@
       >{isBeginning ? words.now.loading : words.now.begin}</button
     >
   {/if}
-  <button class="around" onclick={() => (settings.hasLookedAround = true)}
-    >{words.now.lookAround}</button
-  >
+  <div class="others">
+    <a class="around" href="#lessons">{words.now.browseLessons}</a>
+    <button class="around" onclick={() => (settings.hasLookedAround = true)}
+      >{words.now.lookAround}</button
+    >
+  </div>
 </div>
 
 <style>
@@ -46,13 +49,18 @@
     font-size: 25px;
   }
   @media (max-width: 640px) {
-    /* Beside it is what folds the column away. */
+    /* Leaves room for the button that hides the lesson panel. */
     .welcome.body h2 {
       font-size: 19px;
     }
   }
+  .others {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+  }
   .around {
-    align-self: center;
+    text-decoration: none;
     padding: 6px 12px;
     color: var(--quiet);
     font-size: 14px;

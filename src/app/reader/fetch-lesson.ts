@@ -1,7 +1,9 @@
-/** Lessons come when they are opened: the first picture does without them. */
+/** Downloads a lesson when it is opened: the first load has none. */
 import type { LessonModule } from '../../worker/protocol.ts';
+import type { Notice } from '../notice.ts';
+import { words } from '../words/index.svelte.ts';
 
-/** Undefined when there is none of that name, and when it cannot be fetched. */
+/** Returns undefined if there is no such lesson, or if it cannot be downloaded. */
 export async function fetchLesson(id: string): Promise<LessonModule | undefined> {
   try {
     const { loadLesson } = await import('../lessons.ts');
@@ -11,6 +13,15 @@ export async function fetchLesson(id: string): Promise<LessonModule | undefined>
   }
 }
 
+/** Returns the message for a lesson that `fetchLesson` did not deliver. */
+export async function missingLessonNotice(id: string): Promise<Notice> {
+  const list = await import('../lessons.ts').catch(() => undefined);
+  if (list?.hasLesson(id) !== false) return { text: words.now.noLesson, kind: 'bad' };
+  const way = { text: words.now.browseLessons, go: () => void (location.hash = 'lessons') };
+  return { text: words.now.unknownLesson(id.slice(0, 60)), kind: 'bad', way };
+}
+
+/** Returns the id of the first lesson of the path. */
 export async function firstLesson(): Promise<string> {
   const { courses } = await import('../lessons.ts');
   return courses[0].lessons[0]?.id ?? '';

@@ -13,7 +13,7 @@ import type {
 import { words } from '../words/index.svelte.ts';
 import { world } from '../world.svelte.ts';
 import { finish } from './finished.svelte.ts';
-import { place } from './place.svelte.ts';
+import { showCatalogue } from './place.svelte.ts';
 
 /** Simulated ms: as near to the end as this is the end; while it plays, the page is a little behind. */
 const PRESENT_MS = 50;
@@ -191,7 +191,7 @@ class OpenLesson {
     if (!this.isSolved || this.isInPast || this.isAtEnd) return;
     const next = this.steps[this.at + 1];
     if (next !== undefined) return void world.move({ do: 'begin', step: next.id });
-    if (this.isBroken) place.isListing = place.isBroken = true;
+    if (this.isBroken) showCatalogue('challenges');
     else this.isAtEnd = true;
     finish(world.lessonId ?? '');
   }

@@ -1,33 +1,67 @@
-/** What the page's address opens beside the page: a session (`#s=…`), or a lesson (`#lesson=ID`). */
+/**
+ * The fragment of the page's address: a shared session (`#s=…`), a lesson (`#lesson=ID`), or a page of the
+ * catalogue (`#lessons`). Without one, the page shows the learner's own cluster.
+ */
+import { isEmbedded } from '../role.ts';
 
 const LESSON_MARK = '#lesson=';
+const CATALOGUE_PAGES = ['lessons', 'challenges', 'demos', 'cheat-sheet'] as const;
 
-export const lessonInAddress = (): string | undefined =>
-  location.hash.startsWith(LESSON_MARK)
-    ? decodeURIComponent(location.hash.slice(LESSON_MARK.length))
-    : undefined;
+/** `challenges` and `demos` are the page `lessons`, scrolled to that section. */
+export type CataloguePage = (typeof CATALOGUE_PAGES)[number];
 
-/** Whoever copies the address, or reloads, comes to the lesson that is open. */
-export function showInAddress(lesson: string | undefined): void {
-  const fragment = lesson === undefined ? '' : LESSON_MARK + lesson;
-  if (location.hash !== fragment) {
-    history.replaceState(null, '', location.pathname + location.search + fragment);
+export const cataloguePageInAddress = (): CataloguePage | undefined =>
+  CATALOGUE_PAGES.find((page) => location.hash === `#${page}`);
+
+export function lessonInAddress(): string | undefined {
+  if (!location.hash.startsWith(LESSON_MARK)) return undefined;
+  const id = location.hash.slice(LESSON_MARK.length);
+  try {
+    return decodeURIComponent(id);
+  } catch {
+    // A malformed escape: it is reported like any other unknown id.
+    return id;
   }
 }
 
+/** Returns the fragment of a lesson, or the empty one of the learner's own cluster. */
+export const fragmentOf = (lesson: string | undefined): string =>
+  lesson === undefined ? '' : LESSON_MARK + lesson;
+
+/** Changes the fragment without a `hashchange` event. An embedded page adds no history entries. */
+export function setFragment(fragment: string, isNewEntry: boolean): void {
+  if (location.hash === fragment) return;
+  const address = location.pathname + location.search + fragment;
+  history[isNewEntry && !isEmbedded() ? 'pushState' : 'replaceState'](null, '', address);
+}
+
+let holds = 0;
+
+/** Stops `showInAddress` while `work` runs, so that a slow opening cannot overwrite a newer address. */
+export async function holdAddress(work: Promise<void>): Promise<void> {
+  holds += 1;
+  await work.finally(() => (holds -= 1));
+}
+
+/** Puts the open lesson in the address bar, unless the catalogue is shown. */
+export function showInAddress(lesson: string | undefined, isNewEntry = false): void {
+  if (holds > 0 || cataloguePageInAddress() !== undefined) return;
+  setFragment(fragmentOf(lesson), isNewEntry);
+}
+
 /**
- * The page with a cluster of its own, also where this one shows a cluster that others use, too: who
- * serves that gives the shared page at the folder's address, and the page as it is under its name.
+ * Returns the address of a lesson. `kubarium serve` has the shared cluster at the folder's address and the
+ * ordinary page at `index.html`: a lesson needs the ordinary one.
  */
 export function addressOfLesson(lesson: string): string {
   const query = new URLSearchParams(location.search);
-  const isShared = query.has('served');
+  if (!query.has('served')) return fragmentOf(lesson);
   query.delete('served');
-  const page = isShared ? location.pathname.replace(/[^/]*$/, 'index.html') : location.pathname;
+  const page = location.pathname.replace(/[^/]*$/, 'index.html');
   const asked = query.toString();
-  return page + (asked === '' ? '' : `?${asked}`) + LESSON_MARK + lesson;
+  return page + (asked === '' ? '' : `?${asked}`) + fragmentOf(lesson);
 }
 
-/** The sheet of a lesson, to be printed. */
+/** Returns the address of a lesson's printable handout. */
 export const addressOfHandout = (lesson: string, language: string): string =>
-  `${location.pathname}?handout&lang=${language}${LESSON_MARK}${lesson}`;
+  `${location.pathname}?handout&lang=${language}${fragmentOf(lesson)}`;

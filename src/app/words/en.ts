@@ -12,12 +12,15 @@ export const en = {
   readerShow: 'Show the column',
   readerUp: 'Pull the lesson up or down',
   readerBack: 'Back to the lesson',
-  welcome: 'A whole cluster, and nothing to lose',
+  welcome: 'Learn Kubernetes by using it',
   welcomeWhat:
-    'Kubernetes runs in this tab, on three simulated computers that work as one. Start a program on them, break things, and watch the cluster heal itself.',
+    'This page simulates a whole Kubernetes cluster. You type real commands and watch what the cluster does. There is nothing to install, and you need no experience.',
   begin: 'Begin',
   lookAround: 'Just look around',
-  noLesson: 'This lesson could not be opened. Your own session is untouched.',
+  catalogue: 'Lessons',
+  browseLessons: 'See all lessons',
+  noLesson: 'The lesson could not be downloaded. Check your connection and reload the page.',
+  unknownLesson: (id: string) => `There is no lesson “${id}”. Check the address.`,
   // Bar
   worldThreeNodes: 'Three nodes',
   worldThreeNodesFor: 'A finished cluster with room to break things',

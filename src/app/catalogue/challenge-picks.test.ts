@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { ofTheDay, surprise } from './broken.ts';
+import { ofTheDay, surprise } from './challenge-picks.ts';
 
 const all = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ id }));
 const never = (): boolean => false;
 
-it('gives each once before any comes again, the same at every hour of a day', () => {
+it('the challenge of the day repeats only after all others, and is the same all day', () => {
   // Day 20,440 since 1970 is where a round of five begins.
   const days = Array.from({ length: 10 }, (_, i) => new Date(2025, 11, 18 + i, i, 30));
   const ids = days.map((day) => ofTheDay(all, day)?.id);
@@ -14,10 +14,10 @@ it('gives each once before any comes again, the same at every hour of a day', ()
   expect(ofTheDay(all, new Date(2025, 11, 18, 23, 59))?.id).toBe(ids[0]);
 });
 
-it('surprises with what is not mended, and not with what is open', () => {
-  const isMended = (id: string): boolean => id !== 'b' && id !== 'd';
-  expect(surprise(all, isMended, undefined, 0.9)?.id).toBe('d');
-  expect(surprise(all, isMended, 'd', 0.9)?.id).toBe('b');
+it('Surprise me picks an unsolved challenge, not the current one', () => {
+  const isSolved = (id: string): boolean => id !== 'b' && id !== 'd';
+  expect(surprise(all, isSolved, undefined, 0.9)?.id).toBe('d');
+  expect(surprise(all, isSolved, 'd', 0.9)?.id).toBe('b');
   expect(surprise(all, () => true, 'e', 0.99)?.id).toBe('d');
   expect(surprise(all, never, undefined, 0)?.id).toBe('a');
 });

@@ -1,0 +1,36 @@
+<script lang="ts">
+  /** Follows the address bar, sets the document's title, and loads the catalogue when it is asked for. */
+  import type { LessonModule } from '../worker/protocol.ts';
+  import { fetchLesson } from './reader/fetch-lesson.ts';
+  import { closeCatalogue, followAddress, place } from './reader/place.svelte.ts';
+  import { words } from './words/index.svelte.ts';
+  import { world } from './world.svelte.ts';
+
+  let open = $state.raw<LessonModule | undefined>();
+
+  $effect(() => {
+    const id = world.lessonId;
+    open = undefined;
+    if (id === undefined) return;
+    void fetchLesson(id).then((found) => id === world.lessonId && (open = found));
+  });
+  $effect(() => {
+    // The catalogue sets its own title.
+    if (place.page !== undefined) return;
+    const title = open?.words[words.language].title;
+    document.title = (title === undefined ? '' : `${title} · `) + words.now.appName;
+  });
+
+  /** F9 must not advance a lesson that the catalogue covers. */
+  function guard(event: KeyboardEvent): void {
+    if (place.page !== undefined && event.key === 'F9') event.stopImmediatePropagation();
+  }
+</script>
+
+<svelte:window onhashchange={() => void followAddress()} onkeydowncapture={guard} />
+
+{#if place.page !== undefined}
+  {#await import('./catalogue/Catalogue.svelte').catch(closeCatalogue) then loaded}
+    {#if loaded}<loaded.default />{/if}
+  {/await}
+{/if}

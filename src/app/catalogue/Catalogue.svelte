@@ -1,0 +1,137 @@
+<script lang="ts">
+  /** The catalogue and the cheat sheet: a full page that covers the session, which keeps running. */
+  import { onMount } from 'svelte';
+  import Icon from '../Icon.svelte';
+  import { closeCatalogue, place } from '../reader/place.svelte.ts';
+  import { isEmbedded } from '../role.ts';
+  import { settings } from '../settings.svelte.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../world.svelte.ts';
+  import './catalogue.css';
+  import Lessons from './Lessons.svelte';
+  import { text } from './words.ts';
+
+  const opener = document.activeElement;
+  const isSheet = $derived(place.page === 'cheat-sheet');
+  const name = $derived(isSheet ? text.now.cheatSheet : text.now.catalogue);
+  const back = $derived(
+    world.lessonId === undefined ? text.now.backToCluster : text.now.backToLesson,
+  );
+  const isDark = $derived(settings.theme === 'abyss');
+
+  $effect(() => {
+    if (place.page !== undefined) document.title = `${name} · ${words.now.appName}`;
+  });
+
+  onMount(() => {
+    const covered = document.querySelector('#app > .page');
+    covered?.setAttribute('inert', '');
+    document.documentElement.classList.add('has-catalogue');
+    return () => {
+      covered?.removeAttribute('inert');
+      document.documentElement.classList.remove('has-catalogue');
+      if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+    };
+  });
+
+  function press(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || event.defaultPrevented || event.isComposing) return;
+    event.preventDefault();
+    closeCatalogue();
+  }
+</script>
+
+<svelte:window onkeydown={press} />
+
+<div class="catalogue">
+  <header class="screen-only">
+    <button
+      class="button back"
+      aria-label={back}
+      aria-keyshortcuts="Escape"
+      onclick={closeCatalogue}
+    >
+      <Icon name="left" /><span>{back}</span>
+    </button>
+    <nav aria-label={text.now.pages}>
+      <a href="#lessons" aria-current={isSheet ? undefined : 'page'}>{text.now.catalogue}</a>
+      <a href="#cheat-sheet" aria-current={isSheet ? 'page' : undefined}>{text.now.cheatSheet}</a>
+    </nav>
+    <!-- The page around an embedded one chooses the language and the theme. -->
+    {#if !isEmbedded()}
+      <div class="settings">
+        <button
+          class="button"
+          lang={settings.language === 'en' ? 'zh' : 'en'}
+          aria-label={words.now.languageLabel}
+          onclick={() => (settings.language = settings.language === 'en' ? 'zh' : 'en')}
+          >{words.now.language}</button
+        >
+        <button
+          class="button"
+          aria-label={isDark ? words.now.themeToChart : words.now.themeToAbyss}
+          onclick={() => (settings.theme = isDark ? 'chart' : 'abyss')}
+          ><Icon name={isDark ? 'sun' : 'moon'} /></button
+        >
+      </div>
+    {/if}
+  </header>
+  {#if isSheet}
+    {#await import('./CheatSheet.svelte') then { default: CheatSheet }}<CheatSheet />
+    {:catch}<main><p class="empty" role="alert">{text.now.sheetFailed}</p></main>{/await}
+  {:else}<Lessons />{/if}
+</div>
+
+<style>
+  header {
+    display: grid;
+    flex: none;
+    grid-template-columns: 1fr auto 1fr;
+    align-items: center;
+    height: 44px;
+    padding: 0 var(--s2);
+    border-bottom: 1px solid var(--hairline);
+  }
+  .back {
+    justify-self: start;
+    color: var(--ink);
+  }
+  nav {
+    display: flex;
+    align-self: stretch;
+    gap: 4px;
+  }
+  a {
+    display: flex;
+    align-items: center;
+    margin-bottom: -1px;
+    padding: 2px 12px 0;
+    border-bottom: 2px solid transparent;
+    outline-offset: -4px;
+    color: var(--quiet);
+    font-size: 14px;
+    font-weight: 560;
+    text-decoration: none;
+  }
+  a:hover {
+    color: var(--ink);
+  }
+  a[aria-current] {
+    border-color: var(--accent);
+    color: var(--ink);
+  }
+  .settings {
+    display: flex;
+    justify-self: end;
+    gap: 2px;
+  }
+  @media (max-width: 640px) {
+    .back {
+      width: 40px;
+      height: 40px;
+    }
+    .back span {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,95 @@
+<script lang="ts">
+  /** The page `#cheat-sheet`: the recaps of the lessons that the learner has finished. */
+  import { onMount } from 'svelte';
+  import { showCatalogue } from '../reader/place.svelte.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { assembleSheet } from './cheat-sheet.ts';
+  import Continue from './Continue.svelte';
+  import { contents } from './entries.ts';
+  import Glyph from './Glyph.svelte';
+  import { parseQuery } from './match.ts';
+  import { recaps } from './recaps.ts';
+  import SearchField from './SearchField.svelte';
+  import SheetSection from './SheetSection.svelte';
+  import { clearFilters, learner } from './state.svelte.ts';
+  import { text } from './words.ts';
+
+  const all = contents.path.flatMap(({ id }) => recaps.get(id) ?? []);
+
+  let main: HTMLElement;
+  let typed = $state('');
+
+  const earned = $derived(all.filter(({ id }) => learner.isFinished(id)));
+  const query = $derived(parseQuery(typed));
+  const sections = $derived(assembleSheet(earned, query, words.language));
+
+  function searchCatalogue(): void {
+    clearFilters(typed);
+    showCatalogue();
+  }
+
+  onMount(() => main.focus());
+</script>
+
+<main tabindex="-1" bind:this={main}>
+  <div class="hero">
+    <div class="columns">
+      <h1>{text.now.cheatSheet}</h1>
+      <p>{text.now.sheetIntro(earned.length, all.length)}</p>
+      {#if earned.length > 0}
+        <div class="tools screen-only">
+          <SearchField
+            bind:value={typed}
+            label={text.now.sheetSearch}
+            placeholder={text.now.sheetSearchExample}
+          />
+          <button class="action" onclick={() => print()}>
+            <Glyph name="print" />{text.now.print}
+          </button>
+        </div>
+      {/if}
+    </div>
+  </div>
+  <p class="unseen" role="status">
+    {query.length > 0 ? text.now.sheetResults(sections.length) : ''}
+  </p>
+  <div class="columns sheet">
+    {#each sections as section (section.id)}<SheetSection {section} {query} />
+    {:else}
+      <div class="empty">
+        {#if earned.length === 0}
+          <h2>{text.now.sheetEmpty}</h2>
+          <p>{text.now.sheetEmptyHelp}</p>
+        {:else}
+          <h2>{text.now.noResults}</h2>
+          <p>{text.now.sheetNoResults}</p>
+          <button class="action" onclick={searchCatalogue}>{text.now.searchCatalogue}</button>
+        {/if}
+      </div>
+    {/each}
+    {#if query.length === 0 && earned.length < all.length}
+      <div class="screen-only"><Continue /></div>
+    {/if}
+  </div>
+</main>
+
+<style>
+  .tools {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 8px;
+    margin-top: 20px;
+  }
+  .tools .action {
+    height: 46px;
+    border-radius: 12px;
+  }
+  .sheet {
+    padding-block: 32px 96px;
+  }
+  @media print {
+    .sheet {
+      padding-block: 12px 0;
+    }
+  }
+</style>

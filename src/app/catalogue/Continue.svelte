@@ -1,0 +1,46 @@
+<script lang="ts">
+  /** The card that says where to start or continue on the path. */
+  import { words } from '../words/index.svelte.ts';
+  import { contents } from './entries.ts';
+  import Feature from './Feature.svelte';
+  import Glyph from './Glyph.svelte';
+  import { nextLesson, type Status, statusOf } from './path.ts';
+  import { learner, linkTo } from './state.svelte.ts';
+  import { text } from './words.ts';
+
+  const entry = $derived(nextLesson(contents.path, learner));
+  const isFirstVisit = $derived(contents.path.every((one) => statusOf(one, learner).is === 'new'));
+
+  function noteOn(id: string, status: Status, steps: number): string {
+    const course = contents.courses.find(({ lessons }) => lessons.some((one) => one.id === id));
+    const ids = course?.lessons.map((one) => one.id) ?? [];
+    const parts = [
+      course?.title[words.language],
+      text.now.lessonOf(ids.indexOf(id) + 1, ids.length),
+    ];
+    if (status.is === 'finished') parts.push(text.now.newSteps(status.newSteps));
+    if (status.is === 'started' && status.stepsDone > 0) {
+      parts.push(text.now.stepsDone(status.stepsDone, steps));
+    }
+    return parts.join(' · ');
+  }
+</script>
+
+{#if entry}
+  {@const status = statusOf(entry, learner)}
+  <Feature
+    {entry}
+    label={isFirstVisit ? text.now.startHere : text.now.continueHere}
+    note={noteOn(entry.id, status, entry.steps.length)}
+  >
+    <a class="action primary" {...linkTo(entry.id)}>
+      {status.is === 'new' ? text.now.start : text.now.resume}<Glyph name="arrow" />
+    </a>
+  </Feature>
+{:else}
+  <div class="empty">
+    <h2>{text.now.allFinished}</h2>
+    <p>{text.now.allFinishedHelp}</p>
+    <a class="action" href="#cheat-sheet">{text.now.cheatSheet}</a>
+  </div>
+{/if}

@@ -1,0 +1,142 @@
+<script lang="ts" module>
+  import { contents } from './entries.ts';
+  import { indexEntries, search, type SearchIndex } from './search.ts';
+  import { text, topicNames } from './words.ts';
+
+  const entries = [contents.path, contents.challenges, contents.demos, contents.sandboxes].flat();
+  /** Built for the first search. */
+  let index: SearchIndex | undefined;
+  /** Where the page was scrolled to when it was left. */
+  let scrollTop = 0;
+</script>
+
+<script lang="ts">
+  /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
+  import { onMount, tick, untrack } from 'svelte';
+  import { place } from '../reader/place.svelte.ts';
+  import { words } from '../words/index.svelte.ts';
+  import Browse from './Browse.svelte';
+  import Contents from './Contents.svelte';
+  import Filters from './Filters.svelte';
+  import { parseQuery } from './match.ts';
+  import Results from './Results.svelte';
+  import SearchField from './SearchField.svelte';
+  import { clearFilters, filters } from './state.svelte.ts';
+
+  /** Pixels below the top of the page at which a section becomes the current one. */
+  const READING_LINE = 160;
+
+  let main: HTMLElement;
+  let current = $state<string | undefined>();
+
+  const query = $derived(parseQuery(filters.query));
+  const isFiltered = $derived(query.length > 0 || Boolean(filters.topic ?? filters.difficulty));
+  const found = $derived(
+    isFiltered ? search((index ??= indexEntries(entries, topicNames)), query, words.language) : [],
+  );
+  const results = $derived(
+    found.filter(
+      ({ entry }) =>
+        (filters.topic ?? entry.topic) === entry.topic &&
+        (filters.difficulty ?? entry.difficulty) === entry.difficulty,
+    ),
+  );
+
+  async function jump(id: string): Promise<void> {
+    clearFilters();
+    await tick();
+    const section = document.getElementById(`catalogue-${id}`);
+    section?.scrollIntoView();
+    section?.querySelector('h2')?.focus({ preventScroll: true });
+  }
+
+  function track(): void {
+    scrollTop = main.scrollTop;
+    const sections = [...main.querySelectorAll<HTMLElement>('[data-section]')];
+    const passed = sections.findLast((one) => one.getBoundingClientRect().top < READING_LINE);
+    current = passed?.dataset['section'];
+  }
+
+  onMount(() => {
+    // Back from a lesson returns to the same place in the list; a link opens the top.
+    if (history.state?.isCatalogueSeen === true) main.scrollTop = scrollTop;
+    history.replaceState({ isCatalogueSeen: true }, '');
+    main.focus({ preventScroll: true });
+  });
+  $effect(() => {
+    const { page } = place;
+    if (page === 'challenges' || page === 'demos') untrack(() => void jump(page));
+  });
+</script>
+
+<main tabindex="-1" bind:this={main} onscroll={track}>
+  <div class="hero">
+    <div class="columns">
+      <div class="intro">
+        <h1>{text.now.heading}</h1>
+        <p>{text.now.intro(contents.path.length, contents.challenges.length)}</p>
+      </div>
+      <div class="tools">
+        <SearchField
+          bind:value={filters.query}
+          label={text.now.search}
+          placeholder={text.now.searchExample}
+        />
+        <Filters {entries} />
+      </div>
+    </div>
+  </div>
+  <p class="unseen" role="status">{isFiltered ? text.now.results(results.length) : ''}</p>
+  <div class="columns listing">
+    <Contents current={isFiltered ? undefined : current} onjump={(id) => void jump(id)} />
+    <div class="sections">
+      {#if isFiltered}<Results {results} unfiltered={found.length} {query} />{:else}<Browse />{/if}
+    </div>
+  </div>
+</main>
+
+<style>
+  .columns {
+    display: grid;
+    grid-template-columns: 232px minmax(0, 1fr);
+    align-items: start;
+    gap: 0 40px;
+  }
+  .intro {
+    grid-column: 1 / -1;
+    margin-bottom: 20px;
+  }
+  .tools {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
+  }
+  .tools > :global([role='search']) {
+    margin-bottom: 4px;
+  }
+  .listing {
+    padding-block: 32px 96px;
+  }
+  .sections {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 40px;
+  }
+  @media (max-width: 1100px) {
+    .columns {
+      grid-template-columns: 200px minmax(0, 1fr);
+      column-gap: 28px;
+    }
+  }
+  @media (max-width: 860px) {
+    .listing {
+      display: block;
+      padding-top: 0;
+    }
+    .sections {
+      gap: 32px;
+      margin-top: 20px;
+    }
+  }
+</style>

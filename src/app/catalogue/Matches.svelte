@@ -1,0 +1,46 @@
+<script lang="ts">
+  /** Why a search found an entry: the terms, commands and texts of the other language that matched. */
+  import Marked from './Marked.svelte';
+  import type { QueryWord } from './match.ts';
+  import type { Match } from './search.ts';
+  import { text } from './words.ts';
+
+  let { matches, query }: { matches: readonly Match[]; query: readonly QueryWord[] } = $props();
+</script>
+
+<dl>
+  {#each matches as match, at (at)}
+    <dt>{text.now.matchedIn[match.in]}</dt>
+    <dd lang={match.language === 'zh' ? 'zh-CN' : 'en'}>
+      {#if match.in === 'command'}<code><Marked text={match.text} {query} isCommand /></code>
+      {:else}<Marked text={match.text} {query} />{/if}
+      {#if match.note}<span><Marked text={match.note} {query} /></span>{/if}
+    </dd>
+  {/each}
+</dl>
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    align-items: baseline;
+    gap: 3px 12px;
+    margin: 8px 0 6px;
+    padding-left: 12px;
+    border-left: 2px solid var(--hairline);
+    font-size: var(--type);
+  }
+  dt {
+    min-width: 4.9em;
+    color: var(--quiet);
+    font-size: var(--type-small);
+  }
+  dd {
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+  span {
+    margin-left: 8px;
+    color: var(--quiet);
+  }
+</style>

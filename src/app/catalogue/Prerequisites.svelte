@@ -1,0 +1,61 @@
+<script lang="ts">
+  /** Links to the lessons that an entry builds on, each marked as finished or not. Nothing is locked. */
+  import Icon from '../Icon.svelte';
+  import { words } from '../words/index.svelte.ts';
+  import { contents } from './entries.ts';
+  import Glyph from './Glyph.svelte';
+  import { learner, linkTo } from './state.svelte.ts';
+  import { text } from './words.ts';
+
+  let { ids }: { ids: readonly string[] } = $props();
+
+  const required = $derived(ids.flatMap((id) => contents.byId.get(id) ?? []));
+</script>
+
+{#if required.length > 0}
+  <span class="requires">
+    <span class="label">{text.now.requires}</span>
+    {#each required as { id, title } (id)}
+      {@const isDone = learner.isFinished(id)}
+      {@const name = `${title[words.language]} (${isDone ? text.now.finished : text.now.notFinished})`}
+      <a {...linkTo(id)} class:done={isDone} title={name} aria-label="{text.now.requires}: {name}">
+        {#if isDone}<Icon name="tick" />{:else}<Glyph name="ring" />{/if}
+        <!-- The subject is enough here: "Services" for "Services: one stable address". -->
+        <span>{title[words.language].split(/: |：/)[0]}</span>
+      </a>
+    {/each}
+  </span>
+{/if}
+
+<style>
+  .requires {
+    display: inline-flex;
+    flex-wrap: wrap;
+    gap: 0 6px;
+    min-width: 0;
+    color: var(--quiet);
+    font-size: var(--type-small);
+  }
+  a {
+    position: relative;
+    display: inline-flex;
+    align-items: center;
+    gap: 2px;
+    max-width: 100%;
+    color: inherit;
+    text-decoration-color: var(--rim);
+    text-underline-offset: 3px;
+  }
+  a span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  a:hover {
+    color: var(--accent);
+    text-decoration-color: currentColor;
+  }
+  .done :global(svg) {
+    color: var(--ready);
+  }
+</style>

@@ -1,0 +1,63 @@
+<script lang="ts">
+  /** Exports, imports and resets the learner's progress. */
+  import { download } from '../download.ts';
+  import { textOf } from '../files.ts';
+  import { progress } from '../reader/progress.svelte.ts';
+  import { resetAll, resetLesson } from '../reader/resets.ts';
+  import { world } from '../world.svelte.ts';
+  import { text } from './words.ts';
+
+  let input: HTMLInputElement;
+
+  async function importFile(): Promise<void> {
+    const file = input.files?.[0];
+    input.value = '';
+    if (file === undefined) return;
+    const content = await textOf(file);
+    if (content === undefined) return;
+    const { savedJson } = await import('../../worker/saved.ts');
+    const found = savedJson(content);
+    const isOurs = 'value' in found && progress.import(found.value);
+    world.say(isOurs ? text.now.imported : text.now.notProgress, isOurs ? 'good' : 'bad');
+  }
+</script>
+
+<div class="progress">
+  <div>
+    <p>{text.now.progressAbout}</p>
+    <button class="action" onclick={() => download('kubarium-progress.json', progress.export())}>
+      {text.now.exportProgress}
+    </button>
+    <button class="action" onclick={() => input.click()}>{text.now.importProgress}</button>
+    <input
+      type="file"
+      accept=".json,application/json"
+      hidden
+      aria-label={text.now.importProgress}
+      bind:this={input}
+      onchange={() => void importFile()}
+    />
+  </div>
+  <div>
+    <p>{text.now.resetAbout}</p>
+    {#if world.lessonId !== undefined}
+      <button class="action" onclick={() => void resetLesson()}>{text.now.resetLesson}</button>
+    {/if}
+    <button class="action" onclick={() => void resetAll()}>{text.now.resetAll}</button>
+  </div>
+</div>
+
+<style>
+  .progress {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
+    gap: 24px 32px;
+  }
+  p {
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  button {
+    margin: 12px 4px 0 0;
+  }
+</style>

@@ -1,0 +1,11 @@
+/** Everything that the catalogue lists. Only the catalogue downloads this. */
+import type { CatalogueEntry } from '../../worker/protocol.ts';
+import { courses } from '../lessons.ts';
+import { arrange } from './path.ts';
+
+const files = import.meta.glob<CatalogueEntry>(
+  ['../../../lessons/*/lesson.yaml', '../../../lessons/broken/*.yaml', '!**/shared.yaml'],
+  { eager: true, import: 'default', query: '?list' },
+);
+
+export const contents = arrange(courses, Object.values(files));

@@ -1,0 +1,43 @@
+/** What the catalogue remembers between visits, and how it opens a lesson. */
+import type { Difficulty, Topic } from '../../worker/protocol.ts';
+import { isFinished } from '../reader/finished.svelte.ts';
+import { goToLesson } from '../reader/place.svelte.ts';
+import { progress } from '../reader/progress.svelte.ts';
+import { isServed } from '../served.ts';
+import { addressOfLesson } from '../session/address.ts';
+import { world } from '../world.svelte.ts';
+import type { Learner } from './path.ts';
+
+interface Filters {
+  query: string;
+  topic: Topic | undefined;
+  difficulty: Difficulty | undefined;
+}
+
+/** Kept while a lesson is open, so that Back returns to the same results. */
+export const filters: Filters = $state({ query: '', topic: undefined, difficulty: undefined });
+
+export function clearFilters(query = ''): void {
+  Object.assign(filters, { query, topic: undefined, difficulty: undefined });
+}
+
+export const learner: Learner = {
+  isFinished,
+  stepsOf: (id) => progress.stepsOf(id),
+  get open() {
+    return world.lessonId;
+  },
+};
+
+/** Returns the attributes of a link to a lesson. A served cluster is shared, so there it opens a new tab. */
+export const linkTo = (id: string): { href: string; target?: string; rel?: string } => ({
+  href: addressOfLesson(id),
+  ...(isServed() && { target: '_blank', rel: 'noopener' }),
+});
+
+/** Opens a lesson from a button. A finished one starts again with a new cluster, and stays finished. */
+export async function play(id: string): Promise<void> {
+  if (isServed()) return void window.open(addressOfLesson(id), '_blank', 'noopener');
+  if (isFinished(id)) await world.openLesson(id, true);
+  goToLesson(id);
+}
