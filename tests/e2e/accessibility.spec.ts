@@ -38,12 +38,10 @@ test('nothing keeps anybody out of the page, a lesson, the lists, the editor', a
   await reader.getByRole('button', { name: 'Begin' }).click();
   await expect(reader.getByRole('button', { name: 'A web server that works' })).toBeVisible();
   await look('lesson');
-  await reader.getByRole('button', { name: /^A cluster that heals itself/ }).click();
-  await expect(reader.getByRole('button', { name: /first Pod/ })).toBeVisible();
-  await look('lessons');
-  await reader.getByRole('button', { name: /Broken clusters/ }).click();
-  await expect(reader.getByRole('button', { name: 'Surprise me' })).toBeVisible();
-  await look('broken clusters');
+  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Surprise me' })).toBeVisible();
+  await look('catalogue');
+  await page.keyboard.press('Escape');
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.monaco-editor').first()).toBeVisible();
   await look('editor');

@@ -1,18 +1,23 @@
-/** A broken cluster, from the list to the tick behind it. That each can be mended is proven elsewhere. */
+/** A challenge, from its address to its tick in the catalogue. tests/lessons proves that each can be solved. */
 import { expect, test } from '@playwright/test';
-import { complaints, run, setSpeed } from './page.ts';
+import { advanceUntil, complaints, run } from './page.ts';
 
-test('one opens a broken cluster, mends it, and finds it ticked off', async ({ page }) => {
+test('a solved challenge is ticked in the catalogue, and Surprise me opens another', async ({
+  page,
+}) => {
   const heard = complaints(page);
   await page.goto('./?lang=en#lesson=never-heard-of-it');
-  const goal = page.locator('.reader .body ul li');
-  await expect(goal).toHaveText(/web runs nginx/);
-  await setSpeed(page, '10');
+  await expect(page.locator('.reader').getByRole('listitem').getByText(/nginx/)).toBeVisible();
   await run(page, 'kubectl set image deployment/web ngnix=nginx:1.27');
-  await page.getByRole('button', { name: 'More broken clusters' }).click();
-  await expect(page.getByText(/^1 of \d+ mended$/)).toBeVisible();
-  await expect(page.getByRole('button', { name: /^Never heard of it ?\(mended\)/ })).toBeVisible();
+  const more = page.getByRole('button', { name: 'More challenges' });
+  await advanceUntil(page, more);
+  await more.click();
+  await expect(page.getByText(/^1 of \d+ solved$/)).toBeInViewport();
+  const entry = page.locator('li.entry:has(a.title[href="#lesson=never-heard-of-it"])');
+  await expect(entry).toContainText('Solved');
+  await expect(entry).not.toContainText('In progress');
   await page.getByRole('button', { name: 'Surprise me' }).click();
-  await expect(page.getByRole('heading', { level: 2 })).not.toHaveText(/Never heard|clusters/);
+  await expect(page).toHaveURL(/#lesson=(?!never-heard-of-it)/);
+  await expect(page.locator('.reader').getByRole('button', { name: 'Hint' })).toBeVisible();
   expect(heard).toEqual([]);
 });

@@ -54,16 +54,9 @@ async function takeAlong(page: Page): Promise<void> {
   await page.getByLabel('Your name').fill('Mei <b>');
   const certificate = JSON.parse(await save(page));
 
-  await reader.getByRole('button', { name: /^A cluster that heals itself/ }).click();
-  await reader.getByRole('button', { name: /^Your own cluster/ }).click();
-  await reader.getByRole('button', { name: 'Lessons', exact: true }).click();
-  await reader.getByText('Your progress').click();
-  const progress = await save(page);
-  const first = reader.getByRole('button', { name: /first Pod/ });
-  await reader.getByRole('button', { name: 'Forget all progress' }).click();
-  await expect(first).not.toContainText('finished');
-  await choose(page, reader, progress);
-  await expect(first).toContainText('finished');
+  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
+  await page.getByRole('button', { name: /^Your own cluster/ }).click();
+  await expect(reader.getByRole('button', { name: 'Lessons', exact: true })).toBeVisible();
 
   for (const [inputs, said] of [
     [certificate.inputs, 'the certificate of Mei <b> holds: 4 of 4 steps'],

@@ -48,10 +48,10 @@ test('a lesson leaves the own cluster as it is, and one comes back to it', async
   await expect(onStage(page, /^Deployment mine/)).toBeAttached();
   const reader = page.getByRole('region', { name: 'Lesson' });
   await reader.getByRole('button', { name: 'Lessons' }).click();
-  await reader.getByRole('button', { name: /first Pod/ }).click();
+  await page.locator('a.title[href="#lesson=your-first-pod"]').click();
   await expect(reader.getByText('Goals', { exact: true })).toBeVisible();
   await expect(onStage(page, /^Deployment mine/)).toHaveCount(0);
-  await reader.getByRole('button', { name: /^A cluster that heals itself/ }).click();
-  await reader.getByRole('button', { name: /^Your own cluster/ }).click();
+  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
+  await page.getByRole('button', { name: /^Your own cluster/ }).click();
   await expect(onStage(page, /^Deployment mine/)).toBeAttached();
 });

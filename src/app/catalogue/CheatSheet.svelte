@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The page `#cheat-sheet`: the recaps of the lessons that the learner has finished. */
-  import { onMount } from 'svelte';
+  import { onMount, tick } from 'svelte';
   import { showCatalogue } from '../reader/place.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { assembleSheet } from './cheat-sheet.ts';
@@ -23,9 +23,11 @@
   const query = $derived(parseQuery(typed));
   const sections = $derived(assembleSheet(earned, query, words.language));
 
-  function searchCatalogue(): void {
-    clearFilters(typed);
+  async function searchCatalogue(): Promise<void> {
+    const asked = typed;
     showCatalogue();
+    await tick();
+    clearFilters(asked);
   }
 
   onMount(() => main.focus());
@@ -63,7 +65,9 @@
         {:else}
           <h2>{text.now.noResults}</h2>
           <p>{text.now.sheetNoResults}</p>
-          <button class="action" onclick={searchCatalogue}>{text.now.searchCatalogue}</button>
+          <button class="action" onclick={() => void searchCatalogue()}
+            >{text.now.searchCatalogue}</button
+          >
         {/if}
       </div>
     {/each}

@@ -7,12 +7,12 @@
   /** Built for the first search. */
   let index: SearchIndex | undefined;
   /** Where the page was scrolled to when it was left. */
-  let scrollTop = 0;
+  let scrollTop: number | undefined;
 </script>
 
 <script lang="ts">
   /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
-  import { onMount, tick, untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { place } from '../reader/place.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import Browse from './Browse.svelte';
@@ -57,15 +57,19 @@
     current = passed?.dataset['section'];
   }
 
-  onMount(() => {
-    // Back from a lesson returns to the same place in the list; a link opens the top.
-    if (history.state?.isCatalogueSeen === true) main.scrollTop = scrollTop;
-    history.replaceState({ isCatalogueSeen: true }, '');
-    main.focus({ preventScroll: true });
-  });
+  // Back returns to the same results and the same place in the list. A link starts afresh.
+  let isReturning = history.state?.isCatalogueSeen === true && scrollTop !== undefined;
+  if (!isReturning) clearFilters();
+
   $effect(() => {
     const { page } = place;
-    if (page === 'challenges' || page === 'demos') untrack(() => void jump(page));
+    if (page === undefined || page === 'cheat-sheet') return;
+    history.replaceState({ isCatalogueSeen: true }, '');
+    main.focus({ preventScroll: true });
+    if (isReturning) main.scrollTop = scrollTop ?? 0;
+    else if (page === 'lessons') main.scrollTop = scrollTop = 0;
+    else untrack(() => void jump(page));
+    isReturning = false;
   });
 </script>
 

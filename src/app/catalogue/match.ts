@@ -53,7 +53,7 @@ const SHORT_NAMES: ReadonlyMap<string, string> = new Map(
 /** Words of a question that say nothing about its subject. */
 const FILLERS = new Set('a an and are do does how i in is my of the to what with'.split(' '));
 const CHINESE_FILLERS = /什么是|是什么|怎么样|怎么|怎样|如何|一个|[的吗呢]/g;
-const WORDS = /[a-z\d]+|\p{Script=Han}+/gu;
+const WORDS = /[a-z\d]+|\p{Script=Han}+|\p{L}+/gu;
 
 /** Lowercases a text and turns full-width characters into ordinary ones, keeping every position. */
 const fold = (text: string): string =>
