@@ -1,0 +1,66 @@
+/**
+ * Lessons that were played with an earlier release still count against today's lessons. In a release's
+ * folder, `finished/` has a certificate for each lesson of its courses, `LESSON.result.json` is one
+ * that the page issued, and `LESSON.midway.json` is a lesson that was left in the middle.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { descriptions } from '../../src/cli/descriptions.ts';
+import { replayed } from '../../src/cli/lesson-results/replayed.ts';
+import { printResults } from '../../src/cli/lesson-results/results.ts';
+import { sourceIn } from '../../src/cli/lesson/author/named-way.ts';
+import type { Lesson } from '../../src/lesson/lesson.ts';
+import { reachedIn, type ResultFile } from '../../src/lesson/result.ts';
+import { InlineEngine, unlimited } from '../../src/worker/engine.ts';
+import { merge } from '../../src/worker/playback/played.ts';
+import { Bench } from '../../src/worker/testing.ts';
+import { type SessionFile, worldByName } from '../../src/world/index.ts';
+
+const folder = join(import.meta.dirname, 'cd656bc');
+const read = <T>(file: string): T => JSON.parse(readFileSync(join(folder, file), 'utf8')) as T;
+const lessonOf = (session: SessionFile): Lesson =>
+  sourceIn('lessons', session.lesson?.id ?? '').lesson;
+
+/** Returns the steps that one replay solves. `replayed` plays twice, to migrate the session first. */
+function reachedWithoutMigration(session: SessionFile, lesson: Lesson): readonly string[] {
+  const { seed, epoch, until } = session;
+  const definition = worldByName(session.world)!;
+  const inputs = merge(session.inputs, session.lesson?.moves);
+  const engine = new InlineEngine({ definition, seed, epoch, inputs, descriptions, lesson });
+  engine.advance(until, unlimited);
+  return reachedIn(engine.lesson!.view);
+}
+
+describe('a lesson that was finished with cd656bc still has all its steps solved', () => {
+  test.each(readdirSync(join(folder, 'finished')))('%s', (file) => {
+    const session = read<ResultFile>(join('finished', file));
+    const lesson = lessonOf(session);
+    expect(lesson.world).toMatchObject({ name: session.world, seed: session.seed });
+    const lost = (reached: readonly string[]): readonly string[] =>
+      session.result.reached.filter((step) => !reached.includes(step));
+    if (lost(reachedWithoutMigration(session, lesson)).length === 0) return;
+    expect(lost(replayed(session, lesson))).toEqual([]);
+  });
+});
+
+test('a certificate of cd656bc passes `lesson results --verify`', async () => {
+  let printed = '';
+  const out = vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
+    printed += String(text);
+    return true;
+  });
+  onTestFinished(() => out.mockRestore());
+  expect(await printResults([join(folder, 'your-first-pod.result.json')], 'lessons', true)).toBe(0);
+  expect(printed).toMatch(/^Learner 甲 +your-first-pod +4 of \d+ /m);
+});
+
+test('a lesson that was left midway with cd656bc opens at its step', async () => {
+  const session = read<SessionFile>('your-first-pod.midway.json');
+  const bench = new Bench();
+  expect(await bench.director.open({ session, lesson: lessonOf(session) })).toBeUndefined();
+  expect(await bench.director.differences()).toEqual([]);
+  const { lesson: view } = await bench.picture();
+  expect(view?.step).toBe('kill-the-program');
+  expect(reachedIn(view!)).toEqual(['ask-for-one', 'kill-the-program']);
+});
