@@ -51,7 +51,7 @@
 <Section id="challenges" title={text.now.challenges} about={text.now.challengesAbout}>
   {#snippet aside()}
     <span>{text.now.solvedOf(solved, challenges.length)}</span>
-    <button class="action" onclick={playAny}><Glyph name="dice" />{text.now.surprise}</button>
+    <button class="action" onclick={playAny}><Glyph name="shuffle" />{text.now.surprise}</button>
   {/snippet}
   {#if today}
     {@const isSolved = learner.isFinished(today.id)}

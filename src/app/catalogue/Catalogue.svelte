@@ -57,9 +57,12 @@
       <a href="#lessons" aria-current={isSheet ? undefined : 'page'}>{text.now.catalogue}</a>
       <a href="#cheat-sheet" aria-current={isSheet ? 'page' : undefined}>{text.now.cheatSheet}</a>
     </nav>
-    <!-- The page around an embedded one chooses the language and the theme. -->
-    {#if !isEmbedded()}
-      <div class="settings">
+    <div class="settings">
+      <a class="button docs" href={text.now.docsAddress} target="_blank" rel="noopener"
+        >{text.now.docs}</a
+      >
+      <!-- The page around an embedded one chooses the language and the theme. -->
+      {#if !isEmbedded()}
         <button
           class="button"
           lang={settings.language === 'en' ? 'zh' : 'en'}
@@ -73,8 +76,8 @@
           onclick={() => (settings.theme = isDark ? 'chart' : 'abyss')}
           ><Icon name={isDark ? 'sun' : 'moon'} /></button
         >
-      </div>
-    {/if}
+      {/if}
+    </div>
   </header>
   {#if isSheet}
     {#await import('./CheatSheet.svelte') then { default: CheatSheet }}<CheatSheet />
@@ -101,7 +104,7 @@
     align-self: stretch;
     gap: 4px;
   }
-  a {
+  nav a {
     display: flex;
     align-items: center;
     margin-bottom: -1px;
@@ -113,10 +116,10 @@
     font-weight: 560;
     text-decoration: none;
   }
-  a:hover {
+  nav a:hover {
     color: var(--ink);
   }
-  a[aria-current] {
+  nav a[aria-current] {
     border-color: var(--accent);
     color: var(--ink);
   }
@@ -124,6 +127,14 @@
     display: flex;
     justify-self: end;
     gap: 2px;
+  }
+  .docs {
+    text-decoration: none;
+  }
+  @media (max-width: 760px) {
+    .docs {
+      display: none;
+    }
   }
   @media (max-width: 640px) {
     .back {

@@ -27,6 +27,7 @@
   const READING_LINE = 160;
 
   let main: HTMLElement;
+  let jumpedTo: number | undefined;
   let current = $state<string | undefined>();
 
   const query = $derived(parseQuery(filters.query));
@@ -48,10 +49,15 @@
     const section = document.getElementById(`catalogue-${id}`);
     section?.scrollIntoView();
     section?.querySelector('h2')?.focus({ preventScroll: true });
+    current = id;
+    jumpedTo = main.scrollTop;
   }
 
   function track(): void {
     scrollTop = main.scrollTop;
+    // The last sections cannot reach the top: the one that was chosen stays the current one.
+    if (scrollTop === jumpedTo) return;
+    jumpedTo = undefined;
     const sections = [...main.querySelectorAll<HTMLElement>('[data-section]')];
     const passed = sections.findLast((one) => one.getBoundingClientRect().top < READING_LINE);
     current = passed?.dataset['section'];

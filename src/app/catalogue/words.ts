@@ -9,6 +9,8 @@ const en = {
   catalogue: 'Catalogue',
   cheatSheet: 'Cheat sheet',
   pages: 'Pages',
+  docs: 'Kubernetes docs',
+  docsAddress: 'https://kubernetes.io/docs/home/',
   backToLesson: 'Back to the lesson',
   backToCluster: 'Back to the cluster',
   heading: 'Learn Kubernetes',
@@ -88,7 +90,7 @@ const en = {
   imported: 'The progress in the file was added to yours.',
   notProgress: 'This is not a progress file. Choose one that was made with “Export progress”.',
   resetAbout:
-    'A reset deletes the progress and the cluster of the open lesson, or of all lessons. It does not change your own cluster.',
+    'A reset deletes the progress and the clusters of lessons. It does not change your own cluster.',
   resetLesson: 'Reset the open lesson',
   resetAll: 'Reset all progress',
   // The cheat sheet
@@ -118,6 +120,8 @@ const zh: typeof en = {
   catalogue: '课程目录',
   cheatSheet: '速查表',
   pages: '页面',
+  docs: 'Kubernetes 文档',
+  docsAddress: 'https://kubernetes.io/zh-cn/docs/home/',
   backToLesson: '返回课程',
   backToCluster: '返回集群',
   heading: '学习 Kubernetes',
@@ -187,7 +191,7 @@ const zh: typeof en = {
   importProgress: '导入进度…',
   imported: '文件中的进度已与现有进度合并。',
   notProgress: '这不是进度文件。请选择通过“导出进度”生成的文件。',
-  resetAbout: '重置会删除当前课程或全部课程的进度和集群，不影响你自己的集群。',
+  resetAbout: '重置会删除课程的进度和集群，不影响你自己的集群。',
   resetLesson: '重置当前课程',
   resetAll: '重置全部进度',
   sheetIntro: (number, all) =>
