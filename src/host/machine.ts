@@ -71,7 +71,7 @@ export class Machine {
   }
 
   /** Hears of each process that has ended. */
-  reaped: ((process: Process) => void) | undefined;
+  readonly reapListeners = new Set<(process: Process) => void>();
 
   get name(): string {
     return this.description.name;
@@ -160,7 +160,7 @@ export class Machine {
   /** Called by the process only: it has ended. An init takes its whole namespace with it. */
   reap(process: Process): void {
     this.processes.delete(process.pid);
-    this.reaped?.(process);
+    for (const listener of this.reapListeners) listener(process);
     if (!process.isInit) return;
     for (const other of [...this.processes.values()]) {
       if (other.container === process.container) other.end(137, 'SIGKILL');

@@ -44,6 +44,7 @@ export class InputHandler {
   private browser: Browser | undefined;
   private readonly terminals = new Map<string, { terminal: Terminal; shell: Process }>();
   private readonly endedPrograms = new EndedPrograms();
+  private readonly onReaped = (process: Process): void => this.endedPrograms.take(process);
 
   constructor(machine: Machine, cable: Cable, api: ApiPort | undefined) {
     this.machine = machine;
@@ -69,7 +70,7 @@ export class InputHandler {
       case 'resize':
         return this.type(input);
       case 'file':
-        return this.save(input.path, input.text);
+        return this.save(input);
       case 'edited':
         if (input.machine === this.machine.name) this.edited(input.path, input.text);
         return;
@@ -127,7 +128,7 @@ export class InputHandler {
       stdout: terminal,
       tty: terminal,
     });
-    machine.reaped = (process) => this.endedPrograms.take(process);
+    machine.reapListeners.add(this.onReaped);
     const opened = { terminal, shell };
     this.terminals.set(name, opened);
     shell.onExit(() => {
@@ -147,10 +148,12 @@ export class InputHandler {
     this.site.trace({ type: 'prompt', terminal, isAtPrompt, last });
   }
 
-  private save(path: string, text: string): void {
+  private save({ path, text, keepsBackup }: Input & { type: 'file' }): void {
     const { files, description } = this.machine;
     const at = path.startsWith('/') ? path : `${homeOf(description.role)}/${path}`;
     files.makeDirectory(at.slice(0, at.lastIndexOf('/')) || '/');
+    const old = keepsBackup === true ? files.read(at) : undefined;
+    if (old !== undefined && old !== text) files.write(`${at}.bak`, old);
     files.write(at, text);
     this.site.trace({ type: 'saved', path: at, bytes: text.length });
   }

@@ -15,8 +15,16 @@ export type Input =
   /** Ctrl-D. */
   | { readonly type: 'end-of-file'; readonly terminal: string }
   | { readonly type: 'resize'; readonly terminal: string; readonly columns: number }
-  /** A file saved by the editor, on the console's machine. */
-  | { readonly type: 'file'; readonly path: string; readonly text: string }
+  /** A file saved by the editor or by a lesson's setup. */
+  | {
+      readonly type: 'file';
+      readonly path: string;
+      readonly text: string;
+      /** The console's machine without it. */
+      readonly machine?: string;
+      /** A different file at this path is first copied to `PATH.bak`. */
+      readonly keepsBackup?: true;
+    }
   /** An editor that a program waits for (`kubectl edit`) is closed; with a text, it was saved. */
   | {
       readonly type: 'edited';
@@ -72,6 +80,8 @@ export interface TimedInput {
 /** What a learner does in a lesson and not in the cluster. */
 export type LessonMove =
   | { readonly do: 'begin'; readonly step: string }
+  /** The inputs from this moment to the next `begin` are the step's setup, not the learner's. */
+  | { readonly do: 'setup'; readonly step: string }
   /** From here on the step is shown, not solved: what happens is nobody's merit. */
   | { readonly do: 'show' }
   | { readonly do: 'answer'; readonly prediction: string; readonly option: string }

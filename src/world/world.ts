@@ -13,7 +13,9 @@ import type { Answer } from './api-port.ts';
 import { assemble } from './assemble.ts';
 import { type WorldDefinition, entranceOf, worldByName } from './definition.ts';
 import { inputAddress } from './input-handler.ts';
+import { MachineWatcher } from './machine-watcher.ts';
 import type { Input, SessionFile, TimedInput } from './session-file.ts';
+import type { Watch } from './watch-records.ts';
 import { Writes } from './writes.ts';
 
 export interface WorldOptions {
@@ -42,7 +44,12 @@ export class World {
   readonly shard: Shard;
   /** Those of this shard. */
   machines: ReadonlyMap<string, Machine>;
+  /** What is reported beside the trace. */
+  watched: Watch | undefined;
   private inputs = 0;
+  private readonly sink: TraceSink;
+  /** By site. */
+  private readonly watchers: (MachineWatcher | undefined)[] = [];
 
   constructor(options: WorldOptions) {
     const { definition, seed, epoch, sink, mine, answer, descriptions, book } = options;
@@ -54,11 +61,11 @@ export class World {
       epoch,
       ...(book === undefined ? {} : { book }),
     };
-    this.shard = new Shard(
-      this.plan,
-      mine ?? (() => true),
-      sink ? new Writes(sink).sink : () => undefined,
-    );
+    this.sink = sink ? new Writes(sink).sink : () => undefined;
+    this.shard = new Shard(this.plan, mine ?? (() => true), (entry) => {
+      this.sink(entry);
+      if (this.watched !== undefined) this.watchers[entry.site]?.take(entry);
+    });
     this.machines = assemble(definition, this.shard, {
       answer: answer ?? (() => undefined),
       descriptions: descriptions ?? (() => undefined),
@@ -81,6 +88,16 @@ export class World {
       if (!this.shard.sites.has(site)) continue;
       const event = { type: 'input', input };
       this.shard.post({ at, origin: outside, seq: this.inputs, site, to: inputAddress, event });
+    }
+  }
+
+  /** Reports these things to the sink from now on, starting with their present state. */
+  watch(watch: Watch | undefined): void {
+    for (const watcher of this.watchers.splice(0)) watcher?.stop();
+    this.watched = watch;
+    if (watch === undefined) return;
+    for (const machine of this.machines.values()) {
+      this.watchers[machine.site.index] = new MachineWatcher(machine, watch, this.sink);
     }
   }
 
@@ -110,6 +127,7 @@ export class World {
       machines.find((machine) => machine.role === role)?.name ?? '';
     if (input.type === 'api') return [entranceOf(this.definition)?.name ?? ''];
     if (input.type === 'edited') return [input.machine];
+    if (input.type === 'file' && input.machine !== undefined) return [input.machine];
     // `worker-1/1` is a terminal on that machine; every other one is the workstation's.
     const named = 'terminal' in input ? input.terminal.split('/')[0] : undefined;
     return [machines.some(({ name }) => name === named) ? (named as string) : first('workstation')];

@@ -64,11 +64,14 @@ export class CelScope {
   private readonly dynamic: Environment;
   private readonly types: Readonly<Record<string, CelType>>;
 
-  constructor(declare: Declare) {
+  /** @param addFunctions registers functions of this scope's own. */
+  constructor(declare: Declare, addFunctions?: (environment: Environment) => void) {
     this.checked = libraries().clone();
+    addFunctions?.(this.checked);
     this.types = declare(this.checked);
     // Values are plain data, so what runs knows no types: they were checked before.
     this.dynamic = libraries().clone();
+    addFunctions?.(this.dynamic);
     for (const name of Object.keys(this.types)) {
       this.checked.registerVariable(name, this.types[name] as string);
       this.dynamic.registerVariable(name, 'dyn');

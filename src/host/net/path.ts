@@ -37,6 +37,8 @@ export interface Passed extends Station {
 export class Path {
   /** Who listens at this machine's devices. */
   readonly taps = new Set<Tap>();
+  /** Sees each packet that leaves or reaches a socket of this machine. It must change nothing. */
+  socketTap: ((packet: Packet, direction: 'sent' | 'received') => void) | undefined;
   private readonly stack: Passed;
 
   constructor(stack: Passed) {
@@ -47,6 +49,7 @@ export class Path {
   output(namespace: PacketEnd, packet: Packet): void {
     if (!this.stack.machine.isOn) return;
     this.hop(packet, 'socket', namespace.name, packet.note);
+    this.socketTap?.(packet, 'sent');
     if (namespace.isHost) this.outputHost(packet);
     else this.outputPod(namespace, packet);
   }
@@ -76,6 +79,7 @@ export class Path {
   /** A packet of this machine has come to its last namespace. */
   arrived(namespace: PacketEnd | undefined, packet: Packet): void {
     if (namespace === undefined) return this.drop(packet, 'the namespace is gone');
+    this.socketTap?.(packet, 'received');
     this.hop(packet, 'socket', namespace.name, packet.note);
     namespace.deliver(packet);
   }

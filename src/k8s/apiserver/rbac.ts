@@ -109,7 +109,7 @@ interface Subject {
 
 const subjectsOf = ({ subjects = [] }: RoleBinding) => subjects as unknown as readonly Subject[];
 
-const isBound = (binding: RoleBinding, user: User, namespace: string): boolean =>
+export const isBound = (binding: RoleBinding, user: User, namespace: string): boolean =>
   subjectsOf(binding).some((subject) => isSubject(subject, user, namespace));
 
 function isSubject(

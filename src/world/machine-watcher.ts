@@ -1,0 +1,149 @@
+/**
+ * Reports what the trace does not contain and a lesson needs: files, containers, HTTP messages and the
+ * commands run through ssh. Its records go to the trace's readers, but not into the hash. It only reads,
+ * schedules no event and draws no random number, so a history is the same with and without it.
+ */
+import type { Files, Machine, Process } from '../host/index.ts';
+import { type HttpResponse, isHttpRequest, isHttpResponse } from '../host/net/http.ts';
+import type { Packet } from '../host/net/packet.ts';
+import { stackOf } from '../host/net/stack.ts';
+import { runtimeOf } from '../host/runtime/index.ts';
+import { fromTls } from '../k8s/client/tls-port.ts';
+import type { ClientMessage } from '../k8s/client/wire.ts';
+import type { TraceEntry, TraceSink } from '../kernel/index.ts';
+import { homeOf } from './home.ts';
+import {
+  isWatchablePath,
+  type Watch,
+  type WatchedContainer,
+  type WatchedFiles,
+  type WatchedRequest,
+  type WatchRecord,
+} from './watch-records.ts';
+
+/** The API server, etcd and the kubelet: traffic to them is the cluster's own. */
+const clusterPorts: ReadonlySet<number> = new Set([6443, 2379, 2380, 10250]);
+/** A response body is cut to this many characters. */
+const maxBodyLength = 8_192;
+
+export class MachineWatcher {
+  private readonly machine: Machine;
+  private readonly watch: Watch;
+  private readonly sink: TraceSink;
+  /** Stops watching each file tree: the machine's, its containers' and their volumes'. */
+  private readonly trees = new Map<Files, () => void>();
+  /** The last report as JSON, to leave out those that change nothing. */
+  private reported = '';
+
+  /** Reports the present state at once, and then every change. */
+  constructor(machine: Machine, watch: Watch, sink: TraceSink) {
+    this.machine = machine;
+    this.watch = watch;
+    this.sink = sink;
+    if (watch.hasSsh) machine.reapListeners.add(this.onReaped);
+    if (watch.hasHttp) stackOf({ machine }).path.socketTap = this.onPacket;
+    if (watch.hasContainers || watch.paths.length > 0) this.scan();
+  }
+
+  stop(): void {
+    this.machine.reapListeners.delete(this.onReaped);
+    stackOf({ machine: this.machine }).path.socketTap = undefined;
+    this.watchTrees(new Set());
+  }
+
+  /** Takes a trace entry of its machine: containers start and stop with these. */
+  take({ record: { type } }: TraceEntry): void {
+    if (this.watch.hasContainers && (type === 'container' || type === 'power')) this.scan();
+  }
+
+  private readonly scan = (): void => {
+    const { machine, watch } = this;
+    const all = watch.hasContainers && machine.isOn ? runtimeOf(machine)?.containers : undefined;
+    const running = [...(all?.values() ?? [])].filter(({ state }) => state === 'running');
+    const containers = running.map(({ sandbox, config, env, files }): WatchedContainer => {
+      const { name: pod, namespace, uid } = sandbox.config;
+      return { name: config.name, pod, namespace, uid, env, files: this.read(files, '') };
+    });
+    const volumes = running.flatMap(({ config }) => config.mounts.map(({ files }) => files));
+    const trees = [machine.files, ...running.map(({ files }) => files), ...volumes];
+    this.watchTrees(new Set(watch.paths.length === 0 ? [] : trees));
+    const files = this.read(machine.files, homeOf(machine.description.role));
+    const json = JSON.stringify([files, containers]);
+    if (json === this.reported) return;
+    this.reported = json;
+    this.report({ type: 'watched-machine', name: machine.name, files, containers });
+  };
+
+  private watchTrees(wanted: ReadonlySet<Files>): void {
+    for (const [tree, stop] of this.trees) {
+      if (wanted.has(tree)) continue;
+      stop();
+      this.trees.delete(tree);
+    }
+    for (const tree of wanted)
+      if (!this.trees.has(tree)) this.trees.set(tree, tree.watch(this.scan));
+  }
+
+  /** Returns the watched files that exist, under the paths that the lesson wrote. */
+  private read(files: Files, home: string): WatchedFiles {
+    const found: Record<string, string> = {};
+    for (const path of this.watch.paths) {
+      const target = files.follow(path.startsWith('/') ? path : `${home}/${path}`);
+      const text = isWatchablePath(target) ? files.read(target) : undefined;
+      if (text !== undefined) found[path] = text;
+    }
+    return found;
+  }
+
+  private readonly onReaped = (process: Process): void => {
+    let ancestor = process.parent;
+    while (ancestor !== undefined && ancestor.program.name !== 'sshd') ancestor = ancestor.parent;
+    if (ancestor === undefined) return;
+    this.report({ type: 'watched-ssh', args: process.args, code: process.exitCode ?? 0 });
+  };
+
+  private readonly onPacket = (packet: Packet, direction: 'sent' | 'received'): void => {
+    const { id, payload, sport, dport } = packet;
+    if (packet.kind !== 'DATA' || packet.isBrief) return;
+    if (direction === 'sent') {
+      const request = clusterPorts.has(dport) ? undefined : requestIn(payload);
+      if (request !== undefined) this.report({ type: 'watched-request', packet: id, request });
+      return;
+    }
+    const response = clusterPorts.has(sport) ? undefined : responseIn(payload);
+    if (response === undefined) return;
+    const { status, body } = response;
+    this.report({
+      type: 'watched-response',
+      packet: id,
+      status,
+      body: body.slice(0, maxBodyLength),
+    });
+  };
+
+  private report(record: WatchRecord): void {
+    const { now: at, index: site } = this.machine.site;
+    this.sink({ at, site, record: { ...record } });
+  }
+}
+
+/** Returns the HTTP or HTTPS request in a payload. Kubernetes' own clients send no Host header. */
+function requestIn(payload: unknown): WatchedRequest | undefined {
+  const message = payload as ClientMessage | undefined;
+  const request = isHttpRequest(payload)
+    ? payload
+    : message?.type === 'request'
+      ? message.request
+      : undefined;
+  const host = request?.headers?.['host'];
+  if (request === undefined || host === undefined) return undefined;
+  return {
+    method: request.method,
+    host: host.replace(/:\d+$/, '').toLowerCase(),
+    path: request.path.replace(/\?.*/s, ''),
+    isBrowser: request.headers?.['user-agent']?.startsWith('Mozilla/') === true,
+  };
+}
+
+const responseIn = (payload: unknown): HttpResponse | undefined =>
+  isHttpResponse(payload) ? payload : fromTls(payload);

@@ -1,0 +1,49 @@
+/** Answers `kubectl auth can-i` from the roles and bindings of a cluster's state, without a request. */
+import { kinds } from '../api/kinds/index.ts';
+import type { Role, RoleBinding } from '../api/types.gen.ts';
+import { isAllowedByRule, isBound } from '../k8s/apiserver/rbac.ts';
+import type { User } from '../k8s/apiserver/request-context.ts';
+import type { ClusterState } from './cluster-state.ts';
+
+export const rbacKinds = ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'] as const;
+
+export interface PermissionQuery {
+  /** `jane`, `system:serviceaccount:NAMESPACE:NAME` or `group:NAME`. */
+  readonly subject: string;
+  readonly verb: string;
+  /** A plural: `deployments`, `pods/log`, `sites.example.com`; one object is `secrets:db`. */
+  readonly resource: string;
+  /** Empty for all namespaces, and for resources that have none. */
+  readonly namespace: string;
+}
+
+export function isPermitted(cluster: ClusterState, query: PermissionQuery): boolean {
+  const { subject, verb, namespace } = query;
+  const [, resource = '', written, subresource = '', name = ''] =
+    /^([^./:]*)(?:\.([^/:]+))?(?:\/([^:]+))?(?::(.+))?$/.exec(query.resource) ?? [];
+  const group = written ?? kinds.find(({ plural }) => plural === resource)?.group ?? '';
+  const attempted = { verb, group, resource, subresource, namespace, name, path: undefined };
+  const user = userOf(subject);
+  const bindings = [
+    ...cluster.of<RoleBinding>('ClusterRoleBinding').values(),
+    ...cluster.of<RoleBinding>('RoleBinding').values(),
+  ];
+  return bindings.some((binding) => {
+    const { namespace: own } = binding.metadata;
+    if ((own ?? namespace) !== namespace || !isBound(binding, user, own ?? '')) return false;
+    const { kind, name: role } = binding.roleRef;
+    const rules = cluster.find<Role>(kind, role, kind === 'Role' ? own : undefined)?.rules ?? [];
+    return rules.some((rule) => isAllowedByRule(rule, attempted));
+  });
+}
+
+/** Returns a subject with the groups that authentication adds. */
+function userOf(subject: string): User {
+  const groups = ['system:authenticated'];
+  if (subject.startsWith('group:')) return { name: '', groups: [...groups, subject.slice(6)] };
+  const namespace = /^system:serviceaccount:([^:]+):/.exec(subject)?.[1];
+  if (namespace !== undefined) {
+    groups.push('system:serviceaccounts', `system:serviceaccounts:${namespace}`);
+  }
+  return { name: subject, groups };
+}

@@ -1,0 +1,59 @@
+/** What a lesson asks `MachineWatcher` to watch, and the records in which it reports. */
+import type { TraceEntry } from '../kernel/index.ts';
+
+export interface Watch {
+  /** Files to read on every machine and in every container; a relative path is in the home directory. */
+  readonly paths: readonly string[];
+  readonly hasContainers: boolean;
+  readonly hasHttp: boolean;
+  readonly hasSsh: boolean;
+}
+
+/** Returns false for files that the kernel generates: they change without being written. */
+export const isWatchablePath = (path: string): boolean => !/^\/(proc|sys|dev)\//.test(path);
+
+/** The text of each watched file that exists, by path. */
+export type WatchedFiles = Readonly<Record<string, string>>;
+
+export interface WatchedContainer {
+  readonly name: string;
+  readonly pod: string;
+  readonly namespace: string;
+  /** The Pod's. */
+  readonly uid: string;
+  readonly env: Readonly<Record<string, string>>;
+  readonly files: WatchedFiles;
+}
+
+export interface WatchedMachine {
+  readonly name: string;
+  readonly files: WatchedFiles;
+  /** Those that are running. */
+  readonly containers: readonly WatchedContainer[];
+}
+
+export interface WatchedRequest {
+  readonly method: string;
+  /** The Host header without its port. */
+  readonly host: string;
+  /** Without the query. */
+  readonly path: string;
+  readonly isBrowser: boolean;
+}
+
+export interface WatchedResponse {
+  readonly status: number;
+  readonly body: string;
+}
+
+export type WatchRecord =
+  | ({ readonly type: 'watched-machine' } & WatchedMachine)
+  /** A program that was started through ssh has ended. */
+  | { readonly type: 'watched-ssh'; readonly args: readonly string[]; readonly code: number }
+  /** Follows the hop with which this packet leaves its socket. */
+  | { readonly type: 'watched-request'; readonly packet: number; readonly request: WatchedRequest }
+  /** Precedes the hop with which this packet reaches its socket. */
+  | ({ readonly type: 'watched-response'; readonly packet: number } & WatchedResponse);
+
+export const watchRecordOf = ({ record }: TraceEntry): WatchRecord | undefined =>
+  record.type.startsWith('watched-') ? (record as unknown as WatchRecord) : undefined;

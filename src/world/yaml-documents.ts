@@ -1,0 +1,14 @@
+/** Parses a file of manifests as kubectl splits it. */
+import type { Json } from '../api/object.ts';
+import { readYaml, YamlProblem } from '../api/yaml/index.ts';
+import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
+
+/** Returns the documents that are not empty; none if the text is not valid YAML. */
+export function yamlDocuments(text: string): Json[] {
+  try {
+    return [...documentsOf(text)].map((each) => readYaml(each)).filter((each) => each !== null);
+  } catch (error) {
+    if (error instanceof YamlProblem) return [];
+    throw error;
+  }
+}
