@@ -16,3 +16,5 @@ demos:
   - open-all-night
 sandboxes:
   - a-small-shop
+# Its lessons must also pass gates G13 and G14.
+builtIn: true

@@ -10,3 +10,5 @@ lessons:
   - it-will-not-start
   - it-will-not-join
   - two-out-of-three
+# Its lessons must also pass gates G13 and G14.
+builtIn: true

@@ -1,7 +1,7 @@
 /** A goal with its expressions compiled, and with what can change it. */
 import { type CompiledRule, compileRule } from './command-goal.ts';
 import type { AnswerRule, Goal, PartialObject, Traffic } from './lesson.ts';
-import { type Judge, type LessonScope, lineKind } from './scope.ts';
+import { callKind, type Judge, type LessonScope, lineKind } from './scope.ts';
 
 export interface CompiledGoal {
   readonly id: string;
@@ -20,9 +20,6 @@ export type Test =
   | { readonly type: 'traffic'; readonly traffic: Traffic }
   | { readonly type: 'history'; readonly rule: CompiledRule }
   | { readonly type: 'answer'; readonly asks: AnswerRule['type']; readonly judge: Judge };
-
-/** What became of a request; see `calls.ts`. */
-export const callKind = 'call';
 
 export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
   const test = compileTest(scope, goal);

@@ -1,8 +1,9 @@
 /** A lesson with its expressions compiled: once, however many engines play it. */
+import type { Watch } from '../world/watch-records.ts';
 import { type CompiledGoal, compileGoal } from './compiled-goal.ts';
 import { type CompiledScene, compileScene } from './compiled-scene.ts';
 import type { Hint, Lesson, Prediction, Quiz, Step } from './lesson.ts';
-import { type Judge, LessonScope } from './scope.ts';
+import { callKind, containerKind, type Judge, LessonScope } from './scope.ts';
 
 export interface CompiledLesson {
   readonly lesson: Lesson;
@@ -12,11 +13,18 @@ export interface CompiledLesson {
   readonly steps: readonly CompiledStep[];
   /** Kinds of things whose changes matter to it: all others can be passed over. */
   readonly kinds: ReadonlySet<string>;
+  /** Kinds that its expressions read through `custom`. */
+  readonly customKinds: readonly string[];
+  /** What the world must report for it beside the trace; undefined if nothing. */
+  readonly watch: Watch | undefined;
 }
 
 export interface CompiledStep {
   readonly id: string;
+  /** The `until` of its setup. */
+  readonly until: Judge | undefined;
   readonly goals: readonly CompiledGoal[];
+  readonly questions: readonly Quiz[];
   readonly prediction: CompiledPrediction | undefined;
   /** Hints that come by themselves. */
   readonly advice: readonly { readonly id: string; readonly when: Judge }[];
@@ -50,13 +58,26 @@ export function compile(lesson: Lesson): CompiledLesson {
   const kinds = new Set(scope.kinds);
   for (const { goals } of steps)
     for (const goal of goals) for (const kind of goal.kinds) kinds.add(kind);
-  const made = { lesson, names, until, steps, kinds };
+  const watch = {
+    paths: [...scope.paths].toSorted(),
+    hasContainers: kinds.has(containerKind),
+    hasHttp: kinds.has(callKind),
+    hasSsh: steps.some(({ goals }) => goals.some(({ test }) => test.type === 'history')),
+  };
+  const isWatched = watch.paths.length > 0 || watch.hasContainers || watch.hasHttp || watch.hasSsh;
+  const made = {
+    ...{ lesson, names, until, steps, kinds },
+    customKinds: [...scope.customKinds],
+    watch: isWatched ? watch : undefined,
+  };
   compiled.set(lesson, made);
   return made;
 }
 
 const compileStep = (scope: LessonScope, step: Step): CompiledStep => ({
   id: step.id,
+  until: step.setup?.until === undefined ? undefined : scope.compile(step.setup.until),
+  questions: step.questions ?? [],
   goals: step.goals.map((goal) => compileGoal(scope, goal)),
   prediction: step.predict === undefined ? undefined : compilePrediction(scope, step.predict),
   advice: step.hints.flatMap((hint) => compileAdvice(scope, hint)),

@@ -149,8 +149,20 @@ export interface Goal extends Condition {
 }
 
 export interface Traffic {
-  /** Whom the requests are for, in the namespace `default`. */
-  readonly to: { readonly kind: 'Service' | 'Pod'; readonly name: string };
+  /** The receiver; in the namespace `default` unless it names another. */
+  readonly to: {
+    readonly kind: 'Service' | 'Pod' | 'Ingress';
+    readonly name: string;
+    readonly namespace?: string;
+  };
+  /** Only requests of this sender count. A label is one of the sending Pod's. */
+  readonly from?:
+    | { readonly isBrowser: true }
+    | { readonly machine: string }
+    | { readonly pod: string }
+    | { readonly label: string; readonly value: string };
+  /** An answer is a success only if its body contains this. */
+  readonly body?: string;
   /** The share that is answered, from 0 to 1: `{is: '>=', than: 0.99}`. */
   readonly success: Comparison;
   /** So many must have come to their end before anything can be said. */

@@ -2,13 +2,18 @@
 import type { MachineState } from '../world/cluster-state.ts';
 import type { MachineFacts } from '../world/machine-facts.ts';
 import type { InventoryRecord } from '../world/setup-records.ts';
+import type { WatchedFiles } from '../world/watch-records.ts';
 
 /** The value of `machines["worker-1"]`; docs/lessons.md says what each field means. */
-export function machineValue({ isOn, isCableCut }: MachineState, facts: MachineFacts = {}) {
+export function machineValue(
+  { isOn, isCableCut }: MachineState,
+  facts: MachineFacts = {},
+  files: WatchedFiles = {},
+) {
   const { boots = 0, inventory, atBoot, units = {}, daemons = {}, kubeadm, raft } = facts;
   const { hostname = '', hasCri = false, packages = [] } = inventory ?? {};
   return {
-    ...{ isOn, isCableCut, hostname, hasCri, units },
+    ...{ isOn, isCableCut, hostname, hasCri, units, files },
     ...kernelOf(inventory),
     boots: BigInt(boots),
     atBoot: kernelOf(atBoot),

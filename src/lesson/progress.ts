@@ -7,17 +7,20 @@ import type { Ms, TraceEntry } from '../kernel/index.ts';
 import type { ClusterState } from '../world/cluster-state.ts';
 import type { MachineFacts } from '../world/machine-facts.ts';
 import { type HistoryRecord, recordOf } from '../world/records.ts';
-import { Calls } from './calls.ts';
+import { type Watch, watchRecordOf } from '../world/watch-records.ts';
 import { refusedIn } from './command-goal.ts';
 import { type CompiledLesson, compile } from './compiled.ts';
-import { callKind } from './compiled-goal.ts';
 import { Effort } from './effort.ts';
 import type { Lesson, LessonMove, LessonView, Permissions } from './lesson.ts';
 import { namesIn, withNames } from './read/names.ts';
-import { clockKind, lineKind, machineKind } from './scope.ts';
+import { Requests } from './requests.ts';
+import { callKind, clockKind, containerKind, lineKind, machineKind } from './scope.ts';
 import { StepProgress } from './step-progress.ts';
 import { UsedCommands } from './used-commands.ts';
 import { Variables } from './variables.ts';
+
+/** The number of a setup's script. No script of the command line has it. */
+export const setupRun = 0;
 
 export class Progress {
   /** Whether what the lesson needs is there, so that its first step can begin. */
@@ -30,14 +33,34 @@ export class Progress {
   /** What was known of each machine when it was last looked at. */
   private readonly judged = new Map<string, MachineFacts | undefined>();
   private seen: LessonView | undefined;
+  /** The step whose setup has started and which has not begun. */
+  private preparing: { readonly step: string; hasScriptEnded: boolean } | undefined;
 
   /** @param cluster what history has come to: someone else lets it follow. */
   constructor(lesson: Lesson, cluster: ClusterState) {
     this.cluster = cluster;
     this.compiled = compile(lesson);
-    this.variables = new Variables(cluster, this.compiled.names);
+    this.variables = new Variables(cluster, this.compiled);
     const { until } = this.compiled;
     this.isReady = until === undefined || until.value(this.variables.lookUp) === true;
+  }
+
+  /** What the world must report for this lesson: see `World.watch`. */
+  get watch(): Watch | undefined {
+    return this.compiled.watch;
+  }
+
+  /** Returns whether the setup of a step has started. */
+  isPreparing(step: string): boolean {
+    return this.preparing?.step === step;
+  }
+
+  /** Whether the setup that has started is complete, so that its step can begin. */
+  get isPrepared(): boolean {
+    const { preparing, compiled } = this;
+    if (preparing?.hasScriptEnded !== true) return false;
+    const until = compiled.steps.find(({ id }) => id === preparing.step)?.until;
+    return until === undefined || until.value(this.variables.lookUp) === true;
   }
 
   /** Called before an entry is followed: what was due by then is judged as things were. */
@@ -52,16 +75,31 @@ export class Progress {
   /** Takes an entry that the cluster's state has followed. */
   take(entry: TraceEntry): void {
     const hasCalled = this.steps.at(-1)?.watch(entry) === true;
+    const watched = watchRecordOf(entry);
+    if (watched?.type === 'watched-ssh') return this.change(entry.at, lineKind);
+    if (watched?.type === 'watched-machine') {
+      this.variables.see(watched);
+      for (const kind of [machineKind, containerKind]) this.change(entry.at, kind);
+      return;
+    }
+    if (entry.record.type === 'ran' && entry.record['run'] === setupRun && this.preparing) {
+      this.preparing.hasScriptEnded = true;
+    }
     const record = recordOf(entry);
     const kind = hasCalled ? callKind : record && (changedBy(record) ?? this.newsIn(record));
-    if (kind === undefined || !this.compiled.kinds.has(kind)) return;
     if (record?.type === 'input') this.variables.type(record.what);
+    if (kind !== undefined) this.change(entry.at, kind);
+  }
+
+  /** Evaluates again what depends on a kind. */
+  private change(at: Ms, kind: string): void {
+    if (!this.compiled.kinds.has(kind)) return;
     this.variables.change(kind);
     const { until } = this.compiled;
     if (!this.isReady && until?.kinds.has(kind) === true) {
       this.isReady = until.value(this.variables.lookUp) === true;
     }
-    for (const step of this.steps) step.judge(entry.at, kind);
+    for (const step of this.steps) step.judge(at, kind);
     this.seen = undefined;
   }
 
@@ -80,6 +118,9 @@ export class Progress {
     switch (move.do) {
       case 'begin':
         return this.begin(at, move.step);
+      case 'setup':
+        this.preparing = { step: move.step, hasScriptEnded: false };
+        return;
       case 'show':
         if (present !== undefined) present.isShown = true;
         return;
@@ -88,6 +129,7 @@ export class Progress {
           .find(({ step }) => step.prediction?.id === move.prediction)
           ?.guess(move.option);
       case 'quiz':
+        if (present?.answerQuestion(at, move.quiz, move.answer) === true) return;
         return this.steps.find(({ step }) => step.quiz?.id === move.quiz)?.choose(move.answer);
       case 'tell':
         return present?.tell(at, move.goal, move.answer);
@@ -104,13 +146,14 @@ export class Progress {
     const step = this.compiled.steps[number];
     if (step === undefined) return;
     const { cluster } = this;
+    this.preparing = undefined;
     const sight = {
       lookUp: this.variables.begin(),
       objectsOf: (kind: string) => cluster.of(kind).values(),
       names: this.compiled.names.map(({ name }) => name),
       effort: new Effort(at, cluster),
       commands: new UsedCommands(),
-      calls: step.goals.some(({ test }) => test.type === 'traffic') ? new Calls() : undefined,
+      calls: this.compiled.kinds.has(callKind) ? new Requests(cluster) : undefined,
     };
     this.steps = [...this.steps.slice(0, number), new StepProgress(step, at, sight)];
   }
@@ -153,6 +196,7 @@ export class Progress {
     const present = steps.at(-1);
     const prediction = present?.prediction;
     const quiz = present?.quiz;
+    const questions = present?.questions ?? [];
     const { allow, deny } = this.permissions;
     const cue = present?.scene.cue;
     const troubleAt = steps.flatMap(({ scene }) => scene.troubleAt);
@@ -174,6 +218,7 @@ export class Progress {
       goals: present?.goals ?? [],
       ...(prediction === undefined ? {} : { prediction }),
       ...(quiz === undefined ? {} : { quiz }),
+      ...(questions.length === 0 ? {} : { questions }),
       hints: present?.step.ladder ?? [],
       advice: present?.advice ?? [],
       ...(cue === undefined ? {} : { cue }),

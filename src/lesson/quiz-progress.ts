@@ -23,6 +23,10 @@ export class QuizProgress {
     this.tries += 1;
   }
 
+  get isRight(): boolean {
+    return this.answer !== undefined && isRight(this.quiz, this.answer);
+  }
+
   get view(): QuizView {
     const { quiz, answer, tries } = this;
     const { id, type, options, answer: right } = quiz;

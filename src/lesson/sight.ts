@@ -1,7 +1,7 @@
 /** What the goals of a step look at. */
 import type { ApiObject } from '../api/object.ts';
-import type { Calls } from './calls.ts';
 import type { Effort } from './effort.ts';
+import type { Requests } from './requests.ts';
 import type { LookUp } from './scope.ts';
 import type { UsedCommands } from './used-commands.ts';
 
@@ -12,6 +12,6 @@ export interface Sight {
   readonly names: readonly string[];
   readonly effort: Effort;
   readonly commands: UsedCommands;
-  /** Only when a goal is about them. */
-  readonly calls: Calls | undefined;
+  /** Only when the lesson is about them. */
+  readonly calls: Requests | undefined;
 }

@@ -1,11 +1,11 @@
 /** One step of a lesson, from the moment at which the learner began it. */
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import { recordOf } from '../world/records.ts';
+import { watchRecordOf } from '../world/watch-records.ts';
 import type { CompiledStep } from './compiled.ts';
-import { callKind } from './compiled-goal.ts';
 import type { GoalView, Cost, PredictionView, QuizView } from './lesson.ts';
 import { QuizProgress } from './quiz-progress.ts';
-import { clockKind, type Judge } from './scope.ts';
+import { callKind, clockKind, type Judge } from './scope.ts';
 import type { Sight } from './sight.ts';
 import { StepGoals } from './step-goals.ts';
 import { StepScene } from './step-scene.ts';
@@ -35,6 +35,10 @@ export class StepProgress {
   /** Until it was solved. */
   effort: Cost | undefined;
   private readonly quizzing: QuizProgress | undefined;
+  /** Of a question-only step, by id. */
+  private readonly asked: ReadonlyMap<string, QuizProgress>;
+  /** When the last of them was answered correctly. */
+  private answeredAt: Ms | undefined;
   private readonly advised: Advice[];
   private answer: string | undefined;
   private doneAt: Ms | undefined;
@@ -43,7 +47,11 @@ export class StepProgress {
   private seconds = 0;
 
   constructor(step: CompiledStep, begunAt: Ms, given: Sight) {
-    const lookUp = (name: string) => (name === 'now' ? BigInt(this.seconds) : given.lookUp(name));
+    const lookUp = (name: string): unknown => {
+      if (name === 'now') return BigInt(this.seconds);
+      if (name === 'requests' && !given.names.includes(name)) return given.calls?.visible;
+      return given.lookUp(name);
+    };
     const sight = { ...given, lookUp };
     this.step = step;
     this.begunAt = begunAt;
@@ -55,18 +63,23 @@ export class StepProgress {
       shownAt: undefined,
     }));
     this.quizzing = step.quiz && new QuizProgress(step.quiz);
+    this.asked = new Map(step.questions.map((each) => [each.id, new QuizProgress(each)]));
     this.watched = new StepGoals(step.goals, sight);
     this.scene = new StepScene(step.scene, begunAt, sight);
     this.judge(begunAt);
   }
 
   get solvedAt(): Ms | undefined {
-    return this.watched.solvedAt;
+    return this.watched.solvedAt ?? this.answeredAt;
   }
 
   /** Whether a guess still counts: what was asked about has not been done. */
   get isOpen(): boolean {
     return this.doneAt === undefined;
+  }
+
+  private get isPredicting(): boolean {
+    return this.step.prediction !== undefined && this.outcome === undefined;
   }
 
   guess(option: string): void {
@@ -77,8 +90,11 @@ export class StepProgress {
 
   /** Takes an entry before it is judged; gives whether a request has come to its end with it. */
   watch(entry: TraceEntry): boolean {
-    if (this.solvedAt !== undefined) return false;
     const { effort, commands, calls } = this.sight;
+    // A prediction may still ask for requests when the goals are met.
+    if (this.solvedAt !== undefined) return this.isPredicting && calls?.take(entry) === true;
+    const watched = watchRecordOf(entry);
+    if (watched?.type === 'watched-ssh') commands.end(watched);
     effort.take(entry);
     const record = recordOf(entry);
     if (record !== undefined) commands.take(record);
@@ -112,6 +128,16 @@ export class StepProgress {
     this.quizzing?.take(answer);
   }
 
+  /** Takes an answer to a question of a question-only step; returns false if it has no such question. */
+  answerQuestion(now: Ms, id: string, answer: readonly string[]): boolean {
+    const question = this.asked.get(id);
+    if (question === undefined) return false;
+    if (!question.isRight) question.take(answer);
+    if ([...this.asked.values()].every(({ isRight }) => isRight)) this.answeredAt ??= now;
+    this.conclude();
+    return true;
+  }
+
   /** Judges each whole second up to a moment, however seldom it is called; gives whether there was one. */
   tick(now: Ms): boolean {
     const before = this.seconds;
@@ -135,7 +161,7 @@ export class StepProgress {
     if (this.solvedAt !== undefined) return isChanged;
     this.scene.pass(now);
     if (this.sight.calls?.reach(now) === true) {
-      this.watched.look(now, callKind);
+      this.judge(now, callKind);
       isChanged = true;
     }
     if (this.watched.pass(now)) isChanged = true;
@@ -156,6 +182,10 @@ export class StepProgress {
 
   get quiz(): QuizView | undefined {
     return this.quizzing?.view;
+  }
+
+  get questions(): readonly QuizView[] {
+    return [...this.asked.values()].map(({ view }) => view);
   }
 
   get prediction(): PredictionView | undefined {

@@ -1,7 +1,7 @@
-/** How many requests to a Service or a Pod were answered since a step began. */
+/** How many requests to a Service, a Pod or an Ingress were answered since a step began. */
 import type { ApiObject } from '../api/object.ts';
-import type { Calls } from './calls.ts';
 import type { Comparison, Traffic } from './lesson.ts';
+import type { EndedRequest, Requests } from './requests.ts';
 
 /** What is looked at of whoever is called. */
 interface Target {
@@ -27,24 +27,23 @@ export class TrafficCount {
 
   constructor(traffic: Traffic) {
     this.traffic = traffic;
-    if (traffic.to.kind === 'Service') {
-      this.ends.add(`${traffic.to.name}.default.svc.cluster.local`);
-    }
+    const { kind, name, namespace = 'default' } = traffic.to;
+    if (kind === 'Service') this.ends.add(`${name}.${namespace}.svc.cluster.local`);
   }
 
   /** Takes what has come to its end since the last look; gives whether the goal is met. */
-  look(calls: Calls, objectsOf: (kind: string) => Iterable<ApiObject>): boolean {
-    const { to, success, least } = this.traffic;
-    for (const object of objectsOf(to.kind)) {
+  look(calls: Requests, objectsOf: (kind: string) => Iterable<ApiObject>): boolean {
+    const { to, success, least, body = '' } = this.traffic;
+    for (const object of to.kind === 'Ingress' ? [] : objectsOf(to.kind)) {
       const { name, namespace } = object.metadata;
-      if (name !== to.name || namespace !== 'default') continue;
+      if (name !== to.name || namespace !== (to.namespace ?? 'default')) continue;
       for (const end of endsOf(object as unknown as Target)) this.ends.add(end);
     }
     for (; this.counted < calls.ended.length; this.counted += 1) {
-      const call = calls.ended[this.counted];
-      if (call === undefined || !this.isFor(call.to)) continue;
+      const request = calls.ended[this.counted];
+      if (request === undefined || !this.isFor(request) || !this.isFrom(request)) continue;
       this.requests += 1;
-      if (!call.hasWorked) this.failed += 1;
+      if (!request.call.hasWorked || !request.value.body.includes(body)) this.failed += 1;
     }
     return this.requests >= Math.max(1, least) && holds(this.share, success);
   }
@@ -54,7 +53,18 @@ export class TrafficCount {
     return this.requests === 0 ? 0 : (this.requests - this.failed) / this.requests;
   }
 
-  private isFor(end: string): boolean {
+  private isFrom({ value, fromLabels }: EndedRequest): boolean {
+    const { from } = this.traffic;
+    if (from === undefined) return true;
+    if ('isBrowser' in from) return value.isBrowser;
+    if ('label' in from) return fromLabels[from.label] === from.value;
+    const isPod = value.fromNamespace !== '';
+    return 'pod' in from ? isPod && value.from === from.pod : !isPod && value.from === from.machine;
+  }
+
+  private isFor({ call: { to: end }, value }: EndedRequest): boolean {
+    const { kind, name, namespace = 'default' } = this.traffic.to;
+    if (kind === 'Ingress') return value.ingress === name && value.namespace === namespace;
     const colon = end.lastIndexOf(':');
     const { ends } = this;
     return ends.has(end) || ends.has(end.slice(colon)) || ends.has(end.slice(0, colon + 1));

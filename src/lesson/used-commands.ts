@@ -1,6 +1,6 @@
 /** Which commands were used since a step began, by what they mean. */
 import { type CommandMeaning, meaningOf, says } from '../world/command-meaning.ts';
-import type { HistoryRecord } from '../world/records.ts';
+import type { EndedProgram, HistoryRecord } from '../world/records.ts';
 import { looksOnly } from './looking.ts';
 
 /** Ctrl-C is how one leaves what does not end by itself. */
@@ -16,14 +16,17 @@ export class UsedCommands {
     this.typed = commandsIn(line);
   }
 
+  /** Takes a program that has ended, on the laptop or behind ssh. */
+  end({ args, code }: EndedProgram): void {
+    const meaning = meaningOf(args);
+    if (typeof meaning !== 'string') this.ended.push({ meaning, hasWorked: isFine(code) });
+  }
+
   take(record: HistoryRecord): void {
     if (record.type === 'input') this.type(record.what);
     if (record.type !== 'prompt' || !record.isAtPrompt) return;
     this.typed = [];
-    for (const { args, code } of record.last.programs) {
-      const meaning = meaningOf(args);
-      if (typeof meaning !== 'string') this.ended.push({ meaning, hasWorked: isFine(code) });
-    }
+    for (const program of record.last.programs) this.end(program);
   }
 
   hasWorked(wanted: CommandMeaning): boolean {
@@ -52,10 +55,14 @@ export class UsedCommands {
   }
 }
 
+/** Captures the remote command of `ssh [-t] HOST [sudo] COMMAND`. */
+const behindSsh = /^\s*ssh\s+(?:-\w+\s+)*\S+\s+["']?(?:sudo\s+)?(.+)/;
+
 /** The commands of a typed line, as far as one can tell without a shell. */
 function commandsIn(line: string): readonly CommandMeaning[] {
   return line
     .split(/[;|&\n]+/)
+    .flatMap((part) => [part, ...(behindSsh.exec(part)?.slice(1) ?? [])])
     .map((part) => meaningOf(wordsIn(part)))
     .filter((meaning) => typeof meaning !== 'string');
 }

@@ -1,10 +1,13 @@
 /** What the expressions of a lesson can look at, at the moment that history has come to. */
 import type { ApiObject } from '../api/object.ts';
 import type { ClusterState } from '../world/cluster-state.ts';
+import { isPermitted } from '../world/permissions.ts';
+import type { WatchedMachine } from '../world/watch-records.ts';
 import type { CompiledLesson } from './compiled.ts';
+import type { PermissionCheck } from './functions.ts';
 import { machineValue } from './machine-value.ts';
 import { kindOfVariable, resourceValue, resourcesOf } from './resources.ts';
-import { type LookUp, machineKind } from './scope.ts';
+import { type LookUp, machineKind, permissionsKey } from './scope.ts';
 import { valueOf } from './values.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -20,7 +23,12 @@ export class Variables {
   /** Lines that were typed since the last step began. */
   private typed: readonly string[] = [];
 
-  constructor(cluster: ClusterState, names: CompiledLesson['names']) {
+  private readonly customKinds: readonly string[];
+  /** The latest report of each machine, by name. */
+  private readonly watched = new Map<string, WatchedMachine>();
+
+  constructor(cluster: ClusterState, { names, customKinds }: CompiledLesson) {
+    this.customKinds = customKinds;
     this.cluster = cluster;
     this.names = names;
     for (const { name } of names) this.named.set(name, null);
@@ -30,6 +38,10 @@ export class Variables {
   readonly lookUp: LookUp = (name) => {
     if (name === 'typed') return this.typed;
     if (this.named.has(name)) return this.named.get(name);
+    if (name === permissionsKey) return this.can;
+    if (name === 'files') return this.laptopFiles();
+    if (name === 'containers') return this.containers();
+    if (name === 'custom') return this.custom();
     let value = this.kept.get(name);
     if (value === undefined) {
       value = name === 'machines' ? this.machines() : resourceValue(name, this.objectsOf);
@@ -47,7 +59,10 @@ export class Variables {
       else same.push(object);
     }
     const start = Object.defineProperties(
-      Object.fromEntries([...this.named, ['machines', this.machines()]]),
+      Object.fromEntries([
+        ...['machines', 'files', 'containers', 'custom'].map((name) => [name, this.lookUp(name)]),
+        ...this.named,
+      ]),
       Object.getOwnPropertyDescriptors(resourcesOf((kind) => objects.get(kind) ?? [])),
     ) as Values;
     this.typed = [];
@@ -56,6 +71,12 @@ export class Variables {
 
   type(line: string): void {
     this.typed = [...this.typed, line];
+  }
+
+  /** Takes a machine's report; `change` must follow. */
+  see(machine: WatchedMachine): void {
+    this.watched.set(machine.name, machine);
+    this.kept.delete('machines');
   }
 
   /** Something of a kind has changed. */
@@ -85,8 +106,31 @@ export class Variables {
     return Object.fromEntries(
       [...this.cluster.hardware].map(([name, hardware]) => [
         name,
-        machineValue(hardware, this.cluster.facts.get(name)),
+        machineValue(hardware, this.cluster.facts.get(name), this.watched.get(name)?.files),
       ]),
+    );
+  }
+
+  private readonly can: PermissionCheck = (query) => isPermitted(this.cluster, query);
+
+  private laptopFiles(): Values {
+    return this.watched.get('laptop')?.files ?? {};
+  }
+
+  private containers(): Values[] {
+    const machines = [...this.watched.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
+    return machines.flatMap(({ name: node, containers }) =>
+      containers.map(({ uid, ...container }) => ({
+        ...container,
+        node,
+        labels: this.cluster.objects.get(uid)?.metadata.labels ?? {},
+      })),
+    );
+  }
+
+  private custom(): Values {
+    return Object.fromEntries(
+      this.customKinds.map((kind) => [kind, [...this.objectsOf(kind)].map(valueOf)]),
     );
   }
 

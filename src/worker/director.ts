@@ -15,7 +15,7 @@ import { Handover, isHaste, isSteadyPace } from './shards/handover.ts';
 import { enterFaults } from './playback/scripted-faults.ts';
 import { Seek } from './playback/seek.ts';
 import { ConvergenceCheck } from './observer/convergence.ts';
-import { hasBegun, setUp, setupInputs } from './playback/lesson-setup.ts';
+import { hasBegun, playMove, setUp, setupInputs } from './playback/lesson-setup.ts';
 import { toNextSentence } from './playback/next-sentence.ts';
 import { Pacer } from './playback/pacer.ts';
 import type {
@@ -196,10 +196,8 @@ export class SessionDirector extends Queries implements Director {
     await this.advancing;
     if (engine?.lesson === undefined) return;
     if (move.do === 'show') return this.beginStepAgain(true);
-    const moved = this.timeline.record(engine.reached, (at) => ({ at, move }));
-    engine.follow(this.timeline.current.inputs);
     // It counts at once, also while the world stands still.
-    await this.travel(async (isWanted) => void (await goOnTo(engine, moved, this.going(isWanted))));
+    await this.travel((isWanted) => playMove(engine, this.timeline, move, this.going(isWanted)));
     this.played();
     if (move.do === 'begin') this.play();
   }

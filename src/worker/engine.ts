@@ -156,6 +156,13 @@ export class InlineEngine implements Engine {
       ...(answer === undefined ? {} : { answer }),
       book,
     });
+    if (recorder.lesson !== undefined) this.world.watch(recorder.lesson.watch);
+  }
+
+  /** From now on its history is that of a lesson, or of none. */
+  attend(lesson: Lesson | undefined): void {
+    this.recorder.attend(lesson);
+    this.world.watch(this.lesson?.watch);
   }
 
   get seed(): number {

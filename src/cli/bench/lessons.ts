@@ -12,7 +12,7 @@ const options = { seeds: 0, hasMutants: true, isKept: false };
 export function lessonChecks(bareMs: number): readonly Figure[] {
   const read = readerOf(folder);
   const { lessons } = contentsOf(folder);
-  const seconds = median(lessons.map((id) => timedCheck(read, id, options).seconds));
+  const seconds = median(lessons.map((id) => timedCheck(folder, id, options).seconds));
   const words = lessons.flatMap((id) => {
     const { value } = readLesson(read, id);
     return value === undefined ? [] : [readsBefore(value, 'en')];

@@ -1,4 +1,5 @@
 /** `kubarium lesson results`: who reached what, out of the files that learners hand in. */
+import { editionOf, stepsOfEdition } from '../../lesson/editions.ts';
 import type { LessonSource } from '../../lesson/read/index.ts';
 import { readLesson } from '../../lesson/read/index.ts';
 import { resultOf } from '../../lesson/result.ts';
@@ -32,10 +33,13 @@ export async function printResults(
       if (isVerified && lesson === undefined) {
         throw new Mistake(`${file}: there is no lesson "${plain(id)}" in ${folder}`, 1);
       }
-      const steps = lesson?.steps.map((step) => step.id) ?? result.reached;
+      const { edition = 1 } = result;
+      const steps = lesson ? stepsOfEdition(lesson, edition) : result.reached;
       const reached = isVerified && lesson ? replayed(session, lesson) : result.reached;
       const missing = steps.filter((step) => !reached.includes(step));
-      const invented = result.reached.filter((step) => missing.includes(step));
+      const invented = result.reached.filter(
+        (step) => !reached.includes(step) && lesson?.steps.some((each) => each.id === step),
+      );
       if (isVerified && invented.length > 0) {
         problems.push(`${file} does not reach ${plain(invented.join(', '))}`);
       }
@@ -44,6 +48,9 @@ export async function printResults(
       const twin = seen.get(history);
       if (twin === undefined) seen.set(history, file);
       const notes = [
+        ...(lesson && edition < editionOf(lesson)
+          ? [`edition ${edition} of the lesson, which has gained steps`]
+          : []),
         ...(missing.length === 0 ? [] : [`without ${missing.join(', ')}`]),
         ...(twin === undefined ? [] : [`the same history as ${twin}`]),
       ];

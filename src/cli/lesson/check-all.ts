@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { timedCheck, type TimedVerdict } from './check.ts';
 import type { CheckOptions } from './play.ts';
-import { readerOf } from './folder.ts';
 import type { Task } from './thread.ts';
 
 /** Built beside the program. */
@@ -20,7 +19,7 @@ export async function checkAll(
 ): Promise<void> {
   const threads = Math.min(ids.length, availableParallelism());
   if (threads < 2) {
-    for (const id of ids) tell(id, timedCheck(readerOf(folder), id, options));
+    for (const id of ids) tell(id, timedCheck(folder, id, options));
     return;
   }
   const left = [...ids];

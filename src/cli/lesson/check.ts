@@ -1,8 +1,12 @@
 /** All that must hold of a lesson: its files, its expressions, its words, and that it can be played. */
 import type { LessonKind } from '../../lesson/lesson.ts';
 import { type ReadFile, readLesson } from '../../lesson/read/index.ts';
+import { isInBuiltInCourse } from './built-in.ts';
 import { checkExpressions } from './expressions.ts';
 import { type Finding, Findings } from './findings.ts';
+import { contentsOf, readerOf } from './folder.ts';
+import { checkIntroduced } from './gates/introduced.ts';
+import { checkOwnTask } from './gates/own-task.ts';
 import { checkPermissions } from './gates/permissions.ts';
 import { checkStyle } from './gates/prose.ts';
 import { checkTranslation } from './gates/translation.ts';
@@ -68,6 +72,10 @@ export function checkLesson(
   checkStyle(source, problems);
   checkExpressions(source, problems);
   checkPermissions(source, problems);
+  if (options.isBuiltIn === true) {
+    checkOwnTask(source, problems);
+    checkIntroduced(read, source, problems);
+  }
   // It takes seconds: first comes what can be told at once.
   if (problems.found.length === 0) {
     playLesson(source, problems, options);
@@ -76,8 +84,11 @@ export function checkLesson(
   return { problems: problems.all, solutions, rejects };
 }
 
-export function timedCheck(...[read, id, options]: Parameters<typeof checkLesson>): TimedVerdict {
+/** Checks a lesson of a folder, whose courses say whether it is built in. */
+export function timedCheck(folder: string, id: string, options: CheckOptions): TimedVerdict {
   const begun = performance.now();
-  const verdict = checkLesson(read, id, options);
+  const read = readerOf(folder);
+  const isBuiltIn = isInBuiltInCourse(read, contentsOf(folder).courses, id);
+  const verdict = checkLesson(read, id, { ...options, isBuiltIn });
   return { ...verdict, seconds: (performance.now() - begun) / 1_000 };
 }

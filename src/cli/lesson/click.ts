@@ -3,25 +3,31 @@ import type { Place } from '../../lesson/read/index.ts';
 import type { Block } from '../../lesson/words.ts';
 import type { Learner } from './learner.ts';
 
-export interface Click {
-  /** A command, or something that the hand does. */
+export interface Button {
+  readonly type: 'command' | 'fault' | 'visit';
+  /** The command, the words of the fault, or the address. */
   readonly words: string;
-  readonly isFault: boolean;
+}
+
+export interface Click extends Button {
   readonly place: Place;
 }
 
+export function buttonOf(block: Block): Button | undefined {
+  if ('command' in block) return { type: 'command', words: block.command };
+  if ('fault' in block) return { type: 'fault', words: block.fault };
+  return 'visit' in block ? { type: 'visit', words: block.visit } : undefined;
+}
+
 export const clicksIn = (blocks: readonly Block[], place: Place): Click[] =>
-  blocks.flatMap((block): readonly Click[] => {
-    if ('command' in block) return [{ words: block.command, isFault: false, place }];
-    return 'fault' in block ? [{ words: block.fault, isFault: true, place }] : [];
-  });
+  blocks.flatMap((block) => buttonOf(block) ?? []).map((button) => ({ ...button, place }));
 
 /** Clicks one thing; gives why that does not work. */
-export function clickOn(learner: Learner, { words, isFault, place }: Click): string | undefined {
+export function clickOn(learner: Learner, { type, words, place }: Click): string | undefined {
   const missing = learner.missingIn(words);
   if (missing !== undefined) return `nothing is called {${missing}} at this moment`;
-  if (isFault) {
-    learner.do({ place, fault: words });
+  if (type !== 'command') {
+    learner.do(type === 'fault' ? { place, fault: words } : { place, visit: words });
     return undefined;
   }
   learner.click(words);

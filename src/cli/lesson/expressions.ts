@@ -4,8 +4,9 @@ import { ofCue, ofFault, ofGoal, ofStep } from '../../lesson/expressions.ts';
 import type { Expression, Lesson } from '../../lesson/lesson.ts';
 import { type LessonSource, nearest, type Place, type Problems } from '../../lesson/read/index.ts';
 import { resourceTypes } from '../../lesson/resources.ts';
-import { LessonScope } from '../../lesson/scope.ts';
+import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../../lesson/scope.ts';
 import { worldByName, worldNames } from '../../world/index.ts';
+import { isWatchablePath } from '../../world/watch-records.ts';
 import { Fields } from './fields.ts';
 import { partProblem } from './parts.ts';
 
@@ -16,13 +17,16 @@ const typed = [
   'typed',
   'a lesson judges what the cluster is, only hints see what was typed',
 ] as const;
+const requests = ['requests', 'no step has begun yet'] as const;
 const answer = ['answer', 'only a goal of that name has one'] as const;
 
 export function checkExpressions(source: LessonSource, problems: Problems): void {
   const { lesson, places } = source;
   const at = (key: string): Place => places.get(key) as Place;
   const names = Object.keys(lesson.names);
-  const scope = new Expressions(lesson, machinesOf(source, problems), problems);
+  const machines = machinesOf(source, problems);
+  const scope = new Expressions(lesson, machines, problems);
+  const beforeSteps = [start, now, typed, ...(names.includes('requests') ? [] : [requests])];
   for (const [i, name] of names.entries()) {
     if (LessonScope.isTaken(name)) {
       problems.add(
@@ -33,15 +37,15 @@ export function checkExpressions(source: LessonSource, problems: Problems): void
     const later = names
       .slice(i)
       .map((other) => [other, 'names are found from top to bottom'] as const);
-    scope.check(
-      at(`names/${name}`),
-      lesson.names[name] ?? '',
-      [start, now, typed, ...later],
-      false,
-    );
+    scope.check(at(`names/${name}`), lesson.names[name] ?? '', [...beforeSteps, ...later], false);
   }
-  const { until } = lesson.setup;
-  if (until !== undefined) scope.check(at('until'), until, [start, now, typed]);
+  const setups = lesson.steps.map(({ id, setup }) => [`${id}/`, setup] as const);
+  for (const [prefix, setup] of [['', lesson.setup] as const, ...setups]) {
+    if (setup?.until !== undefined) scope.check(at(`${prefix}until`), setup.until, beforeSteps);
+    for (const { machine } of setup?.files ?? []) {
+      if (machine !== undefined) scope.checkMachine(at(`${prefix}setup`), machine);
+    }
+  }
   for (const { id, predict, goals, hints, camera = [], faults = [] } of lesson.steps) {
     if (predict !== undefined) {
       scope.check(at(`${id}/done`), predict.done, [typed]);
@@ -55,6 +59,8 @@ export function checkExpressions(source: LessonSource, problems: Problems): void
       for (const expression of ofGoal(goal)) scope.check(place, expression, lacks);
       const unclear = goal.history && commandProblem(goal.history);
       if (unclear !== undefined) problems.add(place, unclear);
+      const { from } = goal.traffic ?? {};
+      if (from !== undefined && 'machine' in from) scope.checkMachine(place, from.machine);
       const part = goal.assert ?? goal.error;
       const problem = part && partProblem(part);
       if (problem !== undefined) problems.add(place, problem);
@@ -85,14 +91,17 @@ function machinesOf({ lesson, places }: LessonSource, problems: Problems): reado
 }
 
 const expressionsOf = ({ names, setup, steps }: Lesson): Expression[] =>
-  [...Object.values(names), setup.until, ...steps.flatMap(ofStep)].filter(
-    (expression) => expression !== undefined,
-  );
+  [
+    ...Object.values(names),
+    setup.until,
+    ...steps.flatMap((step) => [step.setup?.until, ...ofStep(step)]),
+  ].filter((expression) => expression !== undefined);
 
 class Expressions {
   private readonly scope: LessonScope;
   private readonly fields: Fields;
   private readonly variables: readonly string[];
+  private readonly names: readonly string[];
   private readonly machines: readonly string[];
   private readonly problems: Problems;
 
@@ -100,7 +109,15 @@ class Expressions {
     const names = Object.keys(lesson.names);
     this.scope = new LessonScope(names);
     this.fields = new Fields(lesson, expressionsOf(lesson));
-    this.variables = [...names, ...Object.keys(resourceTypes), 'start', 'now', 'machines', 'typed'];
+    this.variables = [
+      ...names,
+      ...Object.keys({ ...resourceTypes, ...hideableTypes }),
+      'start',
+      'now',
+      'machines',
+      'typed',
+    ];
+    this.names = names;
     this.machines = machines;
     this.problems = problems;
   }
@@ -125,8 +142,31 @@ class Expressions {
       if (variables.includes(name)) problems.add(place, `there is no "${name}" here: ${reason}`);
     }
     for (const [, machine = ''] of expression.matchAll(/\bmachines\["([^"]*)"\]/g)) {
-      if (this.machines.length === 0 || this.machines.includes(machine)) continue;
-      problems.add(place, `there is no machine "${machine}"${nearest(machine, this.machines)}`);
+      this.checkMachine(place, machine);
+    }
+    this.checkLiterals(place, expression);
+  }
+
+  checkMachine(place: Place, machine: string): void {
+    if (this.machines.length === 0 || this.machines.includes(machine)) return;
+    this.problems.add(place, `there is no machine "${machine}"${nearest(machine, this.machines)}`);
+  }
+
+  /** Only the files and custom kinds that an expression names are watched. */
+  private checkLiterals(place: Place, expression: Expression): void {
+    const rest = expression
+      .replaceAll(fileUse, '')
+      .replaceAll(customUse, '')
+      .replaceAll(/"[^"]*"|'[^']*'/g, '');
+    if (/\bfiles\b/.test(rest) && !this.names.includes('files')) {
+      this.problems.add(place, 'name the file: files["PATH"], or "PATH" in files');
+    }
+    if (/(?<![.\w])custom\b/.test(rest) && !this.names.includes('custom')) {
+      this.problems.add(place, 'name the kind: custom["Site"]');
+    }
+    for (const path of pathsIn(expression)) {
+      if (isWatchablePath(path)) continue;
+      this.problems.add(place, `${path} cannot be watched: the kernel generates it`);
     }
   }
 

@@ -6,10 +6,23 @@ import type { Environment } from '@marcbachmann/cel-js';
 import { CelScope } from '../../api/cel/index.ts';
 import { kinds } from '../../api/kinds/index.ts';
 import { fieldsOf, type Schema, schemaOf } from '../../api/schema.ts';
+import { addLessonFunctions } from '../../lesson/functions.ts';
 import type { Expression, Lesson } from '../../lesson/lesson.ts';
 import { machineValue } from '../../lesson/machine-value.ts';
 import { nearest } from '../../lesson/read/index.ts';
+import { emptyRequest } from '../../lesson/requests.ts';
 import { kindOfVariable, resourceTypes } from '../../lesson/resources.ts';
+import { hideableTypes } from '../../lesson/scope.ts';
+
+const exampleContainer = {
+  name: '',
+  pod: '',
+  namespace: '',
+  node: '',
+  labels: {},
+  env: {},
+  files: {},
+};
 
 export class Fields {
   private readonly scope: CelScope;
@@ -45,18 +58,26 @@ function scopeOf(
   named: Readonly<Record<string, string>>,
   fields: Set<string>,
 ): CelScope {
-  return new CelScope((environment) => {
-    const types = new Types(environment, fields);
-    const all: Record<string, string> = { ...named };
-    for (const variable of variables) all[variable] = types.ofVariable(variable);
-    all['machines'] =
-      `map<string, ${types.like('Machine', machineValue({ isOn: true, isCableCut: false }))}>`;
-    all['start'] = types.register('Start', all);
-    all['now'] = 'int';
-    all['typed'] = 'list<string>';
-    all['answer'] = 'dyn';
-    return all;
-  });
+  return new CelScope(
+    (environment) => {
+      const types = new Types(environment, fields);
+      const all: Record<string, string> = {
+        ...hideableTypes,
+        containers: `list<${types.like('WatchedContainer', exampleContainer)}>`,
+        requests: `list<${types.like('WatchedRequest', emptyRequest)}>`,
+        ...named,
+      };
+      for (const variable of variables) all[variable] = types.ofVariable(variable);
+      all['machines'] =
+        `map<string, ${types.like('Machine', machineValue({ isOn: true, isCableCut: false }))}>`;
+      all['start'] = types.register('Start', all);
+      all['now'] = 'int';
+      all['typed'] = 'list<string>';
+      all['answer'] = 'dyn';
+      return all;
+    },
+    (environment) => addLessonFunctions(environment, () => false),
+  );
 }
 
 /** Types of the API as CEL's. Of what is no object it knows nothing: that is checked elsewhere. */

@@ -1,7 +1,7 @@
 /** What the gates find: each with its place, the gate, and the way to play that shows it. */
 import { type Place, type Problem, problemLine, Problems } from '../../lesson/read/index.ts';
 
-export type Gate = `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12}`;
+export type Gate = `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14}`;
 
 export interface Finding extends Problem {
   /** Without one it is G1's: something in the files has no meaning. */

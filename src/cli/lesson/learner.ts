@@ -13,7 +13,11 @@ import {
   type World,
 } from '../../world/index.ts';
 import { Player, stillRunning } from '../../world/player.ts';
-import { setupInputs } from '../../worker/playback/lesson-setup.ts';
+import {
+  setupInputs,
+  stepSetupInputs,
+  stepSetupLimit,
+} from '../../worker/playback/lesson-setup.ts';
 import { usualEpoch } from '../open-world.ts';
 import { busyUntil, isHeartbeat, quietMs } from './quiet.ts';
 import { isForLessons, newTape, type Seen, type Tape } from './tape.ts';
@@ -27,10 +31,16 @@ const longestSetupMs = 15 * 60_000;
 /** How long people look at what goes on and on. */
 const watchesMs = 60_000;
 
+/** Simulated ms for the laptop's browser to load a page. */
+const pageLoadMs = 1_000;
+
 /** Records of something that a lesson can be about, beside writes. */
 const changes: ReadonlySet<string> = new Set(['power', 'cable', 'daemon', 'container', 'sandbox']);
 /** Files of a machine's own that people change, and that nobody puts back. */
 const system = /^\/(etc\/(?!cni\b|resolv\.conf)|usr\/|root\/[^.]|var\/lib\/kubelet\/[^/]+$)/;
+
+/** Names the look at the end of a step's setup. */
+export const lookAtStepSetup = (step: string): string => `${step} set up`;
 
 export class Learner {
   /** What was printed last, by a command or the setup. */
@@ -49,6 +59,8 @@ export class Learner {
   private readonly witness: Witness;
   private terminal = mainTerminal;
   private terminals = 0;
+  /** The step whose setup ran last: wrong ways are put back to the state after it. */
+  private prepared: string | undefined;
   private changedAt: Ms = 0;
   private stuck: { readonly action: number; readonly cause: string } | undefined;
 
@@ -68,6 +80,7 @@ export class Learner {
     this.tape = newTape(this.cluster);
     this.witness = new Witness(lesson, this.cluster);
     take = (entry) => this.take(entry);
+    this.world.watch(this.witness.watch);
     for (const { files } of this.world.machines.values()) {
       files.watch((path) => (this.isSystemTouched ||= system.test(path)));
     }
@@ -118,8 +131,24 @@ export class Learner {
     return this.until(() => this.witness.isReady, longestSetupMs);
   }
 
+  /** Runs the step's setup, unless that has been done. */
+  prepare(step: string): void {
+    const setup = this.lesson.steps.find(({ id }) => id === step)?.setup;
+    if (setup === undefined || this.prepared === step) return;
+    this.prepared = step;
+    this.printed = '';
+    for (const input of stepSetupInputs(setup, this.now)) this.player.plan(input);
+    this.move({ do: 'setup', step });
+    const isPrepared = this.until(() => this.witness.isPrepared, stepSetupLimit);
+    this.look(
+      lookAtStepSetup(step),
+      isPrepared ? undefined : 'this does not become true in 10 minutes',
+    );
+  }
+
   begin(step: string): void {
     this.stuck = undefined;
+    this.prepare(step);
     this.printed = '';
     this.move({ do: 'begin', step });
   }
@@ -167,8 +196,15 @@ export class Learner {
     else if ('fault' in action) player.fault(withNames(action.fault, names));
     else if ('write' in action) player.write(action.write, withNames(action.text, names));
     else if ('tell' in action) this.tell(action.tell, action.answer);
+    else if ('quiz' in action) this.move({ do: 'quiz', quiz: action.quiz, answer: action.choice });
+    else if ('visit' in action) this.visit(withNames(action.visit, names));
     else this.wait(action.waitMs);
     this.reach();
+  }
+
+  private visit(url: string): void {
+    this.player.plan({ at: this.now, input: { type: 'visit', url } });
+    this.wait(pageLoadMs);
   }
 
   private tell(goal: string, answer: string | ToldObject): void {
@@ -232,6 +268,8 @@ export class Learner {
   restart(): void {
     this.tape = newTape(this.cluster);
     this.witness.restart();
+    this.prepared = undefined;
+    this.world.watch(this.witness.watch);
   }
 
   private move(move: LessonMove): void {

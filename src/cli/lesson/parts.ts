@@ -5,14 +5,19 @@ import type { PartialObject } from '../../lesson/lesson.ts';
 import { nearest } from '../../lesson/read/index.ts';
 import { fieldsOf } from '../../api/schema.ts';
 
-/** What is wrong with a partial object. Of kinds that the lesson itself defines nothing is known. */
+/** What is wrong with a partial object. A custom resource names its apiVersion, and is not checked. */
 export function partProblem(part: PartialObject): string | undefined {
   const kind = kinds.find((each) => each.kind === part.kind);
   if (kind === undefined) {
-    return `there is no kind "${part.kind}"${nearest(
-      part.kind,
-      kinds.map((each) => each.kind),
-    )}`;
+    const [group, version] =
+      typeof part['apiVersion'] === 'string' ? part['apiVersion'].split('/') : [];
+    if (version !== undefined && kinds.every((each) => each.group !== group)) return undefined;
+    return `there is no kind "${part.kind}"${
+      nearest(
+        part.kind,
+        kinds.map((each) => each.kind),
+      ) || ': a custom resource needs its apiVersion'
+    }`;
   }
   return fieldProblem(schemaOf(kind.schema), part, kind.kind);
 }

@@ -87,5 +87,6 @@ export function clicksAfter({ lesson, words, files }: LessonSource, step: string
   const { places } = files.en;
   const done = clicksIn(words.en.steps[step]?.done ?? [], places.get(`${step}/done`) as Place);
   if (step !== lesson.steps.at(-1)?.id) return done;
-  return [...done, ...clicksIn(words.en.end, places.get('end') as Place)];
+  const recap = clicksIn(words.en.recap?.blocks ?? [], places.get('recap') as Place);
+  return [...done, ...clicksIn(words.en.end, places.get('end') as Place), ...recap];
 }

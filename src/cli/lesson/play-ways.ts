@@ -90,6 +90,10 @@ class WayPlayer {
     }
     const { learner } = this;
     while (this.passed < number) this.pass(learner, lesson.steps[this.passed] as Step);
+    if (this.before === undefined && step.setup !== undefined) {
+      learner.prepare(step.id);
+      learner.rest(quietMs, lateMs);
+    }
     this.before ??= remember(learner);
     return learner;
   }

@@ -2,6 +2,7 @@
 import type { LessonSource } from '../../lesson/read/index.ts';
 import type { Findings } from './findings.ts';
 import { checkMutants } from './gates/mutants.ts';
+import { checkClicking, clickingWays } from './gates/own-task.ts';
 import { checkPace } from './gates/pace.ts';
 import { checkNarrative } from './gates/prose.ts';
 import { checkCues, checkProven } from './gates/proven.ts';
@@ -20,6 +21,8 @@ export interface CheckOptions {
   readonly hasMutants: boolean;
   /** Whether plays of earlier checks count, and these are kept. */
   readonly isKept: boolean;
+  /** Whether the lesson is in a built-in course. */
+  readonly isBuiltIn?: boolean;
 }
 
 export function playLesson(
@@ -31,13 +34,15 @@ export function playLesson(
   // Nobody can make a mistake in what plays itself.
   const hasMutants = options.hasMutants && source.lesson.kind !== 'demo';
   const mutants = hasMutants ? mutantsOf(source) : [];
-  const ways = [...offeredWays(source).values(), ...mutants.map(({ way }) => way)];
+  const ways = [...offeredWays(source).values(), ...mutants.map(({ way }) => way),
+...(options.isBuiltIn === true ? clickingWays(source) : [])];
   const cache = new PlayCache(source.lesson.id, isKept);
   // A broken cluster is a command or two: the lessons show better whether histories repeat.
   const least = hasMutants && source.lesson.kind !== 'challenge' ? 1 : 0;
   const plays = rehearse(source, ways, Math.max(seeds, least), cache);
   cache.save();
   checkPlays(source, plays, findings, hasMutants);
+  if (options.isBuiltIn === true) checkClicking(source, plays, findings);
 }
 
 /** All gates that look at what was played. */

@@ -1,4 +1,5 @@
 /** Plays all that proves a lesson: each solution in a world of its own, the ways in as few as it takes. */
+import { compile } from '../../lesson/compiled.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { LessonSource } from '../../lesson/read/index.ts';
 import { digest, type PlayCache } from './kept.ts';
@@ -24,9 +25,9 @@ export interface Plays {
 export const ofSeed = ', seed + ';
 
 /** All of a lesson that decides what happens when it is played. */
-const playedOf = ({ world, setup, names, steps }: Lesson): unknown => [
-  ...[world, setup, names],
-  steps.map(({ id, predict, faults }) => [id, predict?.afterMs, faults]),
+const playedOf = (lesson: Lesson): unknown => [
+  ...[lesson.world, lesson.setup, lesson.names, compile(lesson).watch],
+  lesson.steps.map(({ id, setup, predict, faults }) => [id, setup, predict?.afterMs, faults]),
 ];
 
 /** @param seeds in how many clusters solutions are played twice, one after the other. */

@@ -2,7 +2,6 @@
 import { parentPort } from 'node:worker_threads';
 import { timedCheck } from './check.ts';
 import type { CheckOptions } from './play.ts';
-import { readerOf } from './folder.ts';
 
 export interface Task {
   readonly folder: string;
@@ -11,5 +10,5 @@ export interface Task {
 }
 
 parentPort?.on('message', ({ folder, id, options }: Task) => {
-  parentPort?.postMessage(timedCheck(readerOf(folder), id, options));
+  parentPort?.postMessage(timedCheck(folder, id, options));
 });

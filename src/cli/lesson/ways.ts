@@ -23,6 +23,8 @@ export const keyOfWay = ({ step, actions, clicks }: Way): string =>
 /** A action without its place. */
 export const textOfAction = (action: PlacedAction): string => {
   if ('waitMs' in action) return `# ${action.waitMs} ms later`;
+  if ('quiz' in action) return `# ${action.quiz}: ${action.choice.join(', ')}`;
+  if ('visit' in action) return `# visit ${action.visit}`;
   if ('tell' in action) return `# ${action.tell}: ${wordsOf(action)}`;
   return 'write' in action ? `# ${action.write}:\n${action.text}` : wordsOf(action);
 };

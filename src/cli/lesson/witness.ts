@@ -48,6 +48,14 @@ export class Witness {
     return this.progress.isReady;
   }
 
+  get isPrepared(): boolean {
+    return this.progress.isPrepared;
+  }
+
+  get watch(): Progress['watch'] {
+    return this.progress.watch;
+  }
+
   get view(): LessonView {
     return this.progress.view;
   }

@@ -1,6 +1,8 @@
 /** Whether both languages say the same, and let people act soon. */
-import type { Block, LessonWords, Span, StepWords } from '../../lesson/words.ts';
+import { plainText, sentencesIn } from '../../lesson/plain-text.ts';
+import type { Block, LessonWords, StepWords } from '../../lesson/words.ts';
 import type { LessonSource, Place } from '../../lesson/read/index.ts';
+import { buttonOf } from './click.ts';
 import type { Findings } from './findings.ts';
 
 /** The most that is read before the first thing to do. */
@@ -28,6 +30,11 @@ export function checkWords(source: LessonSource, findings: Findings): void {
     files.zh.places.get('end') as Place,
     findings,
   );
+  const [enRecap, zhRecap] = [words.en.recap?.commands.length, words.zh.recap?.commands.length];
+  if (enRecap !== zhRecap) {
+    const place = files.zh.places.get('recap') ?? (files.en.places.get('recap') as Place);
+    findings.tell('G7', place, 'both languages need a recap with the same number of commands');
+  }
   for (const language of ['en', 'zh'] as const) {
     const count = readsBefore(source, language);
     if (count <= most[language]) continue;
@@ -71,19 +78,15 @@ function actionsOf({ task, hints, done }: StepWords): Map<string, readonly strin
 }
 
 const actionsIn = (blocks: readonly Block[]): string[] =>
-  blocks.flatMap((block) =>
-    'command' in block ? [block.command] : 'fault' in block ? [block.fault] : [],
-  );
+  blocks.flatMap((block) => buttonOf(block)?.words ?? []);
 
 /** What one has read before one can do something: guessing is the first thing, or the first command. */
 function beforeFirst({ title, about, steps }: LessonWords, first: string): string {
   const { task = [], predict } = steps[first] ?? {};
-  const texts = task.flatMap((block) => ('text' in block ? [plain(block.text)] : []));
-  return [title, about, ...texts, plain(predict?.question ?? [])].join(' ');
+  return [title, about, ...[...sentencesIn(task), predict?.question ?? []].map(plainText)].join(
+    ' ',
+  );
 }
-
-const plain = (spans: readonly Span[]): string =>
-  spans.map((span) => (typeof span === 'string' ? span : Object.values(span).join(''))).join('');
 
 /** English words; Chinese characters, among which a foreign word counts as one. */
 const counted = (text: string, language: 'en' | 'zh'): number =>

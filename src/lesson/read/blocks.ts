@@ -1,6 +1,6 @@
-/** The text below a heading: paragraphs, commands, faults. */
+/** The text below a heading: paragraphs, lists, listings and buttons. */
 import type { Block, Span } from '../words.ts';
-import { withAnyNames } from './names.ts';
+import { namesIn, withAnyNames } from './names.ts';
 import type { Place, Problems } from './problems.ts';
 import { faultProblem } from './proofs.ts';
 import { joinLines, readSpans } from './spans.ts';
@@ -15,11 +15,12 @@ export const fence = /^\s*(?:```+|~~~+)\s*([\w-]*)\s*$/;
 const ofShell = new Set(['', 'sh', 'bash', 'shell', 'console']);
 const listItem = /^\s*(?:[-*+]|\d+[.)])\s/;
 
-export function readBlocks(lines: readonly Line[], problems: Problems): Block[] {
+/** @param hasButtons false in a recap, where commands are listed and not run. */
+export function readBlocks(lines: readonly Line[], problems: Problems, hasButtons = true): Block[] {
   const blocks: Block[] = [];
   let paragraph: Line[] = [];
   const endParagraph = (): void => {
-    if (paragraph.length > 0) blocks.push({ text: readParagraph(paragraph, problems) });
+    blocks.push(...readText(paragraph, problems));
     paragraph = [];
   };
   for (let at = 0; at < lines.length; at++) {
@@ -30,7 +31,9 @@ export function readBlocks(lines: readonly Line[], problems: Problems): Block[] 
       const length = lines.slice(at + 1).findIndex(({ text }) => fence.test(text));
       const inside = lines.slice(at + 1, length < 0 ? undefined : at + 1 + length);
       if (length < 0) problems.add(line.place, 'this ``` has no end');
-      blocks.push(...readFenced(line, language, inside, problems));
+      const listed = listingLanguage(language, hasButtons);
+      if (listed === undefined) blocks.push(...readButtons(line, language, inside, problems));
+      else blocks.push({ listing: readListing(line, inside, problems), language: listed });
       at += inside.length + 1;
     } else if (line.text.trim() === '') endParagraph();
     else paragraph.push(line);
@@ -39,37 +42,77 @@ export function readBlocks(lines: readonly Line[], problems: Problems): Block[] 
   return blocks;
 }
 
+/** Parses consecutive lines: a paragraph, a list, or a paragraph followed by a list. */
+function readText(lines: readonly Line[], problems: Problems): Block[] {
+  const paragraph: Line[] = [];
+  const items: Line[][] = [];
+  for (const { text, place } of lines) {
+    if (!listItem.test(text)) (items.at(-1) ?? paragraph).push({ text, place });
+    else {
+      if (items.length > 0 && /^\s{2}/.test(text)) problems.add(place, 'a list has one level only');
+      items.push([{ text: text.replace(listItem, ''), place }]);
+    }
+  }
+  const list = items.map((item) => readParagraph(item, problems));
+  const isOrdered = /^\s*\d/.test(lines[paragraph.length]?.text ?? '');
+  return [
+    ...(paragraph.length === 0 ? [] : [{ text: readParagraph(paragraph, problems) }]),
+    ...(list.length === 0 ? [] : [{ list, ...(isOrdered && { isOrdered }) }]),
+  ];
+}
+
+/** Returns the language of a fenced block that is only shown; undefined for buttons. */
+function listingLanguage(
+  language: string,
+  hasButtons: boolean,
+): 'yaml' | 'text' | 'sh' | undefined {
+  if (language === 'yaml' || language === 'yml') return 'yaml';
+  if (language === 'text') return language;
+  return !hasButtons && ofShell.has(language) ? 'sh' : undefined;
+}
+
+function readListing(start: Line, inside: readonly Line[], problems: Problems): string {
+  for (const { text, place } of inside) {
+    const [name] = namesIn(text);
+    if (name !== undefined) problems.add(place, `{${name}} is not filled in inside a listing`);
+  }
+  const listing = inside.map(({ text }) => text.trimEnd()).join('\n');
+  if (listing.trim() === '') problems.add(start.place, 'this block is empty');
+  return listing;
+}
+
 /** One sentence or more that belong together. */
 export function readParagraph(lines: readonly Line[], problems: Problems): Span[] {
   const [first] = lines;
   if (first === undefined) return [];
   const item = lines.find(({ text }) => listItem.test(text));
   if (item !== undefined) {
-    problems.add(item.place, 'only a prediction has a list: write sentences');
+    problems.add(item.place, 'a list cannot stand here: write a sentence');
   }
   return readSpans(joinLines(lines.map(({ text }) => text)), (cause) =>
     problems.add(first.place, cause),
   );
 }
 
-/** Each line is a command, or a fault; behind a `\` at its end the next one belongs to it. */
-function readFenced(
+/** Each line is a command, a fault or an address; behind a `\` at its end the next one belongs to it. */
+function readButtons(
   start: Line,
   language: string,
   inside: readonly Line[],
   problems: Problems,
 ): Block[] {
   const isFault = language === 'fault';
-  if (!isFault && !ofShell.has(language)) {
+  if (!isFault && language !== 'visit' && !ofShell.has(language)) {
     problems.add(
       start.place,
-      `"${language}" is neither a command (\`\`\`) nor a fault (\`\`\`fault)`,
+      `there are no "${language}" blocks: there are sh (or no language), fault, visit, yaml and text`,
     );
     return [];
   }
   const actions = joinContinued(inside).filter(({ text }) => text !== '');
   if (actions.length === 0) problems.add(start.place, 'this block is empty');
   return actions.map(({ text, place }) => {
+    if (language === 'visit') return { visit: text };
     if (!isFault) {
       if (/^[$#] /.test(text)) problems.add(place, `write the command without "${text[0]}"`);
       return { command: text };

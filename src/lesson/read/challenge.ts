@@ -3,6 +3,7 @@
  * what helps and what does not, in both languages. It becomes a lesson with one step.
  */
 import type { Goal, Lesson } from '../lesson.ts';
+import { plainText, sentencesIn } from '../plain-text.ts';
 import type { Block, LessonWords, Span, StepWords } from '../words.ts';
 import { readBlocks, readParagraph } from './blocks.ts';
 import { manifestOf } from './challenge-manifest.ts';
@@ -14,7 +15,8 @@ import { parOf } from './par.ts';
 import { type Place, Problems } from './problems.ts';
 import { type PlacedAction, readActions, readWaivers } from './proofs.ts';
 import type { LessonSource, Reading } from './read-lesson.ts';
-import { readSetupRun } from './setup-run.ts';
+import { readSetupRun } from './setup-part.ts';
+import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 
@@ -57,7 +59,7 @@ class Challenge {
   read(id: string, whole: YamlPart): LessonSource {
     const fields = whole.fields(
       ['minutes', 'title', 'complaint', 'symptom', 'goals', 'hints', 'mended', 'repairs', 'wrong'],
-      ['apply', 'run', 'names', 'wait', 'waive'],
+      [...syllabusKeys, 'apply', 'run', 'names', 'wait', 'waive'],
     );
     const at = (key: string, { place }: YamlPart): void => void this.places.set(key, place);
     for (const key of ['id', 'world', step]) at(key, whole);
@@ -84,6 +86,7 @@ class Challenge {
     const lesson: Lesson = {
       id,
       kind: 'challenge',
+      ...readSyllabus(fields, this.places),
       minutes: fields.minutes.count(),
       world,
       setup: {
@@ -216,8 +219,4 @@ class Challenge {
   }
 }
 
-const plain = (blocks: readonly Block[]): string =>
-  blocks
-    .flatMap((block) => ('text' in block ? block.text : []))
-    .map((span) => (typeof span === 'string' ? span : Object.values(span).join('')))
-    .join('');
+const plain = (blocks: readonly Block[]): string => plainText(sentencesIn(blocks).flat());

@@ -72,19 +72,40 @@ const targets: Readonly<Record<string, Traffic['to']['kind']>> = {
   po: 'Pod',
   pod: 'Pod',
   pods: 'Pod',
+  ing: 'Ingress',
+  ingress: 'Ingress',
 };
 
-/** `traffic: {to: svc/web, success: ">=0.99", least: 20}` */
+/** `traffic: {to: svc/web.shop, from: app=client, body: blue, success: ">=0.99", least: 20}` */
 function readTraffic(part: YamlPart): Traffic {
-  const { to, success, least } = part.fields(['to', 'success'], ['least']);
-  const [type = '', name = ''] = to.text().split('/');
+  const fields = part.fields(['to', 'success'], ['least', 'from', 'body', 'namespace']);
+  const { to, success, least, from, body } = fields;
+  const [type = '', written = ''] = to.text().split('/');
   const kind = targets[type];
-  if (kind === undefined || name === '') to.complain('to must be svc/NAME or pod/NAME');
+  if (kind === undefined || written === '') {
+    to.complain('to must be svc/NAME, pod/NAME or ingress/NAME');
+  }
+  // Only a Service's name cannot contain a dot.
+  const [name = '', suffix] = kind === 'Service' ? written.split('.') : [written];
+  const namespace = fields.namespace?.text() ?? suffix;
   return {
-    to: { kind: kind ?? 'Service', name },
+    to: { kind: kind ?? 'Service', name, ...(namespace !== undefined && { namespace }) },
+    ...(from && { from: readSender(from) }),
+    ...(body && { body: body.text() }),
     success: readComparison(success),
     least: least?.count() ?? 1,
   };
+}
+
+function readSender(part: YamlPart): NonNullable<Traffic['from']> {
+  const text = part.text();
+  const [, label, value = ''] = /^(.+)=(.*)$/.exec(text) ?? [];
+  if (label !== undefined) return { label, value };
+  const [, type, name = ''] = /^(machine|pod)\/(.+)$/.exec(text) ?? [];
+  if (type !== undefined) return type === 'pod' ? { pod: name } : { machine: name };
+  if (text !== 'browser')
+    part.complain('from must be browser, machine/NAME, pod/NAME or KEY=VALUE');
+  return { isBrowser: true };
 }
 
 /** `>=0.99`, `==0`; in per cent, too: `>=99%`. */

@@ -2,9 +2,10 @@
 import type { Lesson, LessonKind } from '../lesson.ts';
 import type { Place, Problems } from './problems.ts';
 import { type Proofs, readRejects, readSolutions, readWaivers } from './proofs.ts';
-import { readSetupRun } from './setup-run.ts';
+import { readSetup } from './setup-part.ts';
 import { type Places, readStep } from './step-part.ts';
-import { readSyllabus } from './syllabus.ts';
+import { readSyllabus, syllabusKeys } from './syllabus.ts';
+import type { ReadBeside } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 
 export interface LessonFile {
@@ -17,9 +18,6 @@ export interface LessonFile {
    */
   readonly places: ReadonlyMap<string, Place>;
 }
-
-/** Reads a file that belongs to the lesson; tells what is wrong with it itself. */
-export type ReadBeside = (path: string, from: Place) => string;
 
 /** What there is to do, and what proves it. */
 const tasks = ['steps', 'solutions', 'rejects'] as const;
@@ -34,7 +32,7 @@ export function readLessonFile(
   const whole = parseYamlFile(file, text, problems);
   const fields = whole.fields(
     ['format', 'id', 'minutes', 'world', 'setup'],
-    ['kind', 'requires', 'teaches', 'curriculum', 'names', ...tasks, 'waive'],
+    ['kind', ...syllabusKeys, 'names', ...tasks, 'waive'],
   );
   places.set('id', fields.id.place);
   if (fields.format.count() !== 1) fields.format.complain('format must be 1');
@@ -45,8 +43,12 @@ export function readLessonFile(
     if (kind === 'sandbox') fields[key]?.complain(`a sandbox has no "${key}"`);
     else if (isNeeded && fields[key] === undefined) whole.complain(`the file needs "${key}"`);
   }
-  const steps = fields.steps?.items().map((part) => readStep(part, places)) ?? [];
+  const steps = fields.steps?.items().map((part) => readStep(part, places, readBeside)) ?? [];
   if (steps.length === 0) fields.steps?.complain('a lesson needs at least one step');
+  const editions = steps.map(({ step }) => step.edition ?? 1);
+  if (editions.some((edition, i) => edition < (editions[i - 1] ?? 1))) {
+    fields.steps?.complain('the steps of a later edition must come after those of an earlier one');
+  }
   const lesson: Lesson = {
     id: fields.id.id(),
     ...(kind === undefined ? {} : { kind }),
@@ -60,8 +62,11 @@ export function readLessonFile(
   };
   const proofs = {
     waits: Object.fromEntries(steps.map(({ step, waitMs }) => [step.id, waitMs])),
-    solutions: fields.solutions === undefined ? {} : readSolutions(fields.solutions),
-    rejects: fields.rejects === undefined ? {} : readRejects(fields.rejects),
+    solutions:
+      fields.solutions === undefined
+        ? {}
+        : readSolutions(fields.solutions, lesson.steps, readBeside),
+    rejects: fields.rejects === undefined ? {} : readRejects(fields.rejects, readBeside),
     waivers: fields.waive === undefined ? {} : readWaivers(fields.waive),
   };
   for (const key of ['solutions', 'rejects'] as const) {
@@ -86,20 +91,6 @@ function readWorld(part: YamlPart, places: Places): Lesson['world'] {
   const { name, seed } = part.fields(['name', 'seed']);
   places.set('world', name.place);
   return { name: name.text(), seed: seed.count() };
-}
-
-function readSetup(part: YamlPart, places: Places, readBeside: ReadBeside): Lesson['setup'] {
-  const { apply, run, until } = part.fields([], ['apply', 'run', 'until']);
-  const files = (apply?.items() ?? []).map((each) => {
-    const path = each.text();
-    return { path, text: path === '' ? '' : readBeside(path, each.place) };
-  });
-  if (until !== undefined) places.set('until', until.place);
-  return {
-    apply: files,
-    ...(run === undefined ? {} : { run: readSetupRun(run) }),
-    ...(until === undefined ? {} : { until: until.text() }),
-  };
 }
 
 export function readNames(part: YamlPart, places: Places): Lesson['names'] {

@@ -5,10 +5,18 @@ import { nearest, type Place, type Problems } from './problems.ts';
 import type { WordsFile } from './words-file.ts';
 
 /** Everything that needs words, as its key among the places of a language's file, and its heading. */
-function needed(lesson: Lesson): Map<string, string> {
+function needed(lesson: Lesson, hasRecap: boolean): Map<string, string> {
   if (lesson.kind === 'sandbox') return new Map([['sandbox', '## sandbox']]);
-  const all = new Map([['end', '## end']]);
-  for (const { id: step, predict, goals, hints, quiz, camera = [] } of lesson.steps) {
+  const all = new Map<string, string>(hasRecap ? [] : [['end', '## end']]);
+  for (const {
+    id: step,
+    predict,
+    goals,
+    hints,
+    quiz,
+    questions = [],
+    camera = [],
+  } of lesson.steps) {
     all.set(step, `## step ${step}`);
     if (predict !== undefined) {
       all.set(`${step}/predict/${predict.id}`, `### predict ${predict.id}`);
@@ -18,11 +26,14 @@ function needed(lesson: Lesson): Map<string, string> {
     }
     for (const { id } of goals) all.set(`${step}/goal/${id}`, `### goal ${id}`);
     for (const { id } of hints) all.set(`${step}/hint/${id}`, `### hint ${id}`);
-    if (quiz !== undefined) {
-      all.set(`${step}/quiz/${quiz.id}`, `### quiz ${quiz.id}`);
-      for (const option of choicesOf(quiz)) all.set(`${step}/choice/${option}`, `- ${option}: …`);
-      for (const option of isChosen(quiz) ? quiz.options : []) {
-        all.set(`${step}/feedback/${option}`, `> …" below "- ${option}: …`);
+    for (const each of quiz === undefined ? questions : [quiz]) {
+      const [what, prefix] = each === quiz ? ['quiz', ''] : ['question', `${each.id}.`];
+      all.set(`${step}/${what}/${each.id}`, `### ${what} ${each.id}`);
+      for (const option of choicesOf(each)) {
+        all.set(`${step}/choice/${prefix}${option}`, `- ${option}: …`);
+      }
+      for (const option of isChosen(each) ? each.options : []) {
+        all.set(`${step}/feedback/${prefix}${option}`, `> …" below "- ${option}: …`);
       }
     }
     for (const { id } of camera) all.set(`${step}/cue/${id}`, `### cue ${id}`);
@@ -34,13 +45,17 @@ function needed(lesson: Lesson): Map<string, string> {
 
 /** What may be said and need not. */
 function free(lesson: Lesson): Set<string> {
-  const all = new Set<string>();
-  for (const { id: step, goals, quiz, camera = [] } of lesson.steps) {
+  const all = new Set(lesson.kind === 'sandbox' ? [] : ['end', 'recap']);
+  for (const { id: step, goals, quiz, questions = [], camera = [] } of lesson.steps) {
     all.add(`${step}/notes/${step}`);
     for (const { id } of goals) all.add(`${step}/fail/${id}`).add(`${step}/notes/${id}`);
     for (const { id } of camera) all.add(`${step}/notes/${id}`);
     for (const option of quiz === undefined ? [] : choicesOf(quiz)) {
       all.add(`${step}/feedback/${option}`);
+    }
+    for (const question of questions) {
+      for (const option of choicesOf(question))
+        all.add(`${step}/feedback/${question.id}.${option}`);
     }
   }
   return all;
@@ -57,7 +72,7 @@ export function matchWords(
   { places }: WordsFile,
   problems: Problems,
 ): void {
-  const all = needed(lesson);
+  const all = needed(lesson, places.has('recap'));
   const others = free(lesson);
   for (const [key, heading] of all) {
     if (places.has(key)) continue;
@@ -84,7 +99,7 @@ function nearestPlace(key: string, places: ReadonlyMap<string, Place>): Place | 
   const [step = '', kind = '', id = ''] = key.split('/');
   const inside: Readonly<Record<string, string>> = {
     option: `${step}/predict`,
-    choice: `${step}/quiz`,
+    choice: id.includes('.') ? `${step}/question/${id.split('.')[0]}` : `${step}/quiz`,
     feedback: `${step}/choice/${id}`,
   };
   return places.get(inside[kind] ?? step) ?? places.get(step);

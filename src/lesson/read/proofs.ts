@@ -1,8 +1,10 @@
 /** How a lesson is proven: what solves its steps, and what does not. */
 import { faultForms, faultOf } from '../../world/fault-words.ts';
 import type { LearnerAction } from '../course.ts';
+import type { Step } from '../lesson.ts';
 import { kindCalled, namespace } from '../resources.ts';
 import type { Place } from './problems.ts';
+import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
 
 /** A action, where it is written. */
@@ -13,7 +15,8 @@ export function wordsOf(action: PlacedAction): string {
   if ('command' in action) return action.command;
   if ('fault' in action) return action.fault;
   if ('write' in action) return action.text;
-  if ('waitMs' in action) return '';
+  if ('visit' in action) return action.visit;
+  if ('waitMs' in action || 'quiz' in action) return '';
   return typeof action.answer === 'string' ? action.answer : action.answer.name;
 }
 
@@ -38,18 +41,32 @@ export interface Proofs {
   readonly waivers: Readonly<Record<string, { readonly place: Place; readonly reason: string }>>;
 }
 
-export function readSolutions(part: YamlPart): Proofs['solutions'] {
-  return fromEntries(part.entries(), (solution) => fromEntries(solution.entries(), readActions));
+/** Parses the solutions. Each answers the question-only steps correctly without saying so. */
+export function readSolutions(
+  part: YamlPart,
+  steps: readonly Step[],
+  readBeside: ReadBeside,
+): Proofs['solutions'] {
+  return fromEntries(part.entries(), (solution) => {
+    const actions = fromEntries(solution.entries(), (each) => readActions(each, readBeside));
+    const { place } = solution;
+    for (const { id, questions } of steps) {
+      if (questions === undefined) continue;
+      const answers = questions.map(({ id: quiz, answer }) => ({ place, quiz, choice: answer }));
+      actions[id] = [...(actions[id] ?? []), ...answers];
+    }
+    return actions;
+  });
 }
 
 export const readWaivers = (part: YamlPart): Proofs['waivers'] =>
   fromEntries(part.entries(), (reason) => ({ place: reason.place, reason: reason.text() }));
 
-export function readRejects(part: YamlPart): Proofs['rejects'] {
-  return fromEntries(part.entries(), readReject);
+export function readRejects(part: YamlPart, readBeside: ReadBeside): Proofs['rejects'] {
+  return fromEntries(part.entries(), (each) => readReject(each, readBeside));
 }
 
-function readReject(part: YamlPart): Reject {
+function readReject(part: YamlPart, readBeside: ReadBeside): Reject {
   const [[step, wrong] = ['', part], ...more] = part.entries();
   if (step === '' || more.length > 0) {
     part.complain(`${part.name} needs one step with what is done wrongly in it`);
@@ -57,26 +74,38 @@ function readReject(part: YamlPart): Reject {
   const { run, fails, hint } = wrong.fields(['run', 'fails', 'hint']);
   const goals = fails.items().map((goal) => goal.id());
   if (goals.length === 0) fails.complain('fails must name the goals that this way misses');
-  return { place: wrong.place, step, run: readActions(run), fails: goals, hint: hint.id() };
+  return {
+    place: wrong.place,
+    step,
+    run: readActions(run, readBeside),
+    fails: goals,
+    hint: hint.id(),
+  };
 }
 
-export const readActions = (part: YamlPart): PlacedAction[] => part.items().map(readAction);
+/** @param readBeside without it, `write` cannot take its text `from` a file. */
+export const readActions = (part: YamlPart, readBeside?: ReadBeside): PlacedAction[] =>
+  part.items().map((each) => readAction(each, readBeside));
 
-function readAction(part: YamlPart): PlacedAction {
+function readAction(part: YamlPart, readBeside: ReadBeside | undefined): PlacedAction {
   const { place } = part;
   if (part.isText()) return { place, command: part.text() };
   const fields = new Map(part.entries());
   const [what] = fields.keys();
   if (what === 'wait') return { place, waitMs: part.fields(['wait']).wait.duration() };
+  if (fields.has('from') && readBeside !== undefined) {
+    const { write, from } = part.fields(['write', 'from']);
+    return { place, write: write.text(), text: readBeside(from.text(), place) };
+  }
   if (what === 'write' || what === 'text') {
     const { write, text } = part.fields(['write', 'text']);
-    const value = text.data();
-    return { place, write: write.text(), text: typeof value === 'string' ? value : text.text() };
+    return { place, write: write.text(), text: text.rawText() };
   }
+  if (what === 'visit') return { place, visit: part.fields(['visit']).visit.text() };
   if (what === 'answer') return { place, ...readAnswer(part) };
   if (!fields.has('do')) {
     part.complain(
-      'this is no action: write a command, {do: FAULT, …}, {wait: 10s}, {write: FILE, text: …} or {answer: GOAL, type: …}',
+      'this is no action: write a command, {do: FAULT, …}, {wait: 10s}, {write: FILE, text: …}, {visit: URL} or {answer: GOAL, type: …}',
     );
     return { place, waitMs: 0 };
   }

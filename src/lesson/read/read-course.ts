@@ -12,7 +12,7 @@ export function readCourse(read: ReadFile, id: string): Reading<Course> {
   if (text === undefined) return { problems: problems.found };
   const fields = parseYamlFile(file, text, problems).fields(
     ['id', 'title', 'lessons'],
-    ['format', 'demos', 'sandboxes'],
+    ['format', 'builtIn', 'demos', 'sandboxes'],
   );
   const { en, zh } = fields.title.fields(['en', 'zh']);
   if (fields.id.id() !== id)

@@ -1,10 +1,12 @@
 /** A lesson out of its folder: `lesson.yaml`, its words in both languages, the files beside it. */
 import type { LessonModule } from '../course.ts';
 import { challengeFile, readChallenge } from './challenge.ts';
+import { readGlossary } from './glossary.ts';
 import { type LessonFile, readLessonFile } from './lesson-file.ts';
+import { linkTerms } from './link-terms.ts';
 import { matchWords } from './match-words.ts';
 import { parOf } from './par.ts';
-import { type Problem, Problems } from './problems.ts';
+import { type Place, type Problem, Problems } from './problems.ts';
 import { checkNames, checkReferences } from './references.ts';
 import { openText, type ReadFile } from './text.ts';
 import { readWordsFile, type WordsFile } from './words-file.ts';
@@ -23,7 +25,22 @@ export interface LessonSource extends LessonModule, LessonFile {
 /** @param id the lesson's, and its folder's. */
 export function readLesson(read: ReadFile, id: string): Reading<LessonSource> {
   const isGuided = read(`${id}/lesson.yaml`) !== undefined;
-  if (!isGuided && read(challengeFile(id)) !== undefined) return readChallenge(read, id);
+  const isChallenge = !isGuided && read(challengeFile(id)) !== undefined;
+  const reading = isChallenge ? readChallenge(read, id) : readGuided(read, id);
+  const { value: source } = reading;
+  if (source === undefined) return reading;
+  const problems = new Problems();
+  for (const required of source.lesson.requires ?? []) {
+    if (required !== id && read(`${required}/lesson.yaml`) !== undefined) continue;
+    problems.add(source.places.get('requires') as Place, `there is no other lesson "${required}"`);
+  }
+  const { en, zh } = readGlossary(read, problems);
+  if (problems.found.length > 0) return { problems: problems.found };
+  const words = { en: linkTerms(source.words.en, en), zh: linkTerms(source.words.zh, zh) };
+  return { value: { ...source, words }, problems: [] };
+}
+
+function readGuided(read: ReadFile, id: string): Reading<LessonSource> {
   const problems = new Problems();
   const text = openText(read, `${id}/lesson.yaml`, problems);
   if (text === undefined) return { problems: problems.found };
@@ -37,13 +54,6 @@ export function readLesson(read: ReadFile, id: string): Reading<LessonSource> {
   if (source.lesson.id !== '' && source.lesson.id !== id) {
     const cause = `the lesson's id is "${source.lesson.id}", its folder is "${id}"`;
     problems.add(source.places.get('id') ?? { file, line: 1 }, cause);
-  }
-  for (const required of source.lesson.requires ?? []) {
-    if (required !== id && read(`${required}/lesson.yaml`) !== undefined) continue;
-    problems.add(
-      source.places.get('requires') ?? { file, line: 1 },
-      `there is no other lesson "${required}"`,
-    );
   }
   if (problems.found.length === 0) checkReferences(source, problems);
   // One thing after the other: what a lesson is, what it says, and the same in Chinese.

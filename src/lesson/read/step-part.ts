@@ -4,6 +4,8 @@ import { readGoal } from './goal-part.ts';
 import type { Place } from './problems.ts';
 import { readQuiz } from './quiz-part.ts';
 import { readCue, readScriptedFault } from './scene-parts.ts';
+import { readSetup } from './setup-part.ts';
+import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
 
 export type Places = Map<string, Place>;
@@ -11,10 +13,17 @@ export type Places = Map<string, Place>;
 /** Simulated time that a step's proof may take, unless the step says otherwise. */
 const usualWaitMs = 60_000;
 
-export function readStep(part: YamlPart, places: Places): { step: Step; waitMs: number } {
+/** Keys that have no meaning in a question-only step. */
+const taskKeys = ['goals', 'predict', 'quiz', 'open', 'faults', 'allow', 'deny'] as const;
+
+export function readStep(
+  part: YamlPart,
+  places: Places,
+  readBeside: ReadBeside,
+): { step: Step; waitMs: number } {
   const fields = part.fields(
-    ['id', 'goals'],
-    ['predict', 'hints', 'quiz', 'camera', 'faults', 'allow', 'deny', 'wait'],
+    ['id'],
+    [...taskKeys, 'questions', 'edition', 'setup', 'hints', 'camera', 'wait'],
   );
   const id = fields.id.id();
   claim(places, id, fields.id, 'step');
@@ -29,8 +38,14 @@ export function readStep(part: YamlPart, places: Places): { step: Step; waitMs: 
     return thing;
   };
   const predict = fields.predict && readPrediction(fields.predict, id, places);
-  const goals = fields.goals.items().map((each) => read(each, 'goal', readGoal));
-  if (goals.length === 0) fields.goals.complain(`step "${id}" needs at least one goal`);
+  const goals = fields.goals?.items().map((each) => read(each, 'goal', readGoal)) ?? [];
+  const questions = fields.questions?.items().map((each) => read(each, 'question', readQuiz));
+  if (questions !== undefined) {
+    for (const key of taskKeys) fields[key]?.complain(`a step with questions has no "${key}"`);
+  }
+  if (goals.length + (questions?.length ?? 0) === 0) {
+    (fields.goals ?? part).complain(`step "${id}" needs at least one goal, or questions`);
+  }
   const quiz = fields.quiz && read(fields.quiz, 'quiz', readQuiz);
   const faults = fields.faults?.items().map((each, number) => {
     places.set(`${id}/fault/${number}`, each.place);
@@ -39,6 +54,10 @@ export function readStep(part: YamlPart, places: Places): { step: Step; waitMs: 
   const camera = fields.camera?.items().map((each) => read(each, 'cue', readCue));
   const step = {
     id,
+    ...(fields.edition && { edition: fields.edition.count() }),
+    ...(fields.setup && { setup: readSetup(fields.setup, places, readBeside, `${id}/`) }),
+    ...(fields.open && { open: fields.open.text() }),
+    ...(questions && { questions }),
     ...(predict === undefined ? {} : { predict }),
     goals,
     hints: fields.hints?.items().map((each) => read(each, 'hint', readHint)) ?? [],

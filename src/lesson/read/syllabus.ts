@@ -1,5 +1,6 @@
 /** What a lesson builds on, what it teaches, and for which exams that is of use. */
-import type { Syllabus } from '../lesson.ts';
+import type { Difficulty, Syllabus, Topic } from '../lesson.ts';
+import { examBullets } from './exam-bullets-data.ts';
 import { nearest } from './problems.ts';
 import type { Places } from './step-part.ts';
 import type { YamlPart } from './yaml-part.ts';
@@ -30,16 +31,56 @@ export const exams = {
 
 type Exam = keyof typeof exams;
 
+const topics: readonly Topic[] = [
+  'basics',
+  'workloads',
+  'networking',
+  'configuration',
+  'storage',
+  'scheduling',
+  'security',
+  'observability',
+  'cluster',
+];
+const difficulties: readonly Difficulty[] = ['beginner', 'intermediate', 'advanced'];
+
+export const syllabusKeys = [
+  'topic',
+  'difficulty',
+  'requires',
+  'teaches',
+  'curriculum',
+  'bullets',
+] as const;
+
 export function readSyllabus(
-  { requires, teaches, curriculum }: Partial<Record<keyof Syllabus, YamlPart>>,
+  {
+    topic,
+    difficulty,
+    bullets,
+    requires,
+    teaches,
+    curriculum,
+  }: Partial<Record<keyof Syllabus, YamlPart>>,
   places: Places,
 ): Syllabus {
   if (requires !== undefined) places.set('requires', requires.place);
   return {
+    ...(topic && { topic: topic.oneOf(topics) }),
+    ...(difficulty && { difficulty: difficulty.oneOf(difficulties) }),
+    ...(bullets && { bullets: bullets.items().map(readBullet) }),
     ...(requires && { requires: requires.items().map((each) => each.id()) }),
     ...(teaches && { teaches: teaches.items().map((each) => each.text()) }),
     ...(curriculum && { curriculum: readCurriculum(curriculum) }),
   };
+}
+
+function readBullet(part: YamlPart): string {
+  const id = part.text();
+  if (!Object.hasOwn(examBullets, id)) {
+    part.complain(`there is no exam bullet "${id}": \`kubarium lesson coverage\` lists them`);
+  }
+  return id;
 }
 
 function readCurriculum(part: YamlPart): Record<string, string[]> {

@@ -9,6 +9,9 @@ const controls = /[\0-\u0008\u000b-\u001f\u007f]/g;
 /** A file's bytes by its path from the folder of all lessons; undefined when there is none. */
 export type ReadFile = (path: string) => Uint8Array | undefined;
 
+/** Reads a file beside `lesson.yaml`. Reports a missing one at `from`, and returns an empty text. */
+export type ReadBeside = (path: string, from: Place) => string;
+
 /** @returns the text at a path. What is wrong is told at `from`, whatever asked for the file. */
 export function openText(
   read: ReadFile,

@@ -1,5 +1,6 @@
 /** `en.md`, `zh-CN.md`: what a lesson says. Each heading names what its text belongs to. */
-import type { Block, LessonWords, QuizWords, Span, StepWords } from '../words.ts';
+import { plainText } from '../plain-text.ts';
+import type { Block, LessonWords, QuizWords, Recap, Span, StepWords } from '../words.ts';
 import { type Line, readBlocks } from './blocks.ts';
 import { readOptions } from './options.ts';
 import type { Place, Problems } from './problems.ts';
@@ -10,7 +11,8 @@ export interface WordsFile {
   /**
    * Where things stand: `STEP`, `STEP/predict` and `STEP/quiz` (their headings), `STEP/predict/ID`,
    * `STEP/option/ID`, `STEP/goal/ID`, `STEP/fail/ID`, `STEP/hint/ID`, `STEP/quiz/ID`, `STEP/choice/ID`,
-   * `STEP/feedback/ID`, `STEP/cue/ID`, `STEP/notes/ID`, `STEP/done`, `end`.
+   * `STEP/feedback/ID`, `STEP/cue/ID`, `STEP/notes/ID`, `STEP/done`, `end`, `recap`;
+   * `STEP/question/ID`, with `STEP/choice/ID.OPTION` and `STEP/feedback/ID.OPTION`.
    */
   readonly places: ReadonlyMap<string, Place>;
 }
@@ -25,6 +27,7 @@ interface OpenStep {
     readonly fails: Record<string, readonly Span[]>;
     readonly hints: Record<string, readonly Block[]>;
     quiz?: QuizWords;
+    questions?: Record<string, QuizWords>;
     readonly cues: Record<string, readonly Span[]>;
     readonly notes: Record<string, readonly Block[]>;
     done: readonly Block[];
@@ -37,7 +40,7 @@ const saysNothing = (task: readonly Block[] = []): OpenStep['words'] => ({
 });
 
 /** What stands below a step, each with an id. */
-const parts = ['predict', 'goal', 'fail', 'hint', 'quiz', 'cue', 'notes'] as const;
+const parts = ['predict', 'goal', 'fail', 'hint', 'quiz', 'question', 'cue', 'notes'] as const;
 type Part = (typeof parts)[number];
 const isPart = (what: string): what is Part => (parts as readonly string[]).includes(what);
 
@@ -51,6 +54,7 @@ class Reader {
   private readonly steps: Record<string, StepWords> = {};
   private step: OpenStep | undefined;
   private end: readonly Block[] = [];
+  private recap: Recap | undefined;
 
   constructor(problems: Problems) {
     this.problems = problems;
@@ -66,9 +70,10 @@ class Reader {
     for (const section of sections) this.take(section);
     const words = {
       title: top?.title ?? '',
-      about: plain(about),
+      about: plainText(about),
       steps: this.steps,
       end: this.end,
+      ...(this.recap && { recap: this.recap }),
     };
     return { words, places: this.places };
   }
@@ -78,15 +83,19 @@ class Reader {
     const isNamed = id !== undefined && more.length === 0;
     if (section.level === 2 && what === 'step' && isNamed) return this.openStep(id, section);
     if (section.level === 2 && section.title === 'sandbox') return this.openStep(what, section);
-    if (section.level === 2 && section.title === 'end') {
-      this.claim('end', section);
+    if (section.level === 2 && (section.title === 'end' || section.title === 'recap')) {
+      this.claim(section.title, section);
       this.step = undefined;
-      this.end = this.blocks(section);
+      if (section.title === 'end') this.end = this.blocks(section);
+      else this.recap = recapOf(this.blocks(section, false));
       return;
     }
     const heading = `${'#'.repeat(section.level)} ${section.title}`;
     if (section.level !== 3) {
-      this.problems.add(section.place, `"${heading}" should be \`## step ID\` or \`## end\``);
+      this.problems.add(
+        section.place,
+        `"${heading}" should be \`## step ID\`, \`## recap\` or \`## end\``,
+      );
       // What follows belongs to it, whatever it was meant to be.
       this.step = { id: `?${section.place.line}`, words: saysNothing() };
     } else if (this.step === undefined) {
@@ -121,6 +130,12 @@ class Reader {
         else words.predict = { question: choices.question, options: choices.options };
         return;
       }
+      case 'question':
+        words.questions = {
+          ...words.questions,
+          [id]: this.choices(step, 'quiz', section, `${id}.`),
+        };
+        return;
       case 'goal':
         words.goals[id] = this.sentence(lines, place, 'a goal');
         return;
@@ -138,13 +153,18 @@ class Reader {
     }
   }
 
-  /** A question with its options. */
-  private choices(step: string, what: 'predict' | 'quiz', { lines, place }: Section): QuizWords {
+  /** @param prefix keeps the options of several questions of one step apart. */
+  private choices(
+    step: string,
+    what: 'predict' | 'quiz',
+    { lines, place }: Section,
+    prefix = '',
+  ): QuizWords {
     const [kind, name] = what === 'quiz' ? ['choice', 'a quiz'] : ['option', 'a prediction'];
     const { question, options } = readOptions(lines, this.problems);
     for (const { id, line, feedback } of options) {
-      this.claim(`${step}/${kind}/${id}`, line);
-      if (feedback !== undefined) this.claim(`${step}/feedback/${id}`, feedback.line);
+      this.claim(`${step}/${kind}/${prefix}${id}`, line);
+      if (feedback !== undefined) this.claim(`${step}/feedback/${prefix}${id}`, feedback.line);
     }
     return {
       question: this.sentence(question, place, name),
@@ -157,8 +177,8 @@ class Reader {
     };
   }
 
-  private blocks(section: Section): readonly Block[] {
-    const blocks = readBlocks(section.lines, this.problems);
+  private blocks(section: Section, hasButtons = true): readonly Block[] {
+    const blocks = readBlocks(section.lines, this.problems, hasButtons);
     if (blocks.length === 0)
       this.problems.add(section.place, 'there is no text below this heading');
     return blocks;
@@ -180,5 +200,17 @@ class Reader {
   }
 }
 
-const plain = (spans: readonly Span[]): string =>
-  spans.map((span) => (typeof span === 'string' ? span : Object.values(span).join(''))).join('');
+/** Collects the commands of a recap. A comment on a line of its own belongs to the next command. */
+function recapOf(blocks: readonly Block[]): Recap {
+  const lines = blocks.flatMap((block) =>
+    'listing' in block && block.language === 'sh' ? block.listing.split(/(?<!\\)\n/) : [],
+  );
+  const commands: Recap['commands'][number][] = [];
+  let above = '';
+  for (const line of lines) {
+    const [command = '', comment] = line.split(/(?:^|\s)#\s(.*)/s).map((part) => part.trim());
+    if (command !== '') commands.push({ command, comment: comment ?? above });
+    above = command === '' ? (comment ?? '') : '';
+  }
+  return { blocks, commands };
+}

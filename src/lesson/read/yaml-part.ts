@@ -94,6 +94,22 @@ export class YamlPart {
     return '';
   }
 
+  /** Returns the text with its surrounding white space; it may be empty. */
+  rawText(): string {
+    const value = this.data();
+    return typeof value === 'string' ? value : this.text();
+  }
+
+  /** Returns the text, and complains if it is none of the known ones. */
+  oneOf<Known extends string>(known: readonly Known[]): Known {
+    const text = this.text() as Known;
+    if (text !== '' && !known.includes(text)) {
+      const hint = nearest(text, known) || `: there are ${known.join(', ')}`;
+      this.complain(`there is no ${this.name} "${text}"${hint}`);
+    }
+    return text;
+  }
+
   id(): string {
     const text = this.text();
     if (text !== '' && !slug.test(text)) {

@@ -102,7 +102,7 @@ describe('a lesson in the director', () => {
     await again.director.seek(begun.steps[0]?.begunAt ?? 0);
     await again.pass(32);
     expect(viewOf(again)).toEqual(begun);
-  }, 60_000);
+  });
 
   it('begins a step again, and takes back what was done in it, not what was set up', async () => {
     const bench = await opened();
@@ -124,7 +124,7 @@ describe('a lesson in the director', () => {
     await bench.pass(32);
     expect(viewOf(bench)).toEqual(begun);
     expect(bench.playback.canUndo).toBe(false);
-  }, 60_000);
+  });
 
   it('shows a step on a branch of its own, and nobody has solved it', async () => {
     const bench = await opened();
@@ -145,7 +145,7 @@ describe('a lesson in the director', () => {
     await bench.pass(32);
     expect(viewOf(bench)).toEqual(begun);
     expect(bench.playback.branches).toHaveLength(1);
-  }, 60_000);
+  });
 
   it('begins in a cluster that is there, and nobody can tell', async () => {
     const bench = new Bench();
@@ -159,7 +159,47 @@ describe('a lesson in the director', () => {
     await bench.pass(32);
     expect(viewOf(bench)).toEqual(viewOf(await opened()));
     expect(await director.export()).toMatchObject({ inputs: [{}, {}], lesson: { moves: [{}] } });
-  }, 60_000);
+  });
+
+  it("runs a step's setup once before it begins, and keeps it out of undo", async () => {
+    const setup = {
+      apply: [],
+      files: [{ path: 'start/web.yaml', text: 'starter' }],
+      run: [{ command: 'kubectl run db --image=nginx' }],
+      until: 'po["db"].status.phase == "Running"',
+    };
+    const goals = [{ id: 'saved', cel: 'machines["worker-2"].files["/tmp/answer"] == "db\\n"' }];
+    const longer = { ...lesson, steps: [...lesson.steps, { id: 'own', setup, goals, hints: [] }] };
+    const bench = new Bench(2);
+    const { director } = bench;
+    await director.open({ lesson: longer });
+    await director.setPace(10);
+    await director.move({ do: 'begin', step: 'own' });
+    await bench.pass(32);
+    expect(viewOf(bench)).toMatchObject({ step: 'own', names: { web: expect.any(String) } });
+    expect(bench.playback.canUndo).toBe(false);
+    expect(await director.readFile('start/web.yaml')).toBe('starter');
+    expect(await director.readFile('start/web.yaml.bak')).toBe(text);
+
+    // The file is on a machine that another thread runs.
+    await bench.pass(3_000);
+    expect((await director.figures())['shards']).toBe(3);
+    const names = 'kubectl get pods -l run --field-selector status.phase=Running -o name';
+    await director.act(line(`${names} | cut -d/ -f2 | ssh worker-2 tee /tmp/answer`));
+    await bench.playTo(bench.now + 5_000);
+    expect(viewOf(bench).goals).toEqual([{ id: 'saved', isMet: true }]);
+
+    const session = JSON.parse(JSON.stringify(await director.export())) as SessionFile;
+    const again = new Bench();
+    await again.director.open({ lesson: longer, session });
+    await again.pass(32);
+    expect(viewOf(again)).toEqual(viewOf(bench));
+    await again.director.beginStepAgain();
+    await again.pass(32);
+    expect(viewOf(again).goals).toMatchObject([{ isMet: false }]);
+    const { inputs } = await again.director.export();
+    expect(inputs.filter(({ input }) => input.type === 'script')).toHaveLength(2);
+  });
 
   it('counts what other threads play', async () => {
     const bench = await opened(undefined, 2);
@@ -173,5 +213,5 @@ describe('a lesson in the director', () => {
       goals: [{ isMet: true }],
       prediction: { answer: 'three', outcome: 'three' },
     });
-  }, 60_000);
+  });
 });

@@ -1,31 +1,38 @@
 /** What a lesson does before its learner does anything: part of the history, like all else. */
 import { type Ms, minute } from '../../kernel/index.ts';
+import { setupRun } from '../../lesson/progress.ts';
 import type { Engine } from '../engine.ts';
 import { type Going, goOnTo } from './going.ts';
-import { isMove, momentAfter, type Played } from './played.ts';
-import { type Lesson, type TimedInput, faultOf } from '../protocol.ts';
+import { isMove, merge, momentAfter, type Played } from './played.ts';
+import { type Lesson, type LessonMove, type Setup, type TimedInput, faultOf } from '../protocol.ts';
+import type { Timeline } from './timeline.ts';
 
 /** Simulated: longer than any setup takes that comes to its end. */
 const longest: Ms = 15 * minute;
+/** Simulated: after this a step begins anyway, since its learner may have broken the cluster. */
+export const stepSetupLimit: Ms = 10 * minute;
 /** How closely the moment is met at which everything is there. */
 const stride: Ms = 100;
 
-/** No script of the command line has this number. */
-const run = 0;
-
 /**
- * Files in the learner's home, which kubectl applies, and what is done after that. It has a shell of its
- * own: the console remembers nothing of it.
+ * Returns the inputs that set up a lesson: its files, and a script in a shell of its own, so that the
+ * console remembers nothing of it.
  */
-export function setupInputs({ setup }: Lesson, from: Ms): TimedInput[] {
-  const { apply, run: actions = [] } = setup;
-  const at = momentAfter(from);
-  const files = apply.map(({ path, text }) => ({
+export const setupInputs = ({ setup }: Lesson, from: Ms): TimedInput[] =>
+  inputsOfSetup(setup, momentAfter(from), false);
+
+/** Returns the inputs that set up a step. They keep a copy of any file that they replace. */
+export const stepSetupInputs = (setup: Setup, at: Ms): TimedInput[] =>
+  inputsOfSetup(setup, at, true);
+
+function inputsOfSetup(setup: Setup, at: Ms, isStep: boolean): TimedInput[] {
+  const { apply, run: actions = [], files: starters = [] } = setup;
+  const files = [...starters, ...apply].map((file): TimedInput => ({
     at,
-    input: { type: 'file', path, text } as const,
+    input: { type: 'file', ...file, ...(isStep && { keepsBackup: true }) },
   }));
   const script: string[] = [];
-  if (files.length > 0)
+  if (apply.length > 0)
     script.push(`kubectl apply ${apply.map(({ path }) => `-f ${path}`).join(' ')}`);
   const faults: TimedInput[] = [];
   let waited: Ms = 0;
@@ -36,8 +43,10 @@ export function setupInputs({ setup }: Lesson, from: Ms): TimedInput[] {
       waited += action.waitMs;
     } else faults.push({ at: at + waited, input: { type: 'fault', fault: faultOf(action.fault) } });
   }
-  if (script.length === 0) return faults;
-  return [...files, { at, input: { type: 'script', run, script: script.join('\n') } }, ...faults];
+  // The end of its script tells a step that its setup has run.
+  if (script.length === 0 && !isStep) return [...files, ...faults];
+  const input = { type: 'script', run: setupRun, script: script.join('\n') || 'true' } as const;
+  return [...files, { at, input }, ...faults];
 }
 
 /** Whether somebody is in it: of a step that a later release has no more, nobody knows anything. */
@@ -54,4 +63,43 @@ export async function setUp(engine: Engine, going: Going): Promise<void> {
     if (engine.now >= end) throw new Error('the lesson does not get to its beginning');
     if (!(await goOnTo(engine, engine.now + stride, going))) return;
   }
+}
+
+/** Records a learner's move and plays up to it. A step's setup runs before its `begin`. */
+export async function playMove(
+  engine: Engine,
+  timeline: Timeline,
+  move: LessonMove,
+  going: Going,
+): Promise<void> {
+  if (move.do === 'begin' && !(await setUpStep(engine, timeline, move.step, going))) return;
+  const moved = timeline.record(engine.reached, (at) => ({ at, move }));
+  engine.follow(timeline.current.inputs);
+  await goOnTo(engine, moved, going);
+}
+
+/** Returns false if it was interrupted; the next `begin` of this step then continues it. */
+async function setUpStep(
+  engine: Engine,
+  timeline: Timeline,
+  step: string,
+  going: Going,
+): Promise<boolean> {
+  const setup = timeline.lesson?.steps.find(({ id }) => id === step)?.setup;
+  const { lesson } = engine;
+  if (setup === undefined || lesson === undefined) return true;
+  if (!lesson.isPreparing(step)) {
+    const move = { do: 'setup', step } as const;
+    const at = timeline.record(engine.reached, (moment) => ({ at: moment, move }));
+    // In the order in which a saved session is merged: at one moment, the inputs come first.
+    timeline.current.inputs.splice(-1, 1, ...merge(stepSetupInputs(setup, at), [{ at, move }]));
+    engine.follow(timeline.current.inputs);
+  }
+  const end = engine.now + stepSetupLimit;
+  do {
+    const hasArrived = await goOnTo(engine, engine.now + stride, going);
+    if (!hasArrived) return false;
+    timeline.reach(engine.now);
+  } while (!lesson.isPrepared && engine.now < end);
+  return true;
 }

@@ -37,9 +37,19 @@ export const endsShown = (all: readonly Played[]): boolean =>
   movesOf(all).findLast(({ move }) => move.do === 'begin' || move.do === 'show')?.move.do ===
   'show';
 
-/** Moments at which the lesson itself did something to the cluster. */
-export const scriptedAt = (all: readonly Played[]): ReadonlySet<Ms> =>
-  new Set(movesOf(all).flatMap(({ at, move }) => (move.do === 'fault' ? [at] : [])));
+/** Returns the moments at which the lesson itself changed the cluster: its faults and its steps' setups. */
+export function scriptedAt(all: readonly Played[]): ReadonlySet<Ms> {
+  const moments = new Set<Ms>();
+  let isSetup = false;
+  for (const played of all) {
+    const what = isMove(played) ? played.move.do : undefined;
+    if (what === 'setup' || what === 'begin') isSetup = what === 'setup';
+    // Only a setup's faults come later than its move.
+    const isFault = !isMove(played) && played.input.type === 'fault';
+    if (what === 'fault' || what === 'setup' || (isSetup && isFault)) moments.add(played.at);
+  }
+  return moments;
+}
 
 /** When what is done now happens: a little later than anything that any machine has done. */
 export const momentAfter = (reached: Ms): Ms => toGrain(reached) + grain;

@@ -74,7 +74,7 @@ export class ReplayCheckpoints {
   /** Another session of the same world begins: what nobody has touched serves it, too. */
   beginAnew(lesson: Lesson | undefined): void {
     this.engines = this.engines.filter((engine) => engine.isUntouched);
-    for (const engine of this.engines) engine.recorder.attend(lesson);
+    for (const engine of this.engines) engine.attend(lesson);
     this.coming = undefined;
   }
 

@@ -3,6 +3,7 @@
  * Plain data: it crosses as structured clones.
  */
 import type { RecordedChoices, Message, TraceEntry } from '../../kernel/index.ts';
+import type { Watch } from '../../world/watch-records.ts';
 import type { MachineQuery, MachineDetails } from '../queries/machine-query.ts';
 import type { SessionFile, TimedInput } from '../protocol.ts';
 
@@ -45,6 +46,7 @@ export interface Port {
 /** What must have happened before a shard takes its machines over. */
 export type ShardPast = Pick<SessionFile, 'world' | 'seed' | 'epoch' | 'inputs'> & {
   readonly book?: RecordedChoices | undefined;
+  readonly watch?: Watch | undefined;
 };
 
 /** A shard's door for control calls (through Comlink in the browser). */

@@ -30,6 +30,7 @@ export class ShardHost implements ShardApi {
     chosen.follow(inputs);
     this.engine = chosen;
     chosen.advance(until, unlimited);
+    chosen.world.watch(past.watch);
   }
 
   async narrow(machines: readonly string[], port: Port): Promise<number> {

@@ -110,7 +110,14 @@ function pastOf(
   until: Ms,
 ) {
   const given = inputsOf(inputs()).filter(({ at }) => at <= until);
-  return { world: definition.name, seed, epoch, inputs: given, book: world.plan.book };
+  return {
+    world: definition.name,
+    seed,
+    epoch,
+    inputs: given,
+    book: world.plan.book,
+    watch: world.watched,
+  };
 }
 
 /** For one world: workers may be had for the next one, whatever became of these. */

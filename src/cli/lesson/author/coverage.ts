@@ -1,5 +1,6 @@
-/** `lesson coverage`: what each lesson teaches, and which domains of the exams have a lesson. */
+/** `lesson coverage`: what each lesson teaches, and which domains and bullets of the exams have a lesson. */
 import { type LessonSource, readCourse } from '../../../lesson/read/index.ts';
+import { examBullets, examOfBullet } from '../../../lesson/read/exam-bullets-data.ts';
 import { exams } from '../../../lesson/read/syllabus.ts';
 import { type Contents, readerOf } from '../folder.ts';
 import { sourceIn } from './named-way.ts';
@@ -10,7 +11,7 @@ const titles = (sources: readonly LessonSource[]): string =>
 
 /** A page of Markdown. */
 export function coverageOf(folder: string, contents: Contents): string {
-  const all = inOrder(folder, contents).filter(({ lesson }) => lesson.teaches ?? lesson.curriculum);
+  const all = inOrder(folder, contents).filter(({ lesson }) => lesson.teaches ?? lesson.curriculum ?? lesson.bullets);
   const lessons = all.map(({ lesson: { teaches = [], requires = [] }, words }) =>
     row(words.en.title, teaches.join(', '), titles(requires.map((id) => sourceIn(folder, id)))),
   );
@@ -20,11 +21,16 @@ export function coverageOf(folder: string, contents: Contents): string {
       return row(exam, domain, titles(touching) || '*none*');
     }),
   );
+  const bullets = Object.entries(examBullets).map(([id, text]) => {
+    const teaching = all.filter(({ lesson }) => lesson.bullets?.includes(id));
+    return row(examOfBullet(id), id, text, titles(teaching) || '*none*');
+  });
   return [
     '# What the lessons cover\n',
     'Printed by `npx kubarium lesson coverage`. A lesson touches a domain; it does not prepare for the exam.\n',
     ...[row('Lesson', 'Teaches', 'Builds on'), '|---|---|---|', ...lessons, ''],
     ...[row('Exam', 'Domain', 'Lessons'), '|---|---|---|', ...domains, ''],
+    ...[row('Exam', 'Bullet', 'Subject', 'Lessons'), '|---|---|---|---|', ...bullets, ''],
   ].join('\n');
 }
 

@@ -3,6 +3,7 @@
  * what has to be so is said).
  */
 import type { LessonSource, Place } from '../../../lesson/read/index.ts';
+import { isCode, plainText, sentencesIn, textOfSpan } from '../../../lesson/plain-text.ts';
 import type { Span, StepWords } from '../../../lesson/words.ts';
 import type { Findings } from '../findings.ts';
 import type { Mutant } from '../mutants.ts';
@@ -48,7 +49,9 @@ export function checkMutants(
  */
 function isNeeded({ lesson, proofs }: LessonSource, step: string, value: string): boolean {
   if (lesson.kind === 'challenge') return false;
-  if (lesson.setup.apply.some(({ text }) => text.includes(value))) return false;
+  const setups = [lesson.setup, lesson.steps.find(({ id }) => id === step)?.setup];
+  const given = setups.flatMap((setup) => [...(setup?.apply ?? []), ...(setup?.files ?? [])]);
+  if (given.some(({ text }) => text.includes(value))) return false;
   return Object.values(proofs.solutions).every((solution) =>
     (solution[step] ?? []).some((action) => has(textOfAction(action), value)),
   );
@@ -61,17 +64,17 @@ function asksFor(words: StepWords | undefined, value: string): boolean {
   // A question tells what there is, and asks for nothing.
   const { predict: _, ...asking } = words ?? nothing;
   const spans = spansOf(asking);
-  const named = spans.flatMap((span) =>
-    typeof span === 'object' && !('strong' in span) ? Object.values(span) : [],
-  );
-  return /^\d/.test(value) ? hasForm(plain(spans), value) : has(named.join('\n'), value);
+  const named = spans.filter(isCode).map(textOfSpan);
+  return /^\d/.test(value) ? hasForm(plainText(spans), value) : has(named.join('\n'), value);
 }
 
 /** Whether a text has a name or a number in it, if only in a command. */
 function says(words: StepWords | undefined, value: string): boolean {
   if (words === undefined) return false;
-  const commands = words.task.flatMap((block) => ('command' in block ? [block.command] : []));
-  return hasForm([plain(spansOf(words)), ...commands].join('\n'), value);
+  const commands = words.task.flatMap((block) =>
+    'command' in block ? [block.command] : 'listing' in block ? [block.listing] : [],
+  );
+  return hasForm([plainText(spansOf(words)), ...commands].join('\n'), value);
 }
 
 const hasForm = (text: string, value: string): boolean =>
@@ -102,10 +105,7 @@ const spansOf = ({
   goals,
   predict,
 }: Pick<StepWords, 'task' | 'goals' | 'predict'>): readonly Span[] => [
-  ...task.flatMap((block) => ('text' in block ? [...block.text, ' '] : [])),
+  ...sentencesIn(task).flatMap((spans) => [...spans, ' ']),
   ...Object.values(goals).flatMap((spans) => [...spans, ' ']),
   ...(predict?.question ?? []),
 ];
-
-const plain = (spans: readonly Span[]): string =>
-  spans.map((span) => (typeof span === 'string' ? span : Object.values(span).join(''))).join('');

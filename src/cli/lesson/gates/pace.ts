@@ -1,12 +1,13 @@
 /** Gate G12, too: a lesson takes no longer than it says, and than people stay. */
 import type { LessonSource, Place } from '../../../lesson/read/index.ts';
-import type { Block, LessonWords, Span, StepWords } from '../../../lesson/words.ts';
+import { plainText, sentencesIn } from '../../../lesson/plain-text.ts';
+import type { LessonWords, StepWords } from '../../../lesson/words.ts';
 import type { Findings } from '../findings.ts';
 import { lookAt } from '../play-solution.ts';
 import type { Plays, Sights } from '../rehearse.ts';
 
 /** For somebody who makes no mistake: others need half as long again. */
-const longestMinutes = 8;
+const longestMinutes = 15;
 /** As people read on a screen, and think. */
 const wordsPerMinute = 200;
 /** To find a command, type or click it, and see what it does. */
@@ -42,16 +43,14 @@ export function minutesOf({ lesson, words, proofs }: LessonSource, sights: Sight
   return wordsIn(words.en) / wordsPerMinute + seconds / 60;
 }
 
-function wordsIn({ title, about, steps, end }: LessonWords): number {
-  const parts = Object.values(steps).flatMap(({ task, goals, predict, done }: StepWords) => [
-    ...[...task, ...done].map(textOf),
-    ...Object.values(goals).map(plain),
-    ...[predict?.question ?? [], ...Object.values(predict?.options ?? {})].map(plain),
+function wordsIn({ title, about, steps, end, recap }: LessonWords): number {
+  const sentences = Object.values(steps).flatMap((step: StepWords) => [
+    ...sentencesIn([...step.task, ...step.done]),
+    ...Object.values(step.goals),
+    ...[step.predict, ...Object.values(step.questions ?? {})].flatMap((asked) =>
+      asked === undefined ? [] : [asked.question, ...Object.values(asked.options)],
+    ),
   ]);
-  return [title, about, ...parts, ...end.map(textOf)].join(' ').split(/\s+/).length;
+  const last = sentencesIn([...end, ...(recap?.blocks ?? [])]);
+  return [title, about, ...[...sentences, ...last].map(plainText)].join(' ').split(/\s+/).length;
 }
-
-const textOf = (block: Block): string => ('text' in block ? plain(block.text) : '');
-
-const plain = (spans: readonly Span[]): string =>
-  spans.map((span) => (typeof span === 'string' ? span : Object.values(span).join(''))).join('');

@@ -1,5 +1,6 @@
 /** Whether what the words speak of is there (gate G11), and how the Chinese is set (gate G12). */
 import { type LessonSource, namesIn, type Place } from '../../../lesson/read/index.ts';
+import { plainText, sentencesIn } from '../../../lesson/plain-text.ts';
 import type { Block, Span, StepWords } from '../../../lesson/words.ts';
 import type { Findings } from '../findings.ts';
 import { lookAt, type Moment } from '../play-solution.ts';
@@ -17,7 +18,7 @@ export function checkNarrative(source: LessonSource, plays: Plays, findings: Fin
     ];
     for (const [moment, key, blocks] of parts) {
       const names = sights?.get(lookAt(id, moment))?.names;
-      const missing = namesIn(blocks.flatMap(textIn).join(' ')).find(
+      const missing = namesIn(sentencesIn(blocks).map(plainText).join(' ')).find(
         (name) => names?.includes(name) === false,
       );
       if (missing === undefined) continue;
@@ -33,11 +34,6 @@ export function checkNarrative(source: LessonSource, plays: Plays, findings: Fin
   }
 }
 
-const textIn = (block: Block): string[] =>
-  'text' in block
-    ? block.text.map((span) => (typeof span === 'string' ? span : Object.values(span).join('')))
-    : [];
-
 /** As the Chinese documentation of Kubernetes sets it; each with what to write instead. */
 const style: readonly (readonly [RegExp, string])[] = [
   [/\p{Script=Han}\s*[,;:?!](?!\S*=)/u, 'full-width marks behind Chinese: ，；：？！'],
@@ -49,10 +45,11 @@ const style: readonly (readonly [RegExp, string])[] = [
   [/您/u, '你: the lessons speak to a friend'],
 ];
 
-export function checkStyle({ lesson, words, files }: LessonSource, findings: Findings): void {
-  const { places } = files.zh;
+export function checkStyle({ lesson, files }: LessonSource, findings: Findings): void {
+  // Before terms are marked: that splits the sentences.
+  const { places, words } = files.zh;
   for (const { id } of lesson.steps) {
-    const said = words.zh.steps[id];
+    const said = words.steps[id];
     if (said === undefined) continue;
     for (const [key, spans] of spansOf(said)) {
       for (const span of spans) {
@@ -76,8 +73,7 @@ function spansOf({
   predict,
   done,
 }: StepWords): (readonly [string, readonly Span[]])[] {
-  const inBlocks = (blocks: readonly Block[]): readonly Span[] =>
-    blocks.flatMap((block) => ('text' in block ? block.text : []));
+  const inBlocks = (blocks: readonly Block[]): readonly Span[] => sentencesIn(blocks).flat();
   return [
     ['', inBlocks(task)],
     ['predict', [...(predict?.question ?? []), ...Object.values(predict?.options ?? {}).flat()]],

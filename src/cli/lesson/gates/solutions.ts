@@ -2,6 +2,7 @@
 import type { Step } from '../../../lesson/lesson.ts';
 import type { LessonSource, Place } from '../../../lesson/read/index.ts';
 import type { Findings } from '../findings.ts';
+import { lookAtStepSetup } from '../learner.ts';
 import { clicksAfter, lookAfter, lookAt, lookAtSetup, type Moment } from '../play-solution.ts';
 import { ofSeed, type Plays, type Sights } from '../rehearse.ts';
 import type { Seen } from '../tape.ts';
@@ -73,6 +74,12 @@ function isSolved(
   const [name = ''] = solution.split(ofSeed);
   const way = wayOf(solution);
   const at = (moment: Moment): Seen | undefined => sights.get(lookAt(id, moment));
+  const setup = sights.get(lookAtStepSetup(id));
+  if (setup?.cause !== undefined) {
+    const cause = `${setup.cause}${lastWords(setup)}`;
+    findings.tell('G1', places.get(`${id}/until`) as Place, cause, undefined, way);
+    return false;
+  }
   if (at('begun')?.isSolved === true) {
     findings.tell('G2', own, `step "${id}" is solved when it begins`, undefined, way);
     return false;

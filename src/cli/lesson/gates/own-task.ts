@@ -1,0 +1,71 @@
+/** Gate G13: a lesson ends with a task that clicking cannot solve, and with a recap. */
+import { looksOnly } from '../../../lesson/looking.ts';
+import { sentencesIn } from '../../../lesson/plain-text.ts';
+import type { LessonSource, Place } from '../../../lesson/read/index.ts';
+import { type Click, clicksIn } from '../click.ts';
+import type { Findings } from '../findings.ts';
+import type { Plays } from '../rehearse.ts';
+import { keyOfWay, type Way } from '../ways.ts';
+
+/** Checks what needs no cluster. */
+export function checkOwnTask(source: LessonSource, findings: Findings): void {
+  const { lesson, places } = source;
+  for (const key of ['topic', 'difficulty'] as const) {
+    if (lesson[key] !== undefined) continue;
+    findings.tell('G13', places.get('id') as Place, `a lesson of this course needs "${key}"`);
+  }
+  checkRecap(source, findings);
+  const last = lesson.steps.at(-1);
+  if (last?.goals.every(({ answer }) => answer?.type === 'object') === true) {
+    const cause = `the last step "${last.id}" is solved by choosing: it must be a task`;
+    findings.tell('G13', places.get(last.id) as Place, cause);
+  }
+  for (const { type, words, place } of buttonsOfLastStep(source)) {
+    if (type === 'visit' || looksOnly(words) || / --help$/.test(words)) continue;
+    const cause = `\`${words}\` is a button in the last step: only buttons that look are allowed there`;
+    findings.tell('G13', place, cause);
+  }
+}
+
+function checkRecap({ files }: LessonSource, findings: Findings): void {
+  for (const { words, places } of [files.en, files.zh]) {
+    const { blocks = [], commands = [] } = words.recap ?? {};
+    const hasLink = sentencesIn(blocks)
+      .flat()
+      .some((span) => typeof span === 'object' && 'link' in span);
+    if (blocks.some((block) => 'list' in block) && commands.length > 0 && hasLink) continue;
+    const cause = 'the lesson needs a `## recap` with a list, a block of commands and a link';
+    findings.tell('G13', (places.get('recap') ?? places.get('end')) as Place, cause);
+  }
+}
+
+/** Returns the buttons in the last step's text and in all its hints. */
+function buttonsOfLastStep({ lesson, words, files }: LessonSource): Click[] {
+  const { id = '' } = lesson.steps.at(-1) ?? {};
+  const { task = [], hints = {} } = words.en.steps[id] ?? {};
+  const at = (key: string): Place => files.en.places.get(key) as Place;
+  return [
+    ...clicksIn(task, at(id)),
+    ...Object.entries(hints).flatMap(([hint, blocks]) => clicksIn(blocks, at(`${id}/hint/${hint}`))),
+  ];
+}
+
+/** Returns the way of a learner who clicks Apply and every button of the last step; none if it has none. */
+export function clickingWays(source: LessonSource): Way[] {
+  const { id: step = '', open } = source.lesson.steps.at(-1) ?? {};
+  const place = source.places.get(step) as Place;
+  const actions = open === undefined ? [] : [{ place, command: `kubectl apply -f ${open}` }];
+  const clicks = buttonsOfLastStep(source);
+  if (actions.length + clicks.length === 0) return [];
+  return [{ step, actions, clicks, isExpected: ({ isSolved }) => !isSolved }];
+}
+
+export function checkClicking(source: LessonSource, { ways }: Plays, findings: Findings): void {
+  for (const way of clickingWays(source)) {
+    const key = keyOfWay(way);
+    const looks = [key, ...way.clicks.map((_, number) => `${key} ${number}`)];
+    if (!looks.some((look) => ways.get(look)?.isSolved === true)) continue;
+    const cause = `the last step "${way.step}" is solved by clicking its buttons or Apply`;
+    findings.tell('G13', source.places.get(way.step) as Place, cause);
+  }
+}

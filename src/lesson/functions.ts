@@ -1,0 +1,24 @@
+/** The functions that a lesson's expressions have beside those of Kubernetes' CEL. */
+import type { Environment } from '@marcbachmann/cel-js';
+import { decodeBase64, encodeBase64 } from '../api/base64.ts';
+import { toCel } from '../api/cel/index.ts';
+import type { PermissionQuery } from '../world/permissions.ts';
+import { yamlDocuments } from '../world/yaml-documents.ts';
+
+export type PermissionCheck = (query: PermissionQuery) => boolean;
+
+export function addLessonFunctions(environment: Environment, can: PermissionCheck): void {
+  environment.registerFunction(
+    'can(string, string, string, string): bool',
+    (subject: string, verb: string, resource: string, namespace: string) =>
+      can({ subject, verb, resource, namespace }),
+  );
+  environment.registerFunction('fromYaml(string): list<dyn>', (text: string) =>
+    yamlDocuments(text).map((document) => toCel(undefined, document)),
+  );
+  environment.registerFunction('toBase64(string): string', encodeBase64);
+  environment.registerFunction(
+    'fromBase64(string): string',
+    (text: string) => decodeBase64(text.trim()) ?? '',
+  );
+}

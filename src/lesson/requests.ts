@@ -1,0 +1,113 @@
+/** The requests that have ended since a step began, with the names of the objects that took part. */
+import type { Pod, Service } from '../api/types.gen.ts';
+import type { Ms, TraceEntry } from '../kernel/index.ts';
+import type { ClusterState } from '../world/cluster-state.ts';
+import { matchIngress } from '../world/ingress-match.ts';
+import { type Call, Calls } from './calls.ts';
+
+/** Expressions see at most this many, the newest. */
+const maxVisible = 500;
+
+/** A request as expressions see it. What does not apply is empty or 0. */
+export const emptyRequest = {
+  /** The name of the Pod or machine that sent it. */
+  from: '',
+  /** Empty for a machine. */
+  fromNamespace: '',
+  isBrowser: false,
+  method: '',
+  host: '',
+  path: '',
+  status: 0n,
+  body: '',
+  /** The Service whose address was called. */
+  service: '',
+  ingress: '',
+  /** The Pod that received it; the ingress controller, if it went through one. */
+  pod: '',
+  /** Of the Ingress, or else of the Service, or else of the Pod. */
+  namespace: '',
+};
+
+export interface EndedRequest {
+  readonly call: Call;
+  readonly value: typeof emptyRequest;
+  /** Of the Pod that sent it. */
+  readonly fromLabels: Readonly<Record<string, string>>;
+}
+
+export class Requests {
+  /** In the order in which they ended, including calls that are not HTTP. */
+  readonly ended: EndedRequest[] = [];
+  /** The value of `requests`: HTTP requests, and connections that could not be opened. */
+  readonly visible: (typeof emptyRequest)[] = [];
+  private readonly calls = new Calls();
+  private readonly cluster: ClusterState;
+
+  constructor(cluster: ClusterState) {
+    this.cluster = cluster;
+  }
+
+  /** Returns whether a request has ended with this entry. */
+  take(entry: TraceEntry): boolean {
+    return this.calls.take(entry) && this.collect();
+  }
+
+  /** Returns whether a request has timed out by this moment. */
+  reach(now: Ms): boolean {
+    return this.calls.reach(now) && this.collect();
+  }
+
+  private collect(): true {
+    for (const call of this.calls.ended.splice(0)) {
+      const request = this.describe(call);
+      this.ended.push(request);
+      // A resolver tries several suffixes: a name without an address is no request yet.
+      const isUnopened = call.hasSent !== true && call.to.includes(':');
+      if (call.request !== undefined || isUnopened) this.visible.push(request.value);
+      if (this.visible.length > maxVisible) this.visible.shift();
+    }
+    return true;
+  }
+
+  private describe(call: Call): EndedRequest {
+    const { request, response } = call;
+    const sender = this.podAt(call.fromIp);
+    const receiver = this.podAt(call.receiverIp);
+    const service = this.serviceAt(call.to);
+    const ingress = request && receiver && matchIngress(this.cluster, receiver, request);
+    const value = {
+      ...emptyRequest,
+      ...request,
+      from: sender?.metadata.name ?? call.machine,
+      fromNamespace: sender?.metadata.namespace ?? '',
+      status: BigInt(response?.status ?? 0),
+      body: response?.body ?? '',
+      service: service?.metadata.name ?? '',
+      ingress: ingress?.metadata.name ?? '',
+      pod: receiver?.metadata.name ?? '',
+      namespace: (ingress ?? service ?? receiver)?.metadata.namespace ?? '',
+    };
+    return { call, value, fromLabels: sender?.metadata.labels ?? {} };
+  }
+
+  /** A Pod in its node's network counts as that machine. A finished Pod's address is reused. */
+  private podAt(ip: string | undefined): Pod | undefined {
+    if (ip === undefined) return undefined;
+    return [...this.cluster.of<Pod>('Pod').values()].findLast(
+      ({ spec, status }) => status?.podIP === ip && spec.hostNetwork !== true,
+    );
+  }
+
+  private serviceAt(end: string): Service | undefined {
+    const [ip = '', port] = end.split(':');
+    return [...this.cluster.of<Service>('Service').values()].find(({ spec, status }) => {
+      const balancers = (status?.loadBalancer?.ingress ?? []).map((each) => each.ip);
+      const ips = [...(spec?.clusterIPs ?? []), ...(spec?.externalIPs ?? []), ...balancers];
+      return spec?.ports?.some(
+        (each) =>
+          `${each.nodePort ?? ''}` === port || (`${each.port}` === port && ips.includes(ip)),
+      );
+    });
+  }
+}
