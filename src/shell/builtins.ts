@@ -7,6 +7,7 @@ import { parseWords } from './command.ts';
 import { external } from './children.ts';
 import { fieldsOf } from './fields.ts';
 import { findProgram } from './find-program.ts';
+import { helpText } from './help.ts';
 import type { Interpreter } from './interpreter.ts';
 import { Jump } from './jump.ts';
 import { evaluateTest } from './test-expression.ts';
@@ -315,15 +316,9 @@ export const builtins: Readonly<Record<string, Builtin>> = {
     return 1;
   },
   fg,
-  help: function* ({ length }, { streams }) {
+  help: function* ([, topic], { streams }) {
     const names = Object.keys(builtins).filter((name) => /^[a-z]/.test(name));
-    if (length === 1) {
-      streams.stdout.write(
-        'GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)\n' +
-          `These shell commands are defined internally.\n\n${names.map((name) => ` ${name}\n`).join('')}` +
-          '\nNew here? Try: ls, kubectl get nodes, kubectl --help\n',
-      );
-    } else streams.stdout.write('There is no help on single commands here.\n');
+    streams.stdout.write(helpText(topic, names));
     return 0;
   },
   history,

@@ -172,6 +172,12 @@ describe('scripts', () => {
         "du: cannot access 'nosuch': No such file or directory\n1\n",
     ],
     [
+      'help | wc -l; help | tail -n 2; help builtins | grep -cw -e cd -e wait; help cd; help ls',
+      "6\n  help builtins       list the shell's own commands\nTab completes a command. Ctrl+C stops it.\n2\n" +
+        'cd is a shell builtin. Its help page is not included in this simulation.\n' +
+        'There is no help topic "ls". If it is a command, try: ls --help\n',
+    ],
+    [
       'less a.txt nosuch; seq 2 | more; man cat; echo $?',
       'one\ntwo\nthree\nnosuch: No such file or directory\n1\n2\nNo manual entry for cat\n' +
         '(There are no manual pages here. "cat --help" may know.)\n16\n',
