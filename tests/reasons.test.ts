@@ -2,6 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
+import { plainReasons, reasonInEnglish } from '../src/app/words/reasons.en.ts';
 import { reasonInChinese } from '../src/app/words/reasons.ts';
 
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
@@ -38,6 +39,24 @@ it('finds the reasons', () => {
 
 it.each([...reasons].toSorted())('%s', (reason) => {
   expect(reasonInChinese(reason)).toMatch(/\p{Script=Han}/u);
+});
+
+it('rewords only reasons that the simulation gives', () => {
+  const sources = files.map(({ text }) => text).join('\n');
+  const unknown = Object.keys(plainReasons).filter(
+    (pattern) =>
+      !reasons.has(pattern.replaceAll('{}', 'NAME')) &&
+      !pattern.split('{}').every((part) => sources.includes(part)),
+  );
+  expect(unknown).toEqual([]);
+});
+
+it.each([
+  ['no sign of life from worker-1 for 50 s', 'no heartbeat from worker-1 for 50 seconds'],
+  ['web wants 1 replicas', 'web wants 1 replica'],
+  ['kubectl apply -f web.yaml', 'kubectl apply -f web.yaml'],
+])('shows "%s" as "%s"', (because, shown) => {
+  expect(reasonInEnglish(because)).toBe(shown);
 });
 
 function reasonsIn(file: ts.SourceFile): string[] {

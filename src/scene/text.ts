@@ -1,5 +1,5 @@
 /** How text is fitted and what is said of states: pure, without measuring on the page. */
-import type { Look, PodView } from '../worker/protocol.ts';
+import { isSystemNamespace, type Look, type PodView } from '../worker/protocol.ts';
 
 /** Width of a character in pixels at the sizes of the scene's style sheet. */
 export const MONO_11 = 6.65;
@@ -115,6 +115,5 @@ export function matches(
 export const withRoom = (object: { readonly namespace: string; readonly name: string }): string =>
   /^(default)?$/.test(object.namespace) ? object.name : `${object.namespace}/${object.name}`;
 
-/** What the cluster runs for itself is kept quiet on the stage. */
-export const isSystem = (namespace: string): boolean =>
-  namespace.startsWith('kube-') || namespace === 'local-path-storage';
+/** Whether a namespace is the cluster's own. The cluster view draws its Pods small. */
+export const isSystem = isSystemNamespace;

@@ -125,3 +125,7 @@ export interface RaftView extends Omit<RaftRecord, 'type' | 'machine'> {
 /** Whether a machine is, or is meant to become, a node. */
 export const isForCluster = ({ role }: Pick<MachineView, 'role'>): boolean =>
   role === 'control-plane' || role === 'worker';
+
+/** Whether a namespace holds the cluster's own components rather than the user's objects. */
+export const isSystemNamespace = (namespace: string): boolean =>
+  namespace.startsWith('kube-') || namespace === 'local-path-storage';

@@ -8,6 +8,7 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { clock } from '../../src/app/clock.ts';
+import { reasonInEnglish } from '../../src/app/words/reasons.en.ts';
 import { reasonInChinese } from '../../src/app/words/reasons.ts';
 import { storyIn as english } from '../../src/app/words/story.en.ts';
 import { type Sentence, plain } from '../../src/app/words/story.ts';
@@ -19,7 +20,7 @@ import { Onlooker } from './onlooker.ts';
 import { isRewriting } from '../rewriting.ts';
 
 const names = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.txt'));
-const inEnglish = english((because) => because);
+const inEnglish = english(reasonInEnglish);
 const inChinese = chinese(reasonInChinese);
 
 describe('the story of', () => {

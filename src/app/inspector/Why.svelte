@@ -2,6 +2,7 @@
   /** Why a thing is as it is: who did what to it, and to what made it, back to somebody's command. */
   import type { Cause } from '../../worker/protocol.ts';
   import { clock } from '../clock.ts';
+  import { reasonText } from '../words/reason-text.ts';
   import { speaker } from '../words/speaker.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
@@ -30,7 +31,7 @@
             <div>
               <b>{speaker(step.by)}</b>
               {did(step.verb)}{step.times > 1 ? ` ×${step.times}` : ''}
-              <p>{words.reason(step.because)}</p>
+              <p>{reasonText(step.because)}</p>
             </div>
           </li>
         {/each}

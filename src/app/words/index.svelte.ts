@@ -19,13 +19,6 @@ export const words = {
   get language(): Language {
     return chosen.language;
   },
-  /** Why something was done: the simulation says it in English. */
-  reason(because: string): string {
-    if (chosen.language === 'zh') return chinese?.reasonInChinese(because) ?? because;
-    return because
-      .replace(/ wants 1 (replica|Pod)s\b/, ' wants 1 $1')
-      .replace(/^1 Pods are /, '1 Pod is ');
-  },
   /** All of it, while the page speaks it: for what has words of its own. */
   get chinese(): typeof chinese {
     return chosen.language === 'zh' ? chinese : undefined;

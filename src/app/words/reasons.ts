@@ -1,7 +1,6 @@
-/**
- * Why things are done, as the simulation's programs say it, in Chinese. `{}` stands for a name or a
- * number, in the same order on both sides; `{2}` for the second of them, where the order differs.
- */
+/** The simulation's `because` texts in Chinese. */
+import { createRewording } from './rewording.ts';
+
 const chinese: Readonly<Record<string, string>> = {
   // Workloads
   '{} has a template without a ReplicaSet': '{} 的模板还没有对应的 ReplicaSet',
@@ -12,15 +11,15 @@ const chinese: Readonly<Record<string, string>> = {
   '{} wants {} replicas': '{} 需要 {} 个副本',
   '{} wants {} replicas, not {}': '{} 需要 {} 个副本，而不是 {} 个',
   '{} has {} Pods, {} of them ready': '{} 有 {} 个 Pod，其中 {} 个就绪',
-  '{} adopts {}: its selector matches': '{} 收养 {}：选择算符匹配',
-  '{} releases {}: its labels no longer match': '{} 放开 {}：标签不再匹配',
+  '{} adopts {}: its selector matches': '{} 接管 {}：选择算符匹配',
+  '{} releases {}: its labels no longer match': '{} 释放 {}：标签不再匹配',
   '{} keeps {} old revisions': '{} 保留 {} 个旧修订版本',
   '{} has a template that its history does not know': '{} 的模板还不在历史记录里',
   '{} is used again': '{} 重新启用',
   '{} has no Pod of {}': '{} 上没有 {} 的 Pod',
   '{} failed': '{} 失败了',
-  '{} has two': '{} 上有两个',
-  '{} will not have it': '{} 不接受它',
+  '{} has two': '{} 上有两个这样的 Pod',
+  '{} will not have it': '它不应在 {} 上运行',
   '{} is of an old template of {}': '{} 来自 {} 的旧模板',
   '{} of {} Pods of {} are ready': '{3} 的 {2} 个 Pod 中有 {1} 个就绪',
   '{} says when {} may go': '{} 决定 {} 何时可以删除',
@@ -53,31 +52,31 @@ const chinese: Readonly<Record<string, string>> = {
   "had taints that the pod didn't tolerate": '有这个 Pod 不容忍的污点',
   '{} has no Pod network yet': '{} 还没有 Pod 网络',
   'there are {} nodes': '共有 {} 个节点',
-  'no sign of life from {} for {} s': '{} 已有 {} 秒没有消息',
+  'no sign of life from {} for {} s': '{} 已有 {} 秒没有心跳',
   '{} is not ready, and so its Pods are not': '{} 未就绪，所以它的 Pod 也未就绪',
   '{} is ready again': '{} 恢复就绪',
   '{} is now {}': '{} 现在是 {}',
-  '{} is {}: Pods that do not tolerate it must go': '{} 是 {}：不容忍它的 Pod 必须离开',
+  '{} is {}: Pods that do not tolerate it must go': '{} 是 {}：不能容忍这个污点的 Pod 会被驱逐',
   '{} tolerates the taints of {} no longer': '{} 不再容忍 {} 的污点',
   'the kubelet started': 'kubelet 启动了',
   'the kubelet synced the Pod': 'kubelet 同步了这个 Pod',
-  'the Pod is to end': '这个 Pod 要结束了',
+  'the Pod is to end': '这个 Pod 正在终止',
   'all containers have stopped': '所有容器都已停止',
-  'five minutes have passed': '五分钟过去了',
+  'five minutes have passed': '每五分钟一次的定期上报',
   'the node changed': '节点有变化',
   'a static Pod has no mirror': '静态 Pod 还没有镜像 Pod',
   'the static Pod has its mirror': '静态 Pod 有了镜像 Pod',
   'its static Pod is gone': '对应的静态 Pod 已不存在',
-  'which Node is mine?': '哪个 Node 是我的？',
-  'where my VTEP is': '告诉别人我的 VTEP 在哪里',
-  'Pods can talk now': 'Pod 之间可以通信了',
+  'which Node is mine?': '查找本机对应的 Node',
+  'where my VTEP is': '发布本节点的 VXLAN 端点（VTEP）',
+  'Pods can talk now': 'Pod 网络已就绪',
   // Services
   'the Service {} is gone': 'Service {} 已不存在',
   'the Pods behind {} changed': '{} 背后的 Pod 有变化',
   'no Pod is behind {}': '{} 背后没有 Pod',
   '{} Pods are behind {}': '{2} 背后有 {1} 个 Pod',
   '{} does not fit its Service': '{} 与它的 Service 不符',
-  '{} needs this slice no more': '{} 不再需要这个切片',
+  '{} needs this slice no more': '{} 不再需要这个 EndpointSlice',
   'the Endpoints {} were written by hand': 'Endpoints {} 是手工写的',
   'the Endpoints that {} mirrors have changed': '{} 所镜像的 Endpoints 有变化',
   '{} mirrors nothing any more': '{} 不再镜像任何东西',
@@ -103,7 +102,7 @@ const chinese: Readonly<Record<string, string>> = {
   'an owner is gone, others are left': '一个属主已不存在，还有别的属主',
   'its owners and dependents wait in a circle': '它的属主和附属对象在互相等待',
   'its dependents are gone': '它的附属对象已全部删除',
-  'its dependents are on their own': '它的附属对象已独立',
+  'its dependents are on their own': '它的附属对象已不再有属主',
   'the namespace {} is being deleted': '命名空间 {} 正在删除',
   'what is left of {}': '{} 里还剩下的对象',
   'nothing is left in {}': '{} 里已没有对象',
@@ -113,7 +112,7 @@ const chinese: Readonly<Record<string, string>> = {
   'service account {} is not there': '服务账号 {} 不存在',
   'service account {} has no token in {}': '服务账号 {} 在 {} 里没有令牌',
   '{} needs a token': '{} 需要一个令牌',
-  '{} works under a name of its own': '{} 以自己的名义工作',
+  '{} works under a name of its own': '{} 使用自己的服务账号',
   'quota {} is counted': '统计配额 {}',
   'the roles that {} is the sum of have changed': '{} 所聚合的角色有变化',
   "may {} have a kubelet's certificate?": '{} 可以得到 kubelet 的证书吗？',
@@ -126,9 +125,9 @@ const chinese: Readonly<Record<string, string>> = {
   'the API server keeps what every cluster has': 'API 服务器维护每个集群都有的对象',
   'leader election of {}': '{} 的领导者选举',
   'the definition {} is being deleted': '定义 {} 正在删除',
-  'its group is the community’s own': '它的组属于社区',
+  'its group is the community’s own': '它的 API 组由 Kubernetes 项目保留',
   'its names have been accepted': '它的名称已被接受',
-  'names go to the first who asks': '名称归先申请者',
+  'names go to the first who asks': '名称归最先申请它的 CustomResourceDefinition',
   'its resources go first': '先删除它的资源',
   'some of its resources are still there': '它的一些资源还在',
   'none of its resources is left': '它的资源已全部删除',
@@ -138,7 +137,7 @@ const chinese: Readonly<Record<string, string>> = {
   'kubeadm init: mark-control-plane': 'kubeadm init：标记控制平面',
   'kubeadm init: admin.conf may do all': 'kubeadm init：admin.conf 拥有全部权限',
   'kubeadm init: {}': 'kubeadm init：{}',
-  'a machine wants to join': '一台机器想加入集群',
+  'a machine wants to join': '一台机器申请加入集群',
   '{} asks for its certificate': '{} 申请自己的证书',
   'kubeadm: which runtime the node has': 'kubeadm：记下节点的容器运行时',
   'kubeadm upgrade': 'kubeadm upgrade：升级集群',
@@ -147,31 +146,5 @@ const chinese: Readonly<Record<string, string>> = {
   'the rig has one Node': '测试台有一个 Node',
 };
 
-interface Pattern {
-  readonly test: RegExp;
-  readonly chinese: string;
-}
-
-const escaped = (text: string): string => text.replace(/[.*+?^$()|[\]\\]/g, '\\$&');
-
-/** The more words a pattern has of its own, the sooner it is tried: `{} is {}` comes last. */
-const patterns: readonly Pattern[] = Object.entries(chinese)
-  .toSorted(([a], [b]) => b.replaceAll('{}', '').length - a.replaceAll('{}', '').length)
-  .map(([english, translated]) => ({
-    test: new RegExp(`^${english.split('{}').map(escaped).join('(.+?)')}$`, 's'),
-    chinese: translated,
-  }));
-
-/** A reason in Chinese; as it is where it is a command, or the API's own words. */
-export function reasonInChinese(because: string): string {
-  for (const { test, chinese: sentence } of patterns) {
-    const found = test.exec(because);
-    if (found === null) continue;
-    let next = 0;
-    return sentence.replace(/\{(\d?)\}/g, (_whole, place: string) => {
-      next += 1;
-      return found[place === '' ? next : Number(place)] ?? '';
-    });
-  }
-  return because;
-}
+/** Translates a `because` text. Commands and the API's own messages are returned unchanged. */
+export const reasonInChinese = createRewording(chinese);

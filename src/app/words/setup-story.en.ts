@@ -1,4 +1,4 @@
-/** The story of building a cluster, and of Raft, in English. */
+/** The narration of cluster setup and of etcd's elections, in English. */
 import type { Activity, Awaited, NotReady, PackageView } from '../../worker/protocol.ts';
 import {
   actor,
@@ -28,11 +28,11 @@ export const setupStory: SetupStory = {
     ],
   }),
   renamed: (activity) => ({
-    what: say`${here(activity)} now calls itself ${code(activity.facts['name'])}`,
-    why: ['a Node gets the host name of its machine'],
+    what: say`${here(activity)} now has the host name ${code(activity.facts['name'])}`,
+    why: ['a node is named after its host name'],
   }),
   downloading: (activity) => ({
-    what: say`${here(activity)} is fetching the package ${code(activity.facts['name'])}`,
+    what: say`${here(activity)} is downloading the package ${code(activity.facts['name'])}`,
     why: [words.packageMeanings[fact<PackageView['name']>(activity, 'name')]],
   }),
   installed: (activity) => ({
@@ -43,10 +43,10 @@ export const setupStory: SetupStory = {
   }),
   held: (activity) => ({
     what: say`${here(activity)} holds the version of ${packagesOf(activity, ', ')}`,
-    why: ['an update of the system must not upgrade the cluster'],
+    why: ['a system update must not upgrade the cluster'],
   }),
   'crash-looping': (activity) => ({
-    what: say`${actor(fact(activity, 'unit'))} on ${here(activity)} ends, and systemd starts it again and again`,
+    what: say`${actor(fact(activity, 'unit'))} on ${here(activity)} exits, and systemd keeps restarting it`,
     why: [
       isUnconfigured(activity)
         ? 'it has no configuration until kubeadm writes one'
@@ -68,25 +68,25 @@ export const setupStory: SetupStory = {
     what: say`${who(activity)} trusts ${code(activity.facts['server'])}`,
     why: [
       activity.facts['isPinned'] === 1
-        ? 'the signature fits the token, and the CA fits the hash'
-        : 'the signature fits the token; the CA was not checked',
+        ? 'the signature matches the token, and the CA matches the hash'
+        : 'the signature matches the token; the CA was not checked',
     ],
   }),
   'static-started': (activity) => ({
     what: say`${who(activity)} started ${code(activity.facts['name'])}`,
-    why: ['its manifest lies in /etc/kubernetes/manifests'],
+    why: ['its manifest is in /etc/kubernetes/manifests'],
   }),
   'csr-made': (activity) => ({
-    what: say`${who(activity)} asks for a certificate with ${code(activity.facts['name'])}`,
-    why: ['so far it has only the token'],
+    what: say`${who(activity)} requested a certificate with ${code(activity.facts['name'])}`,
+    why: ['so far it has only the bootstrap token'],
   }),
   'csr-approved': (activity) => ({
     what: say`${actor(programOf(activity.by))} approved ${code(activity.facts['name'])}`,
-    why: ['whoever has the token may become a node'],
+    why: ['a machine with a valid bootstrap token may join'],
   }),
   'csr-signed': (activity) => ({
     what: say`${actor(programOf(activity.by))} signed the certificate of ${here(activity)}`,
-    why: ['its kubelet now speaks in its own name'],
+    why: ['its kubelet now has its own identity'],
   }),
   registered: (activity) => {
     const what = say`${who(activity)} registered its Node`;
@@ -100,7 +100,7 @@ export const setupStory: SetupStory = {
     why: [words.notReadyReasons[fact<NotReady['cause']>(activity, 'cause')]],
   }),
   'kubeadm-done': (activity) => ({
-    what: say`${who(activity)} is done with ${code(activity.facts['command'])}`,
+    what: say`${who(activity)} finished ${code(activity.facts['command'])}`,
   }),
   'kubeadm-failed': (activity) => ({
     what: say`${who(activity)} stopped at ${code(activity.facts['step'])}`,
@@ -111,15 +111,15 @@ export const setupStory: SetupStory = {
     what: say`${who(activity)} asks whether the others would elect it`,
     why: isHopeless(activity)
       ? say`it needs ${fact(activity, 'quorum')} of ${fact(activity, 'voters')} votes and can get only ${fact(activity, 'reachable')}, so it can store nothing`
-      : ['it hears no heartbeat of a leader'],
+      : ['it receives no heartbeats from a leader'],
   }),
   campaigning: (activity) => ({
-    what: say`${who(activity)} stands for election in term ${fact(activity, 'term')}`,
+    what: say`${who(activity)} starts an election for term ${fact(activity, 'term')}`,
     why: say`it votes for itself, and needs ${fact(activity, 'quorum')} of ${fact(activity, 'voters')} votes`,
   }),
   voted: (activity) => ({
     what: say`${who(activity)} votes for ${other(activity)}`,
-    why: ['that one asked first in this term, and its log is not behind'],
+    why: ['that member asked first in this term, and its log is up to date'],
   }),
   elected: (activity) => ({
     what: say`${who(activity)} is the leader of term ${fact(activity, 'term')}`,
@@ -134,11 +134,11 @@ export const setupStory: SetupStory = {
     why: say`to lead it must hear from ${fact(activity, 'quorum')} of ${fact(activity, 'voters')} members, itself included`,
   }),
   'learner-added': (activity) => ({
-    what: say`${actor(programOf(activity.by))} took ${other(activity)} in as a learner`,
+    what: say`${actor(programOf(activity.by))} added ${other(activity)} as a learner`,
     why: ['it copies the log, and has no vote yet'],
   }),
   'voter-added': (activity) => ({
-    what: say`${actor(programOf(activity.by))} gave ${other(activity)} a vote`,
+    what: say`${actor(programOf(activity.by))} promoted ${other(activity)} to a voting member`,
     why: say`the quorum is now ${fact(activity, 'quorum')} of ${fact(activity, 'voters')}`,
   }),
   'member-removed': (activity) => ({
@@ -146,11 +146,11 @@ export const setupStory: SetupStory = {
     why: say`the quorum is now ${fact(activity, 'quorum')} of ${fact(activity, 'voters')}`,
   }),
   stranded: (activity) => ({
-    what: say`${who(activity)} has ended`,
+    what: say`${who(activity)} exited`,
     why: ['it cannot work while its etcd has no leader'],
   }),
   'took-over': (activity) => ({
     what: say`${who(activity)} takes over`,
-    why: ['the Lease was free, and only its holder may work'],
+    why: ['it acquired the Lease, and only the holder of the Lease is active'],
   }),
 };

@@ -1,4 +1,4 @@
-/** 搭建集群和 Raft 的故事，中文。 */
+/** 搭建集群和 etcd 选举的中文讲解。 */
 import type { Activity, Awaited, NotReady, PackageView } from '../../worker/protocol.ts';
 import {
   actor,
@@ -74,11 +74,11 @@ export const setupStory: SetupStory = {
   }),
   'csr-made': (activity) => ({
     what: say`${who(activity)} 提交了证书申请 ${code(activity.facts['name'])}`,
-    why: ['它现在只有令牌'],
+    why: ['它现在只有引导令牌'],
   }),
   'csr-approved': (activity) => ({
     what: say`${actor(programOf(activity.by))} 批准了 ${code(activity.facts['name'])}`,
-    why: ['持有令牌的机器可以成为节点'],
+    why: ['持有有效引导令牌的机器可以加入集群'],
   }),
   'csr-signed': (activity) => ({
     what: say`${actor(programOf(activity.by))} 签发了 ${here(activity)} 的证书`,
@@ -115,7 +115,7 @@ export const setupStory: SetupStory = {
   }),
   voted: (activity) => ({
     what: say`${who(activity)} 把票投给了 ${other(activity)}`,
-    why: ['对方在这个任期最先来拉票，日志也不落后'],
+    why: ['对方在这个任期最先请求投票，日志也不落后'],
   }),
   elected: (activity) => ({
     what: say`${who(activity)} 当选任期 ${fact(activity, 'term')} 的领导者`,
@@ -135,11 +135,11 @@ export const setupStory: SetupStory = {
   }),
   'voter-added': (activity) => ({
     what: say`${actor(programOf(activity.by))} 给了 ${other(activity)} 投票权`,
-    why: say`现在 ${fact(activity, 'voters')} 个成员中要有 ${fact(activity, 'quorum')} 个才算多数`,
+    why: say`现在有 ${fact(activity, 'voters')} 个成员，法定人数是 ${fact(activity, 'quorum')}`,
   }),
   'member-removed': (activity) => ({
     what: say`${actor(programOf(activity.by))} 移除了成员 ${other(activity)}`,
-    why: say`现在 ${fact(activity, 'voters')} 个成员中要有 ${fact(activity, 'quorum')} 个才算多数`,
+    why: say`现在有 ${fact(activity, 'voters')} 个成员，法定人数是 ${fact(activity, 'quorum')}`,
   }),
   stranded: (activity) => ({
     what: say`${who(activity)} 退出了`,
@@ -147,6 +147,6 @@ export const setupStory: SetupStory = {
   }),
   'took-over': (activity) => ({
     what: say`${who(activity)} 接手了工作`,
-    why: ['Lease 空出来了，只有持有它的那一个才能工作'],
+    why: ['它获得了 Lease，只有 Lease 的持有者才会工作'],
   }),
 };

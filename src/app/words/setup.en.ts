@@ -1,4 +1,4 @@
-/** Words for building a cluster and for Raft, in English: on the stage, in its tree, in the inspector. */
+/** English strings for cluster setup and for etcd's elections, in the cluster view and the inspector. */
 import type { OverlaySpeech } from '../../scene/overlay/speech.ts';
 import type {
   Awaited,
@@ -8,7 +8,7 @@ import type {
   SettingView,
 } from '../../worker/protocol.ts';
 
-/** What is done, and why. */
+/** An action and its reason. */
 export type Deed = readonly [what: string, why: string];
 
 export interface SetupWords extends OverlaySpeech {
@@ -23,31 +23,34 @@ export interface SetupWords extends OverlaySpeech {
 
 /** By the names of kubeadm's phases, and of the steps of `join`. */
 const deeds: Readonly<Record<string, Deed>> = {
-  preflight: ['checks the machine', 'nothing is changed while something is in the way'],
-  certs: ['makes keys and certificates', 'with them the parts prove who they are'],
-  kubeconfig: ['writes kubeconfigs', 'each says where the API server is, and who calls it'],
-  etcd: ['writes the manifest of etcd', 'a kubelet runs a Pod from a file, without any cluster'],
+  preflight: ['checks the machine', 'it changes nothing if a preflight check fails'],
+  certs: ['creates keys and certificates', 'the components authenticate with them'],
+  kubeconfig: [
+    'writes kubeconfigs',
+    'each has the API server’s address and a client’s credentials',
+  ],
+  etcd: ['writes the manifest of etcd', 'the kubelet can run a static Pod without an API server'],
   'control-plane': [
     'writes the manifests of the control plane',
     'the kubelet runs them as static Pods',
   ],
-  'kubelet-start': ['configures and starts the kubelet', 'it is the one who starts Pods here'],
-  'wait-control-plane': [
-    'waits for the control plane',
-    'all that follows goes through the API server',
+  'kubelet-start': [
+    'configures and starts the kubelet',
+    'the kubelet starts all Pods on this node',
   ],
+  'wait-control-plane': ['waits for the control plane', 'the remaining phases need the API server'],
   'upload-config': ['stores its configuration in the cluster', 'machines that join read it there'],
   'upload-certs': [
-    'shares the certificates if --upload-certs says so',
-    'other control planes need the same',
+    'uploads the certificates if --upload-certs is set',
+    'other control plane nodes need the same ones',
   ],
   'mark-control-plane': ['marks the Node as a control plane', 'its taint keeps ordinary Pods away'],
-  'bootstrap-token': ['creates a token and its rights', 'with it another machine may ask to join'],
+  'bootstrap-token': ['creates a bootstrap token', 'other machines use it to join the cluster'],
   'kubelet-finalize': [
-    'points the kubelet to a certificate of its own',
-    'that one it renews by itself',
+    'switches the kubelet to its own certificate',
+    'the kubelet renews that certificate automatically',
   ],
-  addon: ['installs CoreDNS and kube-proxy', 'Services need their names and their rules'],
+  addon: ['installs CoreDNS and kube-proxy', 'Services need DNS names and forwarding rules'],
   'show-join-command': [
     'prints the join command',
     'it has the address, the token and the hash of the CA',
@@ -56,49 +59,58 @@ const deeds: Readonly<Record<string, Deed>> = {
     'reads cluster-info',
     'the token and the hash of the CA prove that it is the right cluster',
   ],
-  'tls-bootstrap': ['lets the kubelet ask for a certificate', 'the token is good for little else'],
+  'tls-bootstrap': [
+    'has the kubelet request a certificate',
+    'the bootstrap token allows little else',
+  ],
   register: [
-    'leaves it to the kubelet to create its Node',
-    'from then on the cluster knows the machine',
+    'waits for the kubelet to register its Node',
+    'the machine is then part of the cluster',
   ],
   'control-plane-prepare': [
     'prepares certificates and manifests',
-    'all control planes share one CA',
+    'all control plane nodes share one CA',
   ],
-  'check-etcd': ['checks that etcd is healthy', 'a new member needs the consent of a quorum'],
+  'check-etcd': ['checks that etcd is healthy', 'adding a member needs a quorum'],
   'etcd-join': ['adds a member to etcd', 'it copies the log first, and votes later'],
   'control-plane-join': ['marks the Node as a control plane', 'its taint keeps ordinary Pods away'],
   'remove-etcd-member': [
     'removes its member of etcd, if it has one',
-    'a dead one would count against the quorum',
+    'a stopped member would make a quorum harder to reach',
   ],
-  'cleanup-node': ['stops the kubelet and deletes its files', 'then the machine can begin anew'],
+  'cleanup-node': [
+    'stops the kubelet and deletes its files',
+    'the machine can then join a cluster again',
+  ],
   'upgrade/control-plane': [
-    'renews the static Pods, if this is a control plane',
-    'one by one, each when the last is well',
+    'upgrades the static Pods, if this is a control plane node',
+    'it waits for each to be healthy before the next',
   ],
   'upgrade/kubeconfig': [
-    'looks at the kubeconfigs, if this is a control plane',
-    'they must suit the new release',
+    'checks the kubeconfigs, if this is a control plane node',
+    'they must work with the new version',
   ],
   'upgrade/kubelet-config': [
-    'renews the kubelet’s configuration',
-    'the kubelet itself comes with its package',
+    'updates the kubelet’s configuration',
+    'the kubelet itself is upgraded with its package',
   ],
-  'upgrade/bootstrap-token': ['renews the rights of tokens', 'machines must still be able to join'],
+  'upgrade/bootstrap-token': [
+    'updates the permissions of bootstrap tokens',
+    'machines must still be able to join',
+  ],
   'upgrade/addon': [
-    'sees whether it is the turn of CoreDNS and kube-proxy',
-    'they follow the last control plane',
+    'checks whether to upgrade CoreDNS and kube-proxy',
+    'they are upgraded after the last control plane node',
   ],
 };
 
-/** What a step does in a command. */
+/** Returns what a step of a kubeadm command does, and why. */
 export const deedOf = (command: string, step: string): Deed | undefined =>
   deeds[`${command}/${step}`] ?? deeds[step];
 
 /** What kubeadm waits for, and why. */
 export const waits: Readonly<Record<Awaited, Deed>> = {
-  images: ['the images of the control plane', 'containerd fetches them one by one'],
+  images: ['the images of the control plane', 'containerd pulls them one by one'],
   kubelet: ['a healthy kubelet', 'without it no Pod starts'],
   'control-plane': ['the control plane to answer', 'the kubelet starts it from the manifests'],
   'cluster-info': [
@@ -119,14 +131,14 @@ export const setupWords: SetupWords = {
   },
   settingReasons: {
     swap: 'by default the kubelet refuses to run with swap',
-    ip_forward: 'a node has to pass on the packets of its Pods',
-    br_netfilter: 'that module lets iptables see what crosses the Pods’ bridge',
-    SELinux: 'when SELinux enforces, it keeps containers from the machine’s files',
-    firewalld: 'it turns away what comes to a port that was not opened',
+    ip_forward: 'a node has to forward the packets of its Pods',
+    br_netfilter: 'that module lets iptables see the traffic on the Pods’ bridge',
+    SELinux: 'in enforcing mode, SELinux blocks containers’ access to the host’s files',
+    firewalld: 'the firewall rejects connections to ports that are not open',
   },
   packageStates: {
     absent: 'not installed',
-    fetching: 'on its way',
+    fetching: 'downloading',
     installed: 'installed',
     running: 'running',
     stopped: 'not running',
@@ -135,22 +147,22 @@ export const setupWords: SetupWords = {
   },
   packageMeanings: {
     containerd: 'it runs containers',
-    kubelet: 'it looks after the Pods of its machine',
-    kubeadm: 'it makes a machine part of a cluster',
-    kubectl: 'with it you talk to a cluster',
+    kubelet: 'it runs the Pods of its node',
+    kubeadm: 'it creates a cluster or joins a machine to one',
+    kubectl: 'it sends your requests to a cluster',
   },
   held: 'held',
   notReady: {
     network: 'no Pod network',
     runtime: 'containerd is down',
-    silent: 'kubelet is silent',
+    silent: 'no heartbeat',
     other: 'kubelet is not ready',
   },
   notReadyReasons: {
     network: 'no network plugin, such as flannel, has put its configuration into /etc/cni/net.d',
     runtime: 'the kubelet gets no answer from containerd',
-    silent: 'the control plane no longer hears from the kubelet',
-    other: 'the kubelet says that it cannot run Pods',
+    silent: 'the control plane receives no heartbeats from the kubelet',
+    other: 'the kubelet reports that it cannot run Pods',
   },
   joinSteps: {
     preflight: 'check the machine',
@@ -163,10 +175,10 @@ export const setupWords: SetupWords = {
     const deed = deedOf(command, name);
     return deed === undefined ? '' : `kubeadm ${deed.join(': ')}.`;
   },
-  stepStates: { ahead: 'not begun', running: 'under way', done: 'done', failed: 'failed' },
+  stepStates: { ahead: 'not started', running: 'running', done: 'done', failed: 'failed' },
   waitingFor: (awaited) => `Waiting for ${waits[awaited].join(': ')}.`,
   made: (files, objects) =>
-    `Done: ${count(files, 'file')}, ${count(objects, 'object')}. Choose a step to see what it made.`,
+    `Done: ${count(files, 'file')}, ${count(objects, 'object')}. Select a step to see what it created.`,
   interrupted: 'Interrupted.',
   roles: {
     leader: 'leader',
@@ -186,7 +198,7 @@ export const setupWords: SetupWords = {
           'no quorum',
         ]
       : [`Quorum: ${up} of ${voters} online, ${needed} needed`, `quorum ${up}/${voters}`],
-  dotLegend: 'leads the others of its kind',
+  dotLegend: 'the elected leader',
   noLeader: 'no leader',
   logLegend: [
     'The log: each entry shows its term, and fills once a quorum has it.',

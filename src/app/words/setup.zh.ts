@@ -1,10 +1,10 @@
-/** 搭建集群和 Raft 的用词，中文：舞台、舞台的文字版和详情共用。 */
+/** 搭建集群和 Raft 的用词，中文：集群视图和详情面板共用。 */
 import type { Awaited } from '../../worker/protocol.ts';
 import type { Deed, SetupWords } from './setup.en.ts';
 
 /** 以 kubeadm 的阶段名和 `join` 的步骤名为键。 */
 const deeds: Readonly<Record<string, Deed>> = {
-  preflight: ['检查这台机器', '只要还有障碍，就什么都不改'],
+  preflight: ['检查这台机器', '预检不通过就不做任何改动'],
   certs: ['生成密钥和证书', '各组件靠它们证明身份'],
   kubeconfig: ['写入 kubeconfig 文件', '每份都写明 API 服务器在哪里、以什么身份访问'],
   etcd: ['写入 etcd 的清单', '没有集群，kubelet 也能照着文件运行 Pod'],
@@ -14,19 +14,19 @@ const deeds: Readonly<Record<string, Deed>> = {
   'upload-config': ['把配置存进集群', '以后加入的机器从那里读取'],
   'upload-certs': ['在指定了 --upload-certs 时上传证书', '其他控制平面要用同一套'],
   'mark-control-plane': ['把节点标记为控制平面', '污点会挡住普通的 Pod'],
-  'bootstrap-token': ['创建令牌并授权', '别的机器凭它申请加入'],
+  'bootstrap-token': ['创建引导令牌', '别的机器凭它申请加入'],
   'kubelet-finalize': ['让 kubelet 改用自己的证书', '这张证书它能自行续期'],
   addon: ['安装 CoreDNS 和 kube-proxy', 'Service 的域名和转发规则靠它们'],
   'show-join-command': ['打印加入命令', '里面有地址、令牌和 CA 的哈希'],
   discovery: ['读取 cluster-info', '用令牌和 CA 的哈希确认没有找错集群'],
   'tls-bootstrap': ['让 kubelet 去申请证书', '令牌几乎只有这一个用途'],
-  register: ['交由 kubelet 创建 Node 对象', '从此集群就认识这台机器了'],
+  register: ['交由 kubelet 创建 Node 对象', '这台机器从此成为集群的节点'],
   'control-plane-prepare': ['准备证书和清单', '所有控制平面共用一个 CA'],
-  'check-etcd': ['检查 etcd 是否健康', '添加成员需要多数成员同意'],
+  'check-etcd': ['检查 etcd 是否健康', '添加成员需要达到法定人数'],
   'etcd-join': ['给 etcd 添加成员', '新成员先复制日志，之后才能投票'],
   'control-plane-join': ['把节点标记为控制平面', '污点会挡住普通的 Pod'],
-  'remove-etcd-member': ['移除本机的 etcd 成员（如果有）', '留着它会更难凑够多数'],
-  'cleanup-node': ['停止 kubelet 并删除相关文件', '之后这台机器可以从头再来'],
+  'remove-etcd-member': ['移除本机的 etcd 成员（如果有）', '留着已停止的成员会更难达到法定人数'],
+  'cleanup-node': ['停止 kubelet 并删除相关文件', '之后这台机器可以重新加入集群'],
   'upgrade/control-plane': [
     '更新静态 Pod（如果本机是控制平面）',
     '逐个进行，上一个正常了才换下一个',
@@ -34,7 +34,7 @@ const deeds: Readonly<Record<string, Deed>> = {
   'upgrade/kubeconfig': ['检查 kubeconfig 文件（如果本机是控制平面）', '它们必须适用于新版本'],
   'upgrade/kubelet-config': ['更新 kubelet 的配置', 'kubelet 本身要通过软件包升级'],
   'upgrade/bootstrap-token': ['更新令牌的权限', '别的机器仍然要能加入'],
-  'upgrade/addon': ['查看是否轮到 CoreDNS 和 kube-proxy', '所有控制平面都升级后才升级它们'],
+  'upgrade/addon': ['检查是否需要升级 CoreDNS 和 kube-proxy', '所有控制平面都升级后才升级它们'],
 };
 
 /** 某个命令里的某一步做什么。 */
@@ -75,9 +75,9 @@ export const setupWords: SetupWords = {
   },
   packageMeanings: {
     containerd: '它负责运行容器',
-    kubelet: '它照看本机的 Pod',
-    kubeadm: '它让机器成为集群的一员',
-    kubectl: '你用它和集群对话',
+    kubelet: '它负责运行本节点的 Pod',
+    kubeadm: '它用来创建集群，或把机器加入集群',
+    kubectl: '它把你的请求发给集群',
   },
   held: '已锁定',
   notReady: {
@@ -89,14 +89,14 @@ export const setupWords: SetupWords = {
   notReadyReasons: {
     network: '还没有网络插件（如 flannel）把配置写进 /etc/cni/net.d',
     runtime: 'kubelet 得不到 containerd 的应答',
-    silent: '控制平面收不到 kubelet 的消息了',
+    silent: '控制平面收不到 kubelet 的心跳',
     other: 'kubelet 报告自己无法运行 Pod',
   },
   joinSteps: {
     preflight: '检查机器',
     discovery: '信任集群',
     'kubelet-start': '启动 kubelet',
-    'tls-bootstrap': '领取证书',
+    'tls-bootstrap': '申请证书',
     register: '注册节点',
   },
   step: (command, name) => {
@@ -121,12 +121,12 @@ export const setupWords: SetupWords = {
   quorum: (up, voters, needed) =>
     up < needed
       ? [
-          `不足多数：${voters} 个成员中 ${up} 个在线，需要 ${needed} 个，无法写入`,
-          `不足多数 ${up}/${voters}`,
+          `不足法定人数：${voters} 个成员中 ${up} 个在线，需要 ${needed} 个，无法写入`,
+          `不足法定人数 ${up}/${voters}`,
         ]
       : [
-          `达到多数：${voters} 个成员中 ${up} 个在线，需要 ${needed} 个`,
-          `达到多数 ${up}/${voters}`,
+          `达到法定人数：${voters} 个成员中 ${up} 个在线，需要 ${needed} 个`,
+          `达到法定人数 ${up}/${voters}`,
         ],
   dotLegend: '同类组件中的领导者',
   noLeader: '没有领导者',

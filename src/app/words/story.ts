@@ -1,4 +1,4 @@
-/** How sentences of the story are put together, in any language. */
+/** Building blocks for the narration's sentences, shared by both languages. */
 import { fit, hueOf } from '../../scene/text.ts';
 import type { Activity, ActivityType, Thing } from '../../worker/protocol.ts';
 
@@ -83,6 +83,9 @@ export const machine = (name: string): Mark => ({
   tone: 'thing',
   key: `machine/${name}`,
 });
+
+/** Returns the effect of the taint that an activity added, such as `NoSchedule`. */
+export const effectOf = ({ facts }: Activity): string => String(facts['taint']).replace(/.*:/, '');
 
 /** How many of the things are on each machine, the fullest first. */
 export function spreadOf({ things }: Activity): readonly (readonly [string, number])[] {

@@ -142,7 +142,7 @@ class TaintEviction {
 }
 
 /** How long the Pod may stay: 0 with a taint that it does not tolerate, Infinity without limit. */
-function toleratedSeconds({ spec }: Pod, taints: readonly Taint[]): number {
+export function toleratedSeconds({ spec }: Pod, taints: readonly Taint[]): number {
   let least = Infinity;
   for (const taint of taints) {
     const matching = (spec.tolerations ?? []).filter((toleration) => tolerates(toleration, taint));

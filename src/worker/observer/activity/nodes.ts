@@ -1,8 +1,11 @@
 /** Nodes: their signs of life, what happens when these fail to come, and the way back. */
+import { isPodActive } from '../../../api/kinds/pod/facts.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import type { Node, Pod } from '../../../api/types.gen.ts';
+import type { Node, Pod, Taint } from '../../../api/types.gen.ts';
 import { nodeMonitorGracePeriodMs } from '../../../k8s/controllers/node-lifecycle/grace-period.ts';
+import { toleratedSeconds } from '../../../k8s/controllers/node-lifecycle/taint-eviction.ts';
 import type { ClusterState } from '../../../world/cluster-state.ts';
+import { isSystemNamespace } from '../../machine-views.ts';
 import { notReadyOf } from '../machine-view.ts';
 import { type Draft, type Written, draft, lifecycleActivity, machineThing } from './draft.ts';
 
@@ -69,11 +72,12 @@ export function nodeActivity(write: Written): Draft | undefined {
   }
   const [before, after] = [taintsOf(previous), taintsOf(node)];
   const added = after.filter((taint) => !before.includes(taint));
-  const evicting = added.find((taint) => taint.endsWith(':NoExecute'));
+  const evicting = node.spec?.taints?.find(
+    (taint) => taint.effect === 'NoExecute' && added.includes(taintText(taint)),
+  );
   if (evicting !== undefined) {
-    const seconds = patienceOf(node.metadata.name, evicting, cluster);
-    const wait = seconds === undefined ? {} : { dueAt: at + seconds * 1000 };
-    const facts = { taint: evicting, ...(seconds === undefined ? {} : { seconds }) };
+    const facts = evictionFacts(node.metadata.name, evicting, cluster);
+    const wait = facts.seconds > 0 ? { dueAt: at + facts.seconds * 1000 } : {};
     return draft(at, user, 'evicting', { ...told, facts, ...wait });
   }
   const [first] = added;
@@ -89,14 +93,29 @@ const readyOf = ({ status }: Node): string =>
 const taintsOf = ({ spec }: Node): readonly string[] =>
   (spec?.taints ?? [])
     .filter(({ key }) => key !== 'node.kubernetes.io/unschedulable')
-    .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`);
+    .map(taintText);
 
-/** For how many seconds the Pods of a node bear such a taint: the first one to go decides. */
-function patienceOf(node: string, taint: string, cluster: ClusterState): number | undefined {
-  const key = taint.replace(/[=:].*/, '');
-  const all = [...cluster.of<Pod>('Pod').values()]
-    .filter(({ spec }) => spec?.nodeName === node)
-    .flatMap(({ spec }) => spec?.tolerations?.find((each) => each.key === key) ?? [])
-    .flatMap(({ tolerationSeconds }) => tolerationSeconds ?? []);
-  return all.length === 0 ? undefined : Math.min(...all);
+const taintText = ({ key, value, effect }: Taint): string =>
+  `${key}${value ? `=${value}` : ''}:${effect}`;
+
+/**
+ * Counts the Pods that a NoExecute taint will evict from a node and those that tolerate it without
+ * a limit, with the seconds until the first and the last eviction. It counts the user's Pods, which
+ * the cluster view shows; on a node without any, it counts the system's.
+ */
+function evictionFacts(node: string, taint: Taint, cluster: ClusterState) {
+  const pods = [...cluster.of<Pod>('Pod').values()].filter(
+    (pod) => pod.spec?.nodeName === node && isPodActive(pod),
+  );
+  const own = pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));
+  const tolerated = (own.length > 0 ? own : pods).map((pod) => toleratedSeconds(pod, [taint]));
+  const limits = tolerated.filter(Number.isFinite).toSorted((a, b) => a - b);
+  return {
+    taint: taintText(taint),
+    leaving: limits.length,
+    staying: tolerated.length - limits.length,
+    seconds: limits[0] ?? 0,
+    lastSeconds: limits.at(-1) ?? 0,
+    isSystem: Number(own.length === 0),
+  };
 }

@@ -1,0 +1,6 @@
+/** The simulation's reason for a write, in the language of the page. */
+import { words } from './index.svelte.ts';
+import { reasonInEnglish } from './reasons.en.ts';
+
+export const reasonText = (because: string): string =>
+  (words.chinese?.reasonInChinese ?? reasonInEnglish)(because);
