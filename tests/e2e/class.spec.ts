@@ -9,7 +9,7 @@ test('a demo in two windows: a remote plays it, and plays it again', async ({ pa
   const heard = complaints(page);
   await page.goto('./?lang=en&theme=abyss#lesson=one-goes-one-comes');
   const onward = page.locator('.foot .big');
-  await expect(onward).toContainText('Play it');
+  await expect(onward).toContainText('Run');
   await expect(page.locator('.body .notes')).toContainText('Who has started these three?');
   const opened = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Open a window for the class' }).click();
@@ -28,7 +28,7 @@ test('a demo in two windows: a remote plays it, and plays it again', async ({ pa
   await expect(deployment).toBeAttached();
   await projector.keyboard.press('PageUp');
   await expect(deployment).toHaveCount(0);
-  await expect(onward).toContainText('Play it');
+  await expect(onward).toContainText('Run');
   await expect(projector.locator('body')).not.toContainText('Who has started');
   expect([...heard, ...seen]).toEqual([]);
 });

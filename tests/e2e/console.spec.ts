@@ -113,7 +113,7 @@ test('the lines of a paste are run one after the other, and each is shown once',
 test('a paste of 5 MB is refused with a way on, and the world goes on', async ({ page }) => {
   await openPage(page);
   await paste(page, 'a: b\n'.repeat(1_000_000));
-  await expect(page.locator('.notice')).toContainText('the console takes up to 64 kB');
+  await expect(page.locator('.notice')).toContainText('the console accepts up to 64 kB');
   await run(page, 'echo still here');
   await expect.poll(() => consoleText(page)).toMatch(/\nstill here\s/);
 });
@@ -158,7 +158,7 @@ test('on a phone, commands run at a tap', async ({ browser }) => {
   expect(isWide).toBe(false);
 
   // Lying, it has the text beside the stage, and Pods say who they are.
-  await page.getByRole('navigation').getByRole('button', { name: 'Stage' }).tap();
+  await page.getByRole('navigation').getByRole('button', { name: 'Cluster view' }).tap();
   await page.setViewportSize({ width: 844, height: 390 });
   await expect(page.locator('g.pod .status', { hasText: 'Ready' }).first()).toBeVisible();
   await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11);

@@ -31,7 +31,7 @@ test('a worker that throws: a message, the session as a file, and the last good 
   const file = readFileSync(await (await download).path(), 'utf8');
   expect(JSON.parse(file)).toMatchObject({ format: 'kubarium-session', inputs: [{}, {}] });
 
-  await dialog.getByRole('button', { name: 'Go on from the last good moment' }).click();
+  await dialog.getByRole('button', { name: 'Continue from before the error' }).click();
   await expect(dialog).toBeHidden();
   await expect(onStage(page, /^Deployment web/)).toBeAttached();
   await expect.poll(() => consoleText(page)).not.toContain('echo boom');

@@ -77,7 +77,7 @@ test('what an earlier version did otherwise is said, and the session can be had 
   };
   await page.goto(`./?lang=en${toFragment(session)}`);
   await expect(page.locator('.notice')).toContainText(
-    'One thing is no longer as it was: “kubectl get bananas” worked then and fails now.',
+    'One thing is different now: “kubectl get bananas” worked then and fails now.',
   );
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download' }).click();

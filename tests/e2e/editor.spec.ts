@@ -67,7 +67,7 @@ test('kubectl edit opens its file here, and goes on when it is saved', async ({ 
   await startCommand(page, 'kubectl edit deployment web');
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Please edit the object below');
-  await expect(page.getByText('The console waits for this file')).toBeVisible();
+  await expect(page.getByText('is waiting for this file')).toBeVisible();
   // What is typed now goes into the file, as in an editor of a terminal.
   await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
 
@@ -167,18 +167,18 @@ test('the theme is one: console and editor follow at once, hidden or not', async
   };
   const terminal = '.screen .xterm-scrollable-element';
   const dark = await ground('.dock');
-  await page.getByRole('button', { name: 'Switch to Chart' }).click();
+  await page.getByRole('button', { name: 'Switch to the light theme' }).click();
   expect(await ground('.dock')).not.toBe(dark);
   await areAlike(terminal);
   // Loaded after the switch; then the console is what is hidden.
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
   await areAlike(terminal, '.monaco-editor');
-  await page.getByRole('button', { name: 'Switch to Abyss' }).click();
+  await page.getByRole('button', { name: 'Switch to the dark theme' }).click();
   expect(await ground('.dock')).toBe(dark);
   await areAlike(terminal, '.monaco-editor');
   await page.getByRole('tab', { name: 'Console' }).click();
-  await page.getByRole('button', { name: 'Switch to Chart' }).click();
+  await page.getByRole('button', { name: 'Switch to the light theme' }).click();
   await areAlike(terminal, '.monaco-editor');
   // The editor's own menu has a ground to stand on, of this theme.
   await page.getByRole('tab', { name: 'Editor' }).click();

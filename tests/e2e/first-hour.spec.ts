@@ -38,6 +38,6 @@ test('a page that nobody touches stops its clock, and says so on return', async 
   await page.clock.fastForward('16:00');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.mouse.move(700, 300);
-  await expect(page.locator('.notice')).toContainText('stood still while nobody was looking');
+  await expect(page.locator('.notice')).toContainText('was paused while you were away');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
 });

@@ -65,7 +65,7 @@ test('a store that never answers does not keep the page from opening', async ({ 
   await openPage(page);
   await run(page, 'echo still here');
   await expect.poll(() => consoleText(page)).toMatch(/\nstill here\s/);
-  await expect(page.locator('.notice')).toContainText('does not let the page save');
+  await expect(page.locator('.notice')).toContainText('does not allow the page to save');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Export to a file' }).click();
   expect((await download).suggestedFilename()).toBe('kubarium-session.json');
@@ -119,13 +119,13 @@ test('left in the past, it opens in the past, and the future is still there', as
   await openPage(page);
   await create(page, 'early');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await page.getByRole('slider', { name: 'Moment on the timeline' }).focus();
+  await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
   await expect(onStage(page, /^Deployment early/)).toHaveCount(0);
   await page.reload();
   await expect(onStage(page, /^worker-1/)).toBeAttached();
   await expect(onStage(page, /^Deployment early/)).toHaveCount(0);
-  await page.getByRole('slider', { name: 'Moment on the timeline' }).focus();
+  await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('End');
   await expect(onStage(page, /^Deployment early/)).toBeAttached();
 });

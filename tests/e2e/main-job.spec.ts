@@ -18,7 +18,7 @@ test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
   await expect(page.locator('.try')).toContainText('Give it something to run');
   await page.getByRole('button', { name: 'kubectl apply -f nginx-deployment.yaml' }).click();
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/nginx-deployment created');
-  await expect(page.getByRole('list', { name: 'Who does what, and why' })).toContainText(
+  await expect(page.getByRole('list', { name: 'What is happening' })).toContainText(
     /You created the Deployment nginx-deployment.*deployment-controller created the ReplicaSet/s,
   );
   await setSpeed(page, '10');
@@ -49,7 +49,7 @@ test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
   await expect(onStage(page, /^worker-1,.*NotReady/)).toBeAttached();
 
   // Back to a moment at which all was well.
-  const line = page.getByRole('slider', { name: 'Moment on the timeline' });
+  const line = page.getByRole('slider', { name: 'Position on the timeline' });
   await line.focus();
   await page.keyboard.press('Home');
   await expect(onStage(page, /^worker-1,(?!.*powered off)/)).toBeAttached();
@@ -70,7 +70,7 @@ test('acting in the past forks, and the old branch stays reachable', async ({ pa
   await run(page, 'kubectl create deployment one --image=nginx:1.27');
   await expect(onStage(page, /^Deployment one/)).toBeAttached();
   await setSpeed(page, '10');
-  await page.getByRole('slider', { name: 'Moment on the timeline' }).focus();
+  await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
   await expect(onStage(page, /^Deployment one/)).toHaveCount(0);
   await run(page, 'kubectl create deployment two --image=nginx:1.27');
@@ -100,7 +100,7 @@ test('a moment can be looked at without going there', async ({ page }) => {
   await expect(page.getByLabel('Simulated time')).not.toContainText('2:00');
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
   await expect(readyPods(page, 'web')).toHaveCount(1);
-  const line = page.getByRole('slider', { name: 'Moment on the timeline' });
+  const line = page.getByRole('slider', { name: 'Position on the timeline' });
   const { width } = (await line.boundingBox()) as { width: number };
   // The line grows: sooner or later a moment at which the Pod was ready comes to stand there.
   await expect(async () => {

@@ -23,7 +23,7 @@ test('the cluster is seen before the world is here, and what is typed meanwhile 
   await startCommand(page, 'kubectl get nodes');
   await expect.poll(() => consoleText(page)).toContain('$ kubectl get nodes');
   const said = page.getByRole('status').filter({ hasText: 'Starting the cluster' });
-  await expect(said).toContainText('your command waits its turn');
+  await expect(said).toContainText('Your command runs when the cluster is ready');
   letGo();
   await expect.poll(() => consoleText(page)).toMatch(/worker-2\s+Ready/);
   await expect(said).toHaveCount(0);

@@ -53,7 +53,7 @@ test('the page beside a served API shows that world, live and in the past', asyn
 
   expect(heard).toEqual([]);
   serving?.kill('SIGINT');
-  await expect(page.locator('.notice')).toContainText('cannot be reached');
+  await expect(page.locator('.notice')).toContainText('connection to the cluster is lost');
 });
 
 test('a lesson that is begun beside a served world has a world of its own', async ({ page }) => {

@@ -17,11 +17,11 @@ test('a shared link opens the same history elsewhere', async ({ page, browser })
   await expect(onStage(other, /^Deployment shared/)).toBeAttached();
 
   // From an earlier moment it shows what happened from there on.
-  await page.getByRole('slider', { name: 'Moment on the timeline' }).focus();
+  await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
   await expect(onStage(page, /^Deployment shared/)).toHaveCount(0);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.locator('.notice')).toContainText('from this moment on');
+  await expect(page.locator('.notice')).toContainText('from this moment');
   await other.goto('about:blank');
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(onStage(other, /^Deployment shared/)).toBeAttached();
@@ -35,7 +35,7 @@ test('a shared link opens the same history elsewhere', async ({ page, browser })
   await page.keyboard.press('Enter');
   await expect.poll(() => consoleText(page)).toContain(numbers.slice(-20));
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.locator('.notice')).toContainText('It is long');
+  await expect(page.locator('.notice')).toContainText('cut off links this long');
 });
 
 test.describe('a link that cannot be opened leaves the own session as it is', () => {
@@ -62,7 +62,7 @@ test('language and theme change without touching anything else', async ({ page }
   await page.keyboard.type('kubectl get no');
   await page.getByRole('button', { name: '切换到简体中文' }).click();
   await expect(page.getByRole('tab', { name: '控制台' })).toBeVisible();
-  await page.getByRole('button', { name: '海图' }).click();
+  await page.getByRole('button', { name: '浅色主题' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'chart');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect.poll(() => consoleText(page)).toContain('kubectl get no');

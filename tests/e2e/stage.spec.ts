@@ -5,7 +5,7 @@ test('can be looked at closely; what one creates is seen, says what it is for, k
   page,
 }) => {
   await openPage(page);
-  await expect(page.locator('.stage')).toContainText('Three computers that work as one.');
+  await expect(page.locator('.stage')).toContainText('A cluster with three nodes.');
   await page.locator('.picture').hover();
   const all = page.getByRole('button', { name: 'Show everything' });
   await expect(async () => {
@@ -31,7 +31,7 @@ test('can be looked at closely; what one creates is seen, says what it is for, k
   await expect(page.locator('g.uses')).not.toHaveCount(0);
   await card('login').click();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector).toContainText('for what not everybody may read');
+  await expect(inspector).toContainText('Stores passwords, tokens or keys');
   await expect(inspector).toContainText('password');
   await expect(inspector).not.toContainText('hunter2');
   await inspector.getByRole('button', { name: 'Show the values' }).click();

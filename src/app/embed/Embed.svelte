@@ -81,9 +81,7 @@
     return undefined;
   }
 
-  const ownWindow = $derived(
-    words.language === 'zh' ? '在单独的窗口里打开' : 'Open in a window of its own',
-  );
+  const ownWindow = $derived(words.language === 'zh' ? '在新窗口中打开' : 'Open in a new window');
   /** The same lesson with all the room that there is. */
   const whole = $derived.by(() => {
     const asked = new URLSearchParams({ lang: settings.language, theme: settings.theme });

@@ -1,19 +1,19 @@
-/** What is said around a sheet for the class. */
+/** The strings of the printable handout. */
 import { words } from '../words/index.svelte.ts';
 
 const en = {
   handout: 'Handout',
   lesson: 'Lesson',
   print: 'Print',
-  withSolution: 'With the solution, on a sheet of its own',
+  withSolution: 'Include the solution on a separate page',
   preparing: (step: number, all: number) =>
-    `The cluster plays the lesson for the last picture: ${step} of ${all} steps…`,
+    `Running the lesson to draw the final cluster: step ${step} of ${all}…`,
   failed: 'There is no such lesson.',
   name: 'Name',
-  inTheEnd: 'The cluster in the end',
+  inTheEnd: 'The cluster at the end of the lesson',
   solution: (title: string) => `Solution: ${title}`,
   visit: (address: string) => `Open in the browser: ${address}`,
-  byHand: (fault: string) => `By hand: ${fault}`,
+  byHand: (fault: string) => `In the cluster view: ${fault}`,
 };
 
 const zh: typeof en = {
@@ -21,13 +21,13 @@ const zh: typeof en = {
   lesson: '课程',
   print: '打印',
   withSolution: '附上答案，单独一页',
-  preparing: (step, all) => `集群正在把课程演一遍，好画出最后的样子：第 ${step} 步，共 ${all} 步……`,
+  preparing: (step, all) => `正在运行课程，以绘制集群的最终状态：第 ${step} 步，共 ${all} 步……`,
   failed: '没有这一课。',
   name: '姓名',
-  inTheEnd: '集群最后的样子',
+  inTheEnd: '课程结束时的集群',
   solution: (title) => `答案：${title}`,
   visit: (address) => `在浏览器中打开：${address}`,
-  byHand: (fault) => `动手：${fault}`,
+  byHand: (fault) => `在集群视图中操作：${fault}`,
 };
 
 export const printed = {

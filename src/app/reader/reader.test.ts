@@ -30,11 +30,11 @@ describe('what to try', () => {
     model.services.clear();
     expect(suggestionFor(model, all)?.command).toMatch(/^kubectl expose /);
     model.ticks.push(typed('kubectl expose deployment x'));
-    expect(suggestionFor(model, all)?.command).toMatch(/^kubectl label pod nginx-.* app=adrift/);
-    model.ticks.push(typed('kubectl label pod x app=adrift --overwrite'));
+    expect(suggestionFor(model, all)?.command).toMatch(/^kubectl label pod nginx-.* app=other/);
+    model.ticks.push(typed('kubectl label pod x app=other --overwrite'));
     expect(suggestionFor(model, all)?.fault).toMatchObject({ do: 'kill-pause' });
     const broke = (what: string): Tick => ({ at: 1, kind: 'fault', what });
-    model.ticks.push(broke('kill the pause process of x'));
+    model.ticks.push(broke('kill the pause container of x'));
     expect(suggestionFor(model, all)?.fault).toMatchObject({ do: 'power-off' });
     model.ticks.push(broke('power off worker-1'));
     expect(suggestionFor(model, all)?.text).toBe(all.tryRewind);
@@ -94,7 +94,7 @@ describe('what to try', () => {
 
   it('explains what is waited for while a machine is off', () => {
     const model = modelOf(nodeLost());
-    const before = ['delete pod', 'expose ', 'label pod', 'the pause process of', 'power off'];
+    const before = ['delete pod', 'expose ', 'label pod', 'the pause container of', 'power off'];
     model.ticks = before.map((what): Tick => ({ at: 1, kind: 'input', what }));
     expect([all.tryNotice(50), all.tryEvict, all.tryPowerOn]).toContain(
       suggestionFor(model, all)?.text,

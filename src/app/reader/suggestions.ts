@@ -161,12 +161,12 @@ function relabel({ did, pod, deployment, words }: Scene): Suggestion | 'done' | 
   if (pod === undefined || key === undefined) return undefined;
   return {
     text: words.tryRelabel,
-    command: `kubectl label pod ${pod.name} ${key}=adrift --overwrite`,
+    command: `kubectl label pod ${pod.name} ${key}=other --overwrite`,
   };
 }
 
 function killPause({ did, pod, words }: Scene): Suggestion | 'done' | undefined {
-  if (did('pause process')) return 'done';
+  if (did('pause container')) return 'done';
   if (pod === undefined) return undefined;
   const { namespace, name } = pod;
   return {

@@ -6,14 +6,14 @@ import { words } from '../words/index.svelte.ts';
 import { world } from '../world.svelte.ts';
 
 const en = {
-  head: 'An earlier version saved this session. One thing is no longer as it was: ',
+  head: 'An earlier version saved this session. One thing is different now: ',
   more: (count: number) => (count === 0 ? '' : ` (and ${count} more)`),
   fails: (command: string) => `“${command}” worked then and fails now`,
   unassigned: (word: string) => `nothing is called ${word} any more`,
   missing: (object: string) => `${object} is missing`,
   changed: (object: string) => `${object} has changed`,
   extra: (object: string) => `${object} should not be there`,
-  file: (path: string) => `the file ${path} has another text`,
+  file: (path: string) => `the file ${path} has different content`,
   end: '.',
 };
 

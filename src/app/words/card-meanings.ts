@@ -1,12 +1,12 @@
-/** What those things are for that the stage has cards for: told by the inspector, which brings this. */
+/** One-sentence definitions of the kinds that appear as small cards. Loaded with the inspector. */
 export const cardMeanings = {
-  ConfigMap: 'Settings that Pods read, as variables or as files.',
-  Secret: 'Like a ConfigMap, for what not everybody may read: passwords, keys.',
-  Ingress: 'Leads visitors from outside to Services, by name and path.',
-  Namespace: 'A room of its own: its names, rights and limits are apart from the others.',
-  PersistentVolumeClaim: 'Asks for storage that outlives its Pods.',
-  PersistentVolume: 'A piece of storage, for the claim that gets it.',
-  StorageClass: 'Says how volumes are made for claims.',
-  NetworkPolicy: 'Says who may talk to some Pods, and to whom they may.',
-  HorizontalPodAutoscaler: 'Changes the number of Pods with their load.',
+  ConfigMap: 'Stores settings that Pods read as environment variables or files.',
+  Secret: 'Stores passwords, tokens or keys that Pods read as environment variables or files.',
+  Ingress: 'Routes HTTP requests from outside the cluster to Services, by host name and path.',
+  Namespace: 'A named group of objects, with its own permissions and quotas.',
+  PersistentVolumeClaim: 'A request for storage that remains when its Pods are deleted.',
+  PersistentVolume: 'A piece of storage that can be bound to one PersistentVolumeClaim.',
+  StorageClass: 'Describes how volumes are provisioned for PersistentVolumeClaims.',
+  NetworkPolicy: 'Limits the network traffic to and from the Pods that it selects.',
+  HorizontalPodAutoscaler: 'Adjusts the number of replicas to the load.',
 } as const;

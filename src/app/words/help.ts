@@ -1,58 +1,60 @@
-/** What the help says; it comes when somebody asks for it. */
+/** The strings of the help dialog, loaded when it opens. */
 
 const en = {
   helpTitle: 'Help',
   helpIntro:
-    'A whole Kubernetes cluster runs in this tab. What you type in the console is real kubectl talk; ' +
-    'every mark on the stage is something that the cluster did.',
+    'A simulated Kubernetes cluster runs in this tab. Type kubectl commands in the console, ' +
+    'and the cluster view shows what the cluster does.',
   shortcuts: 'Shortcuts',
-  keysType: 'Just type: letters go to the console, wherever you have clicked.',
-  keysOnStage: 'On the stage, when F6 or Tab has led there',
+  keysType: 'What you type goes to the console, even after you click somewhere else.',
+  keysOnStage: 'In the cluster view (reach it with F6 or Tab)',
   keyNextStep: 'Next step of the lesson',
-  keyArea: 'To the next part of the page',
-  keyInspect: 'Inspect; arrow keys walk',
+  keyArea: 'Go to the next part of the page',
+  keyInspect: 'Open the inspector; arrow keys move',
   keyPlay: 'Play or pause',
   keyStep: 'Step back, step forward',
   keyUndo: 'Undo, outside of text fields',
-  keyPanes: 'To the console, to the editor',
+  keyPanes: 'Go to the console, go to the editor',
   keyPresent: 'Present',
   keyLooks: 'Theme, language',
   keyHelp: 'This help',
-  keyEscape: 'Close, let go',
-  keyActions: 'What can be done to it',
+  keyEscape: 'Close, or clear the selection',
+  keyActions: 'Actions for the selected object',
   settings: 'Settings',
-  singleKeys: 'Single-key shortcuts on the stage',
-  reduceMotion: 'Less motion',
-  legend: 'How to read the stage',
+  singleKeys: 'Single-key shortcuts in the cluster view',
+  reduceMotion: 'Reduce motion',
+  legend: 'How to read the cluster view',
   legendRim:
-    'A capsule is a Pod. Its IP is on its rim: all containers in it share that one address.',
+    'A capsule is a Pod. Its IP address is on its border, and all its containers share that address.',
   legendAnchor:
-    'The anchor is the pause process, which holds the Pod together. The cells are containers.',
-  legendFlag: 'Flags are labels. The same pair has the same colour everywhere.',
+    'The squares are containers. The anchor is the pause container, which holds the Pod’s IP address.',
+  legendFlag: 'Flags are labels. A label has the same colour everywhere.',
   legendLines:
-    'Grey lines lead to what something owns, coloured ones to the Pods that a Service finds. Dotted: not ready.',
-  legendRing: 'A ring counts down: until a Pod is tried again, must end, or has its image.',
+    'Grey lines go from an owner to the objects it owns. Coloured lines go from a Service to the Pods it selects, and are dotted if the Pod is not ready.',
+  legendRing:
+    'A ring shows the time left until a container restarts, a grace period ends or an image is pulled.',
   legendWater:
-    'The water in a machine is the CPU that its Pods have asked for; the dashed line is their memory.',
+    'The water level is the share of a node’s CPU that its Pods reserve with requests. The dashed line is the same for memory. Neither shows actual usage.',
   legendBuoy:
-    'A buoy is a Service: one address for many Pods. It is on no machine, so it has no body.',
-  legendTank: 'A tank is a computer. Hatched: it is off, or nothing is heard of it.',
-  legendDone: 'A double rim: the Pod has done its work. A crack: it has failed.',
-  legendGlow: 'Whoever acts in the newest sentence lights up.',
+    'A card with a ring is a Service: one stable address for a group of Pods. It does not run on any node.',
+  legendTank:
+    'A large box is a machine, usually a node. It is hatched when it is powered off or unreachable.',
+  legendDone: 'A Pod with a double border has completed. A Pod with a crack has failed.',
+  legendGlow: 'The component that acts in the latest explanation lights up.',
   legendTicks:
-    'On the timeline a flag is a command of yours. Green: ready; amber: a warning; red: broken.',
+    'On the timeline, a flag is one of your commands. Green marks mean ready, amber a warning, red a failure.',
 };
 
 const zh: typeof en = {
   helpTitle: '帮助',
   helpIntro:
-    '这个标签页里运行着一整个 Kubernetes 集群。你在控制台里输入的就是真正的 kubectl 命令；舞台上的每一个记号，都是集群确实做过的事。',
+    '这个标签页里运行着一个模拟的 Kubernetes 集群。在控制台输入 kubectl 命令，集群视图就会显示集群的变化。',
   shortcuts: '快捷键',
   keysType: '直接输入即可：无论点过哪里，字母都会进入控制台。',
-  keysOnStage: '在舞台上（用 F6 或 Tab 键到达后）',
+  keysOnStage: '在集群视图中（用 F6 或 Tab 键到达后）',
   keyNextStep: '课程的下一步',
   keyArea: '到页面的下一个区域',
-  keyInspect: '查看；方向键移动',
+  keyInspect: '打开详情面板；方向键移动',
   keyPlay: '播放或暂停',
   keyStep: '后退一步、前进一步',
   keyUndo: '撤销（不在文本框中时）',
@@ -61,23 +63,23 @@ const zh: typeof en = {
   keyLooks: '主题、语言',
   keyHelp: '打开本帮助',
   keyEscape: '关闭、取消选择',
-  keyActions: '能对它做什么',
+  keyActions: '所选对象的操作',
   settings: '设置',
-  singleKeys: '舞台上的单键快捷键',
+  singleKeys: '集群视图中的单键快捷键',
   reduceMotion: '减少动画',
-  legend: '怎样看舞台',
-  legendRim: '一个胶囊是一个 Pod。边上是它的 IP：里面的容器共用这一个地址。',
-  legendAnchor: '锚是 pause 进程，整个 Pod 系在它上面。小格子是容器。',
-  legendFlag: '小旗是标签。同一对键值在各处颜色相同。',
-  legendLines: '灰线从属主连到它拥有的东西，彩线从 Service 连到它找到的 Pod。虚线表示还没有就绪。',
-  legendRing: '圆环是倒计时：离重试、强制结束或镜像拉完还有多久。',
-  legendWater: '机器里的水是 Pod 请求的 CPU，虚线是请求的内存。',
-  legendBuoy: '浮标是 Service：许多 Pod 共用的一个地址。它不在任何机器上，所以是空心的。',
-  legendTank: '一个水箱是一台计算机。有斜线：它关机了，或者失联了。',
-  legendDone: '双层边：Pod 已完成任务。有裂纹：它失败了。',
-  legendGlow: '最新一句话里是谁在行动，谁就会亮起来。',
-  legendTicks: '时间线上的小旗是你的命令。绿色：就绪；黄色：警告；红色：故障。',
+  legend: '集群视图图例',
+  legendRim: '胶囊表示 Pod。边框上是它的 IP 地址，里面的容器共用这个地址。',
+  legendAnchor: '小方块表示容器。锚表示 pause 容器，它持有 Pod 的 IP 地址。',
+  legendFlag: '小旗表示标签。同一个标签在各处颜色相同。',
+  legendLines: '灰线从属主连到它拥有的对象。彩线从 Service 连到它选中的 Pod，虚线表示 Pod 未就绪。',
+  legendRing: '圆环是倒计时：距离容器重启、宽限期结束或镜像拉取完成还有多久。',
+  legendWater: '水位表示节点的 CPU 被 Pod 的资源请求预留了多少，虚线表示内存。两者都不是实际用量。',
+  legendBuoy: '带圆环的卡片表示 Service：一组 Pod 的固定地址。它不运行在任何节点上。',
+  legendTank: '大方框表示一台机器，通常就是节点。有斜线表示它已关机或失联。',
+  legendDone: '双层边框表示 Pod 已完成，裂纹表示 Pod 失败。',
+  legendGlow: '最新一条讲解里执行操作的组件会亮起。',
+  legendTicks: '时间轴上的小旗是你的命令。绿色：就绪；黄色：警告；红色：故障。',
 };
 
-/** By language. */
+/** The help dialog's strings by language. */
 export const helpWords = { en, zh };

@@ -27,7 +27,8 @@ export function tickOf(
   if (record.type === 'input') return { at, kind: 'input', what: String(record['what']) };
   if (record.type === 'visit' && record['state'] === 'begun')
     return { at, kind: 'input', what: String(record['url']).replace(/^(?!\w+:\/\/)/, 'http://') };
-  if (record.type === 'fault') return { at, kind: 'fault', what: String(record['what']) };
+  if (record.type === 'fault')
+    return { at, kind: 'fault', what: plainFault(String(record['what'])) };
   if (record.type !== 'write') return undefined;
   const object = record['object'] as ApiObject;
   if (object.kind === 'Event') return warningOf(at, object as Event, record['verb']);
@@ -56,3 +57,11 @@ function warningOf(at: number, event: Event, verb: unknown): Tick | undefined {
     ...(uid === undefined ? {} : { uid }),
   };
 }
+
+/** Rewords a fault's record for the timeline. The record itself is hashed and cannot change. */
+const plainFault = (what: string): string =>
+  what
+    .replace(/^mend the cable/, 'reconnect the cable')
+    .replace(/^part /, 'disconnect ')
+    .replace(/^reunite /, 'reconnect ')
+    .replace(/^kill the pause process/, 'kill the pause container');

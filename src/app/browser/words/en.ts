@@ -1,4 +1,4 @@
-/** What the laptop's web browser says, in English; fetched with it. Of pages that do not come, in Chromium's own words. */
+/** The strings of the laptop's browser in English, loaded with it. Error pages use Chromium's wording. */
 import type { PageProblem, Why } from '../../../worker/protocol.ts';
 
 const unreachable = 'This site can’t be reached';
@@ -6,7 +6,7 @@ const broken = 'This page isn’t working';
 const moved = (host: string): string =>
   `The webpage at ${host} might be temporarily down or it may have moved permanently to a new web address.`;
 
-/** A heading, and what it says of a host. */
+/** An error page's heading, and its text for a host. */
 export type Said = readonly [string, (host: string) => string];
 
 const problems: Readonly<Record<PageProblem, Said>> = {
@@ -31,33 +31,34 @@ const problems: Readonly<Record<PageProblem, Said>> = {
   ERR_UNKNOWN_URL_SCHEME: [unreachable, moved],
 };
 
-/** One sentence each; what stands in backticks is code. */
+/** Explains why a page did not load. Text in backticks is shown as code. */
 const whys: Readonly<Record<Why['because'], (names: Why['names']) => string>> = {
-  'cable-cut': ({ machine }) => `The network cable of \`${machine}\` is out.`,
-  'closed-port': ({ machine, port }) => `Nothing listens at port ${port} of \`${machine}\`.`,
+  'cable-cut': ({ machine }) => `The network cable of \`${machine}\` is cut.`,
+  'closed-port': ({ machine, port }) =>
+    `No program is listening on port ${port} of \`${machine}\`.`,
   'cluster-ip': ({ ip, name }) =>
-    `\`${ip}\` is the address of the Service \`${name}\` inside the cluster. Your laptop is outside.`,
+    `\`${ip}\` is the ClusterIP of the Service \`${name}\`. It works only inside the cluster, and your laptop is outside.`,
   'nothing-listens': ({ name, port }) =>
-    `The Service \`${name}\` sends you to port ${port} of its Pods, and nothing listens there.`,
+    `The Service \`${name}\` forwards to port ${port} of its Pods, but no program is listening on that port.`,
   'ingress-name': ({ host, name, node }) =>
-    `\`${host}\` stands in the Ingress \`${name}\`, but your laptop does not know the name yet. Tell it: \`echo "${node} ${host}" >> /etc/hosts\``,
+    `The Ingress \`${name}\` has a rule for \`${host}\`, but your laptop cannot resolve that name. Add it: \`echo "${node} ${host}" >> /etc/hosts\``,
   'inner-port': ({ machine, port, name }) =>
-    `${port} is the port of the Service \`${name}\` inside the cluster; at \`${machine}\` it has another one.`,
+    `${port} is the port of the Service \`${name}\` inside the cluster. On \`${machine}\`, use the Service’s node port.`,
   'no-machine': ({ ip }) => `No machine has the address \`${ip}\`.`,
   'none-chosen': ({ name, labels }) =>
-    `The Service \`${name}\` looks for Pods with \`${labels}\`, and there are none.`,
+    `The Service \`${name}\` selects Pods with \`${labels}\`, but no Pod matches.`,
   'none-ready': ({ name }) => `No Pod behind the Service \`${name}\` is ready.`,
   'not-forwarded': ({ port }) =>
-    `Nothing on your laptop listens at port ${port}. \`kubectl port-forward\` can open it.`,
+    `No program on your laptop is listening on port ${port}. \`kubectl port-forward\` can forward it to a Pod.`,
   'only-local': ({ name }) =>
-    `The Service \`${name}\` answers only on machines that have one of its Pods (\`externalTrafficPolicy: Local\`).`,
+    `The Service \`${name}\` answers only on nodes that have one of its Pods (\`externalTrafficPolicy: Local\`).`,
   'pod-ip': ({ ip, name }) =>
-    `\`${ip}\` is the address of the Pod \`${name}\` in the cluster’s own network. Your laptop is outside.`,
-  'powered-off': ({ machine }) => `\`${machine}\` is switched off.`,
+    `\`${ip}\` is the IP address of the Pod \`${name}\`. It works only inside the cluster, and your laptop is outside.`,
+  'powered-off': ({ machine }) => `\`${machine}\` is powered off.`,
   'service-name': ({ host }) =>
-    `\`${host}\` is a name that Pods know. Your laptop does not ask the cluster’s DNS.`,
+    `\`${host}\` is a name in the cluster’s DNS. Pods can resolve it, but your laptop cannot.`,
   'unknown-name': ({ host }) =>
-    `Nobody here knows \`${host}\`: there is no internet in this world, only your laptop and the cluster.`,
+    `\`${host}\` cannot be resolved. The simulation has no internet, only your laptop and the cluster.`,
 };
 
 export const en = {
@@ -69,10 +70,10 @@ export const en = {
   go: 'Go',
   loading: (host: string) => `Waiting for ${host}…`,
   page: 'Web page',
-  noScripts: 'This page has scripts. The browser here runs none.',
+  noScripts: 'This page has scripts. This browser does not run them.',
   file: 'This is a file, not a page',
-  tooLarge: 'This page is larger than 2 MB: too much to be shown here',
-  saveIt: 'The console can fetch it:',
+  tooLarge: 'This page is larger than 2 MB and cannot be shown here',
+  saveIt: 'Download it in the console:',
   notFound: [
     'This page can’t be found',
     (host: string) => `No webpage was found at ${host} for this address.`,
@@ -90,10 +91,10 @@ export const en = {
     (host: string) => `${host} is currently unable to handle this request.`,
   ] as Said,
   startTitle: 'The web browser of your laptop',
-  startAbout: 'Type an address, as you would at home. It goes through the cluster’s network.',
+  startAbout: 'Type an address. The request goes from your laptop to the simulated cluster.',
   startNone:
-    'Nothing of yours can be reached from the laptop yet. A Service of type NodePort opens a door:',
-  startSome: 'Open to your laptop:',
+    'Your laptop cannot reach any application yet. Expose one with a Service of type NodePort:',
+  startSome: 'Reachable from your laptop:',
 };
 
 export type BrowserWords = typeof en;

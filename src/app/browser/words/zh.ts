@@ -1,4 +1,4 @@
-/** 笔记本上浏览器的中文。打不开的网页用 Chromium 自己的说法。 */
+/** 笔记本电脑上浏览器的中文。打不开的网页用 Chromium 自己的说法。 */
 import type { BrowserWords } from './en.ts';
 
 const unreachable = '无法访问此网站';
@@ -18,7 +18,7 @@ export const zh: BrowserWords = {
   noScripts: '这个网页带有脚本，这里的浏览器不运行脚本。',
   file: '这是一个文件，不是网页',
   tooLarge: '这个网页超过 2 MB，太大了，这里不显示',
-  saveIt: '可以在控制台取回它：',
+  saveIt: '可以在控制台下载：',
   notFound: ['找不到网页', (host) => `在 ${host} 上找不到这个网址对应的网页。`],
   answeredBy: '应答的 Pod：',
   on: (machine) => `在 ${machine} 上`,
@@ -42,36 +42,37 @@ export const zh: BrowserWords = {
   },
   proceed: (host) => `继续前往 ${host}（不安全）`,
   whys: {
-    'cable-cut': ({ machine }) => `\`${machine}\` 的网线拔掉了。`,
+    'cable-cut': ({ machine }) => `\`${machine}\` 的网线断了。`,
     'closed-port': ({ machine, port }) => `\`${machine}\` 的 ${port} 端口上没有程序在监听。`,
     'cluster-ip': ({ ip, name }) =>
-      `\`${ip}\` 是 Service \`${name}\` 在集群内部的地址，而你的笔记本在集群外面。`,
+      `\`${ip}\` 是 Service \`${name}\` 的 ClusterIP，只能在集群内部使用，而你的笔记本电脑在集群外面。`,
     'nothing-listens': ({ name, port }) =>
       `Service \`${name}\` 把请求转到 Pod 的 ${port} 端口，那里没有程序在监听。`,
     'ingress-name': ({ host, name, node }) =>
-      `\`${host}\` 写在 Ingress \`${name}\` 里，但你的笔记本还不认识这个名字。告诉它：\`echo "${node} ${host}" >> /etc/hosts\``,
+      `Ingress \`${name}\` 有 \`${host}\` 的规则，但你的笔记本电脑无法解析这个域名。添加一条记录：\`echo "${node} ${host}" >> /etc/hosts\``,
     'inner-port': ({ machine, port, name }) =>
-      `${port} 是 Service \`${name}\` 在集群内部的端口；在 \`${machine}\` 上是另一个端口。`,
+      `${port} 是 Service \`${name}\` 在集群内部的端口；在 \`${machine}\` 上要用它的节点端口。`,
     'no-machine': ({ ip }) => `没有哪台机器的地址是 \`${ip}\`。`,
     'none-chosen': ({ name, labels }) =>
-      `Service \`${name}\` 要找带 \`${labels}\` 的 Pod，可是一个也没有。`,
+      `Service \`${name}\` 选择带 \`${labels}\` 的 Pod，但没有 Pod 匹配。`,
     'none-ready': ({ name }) => `Service \`${name}\` 后面没有就绪的 Pod。`,
     'not-forwarded': ({ port }) =>
-      `笔记本的 ${port} 端口上没有程序在监听。用 \`kubectl port-forward\` 可以打开它。`,
+      `笔记本电脑的 ${port} 端口上没有程序在监听。用 \`kubectl port-forward\` 可以把它转发到 Pod。`,
     'only-local': ({ name }) =>
-      `Service \`${name}\` 只在有它的 Pod 的机器上应答（\`externalTrafficPolicy: Local\`）。`,
+      `Service \`${name}\` 只在运行着它的 Pod 的节点上应答（\`externalTrafficPolicy: Local\`）。`,
     'pod-ip': ({ ip, name }) =>
-      `\`${ip}\` 是 Pod \`${name}\` 在集群自己的网络里的地址，而你的笔记本在集群外面。`,
+      `\`${ip}\` 是 Pod \`${name}\` 的 IP 地址，只能在集群内部使用，而你的笔记本电脑在集群外面。`,
     'powered-off': ({ machine }) => `\`${machine}\` 关机了。`,
-    'service-name': ({ host }) => `\`${host}\` 是 Pod 才认识的名字。你的笔记本不会去问集群的 DNS。`,
+    'service-name': ({ host }) =>
+      `\`${host}\` 是集群 DNS 中的名称。Pod 能解析它，你的笔记本电脑不能。`,
     'unknown-name': ({ host }) =>
-      `这里没人认识 \`${host}\`：这个世界没有互联网，只有你的笔记本和集群。`,
+      `无法解析 \`${host}\`：模拟环境没有互联网，只有你的笔记本电脑和集群。`,
   },
   why: '为什么？',
   instead: (address) => `打开 ${address}`,
   serverError: [broken, (host) => `${host} 目前无法处理此请求。`],
-  startTitle: '你笔记本上的浏览器',
-  startAbout: '像在家里一样输入网址。请求会走过集群的网络。',
-  startNone: '笔记本现在还访问不到你的任何东西。NodePort 类型的 Service 会打开一扇门：',
-  startSome: '笔记本可以访问：',
+  startTitle: '笔记本电脑上的浏览器',
+  startAbout: '输入网址，请求会从笔记本电脑发往模拟的集群。',
+  startNone: '笔记本电脑还访问不到任何应用。可以用 NodePort 类型的 Service 暴露应用：',
+  startSome: '笔记本电脑可以访问：',
 };
