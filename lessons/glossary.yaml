@@ -75,6 +75,20 @@ service:
   zh:
     name: Service
     definition: 为一组 Pod 提供固定地址和名称的对象。
+yaml:
+  en:
+    name: YAML
+    definition: "A text format of keys, values and lists, in which indentation shows what belongs together."
+  zh:
+    name: YAML
+    definition: 一种由键、值和列表组成的文本格式，用缩进表示从属关系。
+port:
+  en:
+    name: port
+    definition: "A number that says which program at a network address a request is for."
+  zh:
+    name: 端口
+    definition: 一个编号，说明请求要交给某个网络地址上的哪个程序。
 
 # your-first-pod
 api-server:

@@ -1,8 +1,10 @@
 id: a-cluster-that-heals-itself
 title:
-  en: A cluster that heals itself
-  zh: 会自愈的集群
+  en: Kubernetes basics
+  zh: Kubernetes 基础
 lessons:
+  - what-is-kubernetes
+  - your-first-manifest
   - your-first-pod
   - a-pod-drifts-away
   - one-too-many
@@ -10,7 +12,7 @@ lessons:
   - cut-off
   - a-new-coat-of-paint
   - pull-the-plug
-# For a class: shown by somebody who has notes.
+# For a class: a teacher presents these, with notes.
 demos:
   - one-goes-one-comes
   - open-all-night

@@ -1,0 +1,79 @@
+format: 1
+id: what-is-kubernetes
+minutes: 3
+topic: basics
+difficulty: beginner
+bullets: [K1.1, K1.4]
+teaches: [cluster, node, container, image, kubectl]
+curriculum: {KCNA: [kubernetes-fundamentals]}
+world: {name: three-nodes, seed: 1}
+setup: {}
+steps:
+  - id: list-the-nodes
+    goals:
+      - {id: nodes-listed, history: {used: [kubectl get nodes]}}
+    hints:
+      - {id: where-to-type}
+      - {id: type-it-for-me}
+      - id: not-kubectl
+        when: 'size(typed) > 0 && !typed[size(typed) - 1].matches("^ *kubectl( |$)")'
+      - id: other-words
+        when: 'size(typed) > 0 && typed[size(typed) - 1].matches("^ *kubectl( |$)")'
+    wait: 10s
+  - id: run-a-container
+    predict:
+      id: where-it-runs
+      done: 'size(pods) > 0'
+      after: 1s
+      options:
+        laptop: 'pods.exists(p, p.spec.nodeName == "laptop")'
+        one-node: 'pods.exists(p, p.spec.nodeName in no) && size(pods) < size(nodes)'
+        every-node: 'nodes.all(n, pods.exists(p, p.spec.nodeName == n.metadata.name))'
+    goals:
+      - id: web-runs
+        cel: 'po["web"].spec.containers[0].image.matches("(^|/)nginx(:|$)") && po["web"].status.containerStatuses.exists(c, c.ready)'
+      - {id: pods-listed, history: {used: [kubectl get pods]}}
+    hints:
+      - {id: two-commands}
+      - id: wrong-image
+        when: '!po["web"].spec.containers[0].image.matches("(^|/)nginx(:|$)")'
+    wait: 20s
+  - id: check-yourself
+    questions:
+      - {id: image-or-container, options: [two-images, one-image, two-nodes], answer: one-image}
+  - id: your-turn
+    goals:
+      - id: cache-runs
+        cel: 'po["cache"].spec.containers[0].image.matches("(^|/)redis(:|$)") && po["cache"].status.containerStatuses.exists(c, c.ready)'
+    hints:
+      - {id: last-command}
+      - {id: the-form}
+      - id: wrong-image
+        when: '!po["cache"].spec.containers[0].image.matches("(^|/)redis(:|$)")'
+      - id: wrong-name
+        when: '!("cache" in po) && typed.exists(t, t.matches("kubectl +run +[^ -]") && !t.matches("run +cache( |$)"))'
+      - id: no-image
+        when: '!("cache" in po) && typed.exists(t, t.matches("kubectl +run +cache") && !t.matches(" --image(=| +)[a-z]"))'
+    wait: 20s
+solutions:
+  as-written:
+    list-the-nodes: ['kubectl get nodes']
+    run-a-container: ['kubectl run web --image=nginx', 'kubectl get pods']
+    your-turn: ['kubectl run cache --image=redis']
+  short-names:
+    list-the-nodes: ['kubectl get no -o wide']
+    run-a-container: ['kubectl run web --image nginx', 'kubectl get po']
+    your-turn: ['kubectl run --image redis:latest cache']
+rejects:
+  misspelled-kubectl:
+    list-the-nodes: {run: ['kubctl get nodes'], fails: [nodes-listed], hint: not-kubectl}
+  left-out-get:
+    list-the-nodes: {run: ['kubectl nodes'], fails: [nodes-listed], hint: other-words}
+  misspelled-nginx:
+    run-a-container: {run: ['kubectl run web --image=ngnix'], fails: [web-runs, pods-listed], hint: wrong-image}
+  kept-the-image:
+    your-turn: {run: ['kubectl run cache --image=nginx'], fails: [cache-runs], hint: wrong-image}
+  kept-the-name:
+    your-turn: {run: ['kubectl run web --image=redis'], fails: [cache-runs], hint: wrong-name}
+  no-dashes:
+    your-turn: {run: ['kubectl run cache image=redis'], fails: [cache-runs], hint: no-image}
