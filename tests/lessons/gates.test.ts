@@ -1,8 +1,12 @@
 /** The gates that look at mutants, translations, further clusters and the form of the words. */
 import { describe, expect, it } from 'vitest';
 import { firstFiles } from '../../src/cli/lesson/author/first-lesson.ts';
+import { isInBuiltInCourse } from '../../src/cli/lesson/built-in.ts';
 import { checkLesson } from '../../src/cli/lesson/check.ts';
 import { type Finding, Findings } from '../../src/cli/lesson/findings.ts';
+import { contentsOf, readerOf } from '../../src/cli/lesson/folder.ts';
+import { checkIntroduced } from '../../src/cli/lesson/gates/introduced.ts';
+import { checkOwnTask } from '../../src/cli/lesson/gates/own-task.ts';
 import { wayOfReject } from '../../src/cli/lesson/gates/rejects.ts';
 import { lockProblem } from '../../src/cli/lesson/gates/translation.ts';
 import { PlayCache } from '../../src/cli/lesson/kept.ts';
@@ -14,14 +18,36 @@ import { type Seen, wind } from '../../src/cli/lesson/tape.ts';
 import { compareLanguages } from '../../src/cli/lesson/translation.ts';
 import { keyOfWay, type Way } from '../../src/cli/lesson/ways.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
-import { type LessonSource, type ReadFile, readLesson } from '../../src/lesson/read/index.ts';
+import {
+  type LessonSource,
+  type ReadFile,
+  readCourse,
+  readLesson,
+} from '../../src/lesson/read/index.ts';
 
 const id = 'a-new-one';
 type Changes = readonly (readonly [file: string, old: string, by: string])[];
 
+const term = (en: string, zh: string): string =>
+  JSON.stringify({ en: { name: en, definition: 'Said.' }, zh: { name: zh, definition: '定义。' } });
+
+/** A glossary, and two lessons that can be required: `later` requires `basics`, which introduces "node". */
+const besideIt: Record<string, string> = {
+  'glossary.yaml': `pod: ${term('Pod', 'Pod')}\nnode: ${term('node', '节点')}`,
+};
+for (const [name, text] of Object.entries(firstFiles('basics'))) {
+  besideIt[`basics/${name}`] = text
+    .replace('You did not', 'A **node** is in `kubectl get nodes`. You did not')
+    .replace('你没有', '**节点**。`kubectl get nodes`。你没有');
+}
+for (const [name, text] of Object.entries(firstFiles('later'))) {
+  besideIt[`later/${name}`] = text.replace('minutes: 3', 'minutes: 3\nrequires: [basics]');
+}
+const builtIn = { seeds: 0, hasMutants: true, isKept: true, isBuiltIn: true };
+
 /** What `lesson new` writes, with pieces replaced. */
 function lesson(changes: Changes = [], lock?: unknown): ReadFile {
-  const files: Record<string, string> = { ...firstFiles(id) };
+  const files: Record<string, string> = { ...firstFiles(id), ...besideIt };
   for (const [file, old, by] of changes) {
     const text = files[file] ?? '';
     if (!text.includes(old)) throw new Error(`${file} has no ${old}`);
@@ -54,7 +80,17 @@ function judged(source: LessonSource, plays: Partial<Plays>): readonly Finding[]
 }
 
 it('a new lesson passes all of them', { timeout: 300_000 }, () => {
-  expect(said(checkLesson(lesson(), id).problems)).toEqual([]);
+  expect(said(checkLesson(lesson(), id, builtIn).problems)).toEqual([]);
+});
+
+it('G13: a last step that Apply solves', { timeout: 300_000 }, () => {
+  const setup = `setup: {run: ['sed -i "s/replicas: 2/replicas: 3/" web.yaml']}`;
+  const read = lesson([
+    ['lesson.yaml', '  - id: one-more\n', `  - id: one-more\n    ${setup}\n    open: web.yaml\n`],
+  ]);
+  expect(said(checkLesson(read, id, { ...builtIn, hasMutants: false }).problems)).toEqual([
+    'G13 lesson.yaml: the last step "one-more" is solved by clicking its buttons or Apply',
+  ]);
 });
 
 it('G4, G9: a goal that looks away, a hint that never comes', { timeout: 300_000 }, () => {
@@ -79,6 +115,60 @@ it('G4, G9: a goal that looks away, a hint that never comes', { timeout: 300_000
 });
 
 describe('without playing', () => {
+  const inBoth = (old: string, by: string): Changes => [
+    ['en.md', old, by],
+    ['zh-CN.md', old, by],
+  ];
+  const staticGates = (changes: Changes): string[] => {
+    const [read, findings] = [lesson(changes), new Findings()];
+    checkOwnTask(sourceOf(read), findings);
+    checkIntroduced(read, sourceOf(read), findings);
+    return said(findings.all);
+  };
+
+  it('G13: a button that changes something in the last step or its hints; no recap', () => {
+    const hint = (command: string) =>
+      inBoth('### hint too-many\n', `### hint too-many\n\n\`\`\`\n${command}\n\`\`\`\n`);
+    expect(staticGates(hint('kubectl get pods'))).toEqual([]);
+    expect(staticGates(hint('kubectl scale deploy web --replicas=3'))).toEqual([
+      expect.stringMatching(/^G13 en.md: `kubectl scale .* is a button in the last step/),
+    ]);
+    expect(staticGates(inBoth('```text', '```'))).toEqual([expect.stringMatching(/^G13 en.md/)]);
+    expect(staticGates(inBoth('## recap', '## end'))).toEqual([
+      expect.stringMatching(/^G13 en.md: the lesson needs a `## recap`/),
+      expect.stringMatching(/^G13 zh-CN.md: the lesson needs a `## recap`/),
+    ]);
+  });
+
+  it('G14: a term or a command that only a hint, or a lesson that is not required, introduces', () => {
+    const needs: Changes = [
+      ['en.md', 'Three Pods are ready', 'Three Pods are ready on the nodes'],
+      ['zh-CN.md', '三个 Pod 都已就绪', '节点上的三个 Pod 都已就绪'],
+      ['en.md', 'That is more than three.', 'A **node** is in `kubectl get nodes`.'],
+      [
+        'lesson.yaml',
+        "['kubectl scale deployment web --replicas=3']",
+        "['kubectl -n default get no']",
+      ],
+    ];
+    expect(staticGates(needs)).toEqual([
+      expect.stringMatching(/^G14 en.md: "nodes" is used before it is introduced/),
+      expect.stringMatching(/^G14 en.md: the first solution needs `kubectl get`/),
+      expect.stringMatching(/^G14 zh-CN.md: "节点" is used before it is introduced/),
+      expect.stringMatching(/^G14 zh-CN.md: the first solution needs `kubectl get`/),
+    ]);
+    const requires = ['lesson.yaml', 'minutes: 3', 'minutes: 3\nrequires: [later]'] as const;
+    expect(staticGates([...needs, requires])).toEqual([]);
+  });
+
+  it('G13 and G14 hold for every lesson of the courses that ship, and for no other', () => {
+    const [read, { courses }] = [readerOf('lessons'), contentsOf('lessons')];
+    const ids = courses.flatMap((each) => readCourse(read, each).value?.lessons ?? []);
+    expect(ids.length).toBeGreaterThan(13);
+    expect(ids.filter((each) => !isInBuiltInCourse(read, courses, each.id))).toEqual([]);
+    expect(isInBuiltInCourse(read, courses, 'open-all-night')).toBe(false);
+  });
+
   it('G7: Chinese that is older than its English', () => {
     const { lock } = compareLanguages(lesson(), id);
     const newer = lesson([['en.md', 'They stay', 'They do stay']], lock);
@@ -102,7 +192,6 @@ describe('without playing', () => {
   it('G8: a number that is needed and not said', () => {
     const source = sourceOf(
       lesson([
-        ['en.md', '```\nkubectl scale deployment web --replicas=3\n```\n', ''],
         ['en.md', 'you want three', 'you want more'],
         ['en.md', 'Three Pods', 'Enough Pods'],
       ]),
@@ -145,14 +234,14 @@ describe('without playing', () => {
   });
 
   it('G11: a name in the text that nothing has', () => {
-    const source = sourceOf(lesson([['en.md', 'looks after two Pods', 'looks after `{one}`']]));
+    const source = sourceOf(lesson([['en.md', 'keeps two Pods', 'keeps `{one}`']]));
     const solutions = new Map([['with-a-command', new Map([['one-more begun', seen]])]]);
     const found = judged(source, { solutions });
     expect(said(found)).toEqual(['G11 en.md: nothing is called {one} when this is read']);
   });
 
   it('G12: Chinese that is set like English', () => {
-    const read = lesson([['zh-CN.md', '告诉它，你要三个', '告诉它,您要3个']]);
+    const read = lesson([['zh-CN.md', '而你需要三个', '那么,您要3个']]);
     const problems = said(checkLesson(read, id).problems);
     expect(problems.every((line) => line.startsWith('G12 zh-CN.md: '))).toBe(true);
     expect(problems).toHaveLength(3);
@@ -160,7 +249,7 @@ describe('without playing', () => {
 
   it.each([
     [[['lesson.yaml', 'minutes: 3', 'minutes: 1']], 'it takes at least 2 minutes, not 1'],
-    [[['en.md', 'You did not make', 'Read on. '.repeat(900)]], 'minutes: 8 are the most'],
+    [[['en.md', 'You did not create', 'Read on. '.repeat(1600)]], 'minutes: 15 are the most'],
   ] as const)('G12: more time than people have: %#', (changes, cause) => {
     const sights = new Map([
       ['one-more read', seen],

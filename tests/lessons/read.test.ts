@@ -124,7 +124,7 @@ const mistakes: readonly (readonly [string, string, string, string, string?])[] 
     'lesson.yaml',
     "cel: '!pods.exists(p, size(p.metadata.ownerReferences) == 0)'",
     'traffic: {to: web, success: often}',
-    'to must be svc/NAME or pod/NAME',
+    'to must be svc/NAME, pod/NAME or ingress/NAME',
   ],
   [
     'lesson.yaml',
@@ -169,10 +169,25 @@ const mistakes: readonly (readonly [string, string, string, string, string?])[] 
   ],
   ['en.md', '- three: Three', '- tree: Three', 'lesson.yaml has no option "tree" (is it "three"?)'],
   ['en.md', '**one**', '**one*', 'a ** has no partner'],
-  ['en.md', '**one**', '[one](x)', 'there are no links'],
+  ['en.md', '**one**', '[one](javascript:x)', 'a link must start with https://'],
+  ['en.md', '**one**', '![one](https://example.com/a.png)', 'there are no pictures'],
+  [
+    'lesson.yaml',
+    'minutes: 3',
+    'topic: workload\nminutes: 3',
+    'there is no topic "workload" (is it "workloads"?)',
+  ],
+  ['lesson.yaml', 'minutes: 3', 'bullets: [D9.9]\nminutes: 3', 'there is no exam bullet "D9.9"'],
+  [
+    'lesson.yaml',
+    '    wait: 2m',
+    '    setup: {files: [{path: a}]}',
+    'a file needs one of from, text',
+  ],
   ['en.md', '`{walker}`', '`{stranger}`', 'nothing has the name {stranger}'],
   ['en.md', '```\nkubectl', '```fault\nunplug', 'there is no fault "unplug"', '+1'],
-  ['en.md', '```\nkubectl', '```yaml\nkubectl', '"yaml" is neither a command'],
+  ['en.md', '```\nkubectl', '```python\nkubectl', 'there are no "python" blocks'],
+  ['en.md', '```\nkubectl', '```text\nkubectl', '{shop} is not filled in inside a listing', '+1'],
   ['en.md', 'What do the others say?', '', 'there is no text below this heading', '-2'],
   ['zh-CN.md', '## end', '### end', '"### end" should be `### predict ID`'],
 ];
@@ -197,7 +212,7 @@ describe('a broken lesson', () => {
   it('is told of a heading once, not of all below it', () => {
     const { read } = broken('en.md', [['## step let-it-go', '## stepp let-it-go']]);
     expect(found(readLesson(read, sample))).toEqual([
-      `${sample}/en.md:5: "## stepp let-it-go" should be \`## step ID\` or \`## end\``,
+      `${sample}/en.md:5: "## stepp let-it-go" should be \`## step ID\`, \`## recap\` or \`## end\``,
       `${sample}/en.md:1: "## step let-it-go" is missing`,
     ]);
   });

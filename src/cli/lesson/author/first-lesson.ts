@@ -3,6 +3,8 @@
 const lessonFile = `format: 1
 id: ID
 minutes: 3
+topic: workloads
+difficulty: beginner
 world: {name: three-nodes, seed: 1}
 # What is there before the first step, and how one knows that it is ready.
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 2'}
@@ -46,21 +48,21 @@ rejects:
     one-more: {run: ['kubectl scale deployment web --replicas=5'], fails: [three-ready], hint: too-many}
 `;
 
-const english = `# One more
+const english = `# Deployments: add a replica
 
-Two Pods serve a web page. You want a third.
+Change the number of Pods that a Deployment runs.
 
 ## step one-more
 
-A **Deployment** called \`web\` looks after two Pods. Tell it that you want three.
+A **Pod** runs one copy of an application. The **Deployment** \`web\` keeps two Pods running, and you want three. This command changes the number:
 
-\`\`\`
-kubectl scale deployment web --replicas=3
+\`\`\`text
+kubectl scale deployment NAME --replicas=NUMBER
 \`\`\`
 
 ### predict what-becomes-of-the-old
 
-What becomes of the two that are there?
+What happens to the two existing Pods?
 
 - they-stay: They stay
 - all-new: They are replaced
@@ -75,47 +77,53 @@ The old ones stay all the time
 
 ### hint one-number
 
-The Deployment has a number in it. You only need to change that.
+Type the command with the Deployment's name and the number that you want.
 
 ### hint made-by-hand
 
-You made a Pod yourself. Nobody looks after it. Ask the Deployment for one instead.
+You created a Pod that the Deployment does not manage. Change the Deployment instead.
 
 ### hint took-one-away
 
-The old Pods were to stay. Begin this step again, and take none away.
+The existing Pods must stay. Restart this step, and do not delete any.
 
 ### hint too-many
 
-That is more than three. Say it again, with the right number.
+That is more than three. Run the command again with the right number.
 
 ### done
 
-You did not make a Pod. You changed a number, and the cluster made what was missing.
+You did not create a Pod. You changed a number, and Kubernetes created the missing Pod.
 
-## end
+## recap
 
-Say how many you want. The rest is done for you.
+- A **Deployment** keeps the number of Pods that you ask for.
+
+\`\`\`sh
+kubectl scale deployment NAME --replicas=NUMBER   # Change the number of Pods
+\`\`\`
+
+Read more: [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
 `;
 
-const chinese = `# 再来一个
+const chinese = `# Deployment：增加一个副本
 
-两个 Pod 展示同一个网页，你想要第三个。
+修改 Deployment 运行的 Pod 数量。
 
 ## step one-more
 
-名叫 \`web\` 的 **Deployment** 照看着两个 Pod。告诉它，你要三个。
+一个 **Pod** 运行应用的一个副本。名为 \`web\` 的 **Deployment** 维持着两个 Pod，而你需要三个。用这条命令修改数量：
 
-\`\`\`
-kubectl scale deployment web --replicas=3
+\`\`\`text
+kubectl scale deployment NAME --replicas=NUMBER
 \`\`\`
 
 ### predict what-becomes-of-the-old
 
-原来的两个会怎么样？
+原来的两个 Pod 会怎么样？
 
 - they-stay: 留下来
-- all-new: 被换掉
+- all-new: 被替换
 
 ### goal three-ready
 
@@ -127,27 +135,33 @@ kubectl scale deployment web --replicas=3
 
 ### hint one-number
 
-Deployment 里写着一个数，改它就够了。
+输入这条命令，填上 Deployment 的名称和你想要的数量。
 
 ### hint made-by-hand
 
-这个 Pod 是你自己创建的，没有谁照看它。还是让 Deployment 来做吧。
+你创建的 Pod 不归 Deployment 管理。请改为修改 Deployment。
 
 ### hint took-one-away
 
-原来的 Pod 应该留下。重做这一步，一个也不要删。
+原来的 Pod 必须保留。请重做这一步，不要删除 Pod。
 
 ### hint too-many
 
-超过三个了。换成正确的数，再说一遍。
+超过三个了。请换成正确的数量，再执行一次。
 
 ### done
 
-你没有创建 Pod，只改了一个数，缺的那个是集群补上的。
+你没有创建 Pod，只改了一个数字，缺少的 Pod 是 Kubernetes 创建的。
 
-## end
+## recap
 
-说出你要几个，剩下的事集群会做。
+- **Deployment** 让 Pod 保持你指定的数量。
+
+\`\`\`sh
+kubectl scale deployment NAME --replicas=NUMBER   # 修改 Pod 的数量
+\`\`\`
+
+延伸阅读：[Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/)
 `;
 
 const manifest = `apiVersion: apps/v1
