@@ -175,6 +175,7 @@ describe('a lesson in the director', () => {
     await director.open({ lesson: longer });
     await director.setPace(10);
     await director.move({ do: 'begin', step: 'own' });
+    await director.move({ do: 'begin', step: 'own' });
     await bench.pass(32);
     expect(viewOf(bench)).toMatchObject({ step: 'own', names: { web: expect.any(String) } });
     expect(bench.playback.canUndo).toBe(false);

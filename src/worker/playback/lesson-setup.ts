@@ -78,7 +78,7 @@ export async function playMove(
   await goOnTo(engine, moved, going);
 }
 
-/** Returns false if it was interrupted; the next `begin` of this step then continues it. */
+/** Returns whether the step can begin. An interrupted setup continues with the next `begin`. */
 async function setUpStep(
   engine: Engine,
   timeline: Timeline,
@@ -88,6 +88,8 @@ async function setUpStep(
   const setup = timeline.lesson?.steps.find(({ id }) => id === step)?.setup;
   const { lesson } = engine;
   if (setup === undefined || lesson === undefined) return true;
+  // A second click on Next must not run it again.
+  if (lesson.view.step === step) return false;
   if (!lesson.isPreparing(step)) {
     const move = { do: 'setup', step } as const;
     const at = timeline.record(engine.reached, (moment) => ({ at: moment, move }));
