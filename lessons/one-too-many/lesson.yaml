@@ -1,6 +1,9 @@
 format: 1
 id: one-too-many
-minutes: 8
+minutes: 15
+topic: workloads
+difficulty: beginner
+bullets: [K1.1, D1.2, A3.4]
 requires: [a-pod-drifts-away]
 teaches: [replicaset, replicaset.template, replicaset.adoption]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
@@ -8,7 +11,7 @@ world: {name: three-nodes, seed: 1}
 setup: {apply: [day.yaml], until: 'rs["day"].status.readyReplicas == 3'}
 names:
   one: 'pods'
-  # Not made by a ReplicaSet, and counted by none.
+  # A Pod that no ReplicaSet created or owns.
   yours: 'pods.filter(p, p.metadata.generateName == "" && size(p.metadata.ownerReferences) == 0)'
   nights: 'pods.filter(p, p.metadata.ownerReferences.exists(o, o.name == "night"))'
 steps:
@@ -23,13 +26,12 @@ steps:
         yours-goes: 'size(pods) == 3 && start.pods.all(s, s.metadata.name in po)'
     goals:
       - id: yours-was-counted
-        # In its own hand: the owner on the Pod, or the note about who was taken away.
+        # Either the Pod has an owner now, or an event says that it was deleted.
         cel: 'pods.exists(p, p.metadata.generateName == "" && size(p.metadata.ownerReferences) > 0) || events.exists(e, e.reason == "SuccessfulDelete" && !e.message.contains("pod: day-"))'
       - id: three-again
         cel: 'rs["day"].spec.replicas == 3 && size(pods) == 3 && pods.all(p, p.status.containerStatuses.exists(c, c.ready))'
     hints:
-      - {id: be-quick}
-      - {id: read-its-notes}
+      - {id: read-its-events}
       - {id: without-the-label, when: 'yours != null'}
       - {id: another-number, when: 'rs["day"].spec.replicas != 3'}
     wait: 30s
@@ -53,7 +55,7 @@ steps:
         when: 'pods.exists(p, p.spec.containers[0].image.contains("1.28")) && !rs["day"].spec.template.spec.containers[0].image.contains("1.28")'
     wait: 30s
   - id: all-new
-    # That would reach the goal, and the ReplicaSet would have no part in it.
+    # Editing the Pods would meet the goal without the ReplicaSet.
     deny: [kubectl set image pod, kubectl edit pod, kubectl patch pod]
     goals:
       - id: three-new
@@ -67,6 +69,7 @@ steps:
       - {id: the-old-file, when: '"day" in rs && !rs["day"].spec.template.spec.containers[0].image.contains("1.28")'}
     wait: 30s
   - id: night-shift
+    open: day.yaml
     predict:
       id: how-many-for-two
       done: 'size(replicasets) == 2'
@@ -84,9 +87,9 @@ steps:
         needs: [night-is-there, both-are-content]
         answer: {type: object, cel: 'answer.metadata.ownerReferences.exists(o, o.name == "night")'}
     hints:
-      - {id: what-sed-does}
+      - {id: change-the-name}
       - {id: whose-is-it}
-      - {id: same-name, when: 'size(replicasets) == 1 && typed.exists(t, t.contains("apply -f day.yaml"))'}
+      - {id: same-name, when: 'size(replicasets) == 1 && typed.exists(t, t.matches("apply -f .*day.yaml"))'}
       - {id: overtime, when: 'rs["day"].spec.replicas > 3'}
     wait: 30s
   - id: day-is-over
@@ -102,7 +105,7 @@ steps:
       - id: day-is-gone
         cel: '!("day" in rs)'
       - id: pods-were-spared
-        # Only somebody who found too many takes some away.
+        # `night` deletes Pods only after it has adopted those of `day`.
         cel: 'events.exists(e, e.reason == "SuccessfulDelete" && e.involvedObject.name == "night")'
     hints:
       - {id: without-owner}
@@ -111,16 +114,76 @@ steps:
     camera:
       - {cue: taken-in, when: 'pods.filter(p, p.metadata.ownerReferences.exists(o, o.name == "night")).size() > 3', follow: rs/night, depth: pods, view: all}
     wait: 30s
+  - id: generate-a-manifest
+    edition: 2
+    setup:
+      run: ['kubectl delete deployments,replicasets,pods --all']
+      until: 'size(pods) == 0'
+    goals:
+      - id: file-is-saved
+        cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop")'
+      - id: shop-runs
+        cel: 'deploy["shop"].spec.replicas == 3 && deploy["shop"].status.readyReplicas == 3 && deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.27"'
+    hints:
+      - {id: apply-the-file}
+    wait: 30s
+  - id: edit-the-object
+    edition: 2
+    predict:
+      id: how-many-this-time
+      done: 'deploy["shop"].spec.template.spec.containers[0].image.contains("1.28")'
+      after: 30s
+      options:
+        all: 'pods.all(p, p.spec.containers[0].image.contains("1.28"))'
+        one: 'pods.filter(p, p.spec.containers[0].image.contains("1.28")).size() == 1'
+        none: 'pods.all(p, !p.spec.containers[0].image.contains("1.28"))'
+    goals:
+      - id: template-is-new
+        cel: 'deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.28"'
+    hints:
+      - {id: find-the-image}
+    wait: 60s
+  - id: your-turn
+    edition: 2
+    setup:
+      run: ['kubectl delete deployments,replicasets,pods --all']
+      until: 'size(pods) == 0'
+    open: blog.yaml
+    goals:
+      - id: four-replicas
+        cel: 'deploy["blog"].spec.replicas == 4 && deploy["blog"].status.readyReplicas == 4 && deploy["blog"].spec.template.spec.containers[0].image == "nginx:1.28"'
+      - id: every-pod-labelled
+        cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && pods.filter(p, "team" in p.metadata.labels && p.metadata.labels["team"] == "news").size() >= 4'
+      - id: in-the-manifest
+        cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && d.spec.template.spec.containers[0].image == "nginx:1.28")'
+    hints:
+      - {id: generate-it}
+      - {id: which-labels}
+      - id: label-on-the-deployment
+        when: '"team" in deploy["blog"].metadata.labels && !("team" in deploy["blog"].spec.template.metadata.labels)'
+      - id: labelled-by-hand
+        when: 'pods.exists(p, "team" in p.metadata.labels) && !("team" in deploy["blog"].spec.template.metadata.labels)'
+      - id: no-manifest
+        when: '"blog" in deploy && !("blog.yaml" in files && size(fromYaml(files["blog.yaml"])) > 0)'
+    wait: 30s
 solutions:
   as-written:
     one-more: ['kubectl run extra --image=nginx:1.27 --labels=app=web']
     another-recipe: ['kubectl set image replicaset/day nginx=nginx:1.28']
     all-new: ['kubectl delete pods --all']
     night-shift:
-      - 'sed s/day/night/ day.yaml | kubectl apply -f -'
+      - {write: day.yaml, from: solutions/night.yaml}
+      - 'kubectl apply -f day.yaml'
       - {wait: 10s}
       - {answer: told-apart, click: 'pod/{nights}'}
     day-is-over: ['kubectl delete replicaset day --cascade=orphan']
+    generate-a-manifest:
+      - 'kubectl create deployment shop --image=nginx:1.27 --replicas=3 --dry-run=client -o yaml > shop.yaml'
+      - 'kubectl apply -f shop.yaml'
+    edit-the-object: ['kubectl set image deployment/shop nginx=nginx:1.28']
+    your-turn:
+      - {write: blog.yaml, from: solutions/blog.yaml}
+      - 'kubectl apply -f blog.yaml'
   by-files-and-numbers:
     one-more: ['kubectl run fourth --image=nginx', 'kubectl label pod fourth app=web']
     another-recipe: ['sed -i s/1.27/1.28/ day.yaml', 'kubectl apply -f day.yaml']
@@ -131,6 +194,14 @@ solutions:
       - {wait: 10s}
       - {answer: told-apart, click: 'pod/{nights}'}
     day-is-over: ['kubectl delete -f day.yaml --cascade=orphan']
+    generate-a-manifest:
+      - 'kubectl create deployment shop --image=nginx:1.27 --replicas=3 --dry-run=client -o yaml > shop.yaml'
+      - 'kubectl create -f shop.yaml'
+    edit-the-object: ["KUBE_EDITOR='sed -i s/nginx:1.27/nginx:1.28/' kubectl edit deployment shop"]
+    your-turn:
+      - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml > blog.yaml'
+      - "sed -i 's/^        app: blog/&\\n        team: news/' blog.yaml"
+      - 'kubectl create -f blog.yaml'
 rejects:
   without-the-label:
     one-more:
@@ -187,3 +258,25 @@ rejects:
       run: ['kubectl scale replicaset day --replicas=0']
       fails: [day-is-gone, pods-were-spared]
       hint: only-the-number
+  label-on-the-deployment:
+    your-turn:
+      run:
+        - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml > blog.yaml'
+        - "sed -i 's/^    app: blog/&\\n    team: news/' blog.yaml"
+        - 'kubectl apply -f blog.yaml'
+      fails: [every-pod-labelled, in-the-manifest]
+      hint: label-on-the-deployment
+  labelled-by-hand:
+    your-turn:
+      run:
+        - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml > blog.yaml'
+        - 'kubectl apply -f blog.yaml'
+        - {wait: 5s}
+        - 'kubectl label pods --all team=news'
+      fails: [every-pod-labelled, in-the-manifest]
+      hint: labelled-by-hand
+  no-manifest:
+    your-turn:
+      run: ['kubectl create deployment blog --image=nginx:1.28 --replicas=4']
+      fails: [every-pod-labelled, in-the-manifest]
+      hint: no-manifest
