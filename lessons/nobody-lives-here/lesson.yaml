@@ -1,7 +1,10 @@
 format: 1
 id: nobody-lives-here
-minutes: 9
-requires: [a-pod-drifts-away]
+minutes: 15
+topic: networking
+difficulty: beginner
+bullets: [K2.1, D5.2, A2.5, A5.3]
+requires: [one-too-many]
 teaches: [service.cluster-ip, service.node-port, service.endpoints]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 world: {name: three-nodes, seed: 1}
@@ -10,9 +13,9 @@ names:
   door: 'services.filter(s, s.metadata.name != "kubernetes")'
   address: 'door.spec.clusterIP'
   port: 'door.spec.ports[0].targetPort'
-  # The number of its door for the laptop, once there is one.
+  # The Service's node port, once it has one.
   number: 'door.spec.type == "NodePort" ? string(door.spec.ports[0].nodePort) : ""'
-  # Visitors, by what they do at the door. A Pod's own address is another one.
+  # The client Pods, found by their command. They must address the Service, not a Pod.
   pinger: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("ping")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
   guest: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("wget")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
 steps:
@@ -49,7 +52,7 @@ steps:
       - id: asked-for-the-page
         cel: 'guest.status.containerStatuses.exists(c, has(c.state.terminated))'
     hints:
-      - {id: why-send-somebody}
+      - {id: the-second-command}
       - {id: ten-seconds}
       - {id: laptop-is-outside, when: 'typed.exists(t, t.matches("^(ping|curl|wget) "))'}
       - id: somebody-lives-there
@@ -60,6 +63,7 @@ steps:
       - id: six-visitors
         traffic: {to: svc/web, success: '>=0.5', least: 6}
     hints:
+      - {id: edit-the-type}
       - {id: in-the-browser}
       - id: another-number
         when: 'typed.exists(t, t.matches("^(curl|wget) .*(worker-[12]|control-plane|192[.]168[.]56[.]1[0-2])(:80)?/?( |$)"))'
@@ -87,6 +91,34 @@ steps:
       - {id: its-own-tag, when: 'door.metadata.labels != start.door.metadata.labels'}
       - {id: no-address-at-all, when: 'size(services) < 2'}
     wait: 30s
+  - id: your-turn
+    edition: 2
+    setup:
+      run:
+        - 'kubectl delete services --field-selector metadata.name!=kubernetes'
+        - 'kubectl delete deployments,pods --all'
+      until: 'size(pods) == 0'
+    open: shop.yaml
+    goals:
+      - id: shop-runs
+        cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.spec.containers[0].image == "gcr.io/kuar-demo/kuard-amd64:green"'
+      - id: ports-are-right
+        cel: 'svc["shop"].spec.type == "NodePort" && svc["shop"].spec.ports.exists(p, p.port == 80 && p.nodePort == 30080) && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "shop" && size(e.endpoints) > 0 && e.ports.exists(p, p.port == 8080))'
+      - id: in-the-manifest
+        cel: '["Deployment", "Service"].all(k, fromYaml(files["shop.yaml"]).exists(d, d.kind == k && d.metadata.name == "shop"))'
+      - id: seen-in-the-browser
+        cel: 'requests.exists(r, r.isBrowser && r.service == "shop" && r.status == 200)'
+    hints:
+      - {id: start-with-the-deployment}
+      - {id: add-the-service}
+      - {id: three-ports}
+      - id: wrong-target-port
+        when: 'svc["shop"].spec.ports.all(p, string(p.targetPort).matches("^[0-9]+$") && string(p.targetPort) != "8080")'
+      - id: selector-misses
+        when: '"shop" in deploy && (size(svc["shop"].spec.selector) == 0 || svc["shop"].spec.selector.exists(k, !(k in deploy["shop"].spec.template.metadata.labels) || deploy["shop"].spec.template.metadata.labels[k] != svc["shop"].spec.selector[k]))'
+      - id: wrong-node-port
+        when: 'svc["shop"].spec.ports.all(p, p.nodePort != 30080)'
+    wait: 30s
 solutions:
   as-written:
     an-address-that-stays: ['kubectl expose deployment web --port=80']
@@ -94,10 +126,21 @@ solutions:
       - 'kubectl run knock --image=busybox --restart=Never -- ping -c 3 web'
       - 'kubectl run guest --image=busybox --restart=Never -- wget -qO- web'
     open-a-door:
-      - >-
-        kubectl patch service web -p '{"spec":{"type":"NodePort"}}'
-      - 'for i in $(seq 12); do curl -s worker-1:{number} | grep from; done'
-    fall-silent: ['kubectl set selector service web app=nobody']
+      - {write: service.yaml, from: solutions/service.yaml}
+      - 'kubectl apply -f service.yaml'
+      - {wait: 2s}
+      - {visit: 'http://worker-1:{number}'}
+      - {visit: 'http://worker-1:{number}'}
+      - {visit: 'http://worker-1:{number}'}
+      - {visit: 'http://worker-1:{number}'}
+      - {visit: 'http://worker-1:{number}'}
+      - {visit: 'http://worker-1:{number}'}
+    fall-silent: ['kubectl set selector service web app=shop']
+    your-turn:
+      - {write: shop.yaml, from: solutions/shop.yaml}
+      - 'kubectl apply -f shop.yaml'
+      - {wait: 15s}
+      - {visit: 'http://worker-1:30080'}
   another-way:
     an-address-that-stays: ['kubectl create service clusterip web --tcp=80:80']
     ring-the-bell:
@@ -108,6 +151,13 @@ solutions:
     fall-silent:
       - >-
         kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
+    your-turn:
+      - 'kubectl create deployment shop --image=gcr.io/kuar-demo/kuard-amd64:green --replicas=2 --dry-run=client -o yaml > shop.yaml'
+      - 'echo --- >> shop.yaml'
+      - 'kubectl create service nodeport shop --tcp=80:8080 --node-port=30080 --dry-run=client -o yaml >> shop.yaml'
+      - 'kubectl create -f shop.yaml'
+      - {wait: 15s}
+      - {visit: 'http://worker-2:30080'}
 rejects:
   port-copied:
     an-address-that-stays:
@@ -167,3 +217,27 @@ rejects:
       run: ['kubectl delete service web']
       fails: [nobody-gets-through]
       hint: no-address-at-all
+  wrong-target-port:
+    your-turn:
+      run:
+        - {write: shop.yaml, from: solutions/shop.yaml}
+        - "sed -i /targetPort/d shop.yaml"
+        - 'kubectl apply -f shop.yaml'
+      fails: [ports-are-right, seen-in-the-browser]
+      hint: wrong-target-port
+  selector-misses:
+    your-turn:
+      run:
+        - {write: shop.yaml, from: solutions/shop.yaml}
+        - "sed -i 's/^    app: shop/    app: web/' shop.yaml"
+        - 'kubectl apply -f shop.yaml'
+      fails: [ports-are-right, seen-in-the-browser]
+      hint: selector-misses
+  wrong-node-port:
+    your-turn:
+      run:
+        - {write: shop.yaml, from: solutions/shop.yaml}
+        - "sed -i /nodePort/d shop.yaml"
+        - 'kubectl apply -f shop.yaml'
+      fails: [ports-are-right, seen-in-the-browser]
+      hint: wrong-node-port
