@@ -1,6 +1,9 @@
 format: 1
 id: cut-off
-minutes: 10
+minutes: 15
+topic: networking
+difficulty: beginner
+bullets: [K2.1, K2.3, A2.5, A5.1]
 requires: [nobody-lives-here]
 teaches: [network.overlay, network.partition]
 curriculum: {KCNA: [container-orchestration], CKA: [services-and-networking, troubleshooting]}
@@ -12,7 +15,7 @@ names:
   here: 'po["toolbox"].spec.nodeName'
   there: 'nodes.filter(n, size(here) > 0 && n.metadata.name != "control-plane" && n.metadata.name != here)'
   stranger: 'pods.filter(p, size(p.metadata.ownerReferences) > 0 && size(here) > 0 && p.spec.nodeName == there.metadata.name)'
-  # What machines are told of the Service: where its visitors go.
+  # The Service's endpoints.
   ways: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "web")'
   far: 'stranger.status.podIP'
   door: 'svc["web"].spec.ports[0].nodePort'
@@ -26,6 +29,7 @@ steps:
         needs: [has-asked]
         answer: {type: number, cel: 'answer == 62'}
     hints:
+      - {id: run-it-inside}
       - {id: near-the-end}
       - id: laptop-has-no-way
         when: 'typed.exists(t, t.matches("^(ping|traceroute) "))'
@@ -99,13 +103,53 @@ steps:
         when: 'pods.exists(p, has(p.metadata.deletionTimestamp) && machines[p.spec.nodeName].isCableCut)'
       - id: one-on-each-machine
         when: 'typed.exists(t, t.contains(" drain ") && !t.contains("--ignore-daemonsets"))'
+      - id: not-replaceable
+        when: 'no[here].spec.unschedulable && typed.exists(t, t.contains(" drain ")) && !typed.exists(t, t.contains("--force"))'
     wait: 90s
+  - id: your-turn
+    edition: 2
+    setup:
+      run:
+        - {do: mend-cable, machine: worker-1}
+        - {do: mend-cable, machine: worker-2}
+        - 'kubectl uncordon worker-1 worker-2'
+        - 'kubectl wait --for=condition=Ready nodes --all --timeout=2m'
+        - 'kubectl delete deployments,pods --all'
+        - {wait: 10s}
+        - 'kubectl create deployment web --image=nginxdemos/hello:plain-text --replicas=4'
+        - 'kubectl rollout status deployment web'
+        - 'kubectl cordon worker-1'
+        - 'kubectl run report --image=nginx:1.27'
+      until: 'po["report"].status.phase == "Running"'
+    open: report.yaml
+    goals:
+      - id: report-is-managed
+        cel: 'deploy["report"].spec.replicas == 1 && deploy["report"].status.readyReplicas == 1 && deploy["report"].spec.template.spec.containers[0].image == "nginx:1.27" && fromYaml(files["report.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "report")'
+      - id: node-is-drained
+        cel: 'no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2")'
+      - id: web-serves
+        cel: 'deploy["web"].status.readyReplicas >= 4'
+    hints:
+      - {id: look-first}
+      - {id: in-this-order}
+      - id: nowhere-to-go
+        when: 'no["worker-1"].spec.unschedulable && no["worker-2"].spec.unschedulable'
+      - id: old-pod-blocks
+        when: '"report" in po && no["worker-2"].spec.unschedulable && typed.exists(t, t.contains(" drain ") && t.contains("--ignore-daemonsets")) && !typed.exists(t, t.contains("--force"))'
+      - id: nothing-replaces-it
+        when: '!("report" in po) && !("report" in deploy)'
+    wait: 60s
 solutions:
   by-hand:
     say-hello: ['kubectl exec toolbox -- ping -c 2 {far}', {answer: read-the-ttl, type: 62}]
     cut-it: [{do: cut-cable, machine: '{there}'}]
     mend-it: [{do: mend-cable, machine: '{cut}'}]
     without-a-word: ['kubectl drain {there} --ignore-daemonsets', {do: cut-cable, machine: '{there}'}]
+    your-turn:
+      - 'kubectl uncordon worker-1'
+      - {write: report.yaml, from: solutions/report.yaml}
+      - 'kubectl apply -f report.yaml'
+      - 'kubectl drain worker-2 --ignore-daemonsets --force'
   by-keyboard:
     say-hello: ['kubectl exec toolbox -- traceroute {far}', {answer: read-the-ttl, type: 62}]
     cut-it: ["(ssh {there} 'sudo ip link set eth0 down; sleep 120; sudo ip link set eth0 up') &"]
@@ -115,6 +159,12 @@ solutions:
       - 'kubectl rollout restart deployment web'
       - 'kubectl rollout status deployment web'
       - 'ssh {there} sudo ip link set eth0 down &'
+    your-turn:
+      - 'kubectl create deployment report --image=nginx:1.27 --dry-run=client -o yaml > report.yaml'
+      - 'kubectl create -f report.yaml'
+      - 'kubectl uncordon worker-1'
+      - 'kubectl cordon worker-2'
+      - 'kubectl delete pods --field-selector spec.nodeName=worker-2'
 rejects:
   laptop-has-no-way:
     say-hello:
@@ -171,3 +221,26 @@ rejects:
       run: ['kubectl drain {there}']
       fails: [cut-again]
       hint: one-on-each-machine
+  not-replaceable:
+    without-a-word:
+      run: ['kubectl drain {here} --ignore-daemonsets']
+      fails: [cut-again]
+      hint: not-replaceable
+  nowhere-to-go:
+    your-turn:
+      run:
+        - {write: report.yaml, from: solutions/report.yaml}
+        - 'kubectl apply -f report.yaml'
+        - 'kubectl drain worker-2 --ignore-daemonsets --force'
+      fails: [report-is-managed, web-serves]
+      hint: nowhere-to-go
+  old-pod-blocks:
+    your-turn:
+      run: ['kubectl uncordon worker-1', 'kubectl drain worker-2 --ignore-daemonsets']
+      fails: [report-is-managed, node-is-drained]
+      hint: old-pod-blocks
+  nothing-replaces-it:
+    your-turn:
+      run: ['kubectl uncordon worker-1', 'kubectl drain worker-2 --ignore-daemonsets --force']
+      fails: [report-is-managed]
+      hint: nothing-replaces-it
