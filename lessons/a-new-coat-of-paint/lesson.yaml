@@ -1,13 +1,16 @@
 format: 1
 id: a-new-coat-of-paint
-minutes: 9
-requires: [one-too-many]
+minutes: 15
+topic: workloads
+difficulty: beginner
+bullets: [K3.1, D1.2, D2.2, A3.1]
+requires: [cut-off]
 teaches: [deployment.rolling-update, deployment.rollback]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-deployment], CKA: [workloads-and-scheduling]}
 world: {name: three-nodes, seed: 1}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
-  # The image that the Deployment wants, and how many Pods can show the page to somebody.
+  # The image that the Deployment wants, and how many Pods are ready to serve.
   wanted: 'deploy["web"].spec.template.spec.containers[0].image'
   serving: 'pods.filter(p, !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size()'
   one: 'pods'
@@ -17,9 +20,10 @@ names:
   stuck: 'pods.filter(p, p.spec.containers[0].image.contains("gren"))'
 steps:
   - id: another-colour
+    open: web.yaml
     predict:
       id: what-is-left
-      # A new Deployment would have no past at all.
+      # A recreated Deployment would have no old ReplicaSet.
       done: 'purple.status.readyReplicas == 3 && deploy["web"].metadata.uid == start.deploy["web"].metadata.uid'
       after: 1s
       options:
@@ -110,21 +114,58 @@ steps:
       - {id: which-ones}
       - {id: that-one-worked, when: 'start.pods.all(s, !(s.metadata.name in po))'}
     wait: 60s
+  - id: your-turn
+    edition: 2
+    setup:
+      apply: [shop.yaml]
+      run: ['kubectl delete deployment/web service/web --ignore-not-found']
+      until: 'deploy["shop"].status.readyReplicas == 3 && !pods.exists(p, p.metadata.name.startsWith("web-"))'
+    open: shop.yaml
+    goals:
+      - id: green-is-out
+        cel: 'deploy["shop"].status.readyReplicas >= 3 && pods.all(p, !p.metadata.name.startsWith("shop-") || has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.endsWith(":green"))'
+      - id: never-fewer
+        always: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size() >= 3'
+      - id: in-the-manifest
+        # Without maxUnavailable, the default of 25% applies. Up to 33% of three Pods rounds down to 0.
+        cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.spec.template.spec.containers[0].image.endsWith(":green") && (!has(d.spec.strategy) || !has(d.spec.strategy.rollingUpdate) || !has(d.spec.strategy.rollingUpdate.maxUnavailable) || string(d.spec.strategy.rollingUpdate.maxUnavailable).matches("^(0|([12]?[0-9]|3[0-3])%)$")))'
+      - id: seen-in-the-browser
+        cel: 'requests.exists(r, r.isBrowser && r.service == "shop" && r.status == 200 && r.body.contains("green"))'
+    hints:
+      - {id: read-the-strategy}
+      - {id: room-for-one-more}
+      - id: went-down-again
+        when: '!deploy["shop"].spec.template.spec.containers[0].image.endsWith(":blue") && (deploy["shop"].spec.strategy.type == "Recreate" || string(deploy["shop"].spec.strategy.rollingUpdate.maxUnavailable) in ["1", "2", "3", "50%", "100%"])'
+      - id: both-are-zero
+        when: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && string(d.spec.strategy.rollingUpdate.maxSurge) == "0" && string(d.spec.strategy.rollingUpdate.maxUnavailable) == "0") && typed.exists(t, t.contains("apply"))'
+    wait: 60s
 solutions:
   as-written:
-    another-colour: ['kubectl set image deployment/web page=gcr.io/kuar-demo/kuard-amd64:purple']
+    another-colour:
+      - {write: web.yaml, from: solutions/web.yaml}
+      - 'kubectl apply -f web.yaml'
     a-slip: ['kubectl set image deployment/web page=gcr.io/kuar-demo/kuard-amd64:gren']
     the-way-back: ['kubectl rollout undo deployment/web']
     blue-after-all: ['kubectl scale deployment web --replicas=5', 'kubectl rollout undo deployment/web --to-revision=1']
     tidy-up: ['kubectl delete replicaset {purple} {gren}']
-  by-the-file:
-    another-colour: ['sed -i s/blue/purple/ web.yaml', 'kubectl apply -f web.yaml']
-    a-slip: ['sed s/purple/gren/ web.yaml | kubectl apply -f -']
-    the-way-back: ['kubectl apply -f web.yaml']
+    your-turn:
+      - {write: shop.yaml, from: solutions/shop.yaml}
+      - 'kubectl apply -f shop.yaml'
+      - 'kubectl rollout status deployment shop'
+      - {visit: 'http://worker-1:30081'}
+  without-undo:
+    another-colour: ['kubectl set image deployment/web page=gcr.io/kuar-demo/kuard-amd64:purple']
+    a-slip: ['sed -i s/blue/gren/ web.yaml', 'kubectl apply -f web.yaml']
+    the-way-back: ['kubectl set image deployment/web page=gcr.io/kuar-demo/kuard-amd64:purple']
     blue-after-all:
       - 'kubectl set image deployment/web page=gcr.io/kuar-demo/kuard-amd64:blue'
       - 'kubectl scale deployment web --replicas=5'
     tidy-up: ['kubectl delete replicaset {gren}', 'kubectl delete replicaset {purple}']
+    your-turn:
+      - "sed -i -e s/blue/green/ -e '/strategy:/,/maxUnavailable:/d' shop.yaml"
+      - 'kubectl apply -f shop.yaml'
+      - {wait: 30s}
+      - {visit: 'http://worker-2:30081'}
 rejects:
   name-of-the-container:
     another-colour:
@@ -156,15 +197,15 @@ rejects:
       run: ['kubectl rollout restart deployment/web']
       fails: [purple-again]
       hint: same-recipe
-  from-the-old-file:
+  too-far-back:
     the-way-back:
-      run: ['kubectl apply -f web.yaml']
+      run: ['kubectl rollout undo deployment/web --to-revision=1']
       fails: [purple-again]
       hint: old-file
   clean-slate:
     the-way-back:
       run: ['kubectl delete deployment web', 'kubectl apply -f web.yaml']
-      fails: [purple-again, never-fewer]
+      fails: [never-fewer]
       hint: all-thrown-away
   told-the-replicaset:
     blue-after-all:
@@ -179,10 +220,20 @@ rejects:
   from-scratch:
     blue-after-all:
       run: ['kubectl delete -f web.yaml', 'kubectl apply -f web.yaml', 'kubectl scale deployment web --replicas=5']
-      fails: [never-fewer]
+      fails: [blue-again, never-fewer]
       hint: forgot-it-all
   swept-the-wrong-one:
     tidy-up:
       run: ['kubectl delete replicaset {blue}']
       fails: [zeros-are-gone, never-fewer]
       hint: that-one-worked
+  only-the-image:
+    your-turn:
+      run: ['sed -i s/blue/green/ shop.yaml', 'kubectl apply -f shop.yaml']
+      fails: [never-fewer, in-the-manifest, seen-in-the-browser]
+      hint: went-down-again
+  both-are-zero:
+    your-turn:
+      run: ["sed -i -e s/blue/green/ -e 's/maxUnavailable: 3/maxUnavailable: 0/' shop.yaml", 'kubectl apply -f shop.yaml']
+      fails: [green-is-out, seen-in-the-browser]
+      hint: both-are-zero
