@@ -1,7 +1,10 @@
 format: 1
 id: pull-the-plug
-minutes: 9
-requires: [your-first-pod]
+minutes: 15
+topic: cluster
+difficulty: beginner
+bullets: [A2.1, A3.4]
+requires: [a-new-coat-of-paint]
 teaches: [node.failure, pod.eviction]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling, troubleshooting]}
 world: {name: three-nodes, seed: 1}
@@ -9,6 +12,8 @@ setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   dead: 'nodes.filter(n, !machines[n.metadata.name].isOn)'
   closed: 'nodes.filter(n, n.spec.unschedulable)'
+  # A node that runs a Pod of the shop.
+  busy: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp))[0].spec.nodeName'
 steps:
   - id: lights-out
     predict:
@@ -93,17 +98,57 @@ steps:
       options: [one-more, machine-is-back, successors, bored]
       answer: [one-more, successors]
     wait: 60s
+  - id: your-turn
+    edition: 2
+    setup:
+      apply: [shop.yaml]
+      run:
+        - {do: power-on, machine: worker-1}
+        - {do: power-on, machine: worker-2}
+        - 'kubectl uncordon worker-1 worker-2'
+        - 'kubectl delete deployment web --ignore-not-found'
+      until: 'deploy["shop"].status.readyReplicas == 2 && !pods.exists(p, p.metadata.name.startsWith("web-"))'
+    open: shop.yaml
+    goals:
+      - id: in-the-manifest
+        cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.spec.template.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 30))'
+      - id: evicted-sooner
+        eventually: 'pods.exists(p, p.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 30) && p.status.conditions.exists(c, c.reason == "DeletionByTaintManager"))'
+      - id: replaced
+        needs: [evicted-sooner]
+        cel: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp) && machines[p.spec.nodeName].isOn && p.status.containerStatuses.exists(c, c.ready)).size() >= 2'
+    hints:
+      - {id: copy-the-default}
+      - {id: where-it-goes}
+      - {id: run-the-test}
+      - id: no-time-limit
+        when: 'deploy["shop"].spec.template.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && !has(t.tolerationSeconds))'
+      - id: another-key
+        when: 'size(deploy["shop"].spec.template.spec.tolerations) > 0 && deploy["shop"].spec.template.spec.tolerations.all(t, t.key != "node.kubernetes.io/unreachable")'
+      - id: tested-too-early
+        when: 'pods.exists(p, !machines[p.spec.nodeName].isOn && !has(p.metadata.deletionTimestamp) && p.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 300))'
+    wait: 2m
 solutions:
   patient:
     lights-out: [{do: power-off, machine: worker-1}]
     wait-or-act: []
     lights-on: [{do: power-on, machine: '{dead}'}]
     share-the-work: ['kubectl rollout restart deployment web']
+    your-turn:
+      - {write: shop.yaml, from: solutions/shop.yaml}
+      - 'kubectl apply -f shop.yaml'
+      - 'kubectl rollout status deployment shop'
+      - 'ssh {busy} sudo poweroff'
   decided:
     lights-out: ['ssh worker-2 sudo poweroff']
     wait-or-act: ['kubectl delete pods --field-selector spec.nodeName={dead} --wait=false']
     lights-on: ['ipmitool -H {dead} power on']
     share-the-work: ['kubectl scale deployment web --replicas=4']
+    your-turn:
+      - {write: shop.yaml, from: solutions/shop.yaml}
+      - 'kubectl replace -f shop.yaml'
+      - {wait: 20s}
+      - {do: power-off, machine: '{busy}'}
 rejects:
   struck-off:
     lights-out:
@@ -150,5 +195,26 @@ rejects:
       run: ['kubectl uncordon {dead}']
       fails: [both-work]
       hint: door-is-open
+  no-time-limit:
+    your-turn:
+      run:
+        - {write: shop.yaml, from: solutions/shop.yaml}
+        - 'sed -i /tolerationSeconds/d shop.yaml'
+        - 'kubectl apply -f shop.yaml'
+      fails: [in-the-manifest, evicted-sooner, replaced]
+      hint: no-time-limit
+  another-key:
+    your-turn:
+      run:
+        - {write: shop.yaml, from: solutions/shop.yaml}
+        - 'sed -i s/unreachable/not-ready/ shop.yaml'
+        - 'kubectl apply -f shop.yaml'
+      fails: [in-the-manifest, evicted-sooner, replaced]
+      hint: another-key
+  tested-too-early:
+    your-turn:
+      run: [{do: power-off, machine: '{busy}'}]
+      fails: [in-the-manifest, evicted-sooner, replaced]
+      hint: tested-too-early
 waive:
   G9 hint not-the-sign: Whoever waits solves the step, whatever else was tried.
