@@ -352,3 +352,129 @@ finalizer:
   zh:
     name: 终结器
     definition: 对象元数据中的条目；在它被移除之前，对象不会真正被删除。
+startup-probe:
+  en:
+    name: startup probe
+    definition: "A check that must succeed once before a container's other probes begin."
+  zh:
+    name: 启动探针
+    definition: 容器启动时执行的检查；它成功之后，其他探针才开始工作。
+init-container:
+  en:
+    name: init container
+    definition: "A container that must finish successfully before the other containers of its Pod start."
+  zh:
+    name: Init 容器
+    definition: 先于 Pod 中其他容器运行的容器；它成功结束后，其他容器才会启动。
+container-command:
+  en:
+    name: container command
+    definition: "The program that a container starts. The field command replaces the image's default."
+  zh:
+    name: 容器启动命令
+    definition: 容器启动时运行的程序；command 字段会替换镜像的默认值。
+container-environment-variable:
+  en:
+    name: container environment variable
+    definition: "A named value that a container's program receives when it starts, set in the field env."
+  zh:
+    name: 容器环境变量
+    definition: 容器中的程序启动时得到的有名字的值，在 env 字段中设置。
+resource-request:
+  en:
+    name: resource request
+    definition: "The CPU or memory that the scheduler reserves for a container on its node."
+  zh:
+    name: 资源请求
+    definition: 调度器在节点上为容器预留的 CPU 或内存。
+resource-limit:
+  en:
+    name: resource limit
+    definition: "The most CPU or memory that a container may use."
+  zh:
+    name: 资源限制
+    definition: 容器最多可以使用的 CPU 或内存。
+resource-quota:
+  en:
+    name: ResourceQuota
+    definition: "An object that limits how many objects or resources one namespace may use."
+  zh:
+    name: ResourceQuota
+    definition: 限制一个命名空间可以使用多少对象或资源的对象，即资源配额。
+node-selector:
+  en:
+    name: node selector
+    definition: "The labels that a node must have to run a Pod."
+  zh:
+    name: 节点选择算符
+    definition: 节点必须带有哪些标签，才能运行某个 Pod。
+cordoned-node:
+  en:
+    name: cordoned node
+    definition: "A node that is marked as unschedulable. Its Pods keep running, but it gets no new ones."
+  zh:
+    name: 被封锁的节点
+    definition: 被标记为不可调度的节点：已有的 Pod 继续运行，但不再接收新的 Pod。
+pod-disruption-budget:
+  en:
+    name: PodDisruptionBudget
+    definition: "An object that limits how many Pods of an application may be evicted at the same time."
+  zh:
+    name: PodDisruptionBudget
+    definition: 限制一个应用同时可以有多少个 Pod 被驱逐的对象，即 Pod 干扰预算。
+target-port:
+  en:
+    name: targetPort
+    definition: "The port on the Pods to which a Service forwards traffic."
+  zh:
+    name: targetPort
+    definition: Service 把流量转发到 Pod 上的哪个端口。
+port-conflict:
+  en:
+    name: port conflict
+    definition: "Two programs try to listen on the same port of one IP address, and the second one fails."
+  zh:
+    name: 端口冲突
+    definition: 两个程序要监听同一个 IP 地址的同一个端口，后启动的那个会失败。
+cluster-dns:
+  en:
+    name: cluster DNS
+    definition: "The DNS server that turns the names of Services into IP addresses, usually CoreDNS."
+  zh:
+    name: 集群 DNS
+    definition: 把 Service 的名字解析成 IP 地址的 DNS 服务器，通常是 CoreDNS。
+persistent-volume:
+  en:
+    name: PersistentVolume
+    definition: "A piece of storage in the cluster that exists independently of any Pod."
+  zh:
+    name: 持久卷
+    definition: 集群中的一块存储，不随 Pod 的删除而消失。
+persistent-volume-claim:
+  en:
+    name: PersistentVolumeClaim
+    definition: "A request for storage. Kubernetes binds it to a PersistentVolume, and Pods use it by name."
+  zh:
+    name: 持久卷申领
+    definition: 对存储的申请。Kubernetes 把它绑定到一个持久卷，Pod 通过名字使用它。
+storage-class:
+  en:
+    name: StorageClass
+    definition: "A type of storage. It names the provisioner that creates PersistentVolumes for claims."
+  zh:
+    name: StorageClass
+    definition: 存储的类别，指定由哪个制备器为申领创建持久卷。
+service-account:
+  en:
+    name: ServiceAccount
+    definition: "The identity that a Pod uses when it calls the API server."
+  zh:
+    name: ServiceAccount
+    definition: Pod 访问 API 服务器时使用的身份。
+rbac:
+  en:
+    name: RBAC
+    definition: "Role-based access control: Roles list allowed actions, and bindings grant them to users or ServiceAccounts."
+  zh:
+    name: RBAC
+    definition: 基于角色的访问控制：角色列出允许的操作，绑定把这些权限授予用户或 ServiceAccount。

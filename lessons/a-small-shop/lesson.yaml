@@ -2,5 +2,7 @@ format: 1
 id: a-small-shop
 kind: sandbox
 minutes: 15
+topic: workloads
+difficulty: beginner
 world: {name: three-nodes, seed: 1}
 setup: {apply: [shop.yaml], until: 'size(deployments) == 2 && deployments.all(d, d.status.readyReplicas == d.spec.replicas)'}

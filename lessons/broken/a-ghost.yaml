@@ -1,4 +1,7 @@
 minutes: 5
+topic: cluster
+difficulty: intermediate
+requires: [pull-the-plug]
 run:
   - kubectl create deployment web --image=nginx:1.27 --replicas=2
   - kubectl rollout status deployment web
@@ -7,12 +10,12 @@ symptom: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.stat
 goals:
   - id: all-report
     cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'
-    en: All three machines are `Ready`
-    zh: 三台机器都是 `Ready`
+    en: All three nodes are `Ready`
+    zh: 三个节点都是 `Ready`
   - id: the-same-one
     cel: 'no["worker-1"].metadata.uid == start.no["worker-1"].metadata.uid'
-    en: '`worker-1` never left the list'
-    zh: '`worker-1` 一直在清单上'
+    en: The node `worker-1` was never deleted
+    zh: 节点 `worker-1` 没有被删除过
 repairs:
   - ['ssh worker-1 sudo systemctl start kubelet']
   - ['ssh worker-1 sudo reboot']
@@ -21,29 +24,40 @@ wrong:
   struck-it-off:
     run: ['kubectl delete node worker-1']
     when: '!("worker-1" in no)'
-    en: Now it is not even on the list any more, and it still says nothing. Start again, and leave the list alone.
-    zh: 现在连清单上都没有它了，它还是不说话。重来一次，别动清单。
-title: {en: A ghost, zh: 见鬼了}
+    en: >-
+      You deleted the Node object. That does not fix anything on the machine. Start the challenge again, and keep
+      the node.
+    zh: 你删除了 Node 对象，但机器上的问题还在。请重新开始挑战，这次保留节点。
+title:
+  en: A NotReady node that still serves pages
+  zh: 节点 NotReady，网页却正常
 complaint:
   en: >-
-    “`worker-1` has not reported for a minute. We all think that it is dead. But the web page on it goes on
-    answering!”
-  zh: >-
-    “`worker-1` 一分钟没有消息了，大家都以为它死了。可是它上面的网页，还在回答访客！”
+    “`worker-1` is `NotReady`, so we thought that it had crashed. But the web server on it still answers. Can you
+    get the node back?”
+  zh: “`worker-1` 变成了 `NotReady`，我们以为它宕机了，可它上面的网页还能访问。能让这个节点恢复吗？”
 hints:
-  - en: Is the machine dead, or only silent? Go there.
-    zh: 这台机器是死了，还是只是不说话？过去看看。
+  - en: First find out whether the machine is down. Try to run a command on it.
+    zh: 先确认机器是不是真的宕机了：试着在上面执行一条命令。
     look: ssh worker-1 hostname
-  - en: It lives. But somebody on it no longer says so. Who?
-    zh: 它活着，只是上面有谁不再报平安了。是谁？
+  - en: The machine is up. Under `Conditions`, the message says which program stopped reporting.
+    zh: 机器是好的。看看 `Conditions` 里的消息，它会告诉你哪个程序不再上报状态。
     look: kubectl describe node worker-1
-  - en: The kubelet is the one who reports. It is a service of the machine, and `systemctl` can do more than ask after its health.
-    zh: 报平安的是 kubelet，它是机器上的一个服务。`systemctl` 不光能打听它的状况，还能做别的。
+  - en: >-
+      The kubelet is a systemd service, and it is `inactive (dead)`. Start it: `ssh NODE sudo systemctl start
+      SERVICE`.
+    zh: kubelet 是一个 systemd 服务，现在的状态是 `inactive (dead)`。用 `ssh 节点 sudo systemctl start 服务名` 启动它。
     look: ssh worker-1 systemctl status kubelet
 mended:
   en: >-
-    No ghost, only a reporter who had fallen asleep. Containers do not need the kubelet to go on running, they need
-    it when something changes. But a machine that says nothing counts as lost, and in five minutes its Pods would
-    have been given up.
-  zh: >-
-    没有鬼，只是报信的睡着了。容器照常运行用不着 kubelet，有变化的时候才需要它。不过，不吭声的机器就算失踪，再过五分钟，它上面的 Pod 就会被放弃。
+    The **kubelet** on `worker-1` was stopped. Its containers kept running, but the node no longer reported its
+    status. After five minutes, Kubernetes would have evicted its Pods.
+
+    When a node is `NotReady`, read its conditions with `kubectl describe node`. Then run `systemctl status kubelet`
+    on it.
+
+    Read more: [Node Status](https://kubernetes.io/docs/reference/node/node-status/)
+  zh: |-
+    `worker-1` 上的 **kubelet** 停止了。容器还在运行，但节点不再上报状态。五分钟后，Kubernetes 就会驱逐它上面的 Pod。
+    遇到 `NotReady` 的节点，先用 `kubectl describe node` 查看状况，再到节点上执行 `systemctl status kubelet`。
+    延伸阅读：[节点状态](https://kubernetes.io/zh-cn/docs/reference/node/node-status/)

@@ -1,4 +1,7 @@
 minutes: 6
+topic: cluster
+difficulty: advanced
+requires: [one-too-many]
 apply:
   - {kind: Namespace, metadata: {name: old}}
   - kind: ConfigMap
@@ -10,11 +13,11 @@ goals:
   - id: namespace-gone
     error: {kind: Namespace, metadata: {name: old}}
     en: The namespace `old` is gone
-    zh: 命名空间 `old` 没有了
+    zh: 命名空间 `old` 已删除
   - id: nothing-left
     error: {kind: ConfigMap, metadata: {namespace: old}}
-    en: And nothing of it is left anywhere
-    zh: 里面的东西也一样没剩
+    en: None of its objects is left in the cluster
+    zh: 集群里没有留下它的任何对象
 repairs:
   - - >-
       kubectl patch configmap settings -n old -p '{"metadata": {"finalizers": null}}'
@@ -26,32 +29,43 @@ wrong:
       - kubectl get namespace old -o json | jq '.spec.finalizers = []' | kubectl replace --raw /api/v1/namespaces/old/finalize -f -
     misses: [nothing-left]
     when: 'typed.exists(t, t.contains("/finalize"))'
-    en: The house is gone, and what was in it still stands there, where nobody can see it. Start again, and empty it first.
-    zh: 房子没了，里面的东西却还在原地，只是谁也看不见。重来一次，先把它搬空。
-title: {en: A long goodbye, zh: 漫长的告别}
+    en: >-
+      You forced the namespace to disappear, but its ConfigMap is still stored. Start the challenge again, and get
+      the ConfigMap deleted first.
+    zh: 命名空间被强行删掉了，但它的 ConfigMap 还留在集群里。请重新开始挑战，先把 ConfigMap 删干净。
+title:
+  en: A namespace stuck in Terminating
+  zh: 命名空间卡在 Terminating
 complaint:
   en: >-
-    “We have closed the department `old`. It says `Terminating`, and has been saying so ever since. There is
-    nobody left in there, I have looked!”
-  zh: >-
-    “`old` 这个部门早就撤了。它一直写着 `Terminating`（正在终止），写到今天。里面一个人也没有，我看过了！”
+    “I deleted the namespace `old`, and it has been `Terminating` ever since. I checked with `kubectl get all`, and
+    it looks empty.”
+  zh: “我删除了命名空间 `old`，可它一直停在 `Terminating`。我用 `kubectl get all` 看过，里面是空的。”
 hints:
-  - en: You looked with `get all`, I suppose. “All” is not all. The namespace itself knows more.
-    zh: 你是用 `get all` 看的吧？“all”并不是全部。命名空间自己知道得更多。
+  - en: >-
+      A namespace is a named group of objects. It is deleted only after all of them. `kubectl get all` leaves out
+      many kinds, so read the namespace's `Conditions`.
+    zh: 命名空间是一组对象的集合，里面的对象全部删除后，它才会被删除。`kubectl get all` 会漏掉很多种对象，请看命名空间的 `Conditions`。
     look: kubectl describe namespace old
-  - en: One ConfigMap is left, and it is waiting for somebody.
-    zh: 还剩一个 ConfigMap，它在等一个人。
+  - en: >-
+      One ConfigMap, an object that holds settings, is left. Look at `finalizers`: an object is not deleted until
+      that list is empty.
+    zh: 还剩一个 ConfigMap（保存配置的对象）。看看它的 `finalizers`：这个列表清空之前，对象不会被删除。
     look: kubectl get configmaps -n old -o yaml
   - en: >-
-      Help that one to leave, and leave the namespace alone: it will follow by itself. Whoever is named under
-      `finalizers` will not come any more, so strike the name off.
-    zh: >-
-      帮那个 ConfigMap 离开，别去动命名空间，它自己会跟上。`finalizers` 里写的人不会来了，把那个名字划掉。
+      A controller should clean up and then remove `example.com/cleanup`, but this cluster has no such controller.
+      Delete the two lines of `finalizers` from the ConfigMap. The namespace then disappears by itself.
+    zh: 本该有控制器做完清理后移除 `example.com/cleanup`，但这个集群里没有这样的控制器。请删掉 ConfigMap 里 `finalizers` 的那两行，命名空间随后会自动消失。
     look: kubectl edit configmap settings -n old
 mended:
   en: >-
-    A namespace is the last to leave, like whoever has the key. On the internet you find a trick that takes it away at once.
-    Then the things in it are still there, only nobody sees them. Create a new `old` a year later, and they are all
-    back.
-  zh: >-
-    命名空间拿着钥匙，总是最后一个走。网上有个窍门，能让它立刻消失。可里面的东西其实还在，只是谁也看不见。一年后再建一个 `old`，它们就全回来了。
+    A **finalizer** blocked the deletion of a ConfigMap, and the **namespace** waited for that ConfigMap.
+
+    `kubectl describe namespace` names the kinds and finalizers that remain. Fix those objects. If you remove the
+    namespace's own finalizer instead, they stay stored, and come back with the next namespace of that name.
+
+    Read more: [Finalizers](https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/)
+  zh: |-
+    一个**终结器**（finalizer）阻止了 ConfigMap 的删除，而**命名空间**一直在等这个 ConfigMap。
+    `kubectl describe namespace` 会列出剩下的对象类型和终结器，要处理的是这些对象。如果直接移除命名空间自己的终结器，它们会留在集群里，等到再建同名的命名空间时又会出现。
+    延伸阅读：[Finalizers](https://kubernetes.io/zh-cn/docs/concepts/overview/working-with-objects/finalizers/)

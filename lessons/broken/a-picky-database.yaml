@@ -1,4 +1,7 @@
 minutes: 4
+topic: scheduling
+difficulty: beginner
+requires: [a-pod-drifts-away]
 apply:
   - kind: Deployment
     metadata: {name: db}
@@ -8,8 +11,8 @@ goals:
   - ready: {of: db, count: 1}
   - id: got-its-wish
     cel: 'deploy["db"].spec.template.spec.nodeSelector["disk"] == "ssd"'
-    en: It did not have to give up its wish
-    zh: 它没有降低要求
+    en: '`db` still asks for a fast disk'
+    zh: '`db` 仍然要求使用高速磁盘'
 repairs:
   - ['kubectl label node worker-2 disk=ssd']
   - ['kubectl label nodes --all disk=ssd']
@@ -18,14 +21,16 @@ wrong:
     run: ['kubectl label deployment db disk=ssd']
     misses: [ready]
     when: 'deploy["db"].metadata.labels != start.deploy["db"].metadata.labels'
-    en: Now the database says that it is a fast disk. It had wanted to hear that from a machine.
-    zh: 现在是数据库说自己有快盘。可这句话，它是想听机器说的。
+    en: You labeled the Deployment. The scheduler looks for that label on a node.
+    zh: 你把标签加在了 Deployment 上，而调度器是在节点上找这个标签。
   a-sign-instead:
     run: ['kubectl taint node worker-2 disk=ssd:NoSchedule']
     misses: [ready]
     when: 'nodes.exists(n, n.spec.taints.exists(t, t.key == "disk"))'
-    en: A taint keeps Pods away. Now the one machine with a fast disk takes in nobody at all.
-    zh: 污点（taint）是用来挡 Pod 的。现在唯一有快盘的机器，谁也不收了。
+    en: >-
+      A taint keeps Pods away from a node, so now no new Pod can use `worker-2`. Remove it with `kubectl taint node
+      worker-2 disk-`. The node needs a label.
+    zh: 污点的作用是让 Pod 远离节点，现在新的 Pod 都用不了 `worker-2` 了。请用 `kubectl taint node worker-2 disk-` 去掉它。节点需要的是标签。
   talked-it-out-of-it:
     run:
       - >-
@@ -33,27 +38,37 @@ wrong:
         -p '[{"op": "remove", "path": "/spec/template/spec/nodeSelector"}]'
     misses: [got-its-wish]
     when: '"db" in deploy && size(deploy["db"].spec.template.spec.nodeSelector) == 0'
-    en: It runs, and may well sit on a slow disk now. Somebody has paid for the fast one.
-    zh: 它跑起来了，可说不定正坐在慢盘上。快盘的钱，可是有人付过的。
-title: {en: A picky database, zh: 挑剔的数据库}
+    en: >-
+      Without its node selector, the database can run on a node with a slow disk. Restore the selector with `kubectl
+      apply -f db.yaml`.
+    zh: 去掉节点选择算符后，数据库可能跑到慢速磁盘的节点上。请用 `kubectl apply -f db.yaml` 恢复它。
+title:
+  en: The database stays Pending
+  zh: 数据库一直 Pending
 complaint:
-  en: >-
-    “My database says that none of your machines is good enough. I have bought one with a fast disk, only for
-    this! It is `worker-2`.”
-  zh: >-
-    “我的数据库说，你们的机器没有一台配得上它。可我专门买了一台带快盘的，就是 `worker-2`！”
+  en: “My database `db` stays `Pending`. It needs a fast disk, and we installed one in `worker-2` just for this.”
+  zh: “我的数据库 `db` 一直是 `Pending`。它需要高速磁盘，我们已经专门给 `worker-2` 装了一块。”
 hints:
-  - en: What does this Pod ask of a machine? Look for `Node-Selectors`.
-    zh: 这个 Pod 对机器有什么要求？找一找 `Node-Selectors`。
+  - en: >-
+      Read the Pod's `Events`, then its `Node-Selectors`. A node selector lists the labels that a node must have to
+      run this Pod.
+    zh: 先看 Pod 的 `Events`，再看 `Node-Selectors`。节点选择算符列出了节点必须带有哪些标签，才能运行这个 Pod。
     look: kubectl describe pods -l app=db
-  - en: And which machine can say that of itself?
-    zh: 那么，哪台机器是这样介绍自己的？
+  - en: The Pod needs a node with the label `disk=ssd`. Does any node have it?
+    zh: 这个 Pod 需要带有 `disk=ssd` 标签的节点。有这样的节点吗？
     look: kubectl get nodes --show-labels
-  - en: 'None. The fast disk is there, but nobody has written it on the machine: `kubectl label node MACHINE KEY=VALUE`.'
-    zh: 没有一台。快盘装上了，只是没有人把它写在机器上：`kubectl label node 机器 键=值`。
+  - en: 'No node has that label. Add it to the node with the fast disk: `kubectl label node NODE KEY=VALUE`.'
+    zh: 没有节点带这个标签。用 `kubectl label node 节点 键=值` 给装了高速磁盘的节点加上。
 mended:
   en: >-
-    Kubernetes has no idea what a fast disk is. It compares words: `disk=ssd` on the wish list, `disk=ssd` on
-    the machine, fine. Whether it is true, nobody checks. So it is better to be honest with labels.
-  zh: >-
-    Kubernetes 根本不知道什么是快盘，它只对字：要求上写着 `disk=ssd`，机器上也写着 `disk=ssd`，那就行了。是不是真的，没有人去查。所以写标签的时候，还是诚实一点好。
+    The Pod's **node selector** required the label `disk=ssd`, and no node had it. The scheduler compares labels. It
+    does not inspect the disks.
+
+    The sign is `didn't match Pod's node affinity/selector` in the Pod's events. Compare the selector with `kubectl
+    get nodes --show-labels`.
+
+    Read more: [Assigning Pods to Nodes](https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/)
+  zh: |-
+    Pod 的**节点选择算符**要求 `disk=ssd` 标签，但没有节点带这个标签。调度器只比较标签，不会检查磁盘。
+    线索是 Pod 事件里的 `didn't match Pod's node affinity/selector`。看到它，就把选择算符和 `kubectl get nodes --show-labels` 的输出对照一下。
+    延伸阅读：[将 Pod 指派给节点](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/assign-pod-node/)

@@ -1,4 +1,7 @@
 minutes: 8
+topic: storage
+difficulty: advanced
+requires: [your-first-pod]
 apply:
   - kind: PersistentVolumeClaim
     metadata: {name: data}
@@ -12,8 +15,8 @@ symptom: 'po["db"].status.conditions.exists(c, c.reason == "Unschedulable") && p
 goals:
   - id: both-served
     cel: 'po["db"].status.containerStatuses.exists(c, c.ready) && po["db"].spec.volumes.exists(v, v.persistentVolumeClaim.claimName == "data") && pvc["data"].status.phase == "Bound"'
-    en: '`db` runs, and has the disk that it claimed'
-    zh: '`db` 在运行，也拿到了它申领的盘'
+    en: '`db` is ready, and has the storage that it asked for'
+    zh: '`db` 已就绪，并得到了它申请的存储'
 repairs:
   - - kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml
     - kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true
@@ -29,33 +32,47 @@ wrong:
   hired-and-not-told:
     run:
       - kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml
-    # It has asked again since then.
+    # The claim has failed to bind again since the StorageClass was created.
     when: 'storageclasses.exists(s, events.exists(e, e.involvedObject.name == "data" && e.lastTimestamp > s.metadata.creationTimestamp)) && pvc["data"].status.phase == "Pending"'
-    en: Somebody is here now who makes disks. But your claim has asked nobody by name, so nobody feels addressed.
-    zh: 现在有人会做盘了。可你的申领没有点名，所以谁也不觉得是在叫自己。
-title: {en: After you, zh: 你先请}
+    en: >-
+      The StorageClass `local-path` exists now, but the claim names no class. Such a claim uses the default
+      StorageClass, and there is none yet.
+    zh: 现在有了 StorageClass `local-path`，但这个申领没有指定存储类。这样的申领会使用默认的 StorageClass，而集群里还没有默认的。
+title:
+  en: The database waits for its disk
+  zh: 数据库等不到磁盘
 complaint:
   en: >-
-    “The database is waiting for its disk. The disk is waiting for I do not know what. They are both so polite that
-    nothing happens.”
-  zh: >-
-    “数据库在等它的盘，盘又不知道在等什么。大家都这么客气，结果什么也没发生。”
+    “The Pod `db` is `Pending`, and so is the disk that it asked for. The same manifests worked on our cloud
+    cluster.”
+  zh: “Pod `db` 是 `Pending`，它申请的磁盘也是 `Pending`。同样的清单在我们的云上集群里是好的。”
 hints:
-  - en: The Pod waits for its claim. And for what does the claim wait?
-    zh: Pod 在等它的申领（claim）。申领又在等什么？
+  - en: >-
+      A Pod asks for storage through a PersistentVolumeClaim, and waits until the claim is bound to a volume. Read
+      the claim's `Events`.
+    zh: Pod 通过持久卷申领（PersistentVolumeClaim）申请存储，申领绑定到卷之后它才能运行。看看这个申领的 `Events`。
     look: kubectl describe persistentvolumeclaim data
-  - en: A claim is only a wish. Somebody has to make the disk. Who does that here?
-    zh: 申领只是一个愿望，总得有人把盘做出来。这里谁负责做？
+  - en: >-
+      The claim needs a PersistentVolume, the actual storage. You can write one yourself, or a StorageClass can name
+      a program, the provisioner, that creates them. Is there a StorageClass?
+    zh: 申领需要一个持久卷（PersistentVolume），也就是实际的存储。你可以手写一个，也可以由 StorageClass 指定的制备器（provisioner）自动创建。集群里有 StorageClass 吗？
     look: kubectl get storageclasses
   - en: >-
-      Nobody. This command hires somebody. But your claim names no one, so the new class must become the default, too:
-      with `kubectl annotate`, and `storageclass.kubernetes.io/is-default-class=true`.
-    zh: >-
-      没有人。这条命令可以请来一位。不过你的申领没有点名，所以还得把新来的设为默认：用 `kubectl annotate`，写上 `storageclass.kubernetes.io/is-default-class=true`。
+      There is none. The command below installs a provisioner and the class `local-path`. Then make that class the
+      default, because the claim names no class: `kubectl annotate storageclass local-path
+      storageclass.kubernetes.io/is-default-class=true`.
+    zh: 没有。下面的命令会安装一个制备器和存储类 `local-path`。申领没有指定存储类，所以装好后还要把它设为默认：`kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true`。
     look: kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml
 mended:
   en: >-
-    In a cloud somebody is always there who makes disks, so one never learns of it. Here nobody was. The database
-    waited for the claim, the claim for a disk, and the disk had not been born yet.
-  zh: >-
-    在云上，总有人默默地做盘，所以你从来不用知道有这么一个人。这里没有。数据库等申领，申领等盘，而盘根本还没出生。
+    The **PersistentVolumeClaim** could not be bound. The cluster had no **PersistentVolume**, and no default
+    **StorageClass** to create one. Cloud clusters usually come with one. A kubeadm cluster does not.
+
+    When a Pod's events mention an unbound claim, continue with `kubectl describe pvc` and `kubectl get
+    storageclasses`.
+
+    Read more: [Persistent Volumes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/)
+  zh: |-
+    **持久卷申领**无法绑定：集群里既没有**持久卷**，也没有能创建它的默认 **StorageClass**。云上的集群通常自带一个，kubeadm 搭建的集群则没有。
+    如果 Pod 的事件提到申领未绑定，就接着执行 `kubectl describe pvc` 和 `kubectl get storageclasses`。
+    延伸阅读：[持久卷](https://kubernetes.io/zh-cn/docs/concepts/storage/persistent-volumes/)

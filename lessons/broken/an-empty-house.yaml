@@ -1,4 +1,7 @@
 minutes: 4
+topic: networking
+difficulty: beginner
+requires: [nobody-lives-here]
 apply:
   - visitor: {asks: frontend}
 run:
@@ -9,8 +12,8 @@ goals:
   - visited: {from: frontend}
   - id: two-servers
     cel: 'pods.filter(p, p.metadata.name != "visitor").size() == 2 && pods.filter(p, p.metadata.name != "visitor").all(p, size(p.metadata.ownerReferences) == 1)'
-    en: There are two web servers, and somebody looks after both
-    zh: 网页服务器只有两个，而且都有人照看
+    en: There are exactly two web server Pods, and both have an owner
+    zh: Web 服务器的 Pod 正好两个，而且都有属主
 repairs:
   - ['kubectl set selector service frontend app=web']
   - ['kubectl delete service frontend', 'kubectl expose deployment web --name=frontend --port=80']
@@ -19,34 +22,44 @@ wrong:
     run: ['kubectl label pods -l app=web app=frontend --overwrite']
     misses: [two-servers]
     when: 'pods.exists(p, p.metadata.name != "visitor" && size(p.metadata.ownerReferences) == 0)'
-    en: The visitor is served, by two Pods that nobody looks after any more. And two others have come who stand idle.
-    zh: 访客有人招呼了，可招呼他的两个 Pod 再也没人照看。另外又来了两个，闲着没事干。
+    en: >-
+      With the new label, these Pods no longer match their ReplicaSet. They lost their owner, and it created two
+      more. Delete the relabeled Pods, and change the Service instead.
+    zh: 改了标签后，这些 Pod 不再匹配原来的 ReplicaSet，于是失去了属主，ReplicaSet 又新建了两个。请删除改过标签的 Pod，改为修改 Service。
   relabelled-the-deployment:
     run: ['kubectl label deployment web app=frontend --overwrite']
     misses: [visited]
     when: 'deploy["web"].metadata.labels != start.deploy["web"].metadata.labels'
-    en: That label is on the Deployment now. Nobody looks there, a Service least of all.
-    zh: 这个标签现在贴在 Deployment 上。没有人往那儿看，Service 更不会。
-title: {en: An empty house, zh: 空房子}
+    en: That label is on the Deployment itself. A Service looks only at the labels of Pods.
+    zh: 这个标签加在了 Deployment 自己身上，而 Service 只看 Pod 的标签。
+title:
+  en: The frontend does not answer
+  zh: frontend 没有响应
 complaint:
   en: >-
-    “The address `frontend` exists, I have been there. It is an empty house. And next door two web servers
-    sit and wait for visitors.”
-  zh: >-
-    “`frontend` 这个地址是有的，我去过，里面空无一人。两个网页服务器就坐在隔壁，等着访客上门。”
+    “The Service `frontend` exists, and both `web` Pods are running. But my Pod `visitor` cannot load the page from
+    `frontend`.”
+  zh: “Service `frontend` 建好了，两个 `web` Pod 也都在运行，可我的 Pod `visitor` 就是打不开 `frontend` 的网页。”
 hints:
-  - en: How many Pods does the Service know?
-    zh: 这个 Service 认识几个 Pod？
+  - en: A Service forwards traffic to its endpoints. How many does `frontend` have?
+    zh: Service 把流量转发给它的端点。`frontend` 有几个端点？
     look: kubectl describe service frontend
-  - en: None. It does not look for names, but for a label. For which one? Your Pods wear theirs like a flag.
-    zh: 一个也不认识。它不按名字找，而是按标签找。它在找哪个？你的 Pod 挂着的，就像一面小旗。
+  - en: It has none. Compare its selector with the labels that `kubectl get pods --show-labels` prints.
+    zh: 一个也没有。把它的选择算符和 `kubectl get pods --show-labels` 显示的标签对照一下。
     look: kubectl get service frontend -o wide
-  - en: The two words do not match. One of them has to change, and on the Service that is easier. Look for `selector`.
-    zh: 两边对不上，总有一边要改，改 Service 那边比较省事。找一找 `selector`（选择算符）。
+  - en: The Service selects `app=frontend`, but the Pods have `app=web`. Change the value under `spec.selector`.
+    zh: Service 选的是 `app=frontend`，而 Pod 的标签是 `app=web`。请修改 `spec.selector` 下面的值。
     look: kubectl edit service frontend
 mended:
   en: >-
-    A Service does not know any Deployment, not even one with its own name. It calls a label into the
-    crowd, and sends its visitors to whoever answers. Nobody had answered to `app=frontend`.
-  zh: >-
-    Service 不认识任何 Deployment，同名的也不认识。它只是朝人群里喊一个标签，谁答应，就把访客带给谁。而 `app=frontend`，没有人答应。
+    The Service's **selector** matched no Pod, so the Service had no **endpoints**. A Service finds Pods only by
+    their labels, never by a Deployment's name.
+
+    When a Service does not answer, run `kubectl describe service`. If `Endpoints` is empty, compare the selector
+    with the Pods' labels.
+
+    Read more: [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/)
+  zh: |-
+    Service 的**选择算符**没有匹配到任何 Pod，所以它没有**端点**。Service 只按标签查找 Pod，与 Deployment 的名字无关。
+    Service 没有响应时，先执行 `kubectl describe service`。如果 `Endpoints` 是空的，就对照选择算符和 Pod 的标签。
+    延伸阅读：[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)

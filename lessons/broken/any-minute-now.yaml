@@ -1,4 +1,7 @@
 minutes: 5
+topic: workloads
+difficulty: intermediate
+requires: [nobody-lives-here]
 apply:
   - kind: Deployment
     metadata: {name: web}
@@ -24,8 +27,8 @@ wrong:
     run: ['kubectl expose deployment database --port=6379']
     misses: [ready]
     when: '"database" in svc && !("db" in svc) && !typed.exists(t, t.contains("web"))'
-    en: Somebody answers to `database` now. Is that the name that is being called?
-    zh: 现在有人应答 `database` 了。可它喊的是这个名字吗？
+    en: There is a Service named `database` now. Is that the name that the init container looks up?
+    zh: 现在有了名为 `database` 的 Service。可 Init 容器查询的是这个名字吗？
   told-it-not-to-wait:
     run:
       - >-
@@ -33,28 +36,40 @@ wrong:
         -p '[{"op": "remove", "path": "/spec/template/spec/initContainers"}]'
     misses: [house-rules]
     when: '"web" in deploy && size(deploy["web"].spec.template.spec.initContainers) == 0'
-    en: It does not wait any more. But one morning the database really will be late. Let it wait, and let somebody answer.
-    zh: 它不等了。可总有一天早上，数据库真的会来晚。让它等，再让人应它一声。
-title: {en: Any minute now, zh: 马上就来}
+    en: >-
+      Without the init container, `web` starts even when the database is missing. Restore it with `kubectl apply -f
+      web.yaml`, and make its check succeed.
+    zh: 去掉 Init 容器后，即使没有数据库，`web` 也会启动。请用 `kubectl apply -f web.yaml` 恢复它，再让它的检查通过。
+title:
+  en: The web server waits forever
+  zh: Web 服务器一直在等
 complaint:
   en: >-
-    “The web server only wants to wait until the database is there. The database has been there for ages! They are
-    practically sitting next to each other.”
-  zh: >-
-    “网页服务器说，等数据库来了就开工。数据库早就来了！它们俩几乎是挨着坐的。”
+    “`web` is supposed to wait for the database and then start. The database has been running for a while, but `web`
+    is still waiting.”
+  zh: “`web` 应该等数据库启动后再启动。数据库已经运行好一会儿了，`web` 却还在等。”
 hints:
-  - en: It has not begun. Something comes first, and that does not come to an end.
-    zh: 它还没开始：前面还有一步，而那一步一直没完。
+  - en: >-
+      Look at `STATUS`. `Init:0/1` means that an init container has not finished. It must succeed before the Pod's
+      other containers start.
+    zh: 看看 `STATUS`。`Init:0/1` 表示有一个 Init 容器还没结束。它成功结束后，Pod 里的其他容器才会启动。
     look: kubectl get pods
-  - en: Listen to whoever is waiting. It calls a name, again and again.
-    zh: 听听那个在等的怎么说。它一遍遍地喊着一个名字。
+  - en: Read the init container's log; `-c` chooses the container. `NXDOMAIN` means that a DNS name does not exist.
+    zh: 查看 Init 容器的日志，`-c` 用来指定容器。`NXDOMAIN` 表示这个 DNS 名称不存在。
     look: kubectl logs deployment/web -c wait-for-db --tail=4
-  - en: It calls for `db`. Only a Service answers to a name in the cluster. Is there one?
-    zh: 它在喊 `db`。在集群里，只有 Service 会应答名字。有这样一个 Service 吗？
+  - en: >-
+      It looks up `db`. A Service gets a DNS name, but a Deployment does not. Create a Service with that name:
+      `kubectl expose deployment database --name=NAME --port=6379`.
+    zh: 它查询的名字是 `db`。Service 有 DNS 名称，Deployment 没有。请创建一个叫这个名字的 Service：`kubectl expose deployment database --name=名字 --port=6379`。
     look: kubectl get services
 mended:
   en: >-
-    They sat side by side and did not know each other. A Deployment has a name only for you; for programs it is the
-    Service that has one. Now there is a `db`, and the waiting was over at the next call.
-  zh: >-
-    它们坐在一起，却互不相识。Deployment 的名字只是给你看的，程序之间认的是 Service 的名字。现在喊一声，有人应了，等待也就结束了。
+    An **init container** waited for the DNS name `db`, and there was no **Service** with that name.
+
+    When a Pod stays in `Init:0/1`, read the init container's log with `kubectl logs POD -c CONTAINER`.
+
+    Read more: [Init Containers](https://kubernetes.io/docs/concepts/workloads/pods/init-containers/)
+  zh: |-
+    **Init 容器**在等 DNS 名称 `db`，而集群里没有叫这个名字的 **Service**。
+    Pod 停在 `Init:0/1` 时，用 `kubectl logs POD -c 容器名` 查看 Init 容器的日志。
+    延伸阅读：[Init 容器](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/init-containers/)

@@ -1,4 +1,7 @@
 minutes: 7
+topic: workloads
+difficulty: intermediate
+requires: [one-too-many]
 apply:
   - kind: Deployment
     metadata: {name: shop}
@@ -16,8 +19,8 @@ goals:
       && pods.exists(p, p.status.containerStatuses.exists(c, c.ready && (c.name == "admin" || p.metadata.name.startsWith("admin"))))
       && pods.all(p, p.status.containerStatuses.all(c, c.ready))
     holdFor: 10s
-    en: '`shop` and `admin` both run, in one Pod or in two'
-    zh: '`shop` 和 `admin` 都在运行，住不住在一个 Pod 里都行'
+    en: '`shop` and `admin` are both ready, in one Pod or in two'
+    zh: '`shop` 和 `admin` 都已就绪，在不在同一个 Pod 里都可以'
 repairs:
   - - >-
       kubectl patch deployment shop --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/1"}]'
@@ -28,29 +31,38 @@ repairs:
 wrong:
   wrote-the-port-down: ['sed -i s/8080/9090/ shop.yaml', 'kubectl apply -f shop.yaml']
   more-of-them: ['kubectl scale deployment shop --replicas=2']
-title: {en: Half a shop, zh: 半个商店}
+title:
+  en: One of two containers keeps crashing
+  zh: 两个容器，总有一个崩溃
 complaint:
   en: >-
-    “`1/2`. The shop is open, but its `admin` keeps falling over. And yet I have given each of them a port of its
-    own!”
-  zh: >-
-    “`1/2`。商店开着门，后台 `admin` 却一次次摔倒。我明明给它们俩各写了一个端口！”
+    “My Pod shows `1/2`. The container `shop` runs, but `admin` keeps crashing. Both use the same image, and I gave
+    each its own port.”
+  zh: “我的 Pod 显示 `1/2`：容器 `shop` 正常，`admin` 却不停崩溃。它们用的是同一个镜像，我还给它们各写了一个端口。”
 hints:
-  - en: Of the two, one is well. What does the other one say?
-    zh: 两个里，有一个好好的。另一个怎么说？
+  - en: Read the log of the container that crashes; `-c` chooses the container.
+    zh: 查看崩溃的那个容器的日志，`-c` 用来指定容器。
     look: kubectl logs deployment/shop -c admin
-  - en: '“Address already in use”: somebody is there already. Who lives at the same address?'
-    zh: “Address already in use”，地址被占了：已经有人在那里。谁和它住在同一个地址？
+  - en: >-
+      `Address already in use`: another program already listens on port 80. How many IP addresses do the two
+      containers have?
+    zh: '`Address already in use` 表示已经有程序在监听 80 端口。这两个容器一共有几个 IP 地址？'
     look: kubectl get pods -o wide
   - en: >-
-      All containers of a Pod share one address. To write a port down (`containerPort`) does not make nginx use it: it
-      listens at 80, both times. The simplest way out: take `admin` out here, and create a Deployment of its own for it.
-    zh: >-
-      同一个 Pod 里的容器共用一个地址。写上端口（`containerPort`），nginx 并不会照做，两个都守着 80。最省事的办法：把 `admin` 从这里拿出去，再给它单独创建一个 Deployment。
+      The containers of a Pod share one IP address. Both nginx processes use port 80, whatever `containerPort` says.
+      Remove the container `admin` here. Then create a Deployment named `admin` with the image `nginx:1.27`.
+    zh: 同一个 Pod 里的容器共用一个 IP 地址。不管 `containerPort` 写什么，两个 nginx 都监听 80 端口。请在这里删掉容器 `admin`，再用镜像 `nginx:1.27` 创建一个名为 `admin` 的 Deployment。
     look: kubectl edit deployment shop
 mended:
   en: >-
-    Two tenants, one front door. Whoever came first had number 80, and the second stood before it and could not get
-    in. `containerPort` is a note on the letter box, for people who read it. The program never reads it.
-  zh: >-
-    两个房客，一扇大门。先来的占了 80 号，后来的站在门前，进不去。`containerPort` 只是信箱上的一张纸条，写给人看的，程序从来不看。
+    This was a **port conflict**. The containers of a Pod share one IP address, so only one of them can listen on
+    port 80. `containerPort` describes a port. It does not configure the program.
+
+    When only some containers of a Pod are ready, read the log of the failing one with `kubectl logs POD -c
+    CONTAINER`.
+
+    Read more: [Pod networking](https://kubernetes.io/docs/concepts/workloads/pods/#pod-networking)
+  zh: |-
+    原因是**端口冲突**。同一个 Pod 里的容器共用一个 IP 地址，只能有一个监听 80 端口。`containerPort` 只是对端口的说明，不会改变程序的配置。
+    Pod 里只有部分容器就绪时，用 `kubectl logs POD -c 容器名` 查看出问题的那个容器的日志。
+    延伸阅读：[Pod 联网](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/#pod-networking)

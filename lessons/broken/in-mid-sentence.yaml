@@ -1,4 +1,7 @@
 minutes: 5
+topic: workloads
+difficulty: intermediate
+requires: [one-too-many]
 apply:
   - kind: Deployment
     metadata: {name: report}
@@ -21,8 +24,10 @@ wrong:
     run: ['kubectl set resources deployment report --requests=memory=200Mi']
     misses: [runs]
     when: 'typed.exists(t, t.contains("--requests")) && !typed.exists(t, t.contains("--limits"))'
-    en: Refused, for nobody can reserve more than they are allowed to eat. That is another number, and it stands beside this one.
-    zh: 被拒绝了：谁也不能预留得比允许吃的还多。允许吃多少是另一个数，就写在旁边。
+    en: >-
+      A request is what the scheduler reserves, and it cannot be higher than the limit. The limit is what stops this
+      container.
+    zh: 资源请求是调度器预留的量，不能高于资源限制。让这个容器退出的是资源限制。
   more-of-them: {run: ['kubectl scale deployment report --replicas=3'], misses: [runs]}
   no-limits:
     run:
@@ -31,28 +36,48 @@ wrong:
         -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/resources"}]'
     misses: [house-rules]
     when: '"report" in deploy && deploy["report"].spec.template.spec.containers.exists(c, !("memory" in c.resources.limits))'
-    en: It lives. And if it gets really hungry one day, it eats the whole machine. Give it a larger plate, not none.
-    zh: 它活下来了。可哪天真饿了，它会把整台机器都吃光。盘子可以换大的，不能没有。
-title: {en: In mid-sentence, zh: 话说到一半}
+    en: >-
+      Without a limit, this container could use all the memory of its node. Keep a memory limit, and make it higher.
+    zh: 没有限制，这个容器可能耗尽节点的内存。请保留内存限制，把它调高。
+  raised-too-little:
+    run:
+      - kubectl set resources deployment report --limits=memory=128Mi
+    misses: [runs]
+    when: >-
+      pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && !c.ready)
+      && p.spec.containers.exists(c, "memory" in c.resources.limits && c.resources.limits["memory"] != "100Mi"))
+    en: >-
+      The container fails with the new limit, too. The program needs about 150 MB, so leave some room: try `256Mi`.
+    zh: 换了新的限制，容器还是失败了。程序需要大约 150 MB，请留出余量，试试 `256Mi`。
+title:
+  en: The report stops without an error
+  zh: 报表程序无故退出
 complaint:
-  en: >-
-    “It begins to work on the report, and in mid-sentence it is gone. No error, no goodbye. I had not even raised my
-    voice.”
-  zh: >-
-    “它刚开始写报告，话说到一半，人就没了。没报错，也没道别。我说话都没大声过。”
+  en: “`report` starts, stops a moment later, and starts again. There is no error in its log.”
+  zh: “`report` 刚启动就退出，然后又重新启动。日志里没有任何报错。”
 hints:
-  - en: It complains of nothing. So perhaps it did not end by itself.
-    zh: 它什么也没抱怨。也许，它不是自己结束的。
+  - en: The log shows no error. Perhaps the program did not exit by itself.
+    zh: 日志里没有报错。也许程序不是自己退出的。
     look: kubectl logs deployment/report
-  - en: Somebody ended it. Under `Last State` there is a reason, in one word.
-    zh: 是有人结束了它。`Last State`（上次的状态）下面写着原因，只有一个词。
+  - en: >-
+      Look at `Reason` under `Last State`. Then compare `Limits`, the most that the container may use, with its
+      `Command`.
+    zh: 看看 `Last State` 下面的 `Reason`，再把 `Limits`（容器最多能用多少资源）和 `Command` 对照一下。
     look: kubectl describe pods -l app=report
-  - en: OOM means “out of memory”. The machine has plenty. Who has given it so small a plate, and how much does it eat?
-    zh: OOM 的意思是“内存用完了”。机器的内存多得是。是谁给了它这么小的盘子？它要吃多少？
+  - en: >-
+      `OOMKilled` means killed for running out of memory. The program needs about 150 MB, but
+      `resources.limits.memory` is `100Mi`. Raise it to `256Mi`.
+    zh: '`OOMKilled` 表示因内存不足被终止。程序需要大约 150 MB，而 `resources.limits.memory` 只有 `100Mi`。请把它调到 `256Mi`。'
     look: kubectl edit deployment report
 mended:
   en: >-
-    Whoever eats more memory than the **limit** allows is not asked and not warned. The machine’s own kernel ends
-    the process, between two letters. That is why the log knows nothing. 137 means: killed.
-  zh: >-
-    内存吃过了**上限**（limit），没有人来问，也没有警告：机器的内核会在两个字之间结束进程。所以日志什么也不知道。退出码 137 的意思是：被杀了。
+    The container needed more memory than its **resource limit** allowed, so the Linux kernel killed it. The program
+    had no time to log an error.
+
+    `kubectl describe pod` shows this under `Last State`: the reason is `OOMKilled`, and the exit code is 137.
+
+    Read more: [Resource Management for Pods and Containers](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
+  zh: |-
+    容器需要的内存超过了它的**资源限制**，于是被 Linux 内核终止。程序来不及写下任何报错。
+    在 `kubectl describe pod` 的 `Last State` 下可以看到：原因是 `OOMKilled`，退出码是 137。
+    延伸阅读：[为 Pod 和容器管理资源](https://kubernetes.io/zh-cn/docs/concepts/configuration/manage-resources-containers/)

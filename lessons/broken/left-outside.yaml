@@ -1,4 +1,7 @@
 minutes: 5
+topic: workloads
+difficulty: intermediate
+requires: [nobody-lives-here]
 apply:
   - visitor: {asks: web}
   - kind: Deployment
@@ -15,8 +18,8 @@ goals:
   - ready: {of: web, count: 2}
   - id: newcomers
     cel: 'pods.exists(p, !(p.metadata.name in start.po) && p.status.containerStatuses.exists(c, c.ready))'
-    en: Whoever is new gets ready, too
-    zh: 新来的 Pod 也能就绪
+    en: Newly created Pods become ready, too
+    zh: 新建的 Pod 也能就绪
   - house-rules: {are: 'deploy["web"].spec.template.spec.containers.all(c, has(c.readinessProbe))'}
 repairs:
   - ['sed -i s,/healthz,/index.html, web.yaml', 'kubectl apply -f web.yaml']
@@ -30,8 +33,10 @@ wrong:
       - for pod in $(kubectl get pods -l app=web -o name); do kubectl exec $pod -- touch /usr/share/nginx/html/healthz; done
     misses: [newcomers]
     when: 'typed.exists(t, t.contains(" exec ") && t.contains("healthz"))'
-    en: These two know the answer now. Whoever takes their place one day will not have heard of it.
-    zh: 这两个现在会回答了。可将来接替它们的，根本没听说过。
+    en: >-
+      These Pods have the file now, but a new Pod starts from the image and will not have it. Fix the Deployment
+      instead.
+    zh: 这些 Pod 现在有这个文件了，但新的 Pod 从镜像启动，不会有它。请修改 Deployment。
   no-more-questions:
     run:
       - >-
@@ -39,31 +44,40 @@ wrong:
         -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/readinessProbe"}]'
     misses: [house-rules]
     when: '"web" in deploy && deploy["web"].spec.template.spec.containers.exists(c, !has(c.readinessProbe))'
-    en: Nobody asks any more, so everybody counts as ready, even those who are not. A question has to stay, one that can be answered.
-    zh: 没有人问了，于是谁都算就绪，没准备好的也算。问题得留着，只要换成一个答得上来的。
-title: {en: Left outside, zh: 站在门外}
+    en: >-
+      Without a readiness probe, a Pod gets traffic even when it cannot answer. Keep the probe, and give it a path
+      that exists. `web.yaml` still has it.
+    zh: 没有就绪探针，Pod 即使无法响应也会收到流量。请保留探针，给它一个存在的路径。`web.yaml` 里还有原来的探针。
+title:
+  en: Running, but no traffic
+  zh: Pod 在运行，却收不到流量
 complaint:
-  en: >-
-    “It says `Running`, in black and white. So why does everybody stand outside in the rain?”
-  zh: >-
-    “上面白纸黑字写着 `Running`（运行中）。那为什么所有人还在外面淋雨？”
+  en: “Both `web` Pods say `Running`, but no request to the Service `web` reaches them.”
+  zh: “两个 `web` Pod 都显示 `Running`，可发给 Service `web` 的请求一个也到不了。”
 hints:
-  - en: Before `Running` there are two numbers. What does the left one count?
-    zh: '`Running` 前面有两个数字。左边那个数的是什么？'
+  - en: Look at the `READY` column. A Service sends traffic only to Pods that are ready.
+    zh: 看看 `READY` 这一列。Service 只把流量发给已就绪的 Pod。
     look: kubectl get pods
-  - en: Every ten seconds somebody asks each Pod a question. Which one, and what does it say?
-    zh: 每隔十秒，就有人问每个 Pod 一个问题。问的是什么？它又是怎么回答的？
+  - en: >-
+      A readiness probe is a check that the kubelet repeats to decide whether a container is ready. Find its path in
+      the line `Readiness`, and its result under `Events`.
+    zh: 就绪探针是 kubelet 定期执行的检查，用来判断容器是否就绪。`Readiness` 一行写着它访问的路径，`Events` 里有检查的结果。
     look: kubectl describe pods -l app=web
   - en: >-
-      404: there is no such page. nginx has one at `/`. Change what is asked, not the Pods that are asked:
-      they come and go.
-    zh: >-
-      404：没有这个页面。nginx 有的是 `/`。要改的是问题，不是被问的 Pod，它们来来去去，留不住。
+      The probe asks for `/healthz` and gets 404, because nginx has no such page. Under `readinessProbe`, change
+      `path` to `/`.
+    zh: 探针访问 `/healthz`，得到 404，因为 nginx 没有这个页面。请把 `readinessProbe` 下的 `path` 改成 `/`。
     look: kubectl edit deployment web
 mended:
   en: >-
-    `Running` says only that a process is there. Whether it can serve anybody is another question, and the
-    kubelet really asks it. “Is there a `/healthz`?” “No”, said nginx, truthfully, and so no visitor was let
-    in.
-  zh: >-
-    `Running` 只说明进程在。它能不能接待访客，是另一个问题，kubelet 真的会去问：“有 `/healthz` 吗？”“没有。”nginx 很诚实，于是一个访客也没放进来。
+    The **readiness probe** asked for a page that does not exist. The Pods were running but never ready, so the
+    Service sent them no traffic.
+
+    The sign is `Running` together with `0/1`. `kubectl describe pod` then shows `Readiness probe failed`, with the
+    reason.
+
+    Read more: [Configure Liveness, Readiness and Startup Probes](https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)
+  zh: |-
+    **就绪探针**访问了一个不存在的页面。Pod 虽然在运行，却始终没有就绪，所以 Service 不给它们转发流量。
+    线索是 `Running` 和 `0/1` 同时出现。这时 `kubectl describe pod` 会显示 `Readiness probe failed` 和失败的原因。
+    延伸阅读：[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)

@@ -1,4 +1,7 @@
 minutes: 6
+topic: security
+difficulty: intermediate
+requires: [one-too-many]
 apply:
   - {kind: ServiceAccount, metadata: {name: reader}}
   - kind: Role
@@ -35,15 +38,15 @@ goals:
   - id: may-list
     cel: 'po["reader"].status.containerStatuses.exists(c, c.ready)'
     holdFor: 4s
-    en: '`reader` gets its list of Pods'
-    zh: '`reader` 拿到了 Pod 列表'
+    en: '`reader` can list the Pods'
+    zh: '`reader` 能列出 Pod'
   - id: only-looks
     cel: >-
       clusterrolebindings.all(b, !b.subjects.exists(s, s.name == "reader" || s.name == "default" || s.name.startsWith("system:serviceaccounts") || s.name == "system:authenticated") || b.roleRef.name.startsWith("system:"))
       && rolebindings.all(b, b.roleRef.kind == "Role" || b.roleRef.name == "view")
       && roles.all(r, r.rules.all(x, x.verbs.all(v, v in ["get", "list", "watch"])))
-    en: It may look at things here, and nothing else
-    zh: 它只能看，只能看这里的，别的都不行
+    en: It can only read, and only in this namespace
+    zh: 它只有读权限，而且仅限于这个命名空间
 repairs:
   - - >-
       kubectl patch role reader --type=json -p '[{"op": "add", "path": "/rules/0/verbs/-", "value": "list"}]'
@@ -53,43 +56,58 @@ wrong:
     run: ['kubectl create rolebinding reader-views --clusterrole=view --user=reader']
     misses: [may-list]
     when: 'rolebindings.exists(b, b.subjects.exists(s, s.kind == "User"))'
-    en: Some user called `reader` is very happy now. Yours is a ServiceAccount, and that is somebody else.
-    zh: 现在有个叫 `reader` 的用户很高兴。你的那个是 ServiceAccount，不是同一个人。
+    en: >-
+      That binding is for a user named `reader`. The Pod uses a ServiceAccount, which is a different identity. Use
+      `--serviceaccount=default:reader`.
+    zh: 这个绑定授权的是名为 `reader` 的用户，而 Pod 用的是 ServiceAccount，两者是不同的身份。请用 `--serviceaccount=default:reader`。
   all-power-to-the-wrong-one:
     run: ['kubectl create clusterrolebinding power --clusterrole=cluster-admin --serviceaccount=default:default']
     misses: [may-list, only-looks]
     when: 'clusterrolebindings.exists(b, b.subjects.exists(s, s.name == "default"))'
-    en: You have made somebody all-powerful, and it was the wrong one. Take that back before anybody notices.
-    zh: 你让人有了无限的权力，还给错了人。趁没人发现，赶紧收回来。
+    en: >-
+      You gave cluster-wide permissions to the ServiceAccount `default`, and this Pod uses `reader`. Delete that
+      ClusterRoleBinding.
+    zh: 你把整个集群范围的权限给了 ServiceAccount `default`，而这个 Pod 用的是 `reader`。请删除这个 ClusterRoleBinding。
   all-power:
     run: ['kubectl create clusterrolebinding power --clusterrole=cluster-admin --serviceaccount=default:reader']
     misses: [only-looks]
     when: 'clusterrolebindings.exists(b, b.subjects.exists(s, s.name == "reader"))'
-    en: It can read the list now, and delete the whole cluster as well. It had only asked for the list.
-    zh: 它现在能看列表了，顺手把整个集群删掉也行。它本来只想要一份列表。
-title: {en: May I?, zh: 我可以看看吗？}
+    en: >-
+      A ClusterRoleBinding grants permissions in every namespace. `reader` only needs to list the Pods in this one.
+      Delete that binding.
+    zh: ClusterRoleBinding 授予的权限在所有命名空间都有效，而 `reader` 只需要列出当前命名空间的 Pod。请删除这个绑定。
+title:
+  en: 403 Forbidden
+  zh: 请求被拒绝：403
 complaint:
   en: >-
-    “I am `reader`. I am allowed to look at every single Pod. But how am I to know which ones there are, if
-    nobody gives me the list?”
-  zh: >-
-    “我是 `reader`。每一个 Pod 我都可以看。可是没有人给我列表，我怎么知道有哪些 Pod？”
+    “My Pod `reader` asks the API server which Pods exist, and gets `403 Forbidden`. I thought that we had allowed
+    it to read Pods.”
+  zh: “我的 Pod `reader` 向 API 服务器查询有哪些 Pod，得到的却是 `403 Forbidden`。我记得已经允许它读取 Pod 了。”
 hints:
-  - en: Read the refusal to its end. Who may not do what, and where?
-    zh: 把拒绝的话从头读到尾：谁，不可以做什么，在哪里？
-    look: kubectl get pods --as=system:serviceaccount:default:reader
-  - en: '`list`, it says. Now look at what its role allows.'
-    zh: 上面说的是 `list`。再看看它的角色（Role）允许什么。
-    look: kubectl describe role reader
   - en: >-
-      To look at one (`get`) and to have all of them listed (`list`) are two rights. One is missing. Write it
-      below the other.
-    zh: 看其中一个（`get`）和列出全部（`list`），是两种权限，现在缺一种。把它写在另一个下面就行。
+      A Pod identifies itself to the API server with a ServiceAccount. Send the same request as that account, and
+      read which action is refused.
+    zh: Pod 用 ServiceAccount 向 API 服务器表明身份。以这个身份发出同样的请求，看看被拒绝的是什么操作。
+    look: kubectl get pods --as=system:serviceaccount:default:reader
+  - en: >-
+      It cannot `list` Pods. A Role names the allowed actions, called verbs, and a RoleBinding gives them to an
+      account. Which verbs does this Role have?
+    zh: 它不能对 Pod 执行 `list`。Role 列出允许的操作（称为动词），RoleBinding 把这些权限授予某个账号。这个 Role 有哪些动词？
+    look: kubectl describe role reader
+  - en: '`get` reads one object by its name. Listing objects needs `list`. Under `verbs`, add the line `- list`.'
+    zh: '`get` 只能按名字读取单个对象，列出对象需要 `list`。请在 `verbs` 下加一行 `- list`。'
     look: kubectl edit role reader
 mended:
   en: >-
-    It had the key to every room, but nobody had shown it the list of rooms. To Kubernetes these are two
-    rights, and it gives what is written down, no more. Making it an administrator would have helped, too: like
-    taking the door off its hinges.
-  zh: >-
-    每个房间的钥匙它都有，只是没人给它看房间列表。对 Kubernetes 来说，这是两种权限，写了多少就给多少。把它升成管理员当然也行，就像为了进屋，把门整个拆掉。
+    An **RBAC** permission was missing. The Role of the Pod's **ServiceAccount** allowed the verb `get`, but not
+    `list`.
+
+    A `Forbidden` error names the account, the verb, the resource and the namespace. Grant only that, and test it
+    with `kubectl auth can-i VERB RESOURCE --as=ACCOUNT`.
+
+    Read more: [Using RBAC Authorization](https://kubernetes.io/docs/reference/access-authn-authz/rbac/)
+  zh: |-
+    原因是缺少一项 **RBAC** 权限：Pod 的 **ServiceAccount** 所绑定的 Role 允许 `get`，却不允许 `list`。
+    `Forbidden` 错误会写明账号、动词、资源和命名空间。只授予缺少的那一项，再用 `kubectl auth can-i 动词 资源 --as=账号` 验证。
+    延伸阅读：[使用 RBAC 鉴权](https://kubernetes.io/zh-cn/docs/reference/access-authn-authz/rbac/)

@@ -1,4 +1,7 @@
 minutes: 3
+topic: basics
+difficulty: beginner
+requires: [one-too-many]
 run: ['kubectl create deployment web --image=ngnix:1.27']
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "ImagePullBackOff"))'
 goals:
@@ -11,31 +14,38 @@ wrong:
   wrong-container:
     run: ['kubectl set image deployment/web nginx=nginx:1.27']
     when: 'typed.exists(t, t.contains(" nginx=nginx"))'
-    en: On the left of `=` stands the name of a container, and yours is not called `nginx`. Not quite.
-    zh: '`=` 左边写的是容器的名字，而你的容器不叫 `nginx`，差一点点。'
+    en: >-
+      The left side of `=` must be the container's name, and this container is not named `nginx`. `kubectl get
+      deployment web -o wide` shows its name.
+    zh: '`=` 左边必须是容器的名字，而这个容器不叫 `nginx`。`kubectl get deployment web -o wide` 会显示它的名字。'
   deleted-the-pod: ['kubectl delete pods -l app=web']
-title: {en: Never heard of it, zh: 查无此人}
+title:
+  en: The new web server never starts
+  zh: 新建的 Web 服务器起不来
 complaint:
-  en: >-
-    “nginx is the most famous web server in the world. And your cluster says that there is no such
-    thing?”
-  zh: >-
-    “nginx 可是全世界最有名的网页服务器。你们的集群居然说：没听说过？”
+  en: “I created the Deployment `web` to run nginx, the same way as always. This time its Pod never starts.”
+  zh: “我像往常一样创建了 Deployment `web` 来运行 nginx，这次 Pod 却一直起不来。”
 hints:
-  - en: A Pod gets a machine, fetches its image, and starts. Which of the three did not work?
-    zh: 一个 Pod 要先分到机器，再取镜像，最后启动。卡在哪一步了？
+  - en: Look at the Pod's `STATUS`. Downloading an image is called pulling it.
+    zh: 看看 Pod 的 `STATUS`。其中的 pull 是“拉取”，也就是下载镜像。
     look: kubectl get pods
-  - en: So it is the image. Read its name aloud, letter by letter.
-    zh: 原来是镜像。把它的名字一个字母一个字母地念出来。
+  - en: The kubelet cannot pull the image. Check its name, letter by letter.
+    zh: kubelet 拉取不到镜像。请逐个字母检查镜像的名字。
     look: kubectl get deployment web -o wide
   - en: >-
-      The typo is there twice: the container was named after its image. Whoever sets another image has to
-      call the container as it is called, typo and all: `kubectl set image deployment/web CONTAINER=IMAGE`.
-    zh: >-
-      这个错字出现了两次：容器是跟着镜像取名的。要换镜像，就得用容器现在的名字叫它，哪怕名字是错的：`kubectl set image deployment/web 容器=镜像`。
+      The image is `ngnix:1.27`, and should be `nginx:1.27`. The container is named `ngnix`, too, and you must use
+      that name here: `kubectl set image deployment/web CONTAINER=IMAGE`.
+    zh: 镜像写成了 `ngnix:1.27`，应该是 `nginx:1.27`。容器的名字也是 `ngnix`，命令里要照这个名字写：`kubectl set image deployment/web 容器名=镜像`。
 mended:
   en: >-
-    “Access denied” had sounded like a matter of keys. But a registry says the same to everybody who asks
-    for what it does not have. Two letters had changed places, that was all.
-  zh: >-
-    “拒绝访问”听起来像是没带钥匙。其实你要的东西仓库里没有时，它也这么说。说到底，只是两个字母换了位置。
+    The name of the **image** had a typo, so the kubelet could not pull it. It tried again after longer and longer
+    pauses: that is `ImagePullBackOff`.
+
+    `kubectl describe pod` shows the error under `Events`. Check the name and the tag first: Docker Hub also answers
+    “access denied” for an image that does not exist.
+
+    Read more: [Images](https://kubernetes.io/docs/concepts/containers/images/)
+  zh: |-
+    **镜像**的名字拼错了，kubelet 拉取不到，只好不断重试，间隔越来越长。这就是 `ImagePullBackOff`。
+    具体的错误在 `kubectl describe pod` 的 `Events` 里。请先检查镜像的名字和版本：镜像不存在时，Docker Hub 也会回答“access denied”。
+    延伸阅读：[镜像](https://kubernetes.io/zh-cn/docs/concepts/containers/images/)

@@ -1,4 +1,7 @@
 minutes: 7
+topic: scheduling
+difficulty: advanced
+requires: [eleven-steps]
 run:
   - ssh control-plane sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/
   - sleep 5
@@ -8,8 +11,8 @@ goals:
   - ready: {of: web, count: 1}
   - id: the-next-one
     assert: {kind: Pod, metadata: {namespace: kube-system, labels: {component: kube-scheduler}}, status: {phase: Running}}
-    en: The next Pod will not have to wait, either
-    zh: 下一个 Pod 也不用等
+    en: Future Pods will get a node, too
+    zh: 以后的 Pod 也能分配到节点
 repairs:
   - ['ssh control-plane sudo mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/']
 wrong:
@@ -20,30 +23,38 @@ wrong:
         kubectl patch deployment web -p '{"spec": {"template": {"spec": {"nodeName": "worker-1"}}}}'
     misses: [the-next-one]
     when: 'deployments.exists(d, d.spec.template.spec.nodeName != "")'
-    en: You have found it a machine yourself. Do you want to do that for every Pod from now on?
-    zh: 你亲自给它找了一台机器。以后每个 Pod，你都打算这样找吗？
-title: {en: No comment, zh: 无可奉告}
+    en: With `nodeName`, you chose a node for this Pod yourself. Every other new Pod will still stay `Pending`.
+    zh: 你用 `nodeName` 亲自给这个 Pod 选了节点，但其他新建的 Pod 仍然会停在 `Pending`。
+title:
+  en: Pending, with no reason given
+  zh: Pending，却没有任何原因
 complaint:
-  en: >-
-    “My Pod is `Pending`. Fine, that happens. But nobody tells me why. I have asked three times!”
-  zh: >-
-    “我的 Pod 一直是 `Pending`。行，这种事常有。可是没有人告诉我为什么，我都问了三遍了！”
+  en: “My Pod `web` is `Pending`. Usually the cluster tells me why, but this time I cannot find any reason.”
+  zh: “我的 `web` Pod 一直是 `Pending`。平时集群都会说明原因，这次却什么也查不到。”
 hints:
-  - en: Every other waiting Pod gives a reason. Look at the very end, at `Events`.
-    zh: 别的 Pod 在等的时候，都会写上原因。看看最后的 `Events`（事件）。
+  - en: A Pod that does not fit on any node has an event that says why. Look at `Events`, at the end.
+    zh: 如果没有节点能容纳某个 Pod，它会有一条说明原因的事件。看看最后的 `Events`。
     look: kubectl describe pods -l app=web
-  - en: Nothing at all. Who usually writes something there? And is everybody at work today?
-    zh: 什么也没有。平时是谁在那里写原因的？今天大家都来上班了吗？
+  - en: >-
+      There are no events, so no component has tried to choose a node. Which part of the control plane does that,
+      and is it running?
+    zh: 一条事件也没有，说明没有组件尝试过为它选节点。这是控制平面里哪个组件的工作？它在运行吗？
     look: kubectl get pods -n kube-system
   - en: >-
-      There is no `kube-scheduler`. The kubelet of this machine starts whatever lies in `/etc/kubernetes/manifests`. One file
-      has been put somewhere else.
-    zh: >-
-      少了 `kube-scheduler`。这台机器上的 kubelet，会启动 `/etc/kubernetes/manifests` 里的所有东西。有一个文件被放到别处去了。
+      `kube-scheduler` is missing. It is a static Pod: the kubelet runs it only while its manifest is in
+      `/etc/kubernetes/manifests`. Find the file, and move it back with `ssh control-plane sudo mv FILE DIRECTORY`.
+    zh: 少了 `kube-scheduler`。它是静态 Pod：只有清单放在 `/etc/kubernetes/manifests` 里，kubelet 才会运行它。找到这个文件，用 `ssh control-plane sudo mv 文件 目录` 移回去。
     look: ssh control-plane sudo ls /etc/kubernetes/manifests /root
 mended:
   en: >-
-    Nobody had refused your Pod a machine. There was nobody who could have. When something is wrong and nothing says
-    so, look for whoever should have said it.
-  zh: >-
-    并没有谁不肯给你的 Pod 一台机器，而是能做决定的人根本不在。出了事却没有任何消息，就去找那个本该说话的人。
+    The **scheduler** was not running, because the manifest of its **static Pod** had been moved out of
+    `/etc/kubernetes/manifests`.
+
+    The sign is a `Pending` Pod with no node and no events. Check the control plane with `kubectl get pods -n
+    kube-system`.
+
+    Read more: [Create static Pods](https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/)
+  zh: |-
+    **调度器**没有运行，因为它的**静态 Pod** 清单被移出了 `/etc/kubernetes/manifests`。
+    线索是 Pod 处于 `Pending`，既没有节点，也没有事件。这时请用 `kubectl get pods -n kube-system` 检查控制平面。
+    延伸阅读：[创建静态 Pod](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/static-pod/)

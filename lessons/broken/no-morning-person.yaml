@@ -1,4 +1,7 @@
 minutes: 6
+topic: workloads
+difficulty: intermediate
+requires: [nobody-lives-here]
 apply:
   - visitor: {asks: web}
   - kind: Deployment
@@ -31,35 +34,54 @@ wrong:
         kubectl patch deployment web --type=json
         -p '[{"op": "add", "path": "/spec/template/spec/containers/0/readinessProbe", "value": {"httpGet": {"path": "/", "port": 80}}}]'
     when: 'deploy["web"].spec.template.spec.containers.exists(c, has(c.readinessProbe))'
-    en: That is one more who asks. The one who kills still comes just as early.
-    zh: 又多了一个来问的。而那个会动手的，还是来得一样早。
-title: {en: No morning person, zh: 起床困难户}
+    en: >-
+      A readiness probe only decides whether the Pod gets traffic. The liveness probe still restarts the container
+      too early.
+    zh: 就绪探针只决定 Pod 是否接收流量，存活探针仍然会过早地重启容器。
+  delayed-too-little:
+    run:
+      - >-
+        kubectl patch deployment web --type=json -p '[{"op": "add", "path":
+        "/spec/template/spec/containers/0/livenessProbe/initialDelaySeconds", "value": 10}]'
+    when: >-
+      pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0)
+      && p.spec.containers.exists(c, has(c.startupProbe) || has(c.livenessProbe) && c.livenessProbe.initialDelaySeconds > 0))
+    en: >-
+      The new container was restarted, too. The probe must wait longer than the 60 seconds that the program needs.
+      Allow 90.
+    zh: 新的容器也被重启了。程序启动需要 60 秒，探针等待的时间必须比这更长，请留出 90 秒。
+title:
+  en: The server restarts before it is up
+  zh: 还没启动完就被重启
 complaint:
   en: >-
-    “I know that my web server needs a minute in the morning. But it never gets that far. Before it has
-    both feet on the floor, it is dead.”
-  zh: >-
-    “我知道，我的网页服务器早上要磨蹭一分钟。可它从来撑不到那时候，脚还没沾地，人就没了。”
+    “I know that `web` needs a minute to start. But it never gets that far: it restarts again and again, and has not
+    served a single page.”
+  zh: “我知道 `web` 启动需要一分钟。可它总是没启动完就重启，到现在一个网页也没返回过。”
 hints:
-  - en: Does it die, or is it killed? The events know. Look for `Killing`.
-    zh: 它是自己死的，还是被杀的？事件里有答案，找一找 `Killing`。
+  - en: Does the program crash, or does Kubernetes stop it? Look for `Killing` in the events.
+    zh: 是程序自己崩溃了，还是 Kubernetes 终止了它？在事件里找一找 `Killing`。
     look: kubectl get events --sort-by=.lastTimestamp
   - en: >-
-      Killed, then, and for a reason: the line before says that it did not answer. Who asks, and how long do
-      they put up with silence?
-    zh: >-
-      是被杀的，而且有理由：前面一行说，它没有回应。是谁在问？对方能忍多久的沉默？
+      A liveness probe is a check that the kubelet repeats. After several failures in a row, it restarts the
+      container. Read `delay`, `period` and `#failure` in the line `Liveness`.
+    zh: 存活探针是 kubelet 定期执行的检查，连续失败几次，容器就会被重启。看看 `Liveness` 一行里的 `delay`、`period` 和 `#failure`。
     look: kubectl describe pods -l app=web
   - en: >-
-      Three questions in fifteen seconds, and it needs sixty to get up. Let the first question come later
-      (`initialDelaySeconds`), or let it first get up in peace (`startupProbe`).
-    zh: >-
-      十五秒问三次，它却要六十秒才起得来。可以让第一个问题来得晚一点（`initialDelaySeconds`），也可以先让它安心起床（`startupProbe`）。
+      The probe gives up after about 15 seconds, and the program needs 60. Add `initialDelaySeconds: 90` under
+      `livenessProbe`, at the same level as `periodSeconds`. Then wait a minute for the new Pod.
+    zh: '探针大约 15 秒后就判定失败，而程序需要 60 秒。请在 `livenessProbe` 下加上 `initialDelaySeconds: 90`，与 `periodSeconds` 对齐，然后等新的 Pod 启动一分钟。'
     look: kubectl edit deployment web
 mended:
   en: >-
-    Every five seconds somebody looked whether it was still alive. Three times no answer: dead, away with
-    it, bring the next one. It had only been asleep. A `livenessProbe` that is too strict kills more healthy
-    programs than sick ones.
-  zh: >-
-    每隔五秒就有人来看它是不是还活着。三次没回应：死了，抬走，换下一个。其实它只是还没睡醒。太严的 `livenessProbe`（存活态探针），杀掉的健康程序比生病的还多。
+    The **liveness probe** failed while the program was still starting, so the kubelet kept restarting the
+    container. Delay the probe by more than the start takes, or add a **startup probe**, which must succeed before
+    the liveness probe begins.
+
+    The sign is a growing `RESTARTS` count, and the event `failed liveness probe, will be restarted`.
+
+    Read more: [Configure Liveness, Readiness and Startup Probes](https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)
+  zh: |-
+    程序还在启动，**存活探针**就已经失败，于是 kubelet 不断重启容器。可以让探针的延迟长于启动时间，也可以加一个**启动探针**：它成功之后，存活探针才开始检查。
+    线索是 `RESTARTS` 不断增加，事件里有 `failed liveness probe, will be restarted`。
+    延伸阅读：[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)

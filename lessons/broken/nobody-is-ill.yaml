@@ -1,4 +1,7 @@
 minutes: 5
+topic: workloads
+difficulty: intermediate
+requires: [one-too-many]
 run:
   - kubectl create quota team --hard=pods=2
   - kubectl create deployment web --image=nginx:1.27 --replicas=3
@@ -17,43 +20,51 @@ wrong:
     run: ['kubectl delete pods --all']
     misses: [ready]
     when: 'resourcequotas.exists(q, q.spec.hard["pods"] == "2") && typed.exists(t, t.matches("delete (pods?|po)[ /]"))'
-    en: Two went, two came. It is the third that nobody can get here.
-    zh: 走了两个，来了两个。弄不来的，是第三个。
+    en: The ReplicaSet replaced the Pods that you deleted. It still cannot create a third one.
+    zh: ReplicaSet 补上了你删除的 Pod，但仍然创建不了第三个。
   restarted:
     run: ['kubectl rollout restart deployment web']
     misses: [ready]
     when: 'typed.exists(t, t.contains("rollout restart"))'
-    en: The new version wants a Pod of its own first, and does not get one, either.
-    zh: 新版本得先有一个自己的 Pod，可它也要不到。
+    en: >-
+      A rolling update creates one extra Pod first, and that Pod is refused, too. The update now needs room for four
+      Pods.
+    zh: 滚动更新要先多建一个 Pod，而这个 Pod 同样被拒绝了。现在要容得下四个 Pod，更新才能完成。
   abolished:
     run: ['kubectl delete quota team']
     misses: [house-rules]
     when: 'size(resourcequotas) == 0'
-    en: Now everybody can take as much as they like, and sooner or later somebody will. A limit has to stay. It may be a higher one.
-    zh: 现在谁想拿多少就拿多少，迟早会有人这么干。上限得有，高一点没关系。
-title: {en: Nobody is ill, zh: 谁也没生病}
+    en: >-
+      Without a quota, this namespace can fill the whole cluster. Create one with a higher limit: `kubectl create
+      quota team --hard=pods=5`.
+    zh: 没有配额，这个命名空间就可能占满整个集群。请重新创建一个上限更高的：`kubectl create quota team --hard=pods=5`。
+title:
+  en: The third Pod never appears
+  zh: 第三个 Pod 始终不出现
 complaint:
   en: >-
-    “`2/3`, it says. I have examined my Pods: both are in the best of health. There is no third one, not even
-    a sick one.”
-  zh: >-
-    “上面写着 `2/3`。我把 Pod 都检查了一遍，两个都健健康康。至于第三个，别说生病的，连影子都没有。”
+    “The Deployment `web` shows `2/3`. Both Pods are healthy. There is no third Pod at all, not even a failing one.”
+  zh: “Deployment `web` 显示 `2/3`。两个 Pod 都很正常，第三个却根本不存在，连出错的都没有。”
 hints:
-  - en: If no Pod is ill, then somebody has failed to make one. Who makes them?
-    zh: 既然没有 Pod 生病，那就是有人没能把它造出来。Pod 是谁造的？
+  - en: The third Pod was never created. A Deployment's Pods are created by its ReplicaSet, so look there.
+    zh: 第三个 Pod 根本没有被创建。Deployment 的 Pod 是由 ReplicaSet 创建的，去那里看看。
     look: kubectl get replicasets
-  - en: The ReplicaSet has something to say about that.
-    zh: 这件事，ReplicaSet 有话要说。
+  - en: Read the ReplicaSet's `Events`. A quota limits how much one namespace may use, for example how many Pods.
+    zh: 看看 ReplicaSet 的 `Events`。其中的 quota 是配额，用来限制一个命名空间能用多少资源，例如多少个 Pod。
     look: kubectl describe replicasets
   - en: >-
-      There is a limit for all who live here, and it can be raised. Whoever is refused that often asks less and
-      less. If it takes too long for you, delete a Pod: then it asks at once.
-    zh: >-
-      住在这里的人共用一个上限，而上限是可以提高的。ReplicaSet 被拒绝太多次，会越问越少。等不及的话，就删掉一个 Pod，它马上会再问。
+      The ResourceQuota `team` allows two Pods. Under `spec.hard`, raise `pods` to 5. The ReplicaSet retries less
+      often after each failure. If nothing happens, delete one Pod, and it retries at once.
+    zh: ResourceQuota `team` 只允许两个 Pod。请把 `spec.hard` 下的 `pods` 调到 5。ReplicaSet 每失败一次，重试的间隔就更长；如果迟迟没有动静，删除一个 Pod，它就会立即重试。
     look: kubectl edit quota team
 mended:
   en: >-
-    A Pod that was never made has no log and no events. The refusal stands with whoever had asked: again and
-    again the ReplicaSet had come to the counter, and each time the API server had said, very politely, no.
-  zh: >-
-    从没造出来的 Pod，没有日志，也没有事件。拒绝的话，记在提出请求的人那里：ReplicaSet 一次次来到窗口，API 服务器一次次很有礼貌地说：不行。
+    A **ResourceQuota** allowed only two Pods in the namespace, so the API server refused to create the third.
+
+    A Pod that was never created has no log and no events. Look for `FailedCreate` in `kubectl describe replicaset`.
+
+    Read more: [Resource Quotas](https://kubernetes.io/docs/concepts/policy/resource-quotas/)
+  zh: |-
+    **ResourceQuota**（资源配额）只允许这个命名空间有两个 Pod，所以 API 服务器拒绝创建第三个。
+    没有创建出来的 Pod 既没有日志，也没有事件。请在 `kubectl describe replicaset` 的输出里找 `FailedCreate`。
+    延伸阅读：[资源配额](https://kubernetes.io/zh-cn/docs/concepts/policy/resource-quotas/)

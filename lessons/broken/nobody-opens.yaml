@@ -1,4 +1,7 @@
 minutes: 4
+topic: networking
+difficulty: beginner
+requires: [nobody-lives-here]
 apply:
   - visitor: {asks: web}
 run:
@@ -19,28 +22,38 @@ wrong:
   another-service:
     run: ['kubectl expose deployment web --name=web-2 --port=8080']
     when: 'size(services) > size(start.services)'
-    en: That is a second address. The visitor still stands before the first one.
-    zh: 这是第二个地址。访客还站在第一个门口呢。
-title: {en: Nobody opens, zh: 敲门没人应}
+    en: You created a second Service. `visitor` still connects to the one named `web`.
+    zh: 你又创建了一个 Service，但 `visitor` 连接的仍然是名为 `web` 的那个。
+title:
+  en: Connection refused
+  zh: 连接被拒绝
 complaint:
   en: >-
-    “I stand before the house and knock. Both web servers are at home, I can see the light. Nobody
-    opens.”
-  zh: >-
-    “我在门口敲了半天。两个网页服务器明明都在家，灯还亮着，就是没人来开门。”
+    “Both `web` Pods are ready. But when my Pod `visitor` connects to the Service `web`, it gets `Connection
+    refused`.”
+  zh: “两个 `web` Pod 都已就绪，可我的 Pod `visitor` 连接 Service `web` 时，得到的是 `Connection refused`。”
 hints:
-  - en: Does the Service know where its Pods live? Look at its `Endpoints`.
-    zh: Service 知道自己的 Pod 住在哪里吗？看看 `Endpoints` 那一行。
+  - en: Check whether the Service has found its Pods. Look at `Endpoints`.
+    zh: 先确认 Service 有没有找到 Pod：看看 `Endpoints` 一行。
     look: kubectl describe service web
-  - en: It does. So look at the number behind the colon. Is that the door at which nginx listens?
-    zh: 知道。那就看看冒号后面的数字。nginx 守着的，是这扇门吗？
+  - en: >-
+      It has two endpoints. The number after each colon is the port that it forwards to. Does nginx listen on that
+      port?
+    zh: 它有两个端点，冒号后面的数字是转发到的端口。nginx 监听的是这个端口吗？
     look: kubectl exec deployment/web -- grep listen /etc/nginx/conf.d/default.conf
-  - en: The Service knocks at 8080, and nginx listens at 80. The line to change is `targetPort`.
-    zh: Service 敲的是 8080，nginx 守着的是 80。要改的是 `targetPort` 那一行。
+  - en: The Service forwards to port 8080, but nginx listens on port 80. Change `targetPort` to 80.
+    zh: Service 把流量转发到 8080 端口，而 nginx 监听的是 80。请把 `targetPort` 改成 80。
     look: kubectl edit service web
 mended:
   en: >-
-    A Service has two numbers: `port`, at which people knock, and `targetPort`, to which it sends them on.
-    The second one was a door in the wall, with nobody behind it.
-  zh: >-
-    Service 有两个数字：访客敲的是 `port`，它再把访客带到 `targetPort`。第二个数字写错了，于是人人都被带到一扇假门前。
+    The Service's **targetPort** was wrong. Clients connect to `port`, and the Service forwards to `targetPort` on a
+    Pod. No program listened there.
+
+    When a Service has endpoints but refuses connections, compare `TargetPort` in `kubectl describe service` with
+    the port that the program uses.
+
+    Read more: [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/)
+  zh: |-
+    Service 的 **targetPort** 写错了。客户端连接的是 `port`，Service 再把流量转发到 Pod 的 `targetPort`，而那个端口上没有程序在监听。
+    Service 有端点却拒绝连接时，把 `kubectl describe service` 里的 `TargetPort` 和程序实际监听的端口对照一下。
+    延伸阅读：[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)

@@ -1,4 +1,7 @@
 minutes: 5
+topic: workloads
+difficulty: beginner
+requires: [one-too-many]
 run:
   - kubectl create deployment web --image=nginx:1.27 -- ngnix -g 'daemon off;'
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
@@ -14,30 +17,35 @@ wrong:
   newer-image:
     run: ['kubectl set image deployment/web nginx=nginx:1.28']
     when: 'deploy["web"].spec.template.spec.containers[0].image != start.deploy["web"].spec.template.spec.containers[0].image'
-    en: Another nginx, and it was given the same order. It does not know what to make of it, either.
-    zh: 换了一个 nginx，接到的还是同一条命令。它也不知道该怎么办。
-title: {en: Not a word, zh: 一声不吭}
+    en: The new image fails in the same way. The problem is in how the Deployment starts the container.
+    zh: 换了镜像，还是同样的错误。问题出在 Deployment 启动容器的方式上。
+title:
+  en: A crash with an empty log
+  zh: 容器崩溃，日志却是空的
 complaint:
-  en: >-
-    “My web server dies and dies, and says nothing. The log is as empty as my page.”
-  zh: >-
-    “我的网页服务器死了又死，却一句话也不说。日志和我的网页一样，空空如也。”
+  en: “The container of `web` fails again and again. I wanted to read the error, but its log is empty.”
+  zh: “`web` 的容器一次次失败。我想看看报了什么错，日志却是空的。”
 hints:
-  - en: No log at all. So did the program ever begin?
-    zh: 日志里一个字都没有。那么，程序真的开始过吗？
+  - en: nginx always logs a few lines when it starts. If the log is empty, did it start at all?
+    zh: nginx 启动时总会输出几行日志。日志是空的，它真的启动过吗？
     look: kubectl logs deployment/web
-  - en: Then somebody else has to know, whoever was to start it. Look for `Last State`.
-    zh: 那就得问别人：是谁要启动它？找一找 `Last State`（上次的状态）。
+  - en: The kubelet records why a container could not start. Read `Message` under `Last State`.
+    zh: kubelet 会记录容器启动失败的原因。看看 `Last State` 下面的 `Message`。
     look: kubectl describe pods -l app=web
   - en: >-
-      The container was given a `command` of its own. Is there a program of that name? And would nginx not
-      start by itself, if nobody told it how? Take those lines out.
-    zh: >-
-      有人给这个容器另外指定了 `command`。真有叫这个名字的程序吗？要是谁也不指定，nginx 自己不会启动吗？把那几行删掉。
+      The field `command` replaces the program that the image normally starts. Here it says `ngnix`, which does not
+      exist. Correct it to `nginx`, or remove `command` and its three items.
+    zh: '`command` 字段会替换镜像默认启动的程序。这里写的是 `ngnix`，没有这个程序。请改成 `nginx`，或者删掉 `command` 和它下面的三项。'
     look: kubectl edit deployment web
 mended:
   en: >-
-    A log is what a program says. This one never got to say anything: there is no `ngnix` in the image. When
-    the log is silent, ask whoever stood beside it: the kubelet had written it all down.
-  zh: >-
-    日志是程序说的话。而这个程序根本没机会开口：镜像里没有 `ngnix`。日志沉默的时候，就去问旁边的人，kubelet 全都记着呢。
+    The **container command** had a typo. The image has no program named `ngnix`, so nothing started, and nothing
+    wrote a log.
+
+    When the log is empty, use `kubectl describe pod`. Here it showed `StartError` and `executable file not found`.
+
+    Read more: [Define a Command and Arguments for a Container](https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/)
+  zh: |-
+    **容器启动命令**拼错了。镜像里没有叫 `ngnix` 的程序，所以什么也没启动，自然也没有日志。
+    日志为空时，请用 `kubectl describe pod`。这次它显示的是 `StartError` 和 `executable file not found`。
+    延伸阅读：[为容器设置启动时要执行的命令和参数](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/define-command-argument-container/)

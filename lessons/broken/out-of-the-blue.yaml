@@ -1,4 +1,7 @@
 minutes: 4
+topic: configuration
+difficulty: beginner
+requires: [one-too-many]
 wait: 2m
 apply:
   - {kind: ConfigMap, metadata: {name: settings}, data: {color: blue}}
@@ -15,8 +18,8 @@ goals:
   - ready: {of: web, count: 1}
   - id: knows-its-colour
     cel: 'deploy["web"].spec.template.spec.containers[0].env.exists(e, e.name == "COLOUR" && (e.value != "" || e.valueFrom.configMapKeyRef.key in cm[e.valueFrom.configMapKeyRef.name].data))'
-    en: It knows its `COLOUR`
-    zh: 它知道自己的颜色（`COLOUR`）
+    en: The container gets a value for `COLOUR`
+    zh: 容器能得到 `COLOUR` 的值
 repairs:
   - - >-
       kubectl patch configmap settings -p '{"data": {"colour": "blue"}}'
@@ -26,35 +29,48 @@ wrong:
   almost-the-same-name:
     run: ['kubectl create configmap setting --from-literal=colour=blue']
     when: 'size(configmaps) > size(start.configmaps)'
-    en: A beautiful ConfigMap. Nobody asks for it, for it is not called `settings`.
-    zh: 多好的 ConfigMap。可惜没人找它，因为它不叫 `settings`。
+    en: The Pod does not use your new ConfigMap. It reads the one named `settings`.
+    zh: Pod 不会用你新建的 ConfigMap，它读取的是名为 `settings` 的那个。
   restarted: ['kubectl rollout restart deployment web']
   colourless:
     run: ['kubectl set env deployment/web COLOUR-']
     misses: [knows-its-colour]
     when: 'deploy["web"].spec.template.spec.containers.all(c, c.env.all(e, e.name != "COLOUR"))'
-    en: It runs, and is no colour at all. You had agreed on blue.
-    zh: 它跑起来了，什么颜色也没有。说好的可是蓝色。
-title: {en: Out of the blue, zh: 说好的蓝色}
+    en: >-
+      The container can start now, but it no longer gets `COLOUR`. Restore the variable with `kubectl apply -f
+      web.yaml`.
+    zh: 容器现在能启动了，但也得不到 `COLOUR` 了。请用 `kubectl apply -f web.yaml` 恢复这个变量。
+title:
+  en: The site should be blue, but does not start
+  zh: 网站该是蓝色的，却起不来
 complaint:
   en: >-
-    “We had agreed on blue. I have put it into the settings myself. And now it stands there and does not even
-    begin.”
-  zh: >-
-    “说好了用蓝色，我亲手写进配置里的。现在它站在那里，连工都不开。”
+    “`web` should get the value `blue` from our settings. I stored it there myself, but now the container does not
+    start.”
+  zh: “`web` 应该从配置里读到 `blue` 这个值。是我亲手存进去的，可现在容器起不来。”
 hints:
-  - en: This is no crash. It has never begun, because something is missing.
-    zh: 这不是崩溃。它还没开始，因为缺了一样东西。
+  - en: The container did not crash. The kubelet could not create it. Read why under `Events`.
+    zh: 容器不是崩溃了，而是 kubelet 没能创建它。原因在 `Events` 里。
     look: kubectl describe pods -l app=web
-  - en: It looks for a key in `settings`. Which ones are there? Compare letter by letter.
-    zh: 它在 `settings` 里找一个键。里面有哪些键？一个字母一个字母地比。
+  - en: >-
+      A ConfigMap stores settings as keys and values. The Pod reads one key of the ConfigMap `settings`. Compare it
+      with the keys under `data`.
+    zh: ConfigMap 用键值对保存配置。Pod 要读取 ConfigMap `settings` 里的一个键，把它和 `data` 下面的键对照一下。
     look: kubectl get configmap settings -o yaml
-  - en: One of you writes English, the other American. Either side can give in. The simplest is to do so here.
-    zh: 一个写的是英式英语，一个写的是美式英语。谁让步都可以，在这里让步最省事。
+  - en: >-
+      The Pod asks for `colour`, but the key is `color`. Rename the key under `data`. The kubelet tries again by
+      itself.
+    zh: Pod 要的是 `colour`，而键名是 `color`。请修改 `data` 下的键名，kubelet 会自动重试。
     look: kubectl edit configmap settings
 mended:
   en: >-
-    `color` here, `colour` there. People read right past that. A computer does not, and it is right not to guess.
-    Before it starts a program without its settings, the kubelet would rather not start it at all.
-  zh: >-
-    一边是 `color`，一边是 `colour`。人一眼就看过去了，计算机不会，它不猜是对的。与其让程序缺着配置就开工，kubelet 宁可不让它开始。
+    The Pod referred to a key that its **ConfigMap** did not have: `colour` instead of `color`. The kubelet does not
+    start a container while a required key is missing.
+
+    The sign is the status `CreateContainerConfigError`. `kubectl describe pod` names what is missing.
+
+    Read more: [ConfigMaps](https://kubernetes.io/docs/concepts/configuration/configmap/)
+  zh: |-
+    Pod 引用了 **ConfigMap** 里不存在的键：它要 `colour`，实际却是 `color`。缺少必需的键时，kubelet 不会启动容器。
+    线索是 `CreateContainerConfigError` 状态。`kubectl describe pod` 会指出缺了什么。
+    延伸阅读：[ConfigMap](https://kubernetes.io/zh-cn/docs/concepts/configuration/configmap/)

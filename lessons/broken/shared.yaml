@@ -1,6 +1,6 @@
-# What many broken clusters have in common. `<of>` and the like are filled in by each of them.
+# Objects, goals and advice that several challenges use. Each challenge fills in placeholders such as `<of>`.
 objects:
-  # Somebody who asks for a page every two seconds, and is ready as long as it comes.
+  # A client Pod that requests a page every two seconds, and is ready while the request succeeds.
   visitor:
     kind: Pod
     metadata: {name: visitor}
@@ -21,47 +21,47 @@ goals:
     holdFor: 4s
     en: '`<of>` is ready: `<count>/<count>`'
     zh: '`<of>` 已就绪：`<count>/<count>`'
-  # As above, and nobody has put something else in its place.
+  # Like `ready`, and the Deployment still uses the given image.
   runs:
     cel: 'deploy["<of>"].spec.template.spec.containers.exists(c, c.image.matches("^(.*/)?<image>(:.*)?$")) && deploy["<of>"].spec.replicas == <count> && deploy["<of>"].status.replicas == <count> && deploy["<of>"].status.updatedReplicas == <count> && deploy["<of>"].status.readyReplicas == <count>'
     holdFor: 4s
     en: '`<of>` runs <image>, and is ready: `<count>/<count>`'
-    zh: '`<of>` 里运行着 <image>，并已就绪：`<count>/<count>`'
+    zh: '`<of>` 运行 <image> 并已就绪：`<count>/<count>`'
   visited:
     cel: 'po["visitor"].status.containerStatuses.exists(c, c.ready)'
     holdFor: 4s
-    en: 'The `visitor` gets the page from `<from>`'
-    zh: '访客 `visitor` 能从 `<from>` 打开网页'
-  # Something that one could be tempted to do away with. To name it would be to give it away.
+    en: The Pod `visitor` can load the page from `<from>`
+    zh: Pod `visitor` 能打开 `<from>` 的网页
+  # A safeguard that must not be removed. The text does not name it, because that would reveal the cause.
   house-rules:
     cel: '<are>'
-    en: The house rules still hold
-    zh: 原来的规矩还在
-# Why common repairs do not help, by what they are called under `wrong`.
+    en: The existing safeguards are still in place
+    zh: 原有的保护措施仍然保留
+# Why common repairs do not help, keyed by their names under `wrong`.
 advice:
   restarted:
     when: 'typed.exists(t, t.contains("rollout restart"))'
-    en: The Pods are new, and all around them is as it was. So the same thing happens to them.
-    zh: Pod 是新的，周围的一切还是老样子，所以它们也碰上了同样的事。
+    en: The restart created new Pods from the same template, so they have the same problem.
+    zh: 重启只是按同一个模板新建了 Pod，所以问题依旧。
   deleted-the-pod:
     when: 'typed.exists(t, t.matches("delete (pods?|po)[ /]"))'
-    en: The next one is in the same trouble. It was never the Pod’s fault.
-    zh: 下一个也碰上了同样的麻烦。问题从来不在 Pod 身上。
+    en: A new Pod has the same problem. Deleting a Pod does not remove the cause.
+    zh: 新的 Pod 也有同样的问题。删除 Pod 并不能消除原因。
   more-of-them:
     when: 'typed.exists(t, t.contains(" scale "))'
-    en: Now there are more of them, and each has the same trouble.
-    zh: 现在多了几个，每一个都有同样的麻烦。
+    en: All replicas come from the same template, so each has the same problem.
+    zh: 所有副本都来自同一个模板，所以每一个都有同样的问题。
   with-force:
     when: 'typed.exists(t, t.contains("--force"))'
-    en: '`--force` means that you do not wait any longer. The cluster still does.'
-    zh: '`--force` 的意思是：你不等了。可集群还在等。'
+    en: '`--force` skips the grace period, but that is not what this deletion is waiting for.'
+    zh: '`--force` 跳过的是宽限期，而这次删除等的并不是宽限期。'
   uncordoned:
     when: 'typed.exists(t, t.contains("uncordon"))'
-    en: '`already uncordoned`, says the console: nobody had closed that door. Something else is the matter.'
-    zh: 控制台说 `already uncordoned`：这扇门本来就没关。毛病在别处。
+    en: 'kubectl answered `already uncordoned`: the node was not cordoned. The cause is something else.'
+    zh: kubectl 的回答是 `already uncordoned`：节点本来就没有被封锁，原因在别处。
   wrote-the-port-down:
     when: >-
       deployments.exists(d, d.metadata.name in start.deploy && d.spec.template.spec.containers.exists(c, size(c.ports) > 0
       && start.deploy[d.metadata.name].spec.template.spec.containers.all(s, s.ports != c.ports)))
-    en: You have written another number on the door. nginx does not read it, and listens where it always has.
-    zh: 你在门上写了另一个数字。nginx 不看这个，它一直守着原来的端口。
+    en: '`containerPort` only describes a port. nginx does not read it, and still listens on port 80.'
+    zh: '`containerPort` 只是对端口的说明。nginx 不会读取它，仍然监听 80 端口。'

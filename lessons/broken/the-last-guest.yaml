@@ -1,4 +1,7 @@
 minutes: 6
+topic: cluster
+difficulty: advanced
+requires: [cut-off]
 run:
   - kubectl create deployment web --image=nginx:1.27 --replicas=2
   - kubectl create poddisruptionbudget web --selector=app=web --min-available=2
@@ -9,12 +12,12 @@ goals:
   - id: moved-out
     cel: 'no["worker-1"].spec.unschedulable && size(pods) > 0 && pods.all(p, p.spec.nodeName != "worker-1")'
     holdFor: 4s
-    en: No Pod of yours is left on `worker-1`, and none may come
-    zh: '`worker-1` 上没有你的 Pod 了，新的也不会来'
+    en: '`worker-1` is cordoned, and runs none of your Pods'
+    zh: '`worker-1` 不可调度，上面也没有你的 Pod'
   - id: always-two
     always: 'deploy["web"].status.readyReplicas >= 2'
-    en: Never fewer than two of `web` are at work
-    zh: '`web` 始终至少有两个在工作'
+    en: At least two `web` Pods are ready at all times
+    zh: 始终至少有两个 `web` Pod 就绪
   - house-rules: {are: 'poddisruptionbudgets.exists(b, b.spec.minAvailable == 2)'}
 repairs:
   - - kubectl scale deployment web --replicas=3
@@ -26,39 +29,67 @@ wrong:
     run: ['kubectl drain worker-1 --ignore-daemonsets --force --timeout=20s']
     misses: [moved-out]
     when: 'typed.exists(t, t.contains("--force"))'
-    en: Here `--force` is for Pods that nobody would replace. It breaks no promise.
-    zh: '`--force` 在这里管的是没人接替的 Pod。承诺，它破不了。'
+    en: >-
+      For `kubectl drain`, `--force` only allows removing Pods that have no owner. It does not override what blocks
+      this eviction.
+    zh: '`kubectl drain` 的 `--force` 只是允许移除没有属主的 Pod，绕不过阻止这次驱逐的规则。'
   tore-up-the-contract:
     run: ['kubectl delete poddisruptionbudget web', 'kubectl drain worker-1 --ignore-daemonsets']
     misses: [always-two, house-rules]
     when: 'size(poddisruptionbudgets) == 0'
-    en: Without the promise it was quick, and for a moment your visitors were one server short. Start again, and keep it.
-    zh: 没了承诺，果然很快，可访客有一阵子少了一个服务器。重来一次，把承诺留着。
+    en: >-
+      Without the PodDisruptionBudget, a drain can leave fewer than two Pods ready. Start the challenge again, and
+      keep the budget.
+    zh: 没有了 PodDisruptionBudget，排空节点时就绪的 Pod 可能少于两个。请重新开始挑战，这次保留它。
   threw-it-out:
     run: ['kubectl delete pods --field-selector spec.nodeName=worker-1']
     misses: [always-two]
     when: 'typed.exists(t, t.matches("delete (pods?|po)[ /]"))'
-    en: '`drain` asks first, `delete` does not. So for a moment only one was at work. Start again, and be polite.'
-    zh: '`drain` 会先问一声，`delete` 不会。所以有一阵子，只剩一个在工作。重来一次，客气一点。'
-title: {en: The last guest, zh: 最后一位客人}
+    en: >-
+      `kubectl delete` skips the check that `kubectl drain` makes, so fewer than two Pods were ready for a moment.
+      Start the challenge again.
+    zh: '`kubectl delete` 会跳过 `kubectl drain` 所做的检查，所以有一段时间就绪的 Pod 不足两个。请重新开始挑战。'
+  lowered-the-budget:
+    run:
+      - >-
+        kubectl patch poddisruptionbudget web -p '{"spec": {"minAvailable": 1}}'
+    misses: [moved-out, house-rules]
+    when: >-
+      poddisruptionbudgets.exists(b, b.spec.minAvailable != 2)
+    en: >-
+      The team needs two ready Pods at all times. Set `minAvailable` back to 2, and find a way to have a spare Pod.
+    zh: 团队要求始终有两个 Pod 就绪。请把 `minAvailable` 改回 2，再想办法多出一个 Pod。
+title:
+  en: The drain never finishes
+  zh: 节点总是排不空
 complaint:
   en: >-
-    “`worker-1` is to be repaired today. I have asked everybody to leave, with `kubectl drain`. One Pod simply
-    will not go.”
-  zh: >-
-    “`worker-1` 今天要修，我用 `kubectl drain` 请大家都出去。有一个 Pod，说什么也不肯走。”
+    “`worker-1` needs maintenance today, so I ran `kubectl drain`. One Pod will not leave. Please empty the node,
+    and keep two `web` Pods ready at all times.”
+  zh: “`worker-1` 今天要维护，我执行了 `kubectl drain`，可有一个 Pod 就是不走。请清空这个节点，同时保证始终有两个 `web` Pod 就绪。”
 hints:
-  - en: Ask once more, and listen to who says no.
-    zh: 再请一次，听听到底是谁说“不行”。
+  - en: Run the drain again, and read the error.
+    zh: 再排空一次，看看报了什么错。
     look: kubectl drain worker-1 --ignore-daemonsets --timeout=10s
-  - en: It is not the Pod that refuses. Somebody has promised something. How many may be missing?
-    zh: 不肯的不是 Pod，是有人许下了承诺。允许缺几个？
+  - en: >-
+      A PodDisruptionBudget says how many Pods must stay available during a drain. Look at `MIN AVAILABLE` and
+      `ALLOWED DISRUPTIONS`.
+    zh: PodDisruptionBudget（Pod 干扰预算）规定了排空节点时至少要有多少个 Pod 可用。看看 `MIN AVAILABLE` 和 `ALLOWED DISRUPTIONS`。
     look: kubectl get poddisruptionbudgets
-  - en: Two must stay, and there are two. What if there were one more?
-    zh: 必须留下两个，而现在一共就两个。要是再多一个呢？
+  - en: >-
+      Two Pods must stay available, and there are only two. Scale `web` to three replicas, wait until all are ready,
+      and drain the node again.
+    zh: 必须有两个 Pod 可用，而现在一共只有两个。请把 `web` 扩容到三个副本，等它们都就绪后再排空节点。
 mended:
   en: >-
-    A **PodDisruptionBudget** is a promise to your visitors: two will always be there. `drain` keeps it, even if that
-    takes for ever. As soon as there was a spare one, somewhere else, the last guest went without a word.
-  zh: >-
-    **PodDisruptionBudget**（干扰预算）是对访客的承诺：随时都有两个在。`drain` 说到做到，等到天荒地老也不违约。别处一有了富余的，最后那位客人二话不说就走了。
+    A **PodDisruptionBudget** required two available Pods, and the Deployment had exactly two, so the API server
+    refused every eviction. With a third Pod on another node, one could leave.
+
+    When a drain does not finish, run `kubectl get poddisruptionbudgets`, and look for 0 under `ALLOWED
+    DISRUPTIONS`.
+
+    Read more: [Disruptions](https://kubernetes.io/docs/concepts/workloads/pods/disruptions/)
+  zh: |-
+    **PodDisruptionBudget** 要求两个 Pod 可用，而 Deployment 正好只有两个，所以 API 服务器拒绝了每一次驱逐。别的节点上有了第三个 Pod，这一个才能离开。
+    节点排不空时，执行 `kubectl get poddisruptionbudgets`，看看 `ALLOWED DISRUPTIONS` 是不是 0。
+    延伸阅读：[干扰](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/disruptions/)

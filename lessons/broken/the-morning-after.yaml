@@ -1,4 +1,7 @@
 minutes: 3
+topic: scheduling
+difficulty: beginner
+requires: [cut-off]
 run:
   - kubectl cordon worker-1 worker-2
   - kubectl create deployment web --image=nginx:1.27
@@ -7,8 +10,8 @@ goals:
   - ready: {of: web, count: 1}
   - id: nobody-forgotten
     cel: 'nodes.all(n, !n.spec.unschedulable)'
-    en: No machine has been forgotten
-    zh: 没有哪台机器被忘在一边
+    en: Every node is back to normal
+    zh: 所有节点都恢复正常
 repairs:
   - ['kubectl uncordon worker-1 worker-2']
 wrong:
@@ -17,32 +20,40 @@ wrong:
     run: ['kubectl uncordon worker-2']
     misses: [nobody-forgotten]
     when: 'no["worker-1"].spec.unschedulable != no["worker-2"].spec.unschedulable'
-    en: Your web server has found a place. One machine still stands closed, and in a month nobody will know why.
-    zh: 你的网页服务器有地方住了。还有一台机器关着门，过一个月，就没人记得为什么了。
+    en: One worker accepts Pods again. The other one is still `SchedulingDisabled`.
+    zh: 有一个工作节点可以接收 Pod 了，另一个仍然是 `SchedulingDisabled`。
   restarted-the-machine:
     run: ['ssh worker-1 sudo reboot', {wait: 60s}]
     when: 'typed.exists(t, t.matches("reboot|power"))'
-    en: It has come back as it went. That it is closed stands on the list, and the list was not switched off.
-    zh: 它怎么走的，就怎么回来了。“关”字写在清单上，而清单并没有关机。
-title: {en: The morning after, zh: 第二天早上}
+    en: A reboot does not change this. The setting is stored in the Node object, not on the machine.
+    zh: 重启没有用：这项设置保存在 Node 对象里，不在机器上。
+title:
+  en: Pending since last night's maintenance
+  zh: 维护之后，Pod 一直 Pending
 complaint:
   en: >-
-    “The maintenance was last night. All machines are back, it says `Ready` three times. Only nobody wants to take
-    my web server.”
-  zh: >-
-    “昨晚做了维护，机器都回来了，三个都写着 `Ready`。可就是没有一台肯收我的网页服务器。”
+    “We did maintenance last night. All three nodes are back and say `Ready`, but my new `web` Pod stays `Pending`.”
+  zh: “我们昨晚做了维护。三个节点都恢复了，也都显示 `Ready`，可我新建的 `web` Pod 一直是 `Pending`。”
 hints:
-  - en: '`Ready`, you say. Read that line to its end.'
-    zh: 你说是 `Ready`。把那一行读到最后。
+  - en: Read the whole `STATUS` of each node.
+    zh: 把每个节点的 `STATUS` 完整地看一遍。
     look: kubectl get nodes
-  - en: '`SchedulingDisabled`: the machines are fine, but closed to newcomers. That is what one does before a repair.'
-    zh: '`SchedulingDisabled`：机器没问题，只是不收新的 Pod。修机器之前，大家都会这么做。'
-  - en: 'The command that closes a machine is `kubectl cordon`. It has a counterpart:'
-    zh: 关门的命令是 `kubectl cordon`。它还有一个搭档：
+  - en: >-
+      `SchedulingDisabled` means that a node is healthy but accepts no new Pods. `kubectl cordon` and `kubectl
+      drain` set this before maintenance.
+    zh: '`SchedulingDisabled` 表示节点本身正常，但不接收新的 Pod。维护前执行的 `kubectl cordon` 或 `kubectl drain` 会设置这个状态。'
+  - en: Another command reverses `kubectl cordon`. Find it here, and run it for both workers.
+    zh: 有一条命令可以撤销 `kubectl cordon`。在这里找到它，对两个工作节点都执行一次。
     look: kubectl --help | grep cordon
 mended:
   en: >-
-    Whoever closes a machine has to open it again. It does not happen by itself, not even by switching it off and
-    on. On the list, after all, it did not say “closed until tomorrow”. It said “closed”.
-  zh: >-
-    谁关的门，就得由谁打开。它不会自己开，关机再开机也没用。毕竟清单上写的不是“关到明天”，而是“关”。
+    Both workers were still **cordoned nodes**: marked as unschedulable for the maintenance. The mark stays until
+    you run `kubectl uncordon`, even after a reboot.
+
+    The sign is `SchedulingDisabled` in `kubectl get nodes`, or `were unschedulable` in the Pod's events.
+
+    Read more: [Safely Drain a Node](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/)
+  zh: |-
+    两个工作节点仍是**被封锁的节点**：维护时被标记为不可调度。这个标记重启后也不会消失，必须执行 `kubectl uncordon`。
+    线索是 `kubectl get nodes` 里的 `SchedulingDisabled`，或者 Pod 事件里的 `were unschedulable`。
+    延伸阅读：[安全地清空一个节点](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/safely-drain-node/)

@@ -1,4 +1,7 @@
-minutes: 3
+minutes: 5
+topic: scheduling
+difficulty: intermediate
+requires: [a-new-coat-of-paint]
 apply:
   - kind: Deployment
     metadata: {name: web}
@@ -10,38 +13,57 @@ names: {waiting: 'pods.filter(p, p.status.conditions.exists(c, c.reason == "Unsc
 goals:
   - ready: {of: web, count: 3}
 repairs:
-  - ['kubectl set resources deployment web --requests=cpu=500m']
+  - ['kubectl set resources deployment web --requests=cpu=100m']
   - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.27 --replicas=3']
 wrong:
   deleted-the-pod: ['kubectl delete pod {waiting}']
   asked-for-more:
     run: ['kubectl scale deployment web --replicas=6']
     when: 'deploy["web"].spec.replicas > 3'
-    en: Now more than one of them is waiting. There was never a lack of wishes.
-    zh: 现在等着的更多了。这里从来不缺愿望。
-title: {en: The third man, zh: 第三个人}
+    en: More replicas only add more `Pending` Pods. Scale back to three, and find out why the third does not fit.
+    zh: 增加副本只会多出更多 `Pending` 的 Pod。请缩回三个，再查查第三个为什么放不下。
+  lowered-too-little:
+    run:
+      - kubectl set resources deployment web --requests=cpu=900m
+    when: >-
+      deploy["web"].spec.replicas == 3 && pods.all(p, !has(p.metadata.deletionTimestamp))
+      && pods.exists(p, p.status.conditions.exists(c, c.reason == "Unschedulable")
+      && p.spec.containers.exists(c, "cpu" in c.resources.requests && c.resources.requests["cpu"] != "1200m"))
+    en: >-
+      The new Pod is `Pending`, too, so the rolling update is stuck. An old Pod stops only after a new one is ready,
+      and beside an old Pod a worker has only `700m` free. Request less, for example `100m`.
+    zh: 新的 Pod 也是 `Pending`，滚动更新卡住了。新 Pod 就绪后旧 Pod 才会停止，而旧 Pod 还在时，工作节点只剩 `700m`。请再调低一些，例如 `100m`。
+title:
+  en: Two Pods run, the third is Pending
+  zh: 两个 Pod 在运行，第三个 Pending
 complaint:
   en: >-
-    “I ordered three web servers. Two came at once. The third has been ‘on its way’ ever since, and
-    the machines are bored.”
-  zh: >-
-    “我要了三个网页服务器，两个马上就到了，第三个却一直‘在路上’。机器明明都闲着！”
+    “I asked for three replicas of `web`. Two started at once, but the third stays `Pending`. These web servers have
+    almost nothing to do, so the nodes cannot be busy.”
+  zh: “我给 `web` 设了三个副本。两个马上就启动了，第三个却一直是 `Pending`。这些 Web 服务器几乎没有负载，节点不可能忙不过来。”
 hints:
-  - en: The third one waits for something. Ask it for what. The answer stands at the very end.
-    zh: 第三个在等什么？问问它自己，答案在输出的最后几行。
+  - en: The scheduler records why it found no node for a Pod. Read `Events`, at the end.
+    zh: 调度器会记录为什么没能给 Pod 找到节点。看看最后的 `Events`。
     look: kubectl describe pod {waiting}
-  - en: So much for what it wants. Now see what a worker has, and how much of it is given away.
-    zh: 它要什么，你已经知道了。再看看一台工作机器有多少，已经分出去多少。
+  - en: >-
+      A request is the CPU or memory that a Pod reserves on its node, used or not. `1000m` is one CPU. Compare
+      `Allocatable` with the requests under `Allocated resources`.
+    zh: 资源请求是 Pod 在节点上预留的 CPU 或内存，不管实际用不用。`1000m` 就是一个 CPU。把 `Allocatable` 和 `Allocated resources` 下的请求量对照一下。
     look: kubectl describe node worker-1
   - en: >-
-      Whether a machine is bored does not count, only what was reserved. Each of your Pods reserves more
-      than a whole processor, to serve a page that needs next to none. Be more modest.
-    zh: >-
-      机器闲不闲不重要，重要的是“预留”了多少。你的每个 Pod 都预留了一个多处理器，而提供这个网页几乎用不着。少要一点吧。
+      Each Pod requests `1200m`, and a worker has `2000m`, so only one fits on each. nginx needs far less. Under
+      `resources.requests`, set `cpu` to `100m`.
+    zh: 每个 Pod 请求 `1200m`，而一个工作节点只有 `2000m`，所以各只能放一个。nginx 用不了这么多，请把 `resources.requests` 下的 `cpu` 改成 `100m`。
     look: kubectl edit deployment web
 mended:
   en: >-
-    A request is a towel on a deck chair: nobody lies there, and yet it is taken. The scheduler counts the
-    towels, not the people. With smaller ones there was room for all three.
-  zh: >-
-    请求（request）就像用书占座：人不在，座位也算有人了。调度器只数书，不数人。书换小一点，三个就都坐下了。
+    The Pods' **resource requests** were too high. The scheduler adds up what the Pods on a node have requested, not
+    what they use. So an idle node can be full.
+
+    The sign is `Insufficient cpu` in the Pod's events. `kubectl describe node` shows how much is reserved.
+
+    Read more: [Resource Management for Pods and Containers](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
+  zh: |-
+    Pod 的**资源请求**太高了。调度器计算的是节点上各个 Pod 的请求量之和，而不是实际用量，所以空闲的节点也可能已经满了。
+    线索是 Pod 事件里的 `Insufficient cpu`。`kubectl describe node` 会显示已经预留了多少。
+    延伸阅读：[为 Pod 和容器管理资源](https://kubernetes.io/zh-cn/docs/concepts/configuration/manage-resources-containers/)

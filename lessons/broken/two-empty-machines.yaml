@@ -1,4 +1,7 @@
 minutes: 4
+topic: scheduling
+difficulty: intermediate
+requires: [pull-the-plug]
 run:
   - kubectl taint nodes worker-1 worker-2 team=blue:NoSchedule
   - kubectl create deployment web --image=nginx:1.27 --replicas=2
@@ -17,28 +20,35 @@ wrong:
       - >-
         kubectl patch deployment web -p '{"spec": {"template": {"spec": {"nodeSelector": {"team": "blue"}}}}}'
     when: 'deployments.exists(d, size(d.spec.template.spec.nodeSelector) > 0)'
-    en: Now they know exactly where they want to go. That is not yet a permit.
-    zh: 现在它们很清楚自己要去哪儿了。可这还不是通行证。
+    en: A node selector limits which nodes a Pod may use. It does not let the Pod ignore a taint.
+    zh: 节点选择算符只是限定 Pod 可以用哪些节点，并不能让它无视污点。
   uncordoned: ['kubectl uncordon worker-1 worker-2']
-title: {en: Two empty machines, zh: 两台空机器}
+title:
+  en: Empty nodes, Pending Pods
+  zh: 节点空着，Pod 却 Pending
 complaint:
-  en: >-
-    “Two machines, both healthy, both empty. And my web servers sit in front of them like wet dogs and may
-    not come in.”
-  zh: >-
-    “两台机器都健健康康，都空着。我的网页服务器却像两只淋湿的小狗，蹲在门口进不去。”
+  en: “Both workers are healthy and run no applications. Still, both of my `web` Pods stay `Pending`.”
+  zh: “两个工作节点都很正常，上面也没有应用。可我的两个 `web` Pod 一直是 `Pending`。”
 hints:
-  - en: Somebody looked at all three machines, and had something against each. What?
-    zh: 有人把三台机器都看了一遍，每台都挑出了毛病。什么毛病？
+  - en: The scheduler rejected all three nodes. Its reasons are under `Events`.
+    zh: 调度器排除了全部三个节点，理由写在 `Events` 里。
     look: kubectl describe pods -l app=web
-  - en: There is a sign on the door. It stands in the line `Taints`.
-    zh: 门上挂着一块牌子，写在 `Taints`（污点）那一行。
+  - en: A taint on a node keeps away every Pod that has no matching toleration. Look at the line `Taints`.
+    zh: 节点上的污点会挡住所有没有相应容忍度的 Pod。看看 `Taints` 一行。
     look: kubectl describe node worker-1
-  - en: 'Either the sign goes, or your Pods get a pass. A sign is taken down by its name with a minus behind it: `kubectl taint nodes MACHINE NAME-`.'
-    zh: 要么把牌子摘掉，要么给 Pod 发一张通行证。摘牌子，就是在它的名字后面加一个减号：`kubectl taint nodes 机器 名字-`。
+  - en: >-
+      Both workers have a taint with the key `team`. Give the Pods a toleration, or remove the taint by writing a
+      minus after its key: `kubectl taint nodes NODE KEY-`.
+    zh: 两个工作节点都有一个键为 `team` 的污点。可以给 Pod 加上容忍度，也可以在键后面加一个减号来移除污点：`kubectl taint nodes 节点 键-`。
 mended:
   en: >-
-    A **taint** is a sign on a machine’s door: “for the blue team only”. Whoever has a pass, a **toleration**,
-    may go in. The control plane has such a sign as well. That is why none of your Pods ever ended up there.
-  zh: >-
-    **污点**（taint）是机器门上的一块牌子：“仅限蓝队”。有通行证的才能进，通行证叫**容忍度**（toleration）。控制平面的门上也有一块，所以你的 Pod 从来没住进去过。
+    Both workers had the **taint** `team=blue:NoSchedule`, and the Pods had no **toleration** for it. The control
+    plane node has a taint, too, which is why your Pods do not run there.
+
+    The sign is `untolerated taint` in the Pod's events. `kubectl describe node` lists a node's taints.
+
+    Read more: [Taints and Tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)
+  zh: |-
+    两个工作节点都有**污点** `team=blue:NoSchedule`，而 Pod 没有相应的**容忍度**。控制平面节点也有一个污点，所以你的 Pod 不会在那里运行。
+    线索是 Pod 事件里的 `untolerated taint`。`kubectl describe node` 会列出节点的污点。
+    延伸阅读：[污点和容忍度](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/taint-and-toleration/)

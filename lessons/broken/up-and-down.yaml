@@ -1,4 +1,7 @@
 minutes: 4
+topic: workloads
+difficulty: beginner
+requires: [your-first-pod]
 run: ['kubectl create deployment db --image=postgres:16']
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:
@@ -11,28 +14,42 @@ wrong:
   looked-inside:
     run: ['kubectl exec deployment/db -- env POSTGRES_PASSWORD=secret postgres']
     when: 'typed.exists(t, t.contains(" exec "))'
-    en: You cannot talk to somebody who is lying on the floor. What it needs, it needs before it gets up.
-    zh: 它正趴着，跟它说什么都没用。它要的东西，得在起来之前给。
+    en: >-
+      `kubectl exec` needs a running container, and changes nothing for the next one. The fix belongs in the
+      Deployment.
+    zh: '`kubectl exec` 需要容器正在运行，而且对下一个容器不起作用。要修改的是 Deployment。'
   restarted: ['kubectl rollout restart deployment db']
-title: {en: Up and down, zh: 起来，趴下}
+title:
+  en: The database keeps restarting
+  zh: 数据库不停重启
 complaint:
   en: >-
-    “I asked for a database. It gets up, it lies down, it gets up, it lies down. Is it doing
-    gymnastics?”
-  zh: >-
-    “我要的是数据库。它一会儿起来，一会儿趴下，一会儿又起来。这是在做俯卧撑吗？”
+    “I created the Deployment `db` with the official PostgreSQL image. Its container starts, exits, and starts
+    again, over and over.”
+  zh: “我用 PostgreSQL 官方镜像创建了 Deployment `db`。它的容器启动、退出、再启动，没完没了。”
 hints:
-  - en: Whoever gives up that often has a reason, and mostly says it.
-    zh: 这样反复放弃，总有个理由，而且多半说出来了。
+  - en: A program that exits with an error usually prints the reason. Read its log.
+    zh: 程序出错退出时，通常会输出原因。看看它的日志。
     look: kubectl logs deployment/db
-  - en: It asks for a variable. Which ones has it been given?
-    zh: 它在要一个变量。现在给了它哪些？
+  - en: >-
+      It asks for an environment variable: a named value that a program receives when it starts. Which ones does the
+      Deployment set?
+    zh: 它需要一个环境变量，也就是程序启动时得到的一个有名字的值。Deployment 设置了哪些环境变量？
     look: kubectl set env deployment/db --list
-  - en: 'None. This is how it gets one: `kubectl set env deployment/db NAME=VALUE`.'
-    zh: 一个也没有。这样就能给它一个：`kubectl set env deployment/db 名字=值`。
+  - en: >-
+      It sets none. Set `POSTGRES_PASSWORD` to a password of your choice: `kubectl set env deployment/db
+      NAME=VALUE`.
+    zh: 一个也没有。请给 `POSTGRES_PASSWORD` 设一个密码：`kubectl set env deployment/db 变量名=值`。
 mended:
   en: >-
-    It was not ill, it was careful: without a password it would have been open to everybody. The kubelet
-    helped it up again and again, and each time it said the same sentence. Only nobody had read it.
-  zh: >-
-    它没有生病，是谨慎：没有密码，谁都能进来。kubelet 一次次把它扶起来，它一次次说着同一句话，只是一直没有人看。
+    A required **container environment variable** was missing: without `POSTGRES_PASSWORD`, this image exits. The
+    kubelet restarted it after longer and longer pauses, which is called `CrashLoopBackOff`.
+
+    When a container keeps restarting, start with `kubectl logs`. In production, keep the password in a **Secret**,
+    not in the Deployment.
+
+    Read more: [Define Environment Variables for a Container](https://kubernetes.io/docs/tasks/inject-data-application/define-environment-variable-container/)
+  zh: |-
+    原因是缺少必需的**容器环境变量**：没有 `POSTGRES_PASSWORD`，这个镜像就会退出。kubelet 不断重启它，间隔越来越长，这种状态叫 `CrashLoopBackOff`。
+    容器不停重启时，先看 `kubectl logs`。在生产环境中，密码应该放在 **Secret** 里，而不是写在 Deployment 里。
+    延伸阅读：[为容器设置环境变量](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/define-environment-variable-container/)

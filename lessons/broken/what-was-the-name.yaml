@@ -1,4 +1,7 @@
 minutes: 5
+topic: networking
+difficulty: intermediate
+requires: [nobody-lives-here]
 apply:
   - visitor: {asks: web}
 run:
@@ -15,33 +18,44 @@ wrong:
   service-anew:
     run: ['kubectl delete service web', 'kubectl expose deployment web --port=80']
     when: 'svc["web"].metadata.uid != start.svc["web"].metadata.uid'
-    en: A new house, at a new address. And nobody knows how to find this one by its name, either.
-    zh: 新房子，新地址。可是按名字，还是没人找得到。
+    en: The new Service cannot be reached by its name, either. The Service was not the problem.
+    zh: 新的 Service 同样无法通过名字访问。问题不在 Service 上。
   restarted-nobody:
     run: ['kubectl rollout restart deployment coredns -n kube-system']
     when: 'typed.exists(t, t.contains("rollout restart"))'
-    en: You have restarted all of them. All none of them.
-    zh: 你把它们全部重启了：一共零个。
-title: {en: What was the name again?, zh: 它叫什么来着？}
+    en: A restart only replaces the Pods that a Deployment has. How many does `coredns` have?
+    zh: 重启只会替换 Deployment 现有的 Pod。`coredns` 现在有几个 Pod？
+title:
+  en: It worked until this morning
+  zh: 今天早上突然访问不了
 complaint:
   en: >-
-    “I have always written `web`, and came to your page. Since this morning nobody here has ever heard that
-    name.”
-  zh: >-
-    “我一直写 `web`，就能到你的网页。从今天早上起，这里没有一个人听过这个名字。”
+    “My Pod `visitor` has always loaded `http://web`. Since this morning it times out. We changed neither the
+    Deployment nor the Service `web`.”
+  zh: “我的 Pod `visitor` 一直能打开 `http://web`，今天早上开始却总是超时。`web` 的 Deployment 和 Service 我们都没动过。”
 hints:
-  - en: Does the page work without its name? Let the visitor go straight to the address.
-    zh: 不用名字，网页能打开吗？让访客直接去那个地址试试。
+  - en: Test the address and the name separately. Can `visitor` load the page from the Service's ClusterIP?
+    zh: 把地址和名字分开测试：`visitor` 能通过 Service 的 ClusterIP 打开网页吗？
     look: kubectl exec visitor -- wget -q -O - http://{address}
-  - en: The house stands, only the name leads nowhere. Who knows names here? Look in `kube-system`.
-    zh: 房子好好的，只是名字不管用了。这里是谁在管名字？去 `kube-system` 里看看。
+  - en: >-
+      The address works, so the name is the problem. Pods look up names in the cluster's DNS server, CoreDNS. It
+      runs in the namespace `kube-system`.
+    zh: 地址能访问，说明问题出在名字上。Pod 通过集群的 DNS 服务器 CoreDNS 解析名字，它运行在命名空间 `kube-system` 里。
     look: kubectl get deployments -n kube-system
-  - en: Zero of zero. Nothing is missing, because nobody wants anything. How many should be wanted?
-    zh: 零个里有零个。什么都不缺，因为什么都没要。应该要几个呢？
+  - en: >-
+      `0/0` means that `coredns` is scaled to zero replicas. Scale it to two with `kubectl scale`, and add `-n
+      kube-system`.
+    zh: '`0/0` 表示 `coredns` 被缩容到了零个副本。请用 `kubectl scale` 把它扩到两个，记得加上 `-n kube-system`。'
 mended:
   en: >-
-    Before anybody in the cluster goes anywhere by name, they ask CoreDNS for the address. Its Deployment was
-    there, its Service was there, all was green, and nobody was at work. Where nothing is wanted, nothing turns
-    red.
-  zh: >-
-    在集群里，谁要按名字找人，都得先向 CoreDNS 问地址。它的 Deployment 在，Service 也在，一片绿色，只是没有人上班。没有要求的地方，也就不会亮红灯。
+    The **cluster DNS** was down, because CoreDNS had been scaled to zero replicas. Kubernetes reported no error,
+    since zero was the wanted number.
+
+    When a Service works by its IP address but not by its name, check DNS: `kubectl get pods -n kube-system -l
+    k8s-app=kube-dns`.
+
+    Read more: [Debugging DNS Resolution](https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/)
+  zh: |-
+    **集群 DNS** 停止了工作，因为 CoreDNS 被缩容到了零个副本。期望的副本数就是零，所以 Kubernetes 没有报任何错。
+    Service 用 IP 地址能访问、用名字却不行时，请检查 DNS：`kubectl get pods -n kube-system -l k8s-app=kube-dns`。
+    延伸阅读：[调试 DNS 问题](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/dns-debugging-resolution/)

@@ -2,6 +2,8 @@ format: 1
 id: one-goes-one-comes
 kind: demo
 minutes: 8
+topic: workloads
+difficulty: beginner
 world: {name: three-nodes, seed: 1}
 setup: {}
 names:

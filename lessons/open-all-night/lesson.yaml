@@ -2,6 +2,8 @@ format: 1
 id: open-all-night
 kind: demo
 minutes: 7
+topic: workloads
+difficulty: beginner
 world: {name: three-nodes, seed: 1}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:

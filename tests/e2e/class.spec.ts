@@ -10,26 +10,26 @@ test('a demo in two windows: a remote plays it, and plays it again', async ({ pa
   await page.goto('./?lang=en&theme=abyss#lesson=one-goes-one-comes');
   const onward = page.locator('.foot .big');
   await expect(onward).toContainText('Run');
-  await expect(page.locator('.body .notes')).toContainText('Who has started these three?');
+  await expect(page.locator('.body .notes')).toContainText('Who started these three Pods?');
   const opened = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Open a window for the class' }).click();
   const projector = await opened;
   const seen = complaints(projector);
   const caption = projector.locator('.caption');
-  await expect(caption).toContainText('we ask for three of it');
+  await expect(caption).toContainText('a website that stays available');
   // The window that was clicked last hears the remote.
   await projector.bringToFront();
   await projector.keyboard.press('PageDown');
   await expect(projector.locator('.typed')).toContainText('kubectl create deployment web');
-  await expect(caption).toContainText('We started nothing.');
+  await expect(caption).toContainText('We only described the state');
   await projector.reload();
-  await expect(caption).toContainText('We started nothing.');
+  await expect(caption).toContainText('We only described the state');
   const deployment = projector.locator('[data-tree]', { hasText: 'Deployment web' });
   await expect(deployment).toBeAttached();
   await projector.keyboard.press('PageUp');
   await expect(deployment).toHaveCount(0);
   await expect(onward).toContainText('Run');
-  await expect(projector.locator('body')).not.toContainText('Who has started');
+  await expect(projector.locator('body')).not.toContainText('Who started');
   expect([...heard, ...seen]).toEqual([]);
 });
 
