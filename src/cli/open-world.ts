@@ -13,8 +13,8 @@ import {
   type TimedInput,
   World,
   type WorldDefinition,
+  suggestWorldNames,
   worldByName,
-  worldNames,
 } from '../world/index.ts';
 import { descriptions } from './descriptions.ts';
 import { readText, reasonOf } from './files.ts';
@@ -33,7 +33,9 @@ export function worldOf(words: Words): { definition: WorldDefinition; seed: numb
   const name = isRig ? 'rig' : (asked ?? defaultWorld);
   const definition = worldByName(name);
   if (definition === undefined) {
-    throw new Mistake(`there is no world "${name}": there are ${worldNames.join(', ')}`);
+    throw new Mistake(
+      `there is no world "${name}": there are ${suggestWorldNames(name).join(', ')}`,
+    );
   }
   const seed = numberFlag(words, 'seed', 1);
   if (!Number.isInteger(seed)) throw new Mistake(`--seed must be a whole number, not ${seed}`);
@@ -82,7 +84,7 @@ export async function readSessionFile(file: string): Promise<SessionFile> {
     throw new Mistake(`${file} ${what[error]}: ${detail}`, 1);
   }
   if (worldByName(session.world) === undefined) {
-    const known = worldNames.join(', ');
+    const known = suggestWorldNames(session.world).join(', ');
     throw new Mistake(`${file} is of the world "${session.world}": there are ${known}`, 1);
   }
   return session;

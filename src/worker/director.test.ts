@@ -64,6 +64,9 @@ describe('the director', () => {
   it('refuses what is no session, and a world that is not there', async () => {
     const { director } = new Bench();
     expect(await director.open({ world: 'none' })).toMatchObject({ error: 'unknown-world' });
+    expect(await director.open({ world: 'ha@1.32.0' })).toMatchObject({
+      available: ['ha@1.33.0', 'ha@1.33.1'],
+    });
     expect(await director.open({ session: {} as SessionFile })).toMatchObject({ error: 'damaged' });
   });
 

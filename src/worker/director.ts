@@ -3,7 +3,7 @@
  * Everything that it knows of the world it has from history; it decides pacing, nothing else.
  */
 import { type TraceEntry, grain } from '../kernel/index.ts';
-import { defaultWorld, isRefusal, readSession, worldByName } from '../world/bare.ts';
+import { defaultWorld, isRefusal, readSession, unknownWorld, worldByName } from '../world/bare.ts';
 import { Queries } from './queries/queries.ts';
 import { metBreakpoint } from './playback/breakpoints.ts';
 import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';
@@ -95,9 +95,7 @@ export class SessionDirector extends Queries implements Director {
     if (checked !== undefined && isRefusal(checked)) return checked;
     const name = checked?.world ?? world;
     const definition = worldByName(name);
-    if (definition === undefined) {
-      return { error: 'unknown-world', detail: `there is no world named ${name}` };
-    }
+    if (definition === undefined) return unknownWorld(name);
     const { openAt } = definition;
     const before = this.timeline;
     this.timeline = checked ? Timeline.of(checked) : Timeline.fresh(name, seed, openAt);

@@ -177,7 +177,9 @@ function installNode(
 ): void {
   const runtime = new ContainerRuntime(machine, { registry, networks });
   if (definition.setup === 'kubeadm') {
-    for (const image of images) if (isPreloaded(image)) runtime.loadImage(image);
+    for (const image of images) {
+      if (isPreloaded(image, definition.release)) runtime.loadImage(image);
+    }
   }
   const finished = finishedOf(definition);
   const isFirst = definition.setup === 'kubeadm' && machine.name === finished.first.node;

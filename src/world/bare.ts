@@ -3,7 +3,13 @@
  * is not fetched with them: whoever imports this installs it before the first command.
  */
 export { type Answer, ApiPort } from './api-port.ts';
-export { defaultWorld, worldByName, type WorldDefinition, worldNames } from './definition.ts';
+export {
+  defaultWorld,
+  suggestWorldNames,
+  unknownWorld,
+  worldByName,
+  type WorldDefinition,
+} from './definition.ts';
 export { mainTerminal } from './input-handler.ts';
 export { openingOf } from './session-clock.ts';
 export {

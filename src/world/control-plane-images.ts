@@ -173,8 +173,8 @@ export function controlPlaneImages(
 const isForeignPause = ({ repository, tag }: Image): boolean =>
   repository.endsWith('/pause') && /^3\.([24678](\.1)?)$/.test(tag);
 
-/** What an installation leaves on each machine, so that a boot pulls nothing. */
-export const isPreloaded = (image: Image): boolean =>
+/** What an installation leaves on each machine, so that a boot pulls nothing. @param release the cluster's. */
+export const isPreloaded = (image: Image, release: string = versions.kubernetes): boolean =>
   !isForeignPause(image) &&
-  !earlierReleases.includes(image.tag) &&
+  (image.tag === release || !kubernetesReleases.includes(image.tag)) &&
   /^(registry\.k8s\.io\/(etcd|kube-|coredns|pause)|ghcr\.io\/flannel-io)/.test(image.repository);

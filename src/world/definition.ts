@@ -1,4 +1,6 @@
 import type { MachineDescription } from '../host/index.ts';
+import { kubernetesReleases, kubernetesVersion } from '../k8s/client/index.ts';
+import type { Refusal } from './session-file.ts';
 
 /** A world before anything has happened: its machines, and what kubeadm has left on their disks. */
 export interface WorldDefinition {
@@ -20,6 +22,8 @@ export interface WorldDefinition {
   readonly setup: 'kubeadm' | 'bare' | 'prepared' | 'rig';
   /** The operating system of bare machines, where it is not Ubuntu. */
   readonly system?: 'rocky';
+  /** The Kubernetes release that a finished cluster starts at, such as `v1.33.0`. Absent for the newest. */
+  readonly release?: string;
 }
 
 /** Nobody has made a cluster there yet. */
@@ -80,12 +84,28 @@ const highlyAvailable = (name: string): WorldDefinition => ({
 let last: WorldDefinition | undefined;
 
 /**
- * Worlds by name. `nodes-N` has N workers. A replay asks for the same world again and gets the same
- * definition, so that what follows from it (disks.ts) is worked out once.
+ * Worlds by name. `nodes-N` has N workers, and `NAME@1.33.0` is a finished cluster at that version.
+ * A replay asks for the same world again and gets the same definition, so that what follows from it
+ * (disks.ts) is worked out once.
  */
 export function worldByName(name: string): WorldDefinition | undefined {
-  if (last?.name !== name) last = define(name);
+  if (last?.name !== name) last = name.includes('@') ? defineAtVersion(name) : define(name);
   return last;
+}
+
+/** For `NAME@ANYTHING`, returns NAME at each available version; empty unless NAME is a finished cluster. */
+function versionedWorldNames(name: string): readonly string[] {
+  const [base = '', version] = name.split('@');
+  if (version === undefined || define(base)?.setup !== 'kubeadm') return [];
+  return kubernetesReleases.map((release) => `${base}@${release.slice(1)}`);
+}
+
+function defineAtVersion(name: string): WorldDefinition | undefined {
+  const [base = '', version] = name.split('@');
+  const newest = define(base);
+  if (newest === undefined || !versionedWorldNames(name).includes(name)) return undefined;
+  const release = `v${version}`;
+  return { ...newest, name, ...(release !== kubernetesVersion && { release }) };
 }
 
 function define(name: string): WorldDefinition | undefined {
@@ -103,7 +123,7 @@ function define(name: string): WorldDefinition | undefined {
 }
 
 /** For menus and messages. */
-export const worldNames = [
+const worldNames = [
   'three-nodes',
   'one-node',
   'nodes-N',
@@ -114,4 +134,18 @@ export const worldNames = [
   'bare-ha',
   'rig',
 ] as const;
+
+/** Returns the names to suggest for an unknown world: its versions if only the version is wrong, or all. */
+export function suggestWorldNames(name: string): readonly string[] {
+  const versions = versionedWorldNames(name);
+  return versions.length > 0 ? versions : worldNames;
+}
+
+/** Returns the refusal for a name that `worldByName` does not know. */
+export const unknownWorld = (name: string): Refusal => ({
+  error: 'unknown-world',
+  detail: `there is no world named ${name}`,
+  available: versionedWorldNames(name),
+});
+
 export const defaultWorld = 'three-nodes';

@@ -2,6 +2,7 @@
 import { executable, type FileTable, type Machine } from '../host/index.ts';
 import { writeKubeconfig } from '../k8s/client/index.ts';
 import { systemUuidOf } from '../host/machine-id.ts';
+import { nodePackageDatabase } from '../shell/commands/packages/machine/database.ts';
 import { bareDisk } from './bare-disk.ts';
 import { isNode, isWaiting, type WorldDefinition } from './definition.ts';
 import { serverUrlOf } from './kubeadm/configuration.ts';
@@ -96,6 +97,14 @@ const ofPackages: FileTable = {
   '/etc/sysctl.d/k8s.conf': 'net.ipv4.ip_forward = 1\n',
 };
 
+/** Returns the programs and the package database of a node at an older Kubernetes release. */
+const olderPackages = (release: string): FileTable => ({
+  ...kubeletPackage(release),
+  ...kubeadmPackage(release),
+  '/usr/bin/kubectl': executable('kubectl', release),
+  ...nodePackageDatabase(release),
+});
+
 /** What its kernel says since then: a finished cluster opens without working that out. */
 const ofLastBoot: FileTable = {
   '/proc/modules':
@@ -150,7 +159,11 @@ const loadBalancer = ({ machines }: WorldDefinition): FileTable => ({
 function node(world: WorldDefinition, { name, role }: DefinedMachine): FileTable {
   if (world.setup === 'rig') return rigFiles(serverUrl(world));
   const finished = finishedOf(world);
-  const machine = { ...ofPackages, ...ofServers(world) };
+  const machine = {
+    ...ofPackages,
+    ...(world.release !== undefined && olderPackages(world.release)),
+    ...ofServers(world),
+  };
   if (world.setup === 'prepared') return machine;
   const common: FileTable = { ...machine, ...ofLastBoot, ...nodeFiles(name, finished) };
   if (role !== 'control-plane') return common;

@@ -166,6 +166,8 @@ export interface SavedBranch {
 export interface Refusal {
   readonly error: 'damaged' | 'other-version' | 'unknown-world' | 'too-large';
   readonly detail: string;
+  /** For a world at an unknown version: its name at each version that exists. */
+  readonly available?: readonly string[];
   /** Where a text is damaged; counted from 1. */
   readonly place?: { readonly line: number; readonly column: number };
 }

@@ -129,6 +129,11 @@ describe('mistakes are told in plain words', { timeout: 60_000 }, () => {
     [['run', '--frob'], 2, 'kubarium: unknown flag --frob'],
     [['run', 'nowhere.sh'], 1, 'kubarium: cannot read nowhere.sh: no such file'],
     [['run', '-', '--world', 'moon'], 2, 'kubarium: there is no world "moon"'],
+    [
+      ['run', '-', '--world', 'ha@1.32.0'],
+      2,
+      'kubarium: there is no world "ha@1.32.0": there are ha@1.33.0, ha@1.33.1',
+    ],
     [['run', '-', '--seed', 'x'], 2, 'kubarium: --seed must be a number, not "x"'],
     [
       ['run', 'true.sh', '--save', 'no/s.json'],

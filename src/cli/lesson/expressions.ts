@@ -5,7 +5,7 @@ import type { Expression, Lesson } from '../../lesson/lesson.ts';
 import { type LessonSource, nearest, type Place, type Problems } from '../../lesson/read/index.ts';
 import { resourceTypes } from '../../lesson/resources.ts';
 import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../../lesson/scope.ts';
-import { worldByName, worldNames } from '../../world/index.ts';
+import { suggestWorldNames, worldByName } from '../../world/index.ts';
 import { isWatchablePath } from '../../world/watch-records.ts';
 import { Fields } from './fields.ts';
 import { partProblem } from './parts.ts';
@@ -85,7 +85,9 @@ function machinesOf({ lesson, places }: LessonSource, problems: Problems): reado
   const { name } = lesson.world;
   const world = worldByName(name);
   if (world !== undefined) return world.machines.map((machine) => machine.name);
-  const known = nearest(name, worldNames) || `: there are ${worldNames.join(', ')}`;
+  const names = suggestWorldNames(name);
+  const typo = name.includes('@') ? '' : nearest(name, names);
+  const known = typo || `: there are ${names.join(', ')}`;
   problems.add(places.get('world') as Place, `there is no world "${name}"${known}`);
   return [];
 }

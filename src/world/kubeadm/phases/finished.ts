@@ -49,7 +49,7 @@ export interface FinishedCluster {
 }
 
 /** Of a world: its load balancer, if it has one, is the control planes' endpoint. */
-export function finishedOf({ machines }: WorldDefinition): FinishedCluster {
+export function finishedOf({ machines, release }: WorldDefinition): FinishedCluster {
   const controlPlanes = machines
     .filter(({ role }) => role === 'control-plane')
     .map(({ name, ip }) => ({ node: name, advertiseAddress: ip, bindPort: 6443 }));
@@ -57,6 +57,7 @@ export function finishedOf({ machines }: WorldDefinition): FinishedCluster {
   return {
     cluster: {
       ...finishedCluster,
+      ...(release !== undefined && { kubernetesVersion: release }),
       ...(balancer && { controlPlaneEndpoint: `${balancer.ip}:6443` }),
     },
     first: controlPlanes[0] ?? { node: 'localhost', advertiseAddress: '127.0.0.1', bindPort: 6443 },

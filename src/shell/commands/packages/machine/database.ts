@@ -1,5 +1,6 @@
 /** What is installed on a machine: dpkg's file or rpm's, both in the form of the first. */
-import { type Files, parentOf } from '../../../../host/index.ts';
+import { type Files, type FileTable, parentOf } from '../../../../host/index.ts';
+import { kubernetesVersion } from '../../../../k8s/client/index.ts';
 import { fieldOf, type Offer, readOffer } from './lists.ts';
 
 const dpkgDatabase = '/var/lib/dpkg/status';
@@ -38,23 +39,32 @@ function fromTheStart(files: Files): readonly Installed[] {
       'http://dl.rockylinux.org/pub/rocky/9/BaseOS/x86_64/os/NAME-VERSION.x86_64.rpm',
     );
   }
-  const system = shipped(
+  const system = ubuntuPackages();
+  if (files.stat('/usr/sbin/haproxy')) return [...system, ...shipped('haproxy 2.8.5-1ubuntu3.3')];
+  if (files.stat('/etc/default/kubelet') === undefined) return system;
+  return nodePackages(kubernetesVersion);
+}
+
+const ubuntuPackages = (): readonly Installed[] =>
+  shipped(
     'ca-certificates 20240203|curl 8.5.0-2ubuntu10.6|gnupg 2.4.4-2ubuntu17|gpg 2.4.4-2ubuntu17|' +
       'lsb-release 12.0-2|openssh-server 1:9.6p1-3ubuntu13.11|software-properties-common 0.99.49.2|' +
       'tar 1.35+dfsg-3build1|ufw 0.36.2-6',
   );
-  if (files.stat('/usr/sbin/haproxy')) return [...system, ...shipped('haproxy 2.8.5-1ubuntu3.3')];
-  if (files.stat('/etc/default/kubelet') === undefined) return system;
+
+/** Returns the packages of an Ubuntu node at a Kubernetes release, such as `v1.33.0`. */
+function nodePackages(release: string): readonly Installed[] {
+  const version = `${release.slice(1)}-1.1`;
   return [
-    ...system,
+    ...ubuntuPackages(),
     ...shipped('conntrack 1:1.4.8-1ubuntu1'),
     ...shipped(
       'containerd.io 2.1.1-1~ubuntu.24.04~noble',
       'https://download.docker.com/linux/ubuntu/pool/NAME_VERSION_amd64.deb',
     ).map((one) => ({ ...one, provides: ['containerd'], conflicts: ['containerd', 'runc'] })),
     ...shipped(
-      'cri-tools 1.33.0-1.1|kubeadm 1.33.1-1.1 cri-tools|kubectl 1.33.1-1.1|' +
-        'kubelet 1.33.1-1.1 conntrack kubernetes-cni|kubernetes-cni 1.6.0-1.1',
+      `cri-tools 1.33.0-1.1|kubeadm ${version} cri-tools|kubectl ${version}|` +
+        `kubelet ${version} conntrack kubernetes-cni|kubernetes-cni 1.6.0-1.1`,
       'https://pkgs.k8s.io/core:/stable:/v1.33/deb/NAME_VERSION_amd64.deb',
     ),
   ];
@@ -95,6 +105,16 @@ export const statusText = (one: Installed): string =>
   })
     .map(([name, value]) => (value ? `${name}: ${value}\n` : ''))
     .join('');
+
+/** Returns dpkg's database of a node at `release`, with the holds that kubeadm's installation guide sets. */
+export function nodePackageDatabase(release: string): FileTable {
+  const held = ['kubeadm', 'kubectl', 'kubelet'];
+  const packages = nodePackages(release).map((one) => ({
+    ...one,
+    isHeld: held.includes(one.name),
+  }));
+  return { [dpkgDatabase]: byName(packages).map(statusText).join('\n') };
+}
 
 /** Writes down what has become of a package; undefined: it is gone. */
 export function register(files: Files, name: string, one: Installed | undefined): void {
