@@ -24,6 +24,12 @@ const mistakes: readonly (readonly [string, string, string, string])[] = [
   ['lesson.yaml', 'nodes-1', 'two-nodes', 'there is no world "two-nodes"'],
   [
     'lesson.yaml',
+    'nodes-1',
+    'nodes-1, version: 1.32.0',
+    'there is no world "nodes-1@1.32.0": there are nodes-1@1.33.0, nodes-1@1.33.1',
+  ],
+  [
+    'lesson.yaml',
     "two: 'size(pods) == 2'",
     "two: 'size(pod) == 2'",
     'there is no "pod" (is it "po',

@@ -88,9 +88,10 @@ function readKind(part: YamlPart): LessonKind {
 }
 
 function readWorld(part: YamlPart, places: Places): Lesson['world'] {
-  const { name, seed } = part.fields(['name', 'seed']);
+  const { name, seed, version } = part.fields(['name', 'seed'], ['version']);
   places.set('world', name.place);
-  return { name: name.text(), seed: seed.count() };
+  const suffix = version === undefined ? '' : `@${version.text()}`;
+  return { name: name.text() + suffix, seed: seed.count() };
 }
 
 export function readNames(part: YamlPart, places: Places): Lesson['names'] {
