@@ -247,6 +247,7 @@ export const en = {
     'This browser does not allow the page to save. Export the session to a file to keep it.',
   tooLarge: (detail: string) => `That is too large: ${detail}`,
   unknownWorld: (name: string) => `There is no cluster setup called “${name}”.`,
+  availableWorlds: (names: readonly string[]) => ` Available versions: ${names.join(', ')}.`,
   sessionImported: 'Session opened. The previous one is in the Session menu.',
   dropHere: 'Drop a session file or a manifest',
   crashTitle: 'The simulation stopped',

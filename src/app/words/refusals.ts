@@ -5,7 +5,10 @@ import { words } from './index.svelte.ts';
 
 export function refusalText(refusal: Refusal, from: 'link' | 'file', world = ''): string {
   const now: Words = words.now;
-  if (refusal.error === 'unknown-world') return now.unknownWorld(world);
+  if (refusal.error === 'unknown-world') {
+    const { available = [] } = refusal;
+    return now.unknownWorld(world) + (available.length > 0 ? now.availableWorlds(available) : '');
+  }
   if (refusal.error === 'too-large') return now.tooLarge(refusal.detail);
   if (refusal.error === 'other-version') return from === 'link' ? now.linkVersion : now.fileVersion;
   const { place } = refusal;

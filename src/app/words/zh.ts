@@ -253,6 +253,7 @@ export const zh: Words = {
   saveFailed: '这个浏览器不允许页面保存数据。要保留会话，请导出为文件。',
   tooLarge: (detail) => `太大了：${detail}`,
   unknownWorld: (name) => `没有名为“${name}”的集群环境。`,
+  availableWorlds: (names) => `可用的版本：${names.join('、')}。`,
   sessionImported: '会话已打开。之前的会话可以从“会话”菜单打开。',
   dropHere: '把会话文件或清单拖到这里',
   crashTitle: '模拟已停止',
