@@ -75,7 +75,7 @@ steps:
       - {id: page-opened, cel: 'requests.exists(r, r.isBrowser && r.service == "web" && r.status == 200)'}
     hints:
       - {id: apply-then-open}
-      - {id: too-early, when: '!("web" in svc) && requests.exists(r, r.isBrowser)'}
+      - {id: too-early, when: '!("web" in svc) && requests.exists(r, r.from == "laptop" && r.status == 0)'}
     wait: 20s
   - id: your-turn
     open: blog.yaml
@@ -256,3 +256,5 @@ rejects:
         - {visit: 'http://worker-1:30081'}
       fails: [written]
       hint: by-commands
+waive:
+  G4 fix-the-errors/drop: The first apply only shows the error. A learner who sees the mistakes in the editor may skip it.
