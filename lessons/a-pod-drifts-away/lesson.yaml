@@ -1,15 +1,20 @@
 format: 1
 id: a-pod-drifts-away
-minutes: 7
+minutes: 12
 requires: [your-first-pod]
+topic: workloads
+difficulty: beginner
+bullets: [K1.1, A3.4]
 teaches: [label, selector, owner-reference]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling]}
 world: {name: three-nodes, seed: 1}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   one: 'pods'
-  # Made by a ReplicaSet, and nobody's now. A Pod made by hand is no stray.
+  # A Pod that a ReplicaSet created and no longer owns. Pods created by hand do not count.
   stray: 'pods.filter(p, size(p.metadata.ownerReferences) == 0 && p.metadata.generateName != "")'
+  # The Pod that the last task asks to isolate.
+  faulty: 'pods.filter(p, p.metadata.generateName.startsWith("shop-"))'
 steps:
   - id: set-one-adrift
     predict:
@@ -97,12 +102,58 @@ steps:
       - id: back-to-three
         when: 'deploy["web"].spec.replicas == 3 && start.pods.exists(s, !(s.metadata.name in po))'
     wait: 60s
+  - id: select-by-label
+    edition: 2
+    setup:
+      files: [pods.yaml]
+      run: ['kubectl delete deployments,replicasets,pods --all', 'kubectl apply -f pods.yaml']
+      until: 'size(pods) == 4 && pods.all(p, p.status.phase == "Running")'
+    goals:
+      - {id: test-blogs-are-gone, cel: '!("blog-2" in po) && !("blog-3" in po)'}
+      - {id: others-stay, cel: 'pods.filter(p, p.metadata.name in ["blog-1", "wiki-1"] && !has(p.metadata.deletionTimestamp)).size() == 2'}
+    hints:
+      - {id: list-first}
+      - {id: no-space, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("=[a-z]+,? +(app|env)=")'}
+      - {id: deleted-too-many, when: '!("blog-1" in po) || !("wiki-1" in po)'}
+    wait: 20s
+  - id: your-turn
+    edition: 2
+    setup:
+      files: [deployments.yaml, shop-service.yaml]
+      run: ['kubectl delete deployments,replicasets,pods --all', 'kubectl apply -f deployments.yaml -f shop-service.yaml']
+      until: 'size(pods) == 4 && size(deployments) == 3 && deployments.all(d, d.status.readyReplicas == d.spec.replicas)'
+    open: shop-service.yaml
+    goals:
+      - id: selects-the-shop
+        cel: >-
+          svc["shop"].spec.selector == start.deploy["shop"].spec.selector.matchLabels
+          && fromYaml(files["shop-service.yaml"]).exists(d, d.spec.selector.app == "shop" && d.spec.selector.env == "prod")
+      - id: faulty-is-isolated
+        cel: >-
+          pods.exists(p, p.metadata.uid == start.faulty.metadata.uid && size(p.metadata.ownerReferences) == 0 && !has(p.metadata.deletionTimestamp))
+          && deploy["shop"].status.readyReplicas == 2
+    hints:
+      - {id: compare-the-labels}
+      - {id: two-lines}
+      - {id: like-the-first-step}
+      - id: selects-the-blog
+        when: '"env" in svc["shop"].spec.selector && !("app" in svc["shop"].spec.selector)'
+      - id: added-a-label
+        when: 'size(faulty.metadata.labels) > size(start.faulty.metadata.labels) && size(faulty.metadata.ownerReferences) > 0'
+      - {id: deleted-the-faulty, when: '!(start.faulty.metadata.name in po)'}
+    wait: 20s
 solutions:
   as-written:
     set-one-adrift: ['kubectl label pod {one} app=adrift --overwrite']
     lose-the-family: ['kubectl delete deployment web']
     find-a-home: ['kubectl label pod {stray} app=web --overwrite', 'kubectl apply -f web.yaml']
     one-is-enough: ['kubectl scale deployment web --replicas=1; kubectl get pods']
+    select-by-label: ['kubectl get pods -l app=blog,env=test', 'kubectl delete pods -l app=blog,env=test']
+    your-turn:
+      - 'kubectl get pods --show-labels'
+      - {write: shop-service.yaml, from: solutions/shop-service.yaml}
+      - 'kubectl apply -f shop-service.yaml'
+      - 'kubectl label pod {faulty} env=debug --overwrite'
   another-way:
     set-one-adrift: ['kubectl label pod {one} app-']
     lose-the-family: ['kubectl delete -f web.yaml']
@@ -113,6 +164,11 @@ solutions:
     one-is-enough:
       - >-
         kubectl patch deployment web -p '{"spec":{"replicas":1}}'
+    select-by-label: ["kubectl delete pods --selector 'app=blog,env!=prod'"]
+    your-turn:
+      - 'kubectl label pod {faulty} app-'
+      - {write: shop-service.yaml, from: solutions/shop-service.yaml}
+      - 'kubectl apply -f shop-service.yaml'
 rejects:
   tag-on-the-boss:
     set-one-adrift:
@@ -159,5 +215,30 @@ rejects:
       run: ['kubectl delete pod {one}']
       fails: [one-is-left]
       hint: back-to-three
+  space-after-the-comma:
+    select-by-label:
+      run: ['kubectl delete pods -l app=blog, env=test']
+      fails: [test-blogs-are-gone]
+      hint: no-space
+  one-condition:
+    select-by-label:
+      run: ['kubectl delete pods -l env=test']
+      fails: [others-stay]
+      hint: deleted-too-many
+  replaced-the-condition:
+    your-turn:
+      run: ["sed -i 's/app: shop/env: prod/' shop-service.yaml; kubectl apply -f shop-service.yaml"]
+      fails: [selects-the-shop, faulty-is-isolated]
+      hint: selects-the-blog
+  added-a-label:
+    your-turn:
+      run: ['kubectl label pod {faulty} status=faulty']
+      fails: [selects-the-shop, faulty-is-isolated]
+      hint: added-a-label
+  deleted-the-faulty:
+    your-turn:
+      run: ['kubectl delete pod {faulty}']
+      fails: [selects-the-shop, faulty-is-isolated]
+      hint: deleted-the-faulty
 waive:
-  G9 hint sent-away: Which of four Pods has to go is decided by seconds, and mostly it is a new one.
+  G9 hint sent-away: Which of the four Pods is deleted depends on timing, and it is usually a new one.

@@ -1,12 +1,16 @@
 format: 1
 id: your-first-pod
-minutes: 7
+minutes: 12
+requires: [your-first-manifest]
+topic: workloads
+difficulty: beginner
+bullets: [K1.1, K1.4, K3.2, D3.4]
 teaches: [pod, container.restart, pod.pause-container]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
 world: {name: three-nodes, seed: 1}
 setup: {}
 names:
-  # What the learner asked for by itself, whatever it is called.
+  # The Pod that the learner started, whatever its name is.
   web: 'pods.filter(p, size(p.metadata.ownerReferences) == 0)'
   home: 'web.spec.nodeName'
 steps:
@@ -56,7 +60,7 @@ steps:
     predict:
       id: what-stays
       done: 'events.exists(e, e.reason == "SandboxChanged" && !(e in start.events))'
-      # By then the kubelet has reported what became of it.
+      # By then the kubelet has reported the Pod's new status.
       after: 1500ms
       options:
         everything: 'web.status.podIP == start.web.status.podIP'
@@ -91,17 +95,68 @@ steps:
     hints:
       - {id: the-short-way}
     wait: 60s
+  - id: find-the-cause
+    edition: 2
+    setup:
+      files: [db.yaml]
+      run: ['kubectl delete deployments,pods --all', 'kubectl apply -f db.yaml']
+      until: 'po["db"].status.containerStatuses.exists(c, c.restartCount > 0)'
+    goals:
+      - {id: read-the-log, history: {used: [kubectl logs]}}
+      - {id: which-variable, answer: {type: text, cel: 'answer.matches("(?i)^POSTGRES_PASSWORD(=.*)?$")'}}
+    hints:
+      - {id: the-pods-name}
+      - {id: capital-letters}
+      - {id: with-the-kind, when: 'typed.exists(t, t.matches("logs +pods? "))'}
+    wait: 10s
+  - id: your-turn
+    edition: 2
+    setup:
+      files: [orders.yaml]
+      run: ['kubectl delete deployments,pods --all', 'kubectl apply -f orders.yaml']
+      until: 'po["orders"].status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason in ["ErrImagePull", "ImagePullBackOff"])'
+    open: orders.yaml
+    goals:
+      - id: file-is-fixed
+        cel: 'fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, c.image.matches("(^|/)mysql:8[.]4$") && c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD" && e.value == "practice")))'
+      - id: orders-runs
+        cel: >-
+          po["orders"].spec.containers.exists(c, c.image.matches("(^|/)mysql:8[.]4$") && c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD" && e.value == "practice"))
+          && po["orders"].status.containerStatuses.all(c, c.ready) && size(po["orders"].status.containerStatuses) > 0
+    hints:
+      - {id: events-first}
+      - {id: then-the-log}
+      - {id: where-env-goes}
+      - id: now-it-crashes
+        when: >-
+          po["orders"].status.containerStatuses.exists(c, has(c.lastState.terminated) || has(c.state.terminated))
+          && !files["orders.yaml"].contains("env:")
+      - id: other-variable
+        when: 'fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, size(c.env) > 0 && !c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD")))'
+      - id: replace-the-pod
+        when: >-
+          fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, size(c.env) > 0 && !c.env.all(e,
+          po["orders"].spec.containers[0].env.exists(o, o.name == e.name && o.value == e.value))))
+          && pods.all(p, !has(p.metadata.deletionTimestamp))
+    wait: 40s
 solutions:
   with-the-hand:
     ask-for-one: ['kubectl run web --image=nginx']
-    kill-the-program: [{do: kill-container, pod: '{web}', container: '{web}'}]
+    kill-the-program: ['kubectl exec {web} -- nginx -s stop']
     kill-the-sleeper: [{wait: 15s}, {do: kill-pause, pod: '{web}'}]
     strike-it-off: ['kubectl delete pod {web}']
+    find-the-cause: ['kubectl describe pod db', 'kubectl logs db', {answer: which-variable, type: POSTGRES_PASSWORD}]
+    your-turn:
+      - {write: orders.yaml, from: solutions/orders.yaml}
+      - 'kubectl delete pod orders'
+      - 'kubectl apply -f orders.yaml'
   with-the-keyboard:
     ask-for-one: ['kubectl run shop --image=nginx:1.27 --port=80']
-    kill-the-program: ['kubectl exec {web} -- nginx -s stop']
+    kill-the-program: [{do: kill-container, pod: '{web}', container: '{web}'}]
     kill-the-sleeper: [{wait: 15s}, 'ssh {home} sudo pkill -n pause']
     strike-it-off: ['kubectl delete pods --all']
+    find-the-cause: ['kubectl logs pod/db', {answer: which-variable, type: postgres_password}]
+    your-turn: [{write: orders.yaml, from: solutions/orders.yaml}, 'kubectl replace --force -f orders.yaml']
 rejects:
   misspelt:
     ask-for-one:
@@ -138,8 +193,38 @@ rejects:
       run: ['kubectl exec {web} -- nginx -s stop']
       fails: [sleeper-died, all-quiet]
       hint: the-program-again
+  crash-loop:
+    kill-the-sleeper:
+      run:
+        - {do: kill-container, pod: '{web}', container: '{web}'}
+        - {wait: 20s}
+        - {do: kill-container, pod: '{web}', container: '{web}'}
+      fails: [sleeper-died, all-quiet]
+      hint: it-waits-a-little
   deleted-it-too-early:
     kill-the-sleeper:
       run: ['kubectl delete pod {web}']
       fails: [sleeper-died, all-quiet]
       hint: deleted-it-too-early
+  logs-with-the-kind:
+    find-the-cause:
+      run: ['kubectl logs pod db', {answer: which-variable, type: PASSWORD}]
+      fails: [read-the-log, which-variable]
+      hint: with-the-kind
+  only-the-image:
+    your-turn:
+      run: ["sed -i 's/mysgl/mysql/' orders.yaml; kubectl apply -f orders.yaml"]
+      fails: [file-is-fixed, orders-runs]
+      hint: now-it-crashes
+  variable-of-postgres:
+    your-turn:
+      run:
+        - {write: orders.yaml, from: solutions/orders.yaml}
+        - "sed -i 's/MYSQL_ROOT/POSTGRES/' orders.yaml; kubectl replace --force -f orders.yaml"
+      fails: [file-is-fixed, orders-runs]
+      hint: other-variable
+  applied-to-the-old-pod:
+    your-turn:
+      run: [{write: orders.yaml, from: solutions/orders.yaml}, 'kubectl apply -f orders.yaml']
+      fails: [orders-runs]
+      hint: replace-the-pod

@@ -1,0 +1,13 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+spec:
+  type: NodePort
+  selector:
+    app: shop
+    env: prod
+  ports:
+    - port: 80
+      targetPort: 80
+      nodePort: 30080
