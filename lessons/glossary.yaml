@@ -308,6 +308,48 @@ quorum:
   zh:
     name: 法定人数
     definition: etcd 成员中超过半数的部分；它们达成一致后，变更才会被保存。
+swap:
+  en:
+    name: swap
+    definition: "Disk space that Linux uses as extra memory. By default, the kubelet does not run while it is on."
+  zh:
+    name: 交换空间
+    definition: Linux 用来充当额外内存的磁盘空间。它开着时，kubelet 默认不会运行。
+certificate-authority:
+  en:
+    name: certificate authority
+    definition: "The key and certificate that sign a cluster's other certificates. Its components trust what it has signed."
+  zh:
+    name: 证书颁发机构
+    definition: 用来签发集群中其他证书的密钥和证书，各组件都信任它签发的证书。
+mirror-pod:
+  en:
+    name: mirror Pod
+    definition: "A read-only copy of a static Pod in the API server, so that kubectl can show it."
+  zh:
+    name: 镜像 Pod
+    definition: 静态 Pod 在 API 服务器中的只读记录，使 kubectl 能够显示它。
+preflight-check:
+  en:
+    name: preflight check
+    definition: "A test that kubeadm runs on a machine before it changes anything."
+  zh:
+    name: 预检
+    definition: kubeadm 在改动机器之前对它进行的检查。
+cri:
+  en:
+    name: CRI
+    definition: "The Container Runtime Interface, through which the kubelet talks to the container runtime."
+  zh:
+    name: CRI
+    definition: 容器运行时接口，kubelet 通过它与容器运行时通信。
+leader:
+  en:
+    name: leader
+    definition: "The elected member of etcd through which every change goes."
+  zh:
+    name: 领导者
+    definition: etcd 成员中被选举出来的那一个，所有变更都要经过它。
 
 # challenges
 namespace:

@@ -1,7 +1,7 @@
 id: build-one-yourself
 title:
-  en: Build one yourself
-  zh: 亲手搭一个集群
+  en: Build a cluster with kubeadm
+  zh: 用 kubeadm 搭建集群
 lessons:
   - only-a-computer
   - eleven-steps
