@@ -1,13 +1,17 @@
 format: 1
 id: only-a-computer
-minutes: 10
-requires: [your-first-pod]
+minutes: 15
+topic: cluster
+difficulty: intermediate
+bullets: [K1.4, A4.2, A4.7]
+requires: [pull-the-plug]
 teaches: [machine.swap, machine.forwarding, container-runtime]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
 world: {name: bare, seed: 1}
 setup: {}
 names:
   box: 'machines["control-plane"]'
+  worker: 'machines["worker-1"]'
 steps:
   - id: a-runtime
     goals:
@@ -65,8 +69,29 @@ steps:
       - {id: read-at-the-start}
       - {id: by-hand-again, when: 'box.isOn && box.atBoot.hasSwap && !box.hasSwap'}
     wait: 30s
+  - id: your-turn
+    edition: 2
+    setup:
+      run:
+        - {do: power-on, machine: worker-1}
+        - {do: mend-cable, machine: worker-1}
+        - {wait: 15s}
+        - 'ssh worker-1 "rm -f /etc/apt/keyrings/k8s.gpg; curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
+        - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /" | ssh worker-1 tee /etc/apt/sources.list.d/kubernetes.list'
+    goals:
+      - {id: software, cel: '"containerd" in worker.daemons && ["kubelet", "kubeadm"].all(p, p in worker.packages)'}
+      - {id: boots-without-swap, cel: '!worker.atBoot.hasSwap'}
+      - {id: boots-with-network-settings, cel: 'worker.atBoot.isForwarding && "br_netfilter" in worker.atBoot.modules'}
+    hints:
+      - {id: packages-first}
+      - {id: compare-the-files}
+      - id: until-the-reboot
+        when: 'worker.isOn && !worker.hasSwap && machines["worker-1"].files["/etc/fstab"].contains("\n/swap.img")'
+      - id: written-on-the-laptop
+        when: 'typed.exists(t, t.matches("^ssh worker-1 echo [^>]*> */etc"))'
+    wait: 30s
 solutions:
-  as-the-guide-says:
+  as-taught:
     a-runtime: ['ssh control-plane "apt-get update && apt-get install -y containerd"']
     three-tools:
       - 'ssh control-plane "curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
@@ -82,6 +107,12 @@ solutions:
       - 'ssh control-plane "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf"'
       - 'ssh control-plane "echo br_netfilter > /etc/modules-load.d/k8s.conf"'
       - 'ssh control-plane reboot'
+    your-turn:
+      - 'ssh worker-1 "apt-get update && apt-get install -y containerd kubelet kubeadm"'
+      - 'ssh worker-1 sed -i /swap/d /etc/fstab'
+      - 'ssh worker-1 "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf"'
+      - 'ssh worker-1 "echo br_netfilter > /etc/modules-load.d/k8s.conf"'
+      - 'ssh worker-1 reboot'
   from-a-mirror:
     a-runtime: ['ssh control-plane "apt update; apt install -y runc containerd"']
     three-tools:
@@ -93,6 +124,8 @@ solutions:
     off-and-on: [{do: power-off, machine: control-plane}, {do: power-on, machine: control-plane}]
     for-good:
       - 'ssh control-plane "sed -i /swap/s/^/#/ /etc/fstab; sed -i /ip_forward/s/^#// /etc/sysctl.conf; echo br_netfilter >> /etc/modules-load.d/modules.conf; reboot"'
+    your-turn:
+      - 'ssh worker-1 "apt update; apt install -y containerd kubelet kubeadm kubectl; sed -i /swap/s/^/#/ /etc/fstab; sed -i /ip_forward/s/^#// /etc/sysctl.conf; echo br_netfilter >> /etc/modules-load.d/modules.conf; reboot"'
 rejects:
   next-door:
     a-runtime:
@@ -120,3 +153,13 @@ rejects:
         - {wait: 20s}
       fails: [wakes-without-swap, wakes-forwarding, wakes-with-the-module]
       hint: by-hand-again
+  only-the-running-kernel:
+    your-turn:
+      run: ['ssh worker-1 "swapoff -a; sysctl -w net.ipv4.ip_forward=1; modprobe br_netfilter"']
+      fails: [software, boots-without-swap, boots-with-network-settings]
+      hint: until-the-reboot
+  without-quotes:
+    your-turn:
+      run: ['ssh worker-1 echo br_netfilter > /etc/modules-load.d/k8s.conf']
+      fails: [software, boots-without-swap, boots-with-network-settings]
+      hint: written-on-the-laptop
