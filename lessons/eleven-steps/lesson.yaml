@@ -1,6 +1,9 @@
 format: 1
 id: eleven-steps
-minutes: 10
+minutes: 15
+topic: cluster
+difficulty: intermediate
+bullets: [K1.2, K1.3, K2.2, A2.2, A4.3]
 requires: [only-a-computer]
 teaches: [kubeadm.init, static-pod, kubeconfig]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [cluster-architecture-installation-and-configuration]}
@@ -8,6 +11,7 @@ world: {name: prepared, seed: 1}
 setup: {}
 names:
   box: 'machines["control-plane"]'
+  mirror: 'allPods.filter(p, p.metadata.name == "status-control-plane")'
 steps:
   - id: papers
     goals:
@@ -70,6 +74,22 @@ steps:
       - {id: only-a-reflection, when: 'typed.exists(t, t.matches("delete po.*kube-scheduler"))'}
       - {id: they-run-on, when: 'box.units["kubelet"] == "inactive"'}
     wait: 30s
+  - id: your-turn
+    edition: 2
+    setup:
+      run: ['mkdir -p ~/.kube && scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config']
+    goals:
+      - {id: is-static, cel: '"kubernetes.io/config.mirror" in mirror.metadata.annotations'}
+      - id: serves
+        cel: 'mirror.spec.hostNetwork && mirror.spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)")) && mirror.status.containerStatuses.exists(c, c.ready)'
+    hints:
+      - {id: which-directory}
+      - {id: shape-of-a-pod}
+      - {id: read-the-log}
+      - {id: through-the-api, when: '"status" in po'}
+      - id: no-pod-network
+        when: 'machines["control-plane"].files["/etc/kubernetes/manifests/status.yaml"].contains("containers") && !machines["control-plane"].files["/etc/kubernetes/manifests/status.yaml"].contains("hostNetwork")'
+    wait: 30s
 solutions:
   phase-by-phase:
     papers:
@@ -85,6 +105,9 @@ solutions:
       - 'ssh control-plane kubeadm init phase upload-config all'
       - 'ssh control-plane kubeadm init phase addon all'
     no-scheduler: ['ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root']
+    your-turn:
+      - {write: status.yaml, from: solutions/status.yaml}
+      - 'scp status.yaml control-plane:/etc/kubernetes/manifests/'
   in-fewer-lines:
     papers:
       - 'for phase in preflight "certs ca" "certs all" "kubeconfig all"; do ssh control-plane kubeadm init phase $phase; done'
@@ -94,6 +117,11 @@ solutions:
     entries:
       - 'ssh control-plane kubeadm init --skip-phases=preflight,certs,kubeconfig,etcd,control-plane,kubelet-start'
     no-scheduler: ['ssh control-plane rm /etc/kubernetes/manifests/kube-scheduler.yaml']
+    your-turn:
+      - >-
+        printf '%s\n' 'apiVersion: v1' 'kind: Pod' 'metadata: {name: status, namespace: kube-system}'
+        'spec: {hostNetwork: true, containers: [{name: web, image: "nginx:1.27"}]}'
+        | ssh control-plane tee /etc/kubernetes/manifests/status.yaml
 rejects:
   in-one-go:
     papers: {run: ['ssh control-plane kubeadm init'], fails: [nothing-runs-yet], hint: all-at-once}
@@ -117,3 +145,13 @@ rejects:
       run: ['ssh control-plane systemctl stop kubelet']
       fails: [it-stays-away, the-rest-runs]
       hint: they-run-on
+  applied-it:
+    your-turn:
+      run: [{write: status.yaml, from: solutions/status.yaml}, 'kubectl apply -f status.yaml']
+      fails: [is-static, serves]
+      hint: through-the-api
+  without-host-network:
+    your-turn:
+      run: ['kubectl run status --image=nginx --dry-run=client -o yaml | ssh control-plane tee /etc/kubernetes/manifests/status.yaml']
+      fails: [is-static, serves]
+      hint: no-pod-network
