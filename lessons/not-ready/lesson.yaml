@@ -1,6 +1,9 @@
 format: 1
 id: not-ready
-minutes: 8
+minutes: 14
+topic: cluster
+difficulty: intermediate
+bullets: [K2.1, A3.5, A4.3, A4.7, A5.1]
 requires: [eleven-steps]
 teaches: [node.ready, network.cni]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration, services-and-networking]}
@@ -65,8 +68,30 @@ steps:
     hints:
       - {id: now-and-then}
     wait: 30s
+  - id: your-turn
+    edition: 2
+    setup:
+      run:
+        - 'ssh control-plane "kubeadm reset -f; rm -f /etc/cni/net.d/* /root/10-flannel.conflist; reboot"'
+        - 'sleep 20; ssh control-plane kubeadm init --pod-network-cidr=10.50.0.0/16'
+        - 'curl -sL -o ~/kube-flannel.yml https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml'
+      until: 'nodes.exists(n, n.spec.podCIDR.startsWith("10.50.")) && "default" in sa'
+    open: kube-flannel.yml
+    goals:
+      - {id: node-is-ready, cel: 'nodes.exists(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'}
+      - id: web-in-new-range
+        cel: 'po["web"].status.phase == "Running" && po["web"].status.podIP.startsWith("10.50.") && po["web"].spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)"))'
+    hints:
+      - {id: three-things}
+      - {id: find-the-range}
+      - {id: ask-the-pod}
+      - id: old-kubeconfig
+        when: 'typed.exists(t, t.startsWith("kubectl")) && !typed.exists(t, t.contains("admin.conf"))'
+      - id: wrong-range
+        when: 'allConfigmaps.exists(m, m.metadata.name == "kube-flannel-cfg" && !m.data["net-conf.json"].contains("10.50.")) && allPods.exists(p, p.metadata.namespace == "kube-flannel" && p.status.containerStatuses.exists(c, c.restartCount > 0))'
+    wait: 40s
 solutions:
-  as-the-guide-says:
+  as-taught:
     let-me-in: ['mkdir -p ~/.kube && scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config', 'kubectl get nodes']
     who-waits: ['kubectl get pods -A -o wide', {answer: count-them, type: 5}]
     a-network:
@@ -74,6 +99,11 @@ solutions:
       - 'kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml'
     staff-only: ['kubectl taint node control-plane node-role.kubernetes.io/control-plane-']
     one-file: ['ssh control-plane mv /etc/cni/net.d/10-flannel.conflist /root']
+    your-turn:
+      - 'scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config'
+      - 'sed -i s/10.244.0.0/10.50.0.0/ kube-flannel.yml && kubectl apply -f kube-flannel.yml'
+      - 'kubectl taint node control-plane node-role.kubernetes.io/control-plane-'
+      - 'kubectl run web --image=nginx'
   with-a-toleration:
     let-me-in: ['scp control-plane:/etc/kubernetes/admin.conf . && export KUBECONFIG=~/admin.conf', 'kubectl get no']
     who-waits: ['kubectl get pods -A --field-selector status.phase=Running', {answer: count-them, type: 5}]
@@ -84,6 +114,10 @@ solutions:
         kubectl patch pod web --type=json -p '[{"op": "add", "path": "/spec/tolerations/-",
         "value": {"key": "node-role.kubernetes.io/control-plane", "operator": "Exists"}}]'
     one-file: ['ssh control-plane "rm /etc/cni/net.d/*"']
+    your-turn:
+      - >-
+        scp control-plane:/etc/kubernetes/admin.conf . && sed s/10.244/10.50/ kube-flannel.yml | kubectl create -f -
+        && kubectl run web --image=nginx --overrides='{"spec": {"tolerations": [{"operator": "Exists"}]}}'
 rejects:
   with-more-force:
     let-me-in: {run: ['sudo kubectl get nodes'], fails: [kubectl-works], hint: not-with-sudo}
@@ -102,3 +136,17 @@ rejects:
       run: ['kubectl label node control-plane node-role.kubernetes.io/control-plane-']
       fails: [web-runs]
       hint: only-a-label
+  with-the-old-kubeconfig:
+    your-turn:
+      run: ['kubectl apply -f kube-flannel.yml']
+      fails: [node-is-ready, web-in-new-range]
+      hint: old-kubeconfig
+  flannel-as-downloaded:
+    your-turn:
+      run:
+        - 'scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config'
+        - 'kubectl apply -f kube-flannel.yml'
+        - 'kubectl taint node control-plane node-role.kubernetes.io/control-plane-'
+        - 'kubectl run web --image=nginx'
+      fails: [web-in-new-range]
+      hint: wrong-range
