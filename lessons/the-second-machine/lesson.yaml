@@ -1,6 +1,9 @@
 format: 1
 id: the-second-machine
-minutes: 9
+minutes: 12
+topic: cluster
+difficulty: intermediate
+bullets: [K1.2, K2.2, A4.3]
 requires: [not-ready]
 teaches: [kubeadm.join, tls-bootstrap]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
@@ -14,6 +17,7 @@ setup:
   until: 'size(pods) == 1 && allDeployments.exists(d, d.status.readyReplicas == 2)'
 names:
   newcomer: 'machines["worker-1"]'
+  token: 'allSecrets.filter(s, s.type == "bootstrap.kubernetes.io/token").map(s, fromBase64(s.data["token-id"]))'
 steps:
   - id: with-a-token
     predict:
@@ -69,21 +73,47 @@ steps:
     hints:
       - {id: token-first}
     wait: 30s
+  - id: your-turn
+    edition: 2
+    setup:
+      run:
+        - {do: power-on, machine: worker-2}
+        - {do: mend-cable, machine: worker-2}
+        - {wait: 15s}
+        - 'ssh worker-2 "kubeadm reset -f; rm -f /etc/cni/net.d/*; reboot"'
+        - 'kubectl delete node worker-2; kubectl delete pods -A --field-selector spec.nodeName=worker-2 --force'
+        - 'kubectl delete secrets -n kube-system --field-selector type=bootstrap.kubernetes.io/token; sleep 20'
+    goals:
+      - id: joined-again
+        cel: 'no["worker-2"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
+      - {id: no-token-left, error: {kind: Secret, metadata: {namespace: kube-system}, type: bootstrap.kubernetes.io/token}}
+      - {id: verified, history: {notUsed: [--discovery-token-unsafe-skip-ca-verification]}}
+    hints:
+      - {id: new-token}
+      - {id: list-the-tokens}
+      - id: deleted-token
+        when: 'typed.exists(t, t.matches("join.*harbor")) && !typed.exists(t, t.contains("token create"))'
+      - {id: skipped-verification, when: 'typed.exists(t, t.contains("unsafe-skip"))'}
+    wait: 40s
 solutions:
-  as-the-guide-says:
+  as-taught:
     with-a-token: ['ssh worker-1 kubeadm join 192.168.56.10:6443 --token harbor.0123456789abcdef']
     a-fingerprint:
       - "ssh control-plane openssl x509 -pubkey -in /etc/kubernetes/pki/ca.crt | openssl rsa -pubin -outform der 2>/dev/null | openssl dgst -sha256 -hex | sed 's/^.* //' | tee hash"
       - 'ssh worker-1 kubeadm join 192.168.56.10:6443 --token harbor.0123456789abcdef --discovery-token-ca-cert-hash sha256:$(cat hash)'
-    and-a-third:
-      - 'ssh worker-2 kubeadm join 192.168.56.10:6443 --token harbor.0123456789abcdef --discovery-token-ca-cert-hash sha256:$(cat hash)'
+    and-a-third: ['ssh worker-2 $(ssh control-plane kubeadm token create --print-join-command)']
     tear-it-up: ['ssh control-plane kubeadm token delete harbor', 'ssh worker-1 reboot']
+    your-turn:
+      - 'ssh worker-2 $(ssh control-plane kubeadm token create --print-join-command)'
+      - 'ssh control-plane kubeadm token list'
+      - 'ssh control-plane kubeadm token delete {token}'
   as-kubeadm-prints-it:
     with-a-token: ['ssh worker-1 kubeadm join 192.168.56.10:6443 --token $(ssh control-plane kubeadm token create)']
     a-fingerprint: ['ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)']
-    and-a-third: ['ssh worker-2 $(ssh control-plane kubeadm token create --print-join-command)']
+    and-a-third: ['ssh control-plane kubeadm token create --print-join-command | ssh worker-2 sh']
     tear-it-up:
       - 'kubectl delete secrets -n kube-system --field-selector type=bootstrap.kubernetes.io/token && ssh worker-1 reboot'
+    your-turn: ['ssh worker-2 $(ssh control-plane kubeadm token create --ttl 30s --print-join-command)']
 rejects:
   on-the-control-plane:
     with-a-token:
@@ -107,3 +137,15 @@ rejects:
       run: ['ssh worker-2 kubeadm init  # ^C after 5s']
       fails: [three-are-ready]
       hint: a-second-cluster
+  with-the-deleted-token:
+    your-turn:
+      run:
+        - 'ssh -t worker-2 kubeadm join 192.168.56.10:6443 --token harbor.0123456789abcdef --discovery-token-ca-cert-hash sha256:$(cat hash)  # ^C after 10s'
+      fails: [joined-again]
+      hint: deleted-token
+  without-verification:
+    your-turn:
+      run:
+        - 'ssh worker-2 kubeadm join 192.168.56.10:6443 --token $(ssh control-plane kubeadm token create) --discovery-token-unsafe-skip-ca-verification'
+      fails: [no-token-left, verified]
+      hint: skipped-verification
