@@ -1,6 +1,9 @@
 format: 1
 id: it-will-not-start
-minutes: 10
+minutes: 15
+topic: cluster
+difficulty: advanced
+bullets: [K2.3, A2.2, A4.2]
 requires: [eleven-steps]
 teaches: [kubeadm.init-failures]
 curriculum: {CKA: [troubleshooting]}
@@ -64,6 +67,25 @@ steps:
       options: [kubectl, journal, again]
       answer: journal
     wait: 20s
+  - id: your-turn
+    edition: 2
+    setup:
+      run:
+        - 'mkdir -p ~/.kube && scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config'
+        - 'ssh control-plane sed -i s/--etcd-servers=/--etcd-server=/ /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 45'
+        - 'ssh control-plane "echo KUBELET_EXTRA_ARGS=--max-pod=200 > /etc/default/kubelet; systemctl restart kubelet"; sleep 5'
+    goals:
+      - {id: kubelet-is-back, cel: '"kubelet" in box.daemons', holdFor: 5s}
+      - {id: api-server-is-back, cel: '"kube-apiserver" in box.daemons', holdFor: 5s}
+      - {id: data-is-kept, never: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
+    hints:
+      - {id: kubelet-first}
+      - {id: then-the-containers}
+      - {id: edit-the-files}
+      - id: restart-is-no-fix
+        when: 'typed.exists(t, t.matches("start kubelet|reboot")) && machines["control-plane"].files["/etc/default/kubelet"].contains("--max-pod=")'
+      - {id: reset-deletes-data, when: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
+    wait: 40s
 solutions:
   from-the-top:
     it-says-so: ['ssh control-plane sysctl -w net.ipv4.ip_forward=1']
@@ -75,6 +97,12 @@ solutions:
       - 'ssh control-plane kubeadm reset -f'
       - 'ssh control-plane "swapoff -a; sed -i /swap/d /etc/fstab"'
       - 'ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16'
+    your-turn:
+      - 'ssh control-plane journalctl -u kubelet -n 6'
+      - 'ssh control-plane sed -i s/--max-pod=/--max-pods=/ /etc/default/kubelet'
+      - 'ssh control-plane crictl ps -a'
+      - 'ssh control-plane crictl logs $(ssh control-plane crictl ps -a -q --latest --name kube-apiserver)'
+      - 'ssh control-plane sed -i s/--etcd-server=/--etcd-servers=/ /etc/kubernetes/manifests/kube-apiserver.yaml'
   where-it-stopped:
     it-says-so: ['ssh control-plane "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf; sysctl --system"']
     in-riddles:
@@ -82,6 +110,8 @@ solutions:
     only-a-warning: ['ssh -t control-plane kubeadm init --pod-network-cidr=10.244.0.0/16  # ^C after 30s']
     ask-the-kubelet:
       - 'ssh control-plane "swapoff -a; kubeadm init --pod-network-cidr=10.244.0.0/16 --skip-phases=preflight"'
+    your-turn:
+      - 'ssh control-plane "rm /etc/default/kubelet; kubeadm init phase control-plane apiserver; systemctl restart kubelet"'
 rejects:
   ignored-it:
     it-says-so:
@@ -110,3 +140,13 @@ rejects:
       run: ['ssh control-plane swapoff -a', {wait: 15s}]
       fails: [init-is-through]
       hint: half-a-cluster
+  restarted-the-kubelet:
+    your-turn:
+      run: ['ssh control-plane systemctl restart kubelet']
+      fails: [kubelet-is-back, api-server-is-back]
+      hint: restart-is-no-fix
+  reset-the-cluster:
+    your-turn:
+      run: ['ssh control-plane kubeadm reset -f']
+      fails: [kubelet-is-back, api-server-is-back, data-is-kept]
+      hint: reset-deletes-data
