@@ -1,6 +1,9 @@
 format: 1
 id: it-will-not-join
-minutes: 10
+minutes: 15
+topic: cluster
+difficulty: advanced
+bullets: [K2.3, A2.1, A2.5]
 requires: [the-second-machine]
 teaches: [kubeadm.join-failures]
 curriculum: {CKA: [troubleshooting]}
@@ -61,6 +64,32 @@ steps:
       - id: not-its-fault
         when: '!start.pods.all(p, p.metadata.name in po) && !("br_netfilter" in machines["worker-2"].modules)'
     wait: 2m
+  - id: your-turn
+    edition: 2
+    setup:
+      run:
+        - {do: power-on, machine: worker-1}
+        - {do: mend-cable, machine: worker-1}
+        - {wait: 15s}
+        - 'kubectl delete deployment web --ignore-not-found'
+        - 'ssh worker-1 "kubeadm reset -f; rm -f /etc/cni/net.d/* /etc/sysctl.d/k8s.conf /etc/modules-load.d/k8s.conf; systemctl disable containerd; reboot"'
+        - 'kubectl delete node worker-1; kubectl delete pods -A --field-selector spec.nodeName=worker-1 --force'
+        - 'kubectl create deployment web --image=nginx --replicas=2; sleep 20'
+    goals:
+      - id: rejoined
+        cel: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
+      - {id: checks-are-met, cel: 'machines["worker-1"].isForwarding'}
+      - id: runs-a-pod
+        cel: 'pods.exists(p, p.metadata.name.startsWith("web-") && p.spec.nodeName == "worker-1" && !p.spec.hostNetwork && p.status.containerStatuses.exists(c, c.ready))'
+    hints:
+      - {id: read-the-output}
+      - {id: move-a-pod}
+      - {id: check-flannel}
+      - id: kubelet-is-down
+        when: '"kubelet-start" in machines["worker-1"].kubeadm.done && !("containerd" in machines["worker-1"].daemons)'
+      - id: ready-is-not-enough
+        when: '!("br_netfilter" in machines["worker-1"].modules) && pods.exists(p, p.spec.nodeName == "worker-1")'
+    wait: 40s
 solutions:
   at-the-root:
     since-friday: ['ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)']
@@ -70,11 +99,23 @@ solutions:
     try-it-out: ['kubectl create deployment web --image=nginx --replicas=2']
     follow-the-trail:
       - 'ssh worker-2 "modprobe br_netfilter; echo br_netfilter > /etc/modules-load.d/k8s.conf" && kubectl delete pod -n kube-flannel {flannel}'
+    your-turn:
+      - 'ssh worker-1 "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf; sysctl --system"'
+      - 'ssh worker-1 systemctl enable --now containerd'
+      - 'ssh worker-1 "modprobe br_netfilter; echo br_netfilter > /etc/modules-load.d/k8s.conf"'
+      - 'ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)'
+      - {wait: 20s}
+      - 'kubectl scale deployment web --replicas=4'
   with-the-old-note:
     since-friday: ['ssh control-plane kubeadm token create friday.0123456789abcdef && ssh worker-1 $(cat join.txt)']
     a-twin: ['ssh worker-2 $(ssh control-plane kubeadm token create --print-join-command) --node-name worker-2']
     try-it-out: ['kubectl create deployment web --image=nginx --replicas=2']
     follow-the-trail: ['ssh worker-2 "echo br_netfilter > /etc/modules-load.d/k8s.conf; reboot"']
+    your-turn:
+      - >-
+        ssh worker-1 "sysctl -w net.ipv4.ip_forward=1; systemctl start containerd; modprobe br_netfilter"
+        && ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)
+        && kubectl wait --for=condition=Ready node/worker-1 --timeout=1m && kubectl rollout restart deployment web
 rejects:
   skipped-the-check:
     since-friday:
@@ -85,3 +126,22 @@ rejects:
     a-twin: {run: ['kubectl delete node worker-1'], fails: [second-is-in, first-stays], hint: the-wrong-twin}
   new-pods:
     follow-the-trail: {run: ['kubectl delete pods --all'], fails: [it-runs-there], hint: not-its-fault}
+  ignored-the-warning:
+    your-turn:
+      run:
+        - 'ssh worker-1 sysctl -w net.ipv4.ip_forward=1'
+        - 'ssh -t worker-1 $(ssh control-plane kubeadm token create --print-join-command)  # ^C after 15s'
+      fails: [rejoined, runs-a-pod]
+      hint: kubelet-is-down
+  trusted-ready:
+    your-turn:
+      run:
+        - 'ssh worker-1 "sysctl -w net.ipv4.ip_forward=1; systemctl start containerd"'
+        - 'ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)'
+        - {wait: 20s}
+        - 'kubectl scale deployment web --replicas=4'
+      fails: [runs-a-pod]
+      hint: ready-is-not-enough
+waive:
+  G4 try-it-out/one-more: A third replica shows the stuck Pod just as well.
+  G4 try-it-out/one-more-2: A third replica shows the stuck Pod just as well.
