@@ -1,6 +1,9 @@
 format: 1
 id: two-out-of-three
-minutes: 8
+minutes: 13
+topic: cluster
+difficulty: advanced
+bullets: [A2.2, A4.5]
 requires: [eleven-steps]
 teaches: [etcd.election, etcd.quorum]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
@@ -12,6 +15,7 @@ setup:
   until: 'deploy["web"].status.readyReplicas == 2'
 names:
   members: 'machines.filter(m, m.startsWith("control-plane") && machines[m].isOn).size()'
+  running: 'machines.filter(m, "etcd" in machines[m].daemons).size()'
   leader: 'machines.filter(m, machines[m].raft.role == "leader")'
   follower: 'machines.filter(m, members > 1 && machines[m].raft.role == "follower")'
   dead: 'machines.filter(m, !machines[m].isOn)'
@@ -66,17 +70,47 @@ steps:
       options: [one, two, three]
       answer: one
     wait: 20s
+  - id: your-turn
+    edition: 2
+    setup:
+      run:
+        - 'for n in 1 2 3; do ipmitool -H control-plane-$n power on; done; sleep 30'
+        - 'ssh control-plane-2 "systemctl disable kubelet; reboot"'
+        - 'ssh control-plane-3 mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 25'
+    goals:
+      - {id: quorum-is-back, cel: 'machines.exists(m, machines[m].raft.role == "leader") && running >= 2'}
+      - id: all-members-run
+        cel: 'machines.filter(m, machines[m].raft.role in ["leader", "follower"]).size() == 3'
+      - {id: web-is-scaled, assert: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {readyReplicas: 3}}}
+    hints:
+      - {id: which-members}
+      - {id: what-etcd-needs}
+      - {id: where-is-the-file}
+      - {id: reboot-is-no-fix, when: 'typed.exists(t, t.matches("reboot|power (cycle|reset)")) && !typed.exists(t, t.matches("enable|etcd.yaml")) && running < 2'}
+      - {id: no-spare-member, when: 'running == 2 && deploy["web"].status.readyReplicas == 3'}
+    wait: 60s
 solutions:
-  by-hand:
+  as-taught:
     a-dead-leader: [{do: power-off, machine: '{leader}'}]
     business-as-usual: ['kubectl label node worker-1 mood=calm']
-    the-last-one: [{do: power-off, machine: '{follower}'}, 'curl -s worker-1:30080 | grep title']
-    a-majority: [{do: power-on, machine: '{dead}'}]
-  from-the-console:
+    the-last-one: ['ssh {follower} poweroff', {wait: 3s}, 'curl -s http://worker-1:30080 | grep title']
+    a-majority: ['ipmitool -H {dead} power on']
+    your-turn:
+      - 'ssh control-plane-2 systemctl status kubelet'
+      - 'ssh control-plane-2 systemctl enable --now kubelet'
+      - 'ssh control-plane-3 ls /etc/kubernetes/manifests /root'
+      - 'ssh control-plane-3 mv /root/etcd.yaml /etc/kubernetes/manifests/'
+      - {wait: 20s}
+      - 'kubectl scale deployment web --replicas=3'
+  other-ways:
     a-dead-leader: ['ssh {leader} poweroff']
     business-as-usual: ['kubectl label nodes --all mood=calm']
     the-last-one: ['ipmitool -H {follower} power off && curl worker-2:30080']
-    a-majority: ['ipmitool -H {dead} power on']
+    a-majority: [{do: power-on, machine: '{dead}'}]
+    your-turn:
+      - >-
+        ssh control-plane-3 cp /root/etcd.yaml /etc/kubernetes/manifests/ && ssh control-plane-2 systemctl start kubelet
+        && sleep 20 && kubectl patch deployment web -p '{"spec": {"replicas": 3}}'
 rejects:
   a-follower:
     a-dead-leader:
@@ -93,3 +127,13 @@ rejects:
       run: ['for n in 1 2 3; do ssh control-plane-$n systemctl restart kubelet; done']
       fails: [somebody-leads]
       hint: it-is-not-ill
+  rebooted-it:
+    your-turn:
+      run: ['ssh control-plane-2 reboot']
+      fails: [quorum-is-back, all-members-run, web-is-scaled]
+      hint: reboot-is-no-fix
+  only-the-quorum:
+    your-turn:
+      run: ['ssh control-plane-2 systemctl start kubelet', {wait: 20s}, 'kubectl scale deployment web --replicas=3']
+      fails: [all-members-run]
+      hint: no-spare-member
