@@ -8,25 +8,26 @@
   import { shell } from './console/console.svelte.ts';
   import Dock, { heightOf, type Pane } from './Dock.svelte';
   import { readManifest, readSession } from './files.ts';
-  import Icon from './Icon.svelte';
   import Keys from './Keys.svelte';
   import Notice from './Notice.svelte';
   import { place } from './reader/place.svelte.ts';
   import Reader from './reader/Reader.svelte';
-  import { hasColumn, hasTwoColumns, isNarrow } from './room.ts';
+  import { hasColumn, hasLessonColumn, hasRoomForEditor, hasTwoColumns, isNarrow } from './room.ts';
   import { isEmbedded } from './role.ts';
   import { applySettings, settings } from './settings.svelte.ts';
   import type { Shortcut } from './shortcuts.ts';
   import Stage from './stage/Stage.svelte';
+  import Tabs, { type Tab } from './Tabs.svelte';
   import Timeline from './timeline/Timeline.svelte';
   import { words } from './words/index.svelte.ts';
   import Way from './stage/Way.svelte';
   import { world } from './world.svelte.ts';
 
-  type Tab = 'stage' | 'console' | 'inspector';
-
   /** Pixels: what the inspector takes. */
   const SIDE = 372;
+  /** Commands whose effect is seen in the cluster view, rather than read in the console. */
+  const CHANGES_CLUSTER =
+    /\b(kubectl (apply|create|run|delete|scale|expose|set|label|patch|taint|drain|(un)?cordon|rollout (undo|restart))|kubeadm (init|join|reset)|systemctl (start|stop|restart)|ipmitool)\b(?!.*--(dry-run|help))/;
 
   let isHelping = $state(false);
   let isPresenting = $state(false);
@@ -36,13 +37,22 @@
   let menu = $state.raw<{ key: string; x: number; y: number } | undefined>();
   let stage: Stage;
   let dock: Dock;
-  /** On a page of middle width the inspector lies over the stage, not beside it. */
-  const isCovering = $derived(world.selected !== undefined && !isNarrow() && !hasColumn());
+  let isEditorLarge = $state(false);
+  let barHeight = $state(0);
   const hasReader = $derived(!settings.isReaderFolded && !isPresenting);
-  /** The inspector takes the column's place: with both, too little would be left of the stage. */
+  const isInLesson = $derived(hasReader && world.lessonId !== undefined);
+  /** The panel is a column from top to bottom. */
+  const isTall = $derived(hasReader && (hasColumn() || (isInLesson && hasLessonColumn())));
+  const isBeside = $derived(isEditorLarge && hasRoomForEditor());
+  /** Without room for its own column, the inspector takes the panel's place, but never a lesson's. */
   const isInColumn = $derived(
-    hasReader && world.selected !== undefined && hasColumn() && !hasTwoColumns(),
+    hasReader && !isInLesson && world.selected !== undefined && hasColumn() && !hasTwoColumns(),
   );
+  /** Otherwise it is a card on the cluster view. */
+  const isCard = $derived(
+    !isNarrow() && !isInColumn && (!hasColumn() || isBeside || (isInLesson && !hasTwoColumns())),
+  );
+  const isCovering = $derived(world.selected !== undefined && isCard);
 
   // Before the effects of all that reads its colours from the page.
   $effect.pre(() => applySettings());
@@ -58,10 +68,22 @@
       tab = 'console';
       return dock.openAddress(action.visit);
     }
-    if (action.command === undefined) return;
-    dock.show('console');
-    if (tab !== 'stage' || action.isDraft === true) tab = 'console';
-    shell.type(action.command, action.isDraft);
+    if (action.editor === 'close') return dock.closeEditor();
+    if (action.editor !== undefined) {
+      tab = 'console';
+      return dock.openEditor(action.editor, true);
+    }
+    const { command, isDraft = false } = action;
+    if (command === undefined) return;
+    const onlyPrints = !CHANGES_CLUSTER.test(command);
+    // On a phone the focus would bring up the keyboard.
+    const takesFocus = isDraft || !isNarrow();
+    if (tab !== 'stage' || isDraft || onlyPrints || !shell.isIdle) tab = 'console';
+    if (world.openFiles.length === 0) {
+      if (!onlyPrints && !isBeside) dock.closeEditor();
+      dock.show('console', takesFocus);
+    }
+    void shell.run(command, { isDraft, takesFocus });
   }
 
   $effect(() => {
@@ -111,7 +133,7 @@
     if (file === undefined) return;
     const openText = (text: string): void => {
       tab = 'console';
-      dock.openText(file.name, text);
+      dock.openEditor({ path: file.name, text });
     };
     if (/\.ya?ml$/.test(file.name)) void readManifest(file, openText);
     else void readSession(file, openText);
@@ -133,11 +155,16 @@
   class="page"
   class:presenting={isPresenting}
   class:read={hasReader}
+  class:lesson={isInLesson}
+  class:tall={isTall}
+  class:beside={isBeside}
+  class:covered={isEditorLarge && !isBeside}
+  style:--top="{barHeight}px"
   data-tab={tab}
   style:--side="{SIDE}px"
   style:--dock="{settings[heightOf(pane)] * 100}%"
 >
-  <div class="head">
+  <div class="head" bind:offsetHeight={barHeight}>
     <Bar onhelp={() => (isHelping = true)} onpresent={() => (isPresenting = true)} />
   </div>
   {#if hasReader}
@@ -152,44 +179,30 @@
         onmenu={(key, at) => (menu = { key, ...at })}
       />
       <Way />
-      {#if !hasReader || !hasColumn()}
-        {#await import('./reader/StoryLine.svelte') then { default: StoryLine }}<StoryLine
+      {#if !hasReader || !hasColumn() || isInLesson}
+        {#await import('./reader/Narration.svelte') then { default: Narration }}<Narration
+            {isPresenting}
           />{/await}
       {/if}
     </div>
     <Timeline />
-    <Dock bind:this={dock} bind:pane />
+    <Dock bind:this={dock} bind:pane bind:isEditorLarge {isPresenting} />
   </main>
   {#if world.selected !== undefined}
-    <div class="side" class:inside={isInColumn}>
-      {#if isInColumn && world.lessonId !== undefined}
-        <button class="button back" onclick={() => (world.selected = undefined)}
-          ><Icon name="left" />{words.now.readerBack}</button
-        >
-      {/if}
+    <div class="side" class:inside={isInColumn} class:card={isCard}>
       {#await import('./inspector/Inspector.svelte') then { default: Inspector }}
         {#if world.selected !== undefined}
           <Inspector
             key={world.selected}
             onact={act}
             onzoom={(key) => stage.zoomTo(key)}
-            onedit={(name, text) => dock.openText(name, text)}
+            onedit={(path, text) => dock.openEditor({ path, text })}
           />
         {/if}
       {/await}
     </div>
   {/if}
-  <nav class="tabs" aria-label={words.now.appName}>
-    {#each ['stage', 'console', 'inspector'] as const as each (each)}
-      <button
-        class="button"
-        class:news={each === 'inspector' && tab !== each}
-        aria-pressed={tab === each}
-        disabled={each === 'inspector' && world.selected === undefined}
-        onclick={() => (tab = each)}>{words.now[each]}</button
-      >
-    {/each}
-  </nav>
+  <Tabs bind:tab />
 </div>
 
 {#if isPresenting}
@@ -221,17 +234,33 @@
 {#if world.isOpen}
   {#await import('./reader/StoryVoice.svelte') then { default: StoryVoice }}<StoryVoice />{/await}
 {/if}
-<Notice onopen={(text) => dock.openText('pasted.yaml', text)} />
+<Notice onopen={(text) => dock.openEditor({ path: 'pasted.yaml', text })} />
 {#if isDropping}<div class="drop">{words.now.dropHere}</div>{/if}
 
 <style>
   .page {
     --column: 352px;
+    /* The large editor's left edge and width. */
+    --left: 0px;
+    --editor: clamp(430px, 32vw, 680px);
     display: grid;
     height: 100dvh;
     grid-template:
       'column head head' auto 'column main side' minmax(0, 1fr) / auto minmax(0, 1fr)
       auto;
+  }
+  .page.tall {
+    --left: var(--column);
+  }
+  .page.lesson {
+    --column: clamp(360px, 27.5vw, 440px);
+  }
+  .beside main {
+    margin-left: var(--editor);
+  }
+  .covered .sea,
+  .covered main > :global(.timeline) {
+    visibility: hidden;
   }
   .head {
     grid-area: head;
@@ -280,13 +309,21 @@
     border-right: 1px solid var(--hairline);
     z-index: 2;
   }
-  .back {
-    flex: none;
+  .side.card {
+    grid-area: main;
     align-self: start;
-    margin: 8px 8px 0;
+    justify-self: end;
+    /* The timeline and the narration stay free. */
+    height: calc(100% - var(--dock) - 128px);
+    margin: 8px;
+    border: 1px solid var(--hairline);
+    border-radius: 14px;
+    box-shadow: 0 12px 40px var(--shade);
+    overflow: hidden;
+    z-index: 25;
   }
-  .tabs {
-    display: none;
+  .lesson.tall .side.card {
+    height: calc(100% - var(--dock) - 68px);
   }
   .drop {
     position: fixed;
@@ -305,15 +342,16 @@
       --column: 400px;
     }
   }
-  /* No room for a column: it stands beside the console; the inspector is a card on the stage. */
-  @media (min-width: 641px) and (max-width: 1199px) {
-    .page {
+  /* No room for a column: the panel stands beside the console. */
+  @media (min-width: 641px) and (max-width: 1199px) and (min-height: 501px),
+    (min-width: 1001px) and (max-width: 1199px) {
+    .page:not(.tall) {
       grid-template: 'head' auto 'main' minmax(0, 1fr) / minmax(0, 1fr);
     }
-    .read {
+    .read:not(.tall) {
       --dock: 42% !important;
     }
-    .column {
+    .page:not(.tall) .column {
       grid-area: main;
       align-self: end;
       width: 45%;
@@ -321,21 +359,8 @@
       border-top: 1px solid var(--hairline);
       z-index: 6;
     }
-    .read main > :global(.dock) {
+    .read:not(.tall) main > :global(.dock) {
       margin-left: 45%;
-    }
-    .side {
-      grid-area: main;
-      align-self: start;
-      justify-self: end;
-      /* The timeline and the sentence of now stay free. */
-      height: calc(100% - var(--dock) - 128px);
-      margin: 8px;
-      border: 1px solid var(--hairline);
-      border-radius: 14px;
-      box-shadow: 0 12px 40px var(--shade);
-      overflow: hidden;
-      z-index: 25;
     }
   }
   /* A phone, see room.ts: one thing at a time. The lesson is a sheet that can be pulled up. */
@@ -356,27 +381,15 @@
       border-top: 1px solid var(--hairline);
       z-index: auto;
     }
-    .column:has(:global(.reader.up)) {
+    .lesson .column {
+      height: 38dvh;
+    }
+    /* A question and the end of a lesson need the room more than the cluster does. */
+    .page[data-tab='stage'] .column:has(:global(.roomy)) {
+      height: 62dvh;
+    }
+    .page[data-tab] .column:has(:global(.reader.up)) {
       height: 76dvh;
-    }
-    .read main > :global(.dock) {
-      margin: 0;
-    }
-    .tabs {
-      grid-area: tabs;
-      display: grid;
-      grid-template-columns: repeat(3, 1fr);
-      gap: 4px;
-      padding: 4px 8px max(4px, env(safe-area-inset-bottom));
-      background: var(--paper);
-      border-top: 1px solid var(--hairline);
-    }
-    .tabs .button {
-      height: 40px;
-    }
-    /* Something was touched on the stage: here is what is known of it. */
-    .tabs .news:not(:disabled) {
-      color: var(--accent);
     }
     main {
       grid-template-rows: minmax(0, 1fr) auto 0;
@@ -410,6 +423,9 @@
   }
   /* Lying, it has room beside the stage. */
   @media (min-width: 641px) and (max-width: 1000px) and (max-height: 500px) {
+    .page.lesson {
+      --column: 300px;
+    }
     .page {
       --column: 300px;
       grid-template: 'column head' auto 'column main' minmax(0, 1fr) 'tabs main' auto / auto minmax(
@@ -428,19 +444,11 @@
     .page[data-tab='inspector'] .sea {
       visibility: visible;
     }
-    .column,
-    .column:has(:global(.reader.up)) {
+    .column {
       width: var(--column);
-      height: auto;
+      height: auto !important;
       border: 0;
       border-right: 1px solid var(--hairline);
-    }
-    .tabs {
-      width: var(--column);
-      border-right: 1px solid var(--hairline);
-    }
-    .tabs .button {
-      height: 32px;
     }
   }
 </style>

@@ -7,49 +7,98 @@
 </script>
 
 <script lang="ts">
-  /** Below the timeline: console, editor, events. Its height is dragged, or set by arrow keys. */
-  import { tick } from 'svelte';
+  /**
+   * Below the timeline: console, editor, browser, events. Its height is dragged, or set by arrow keys.
+   * The large editor leaves it, and stands beside the cluster view or covers it.
+   */
+  import { tick, untrack } from 'svelte';
   import Screen from './console/Screen.svelte';
   import { shell } from './console/console.svelte.ts';
-  import type Editor from './editor/Editor.svelte';
+  import type { EditorRequest } from './editor/request.ts';
   import Icon from './Icon.svelte';
+  import { hasRoomForEditor, isNarrow } from './room.ts';
   import { settings } from './settings.svelte.ts';
   import { words } from './words/index.svelte.ts';
   import { world } from './world.svelte.ts';
 
   const PANES: readonly Pane[] = ['console', 'editor', 'browser', 'events'];
 
-  let { pane = $bindable() }: { pane: Pane } = $props();
+  let {
+    pane = $bindable(),
+    isEditorLarge = $bindable(),
+    isPresenting,
+  }: { pane: Pane; isEditorLarge: boolean; isPresenting: boolean } = $props();
   const height = $derived(heightOf(pane));
+  const canEnlarge = $derived(!isNarrow() && !isPresenting);
   let hasEditor = $state(false);
-  let editor = $state<Editor | undefined>();
   let dock: HTMLElement;
-  /** What the editor opens with, when it was asked for before it was loaded. */
-  let opening = $state.raw<{ name: string; text: string } | undefined>();
+  let pixels = $state(0);
+  let request = $state.raw<EditorRequest | undefined>();
 
-  export function show(next: Pane): void {
+  export function show(next: Pane, takesFocus = true): void {
+    if (next === 'editor') return openEditor({ takesFocus: world.lessonId !== undefined });
     pane = next;
-    if (next === 'editor') hasEditor = true;
-    if (next === 'console') void tick().then(() => shell.view?.focus());
+    if (next === 'console' && takesFocus) void tick().then(() => shell.view?.focus());
   }
 
-  export function openText(name: string, text: string): void {
-    opening = { name, text };
-    show('editor');
-    editor?.openText(name, text);
+  /** In a lesson the editor is always large. */
+  export function openEditor(asked: EditorRequest, isLarge = world.lessonId !== undefined): void {
+    request = asked;
+    hasEditor = true;
+    isEditorLarge = canEnlarge && (isLarge || isEditorLarge);
+    if (!isEditorLarge) pane = 'editor';
+    else if (pane === 'editor') pane = 'console';
+    // The inspector would lie on top of it.
+    if (isEditorLarge && !hasRoomForEditor()) world.selected = undefined;
+  }
+
+  /** A file that a program waits for stays open. */
+  export function closeEditor(): void {
+    if (world.openFiles.length > 0) return;
+    isEditorLarge = false;
+    if (pane === 'editor') pane = 'console';
+  }
+
+  function resizeEditor(): void {
+    if (!isEditorLarge) return openEditor({ takesFocus: true }, true);
+    closeEditor();
+    document.getElementById('tab-editor')?.focus();
+  }
+
+  /** After Apply, the cluster is what there is to see. */
+  function showCluster(): void {
+    if (isEditorLarge && hasRoomForEditor()) return;
+    closeEditor();
+    show('console', !isNarrow());
   }
 
   export function openAddress(url: string): void {
+    if (!hasRoomForEditor()) closeEditor();
     show('browser');
     void world.act({ type: 'visit', url });
   }
 
+  $effect(() => {
+    if (canEnlarge || !isEditorLarge) return;
+    isEditorLarge = false;
+    pane = 'editor';
+  });
+
   /** `kubectl edit` shows its file here, and goes on in the console. */
   let wasEditing = false;
+  let wasLarge = false;
   $effect(() => {
     const isEditing = world.openFiles.length > 0;
-    if (isEditing !== wasEditing) show(isEditing ? 'editor' : 'console');
+    if (isEditing === wasEditing) return;
     wasEditing = isEditing;
+    untrack(() => {
+      if (isEditing) {
+        wasLarge = isEditorLarge;
+        return openEditor({}, true);
+      }
+      if (!wasLarge) closeEditor();
+      show('console');
+    });
   });
 
   const clamp = (share: number): number => Math.min(0.8, Math.max(0.12, share));
@@ -80,14 +129,15 @@
     if (by === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    const next = PANES[(PANES.indexOf(pane) + by + PANES.length) % PANES.length] as Pane;
+    const panes = PANES.filter((each) => each !== 'editor' || !isEditorLarge);
+    const next = panes[(panes.indexOf(pane) + by + panes.length) % panes.length] as Pane;
     pane = next;
     if (next === 'editor') hasEditor = true;
     document.getElementById(`tab-${next}`)?.focus();
   }
 </script>
 
-<section class="dock" bind:this={dock} aria-label={words.now[pane]}>
+<section class="dock" bind:this={dock} bind:offsetHeight={pixels} aria-label={words.now[pane]}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div
     class="grip"
@@ -104,6 +154,7 @@
       {#each PANES as each (each)}
         <button
           class="tab"
+          class:open={each === 'editor' && isEditorLarge}
           role="tab"
           id="tab-{each}"
           aria-selected={pane === each}
@@ -124,6 +175,9 @@
       >
     {/if}
   </div>
+  {#if shell.waiting.length > 0}
+    {#await import('./console/Waiting.svelte') then { default: Waiting }}<Waiting />{/await}
+  {/if}
   <div class="body">
     <div
       class="pane"
@@ -145,15 +199,26 @@
       {/if}
     </div>
     {#if hasEditor}
+      {@const isVisible = isEditorLarge || pane === 'editor'}
       <div
         class="pane"
-        role="tabpanel"
+        class:large={isEditorLarge}
+        class:beside={hasRoomForEditor()}
+        role={isEditorLarge ? 'region' : 'tabpanel'}
         id="pane-editor"
         aria-labelledby="tab-editor"
-        hidden={pane !== 'editor'}
+        hidden={!isVisible}
+        style:--under="{pixels}px"
       >
-        {#await import('./editor/Editor.svelte') then { default: Sheet }}
-          <Sheet bind:this={editor} onapply={() => show('console')} first={opening} />
+        {#await import('./editor/Editor.svelte') then { default: Editor }}
+          <Editor
+            {request}
+            {isVisible}
+            isLarge={isEditorLarge}
+            onapply={() => isEditorLarge && (pane = 'console')}
+            onapplied={showCluster}
+            onresize={resizeEditor}
+          />
         {/await}
       </div>
     {/if}
@@ -238,6 +303,21 @@
   .pane {
     position: absolute;
     inset: 0;
+  }
+  /* App.svelte leaves the room for it. */
+  .pane.large {
+    position: fixed;
+    inset: var(--top) 0 var(--under) var(--left);
+    background: var(--screen);
+    z-index: 4;
+  }
+  .pane.large.beside {
+    inset: var(--top) auto 0 var(--left);
+    width: var(--editor);
+    border-right: 1px solid var(--hairline);
+  }
+  .tab.open {
+    color: var(--ink);
   }
   .pane[hidden] {
     display: none;

@@ -4,6 +4,7 @@
  */
 import type { Fault, MachineView, OwnerView, PodView } from '../worker/protocol.ts';
 import type { SceneModel } from '../scene/model.ts';
+import type { EditorRequest } from './editor/request.ts';
 import type { Words } from './words/en.ts';
 
 export interface Action {
@@ -15,6 +16,8 @@ export interface Action {
   readonly fault?: Fault;
   /** An address to open in the laptop's browser. */
   readonly visit?: string;
+  /** Opens a file in the large editor, or closes the editor. */
+  readonly editor?: EditorRequest | 'close';
   /** The stage goes to these things; without any, it shows all. */
   readonly look?: readonly string[];
   readonly isBreaking?: boolean;

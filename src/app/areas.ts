@@ -4,13 +4,18 @@ const AREAS = [
   ['aside [role=tab][aria-selected=true]'],
   // Not while the inspector stands in its place.
   ['.option:enabled', '.command:enabled', '.big', '.button'].map(
-    (each) => `.column:not([inert]) ${each}`,
+    (each) => `.column:not([inert]) ${each}:not([data-off], [data-off] *)`,
   ),
+  ['.pane.large select', '.pane.large .strong'],
   ['.screen textarea', '.plain input', '.dock [role=tab][aria-selected=true]'],
 ];
 
+const PARTS = 'section, aside, .pane.large';
+
 const isInSight = (element: Element | null): boolean =>
-  element !== null && element.getClientRects().length > 0;
+  element !== null &&
+  element.getClientRects().length > 0 &&
+  getComputedStyle(element).visibility === 'visible';
 
 /** Goes to the next part of the page that is in sight, or to the one before. */
 export function walkAreas(by: 1 | -1): void {
@@ -18,7 +23,7 @@ export function walkAreas(by: 1 | -1): void {
     (area) => area.map((each) => document.querySelector<HTMLElement>(each)).find(isInSight) ?? [],
   );
   const here = document.activeElement;
-  const at = stops.findIndex((stop) => stop.closest('section, aside')?.contains(here) === true);
+  const at = stops.findIndex((stop) => stop.closest(PARTS)?.contains(here) === true);
   const from = at === -1 && by === -1 ? 0 : at;
   stops[(from + by + stops.length) % stops.length]?.focus();
 }

@@ -7,6 +7,8 @@ export const NARROW = '(max-width: 640px), (max-width: 1000px) and (max-height: 
 const narrow = new MediaQuery(NARROW);
 const column = new MediaQuery('(min-width: 1200px)');
 const columns = new MediaQuery('(min-width: 1700px)');
+const lessonColumn = new MediaQuery('(min-width: 900px) and (min-height: 501px)');
+const wide = new MediaQuery('(min-width: 1280px)');
 
 /** One thing at a time, chosen by tabs. */
 export const isNarrow = (): boolean => narrow.current;
@@ -14,3 +16,7 @@ export const isNarrow = (): boolean => narrow.current;
 export const hasColumn = (): boolean => column.current;
 /** The reader and the inspector each have a column. */
 export const hasTwoColumns = (): boolean => columns.current;
+/** A lesson gets the full height of the page. */
+export const hasLessonColumn = (): boolean => lessonColumn.current;
+/** The large editor fits between the lesson panel and the cluster view. */
+export const hasRoomForEditor = (): boolean => wide.current;

@@ -26,6 +26,7 @@ export type * from './activity.ts';
 export * from './machine-views.ts';
 export type * from '../lesson/lesson.ts';
 export { reachedIn, resultOf, type ResultFile } from '../lesson/result.ts';
+export { looksOnly } from '../lesson/looking.ts';
 export { editionOf, stepsOfEdition } from '../lesson/editions.ts';
 export type * from '../lesson/words.ts';
 export { plainText, sentencesIn, textOfSpan } from '../lesson/plain-text.ts';

@@ -21,6 +21,18 @@ export interface View {
   readonly columns: number;
 }
 
+interface RunOptions {
+  /** Typed, but left for the learner to finish. */
+  readonly isDraft?: boolean | undefined;
+  readonly takesFocus?: boolean;
+}
+
+/** A command that was clicked. */
+interface Job extends RunOptions {
+  readonly command: string;
+  readonly resolve: (output: string | undefined) => void;
+}
+
 function readHistory(): string[] {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(HISTORY_KEY) ?? '[]');
@@ -44,6 +56,36 @@ class Console {
   sent: readonly string[] = [];
   /** Ends at once what is being typed for the learner: whoever goes on does not wait for it. */
   #hurry = rest;
+  /** Clicked commands that wait for the prompt, in order. */
+  waiting = $state.raw<readonly Job[]>([]);
+  /** The clicked commands that have had their turn. */
+  typed = $state.raw<ReadonlySet<string>>(new Set());
+  /** Called right before a line goes to the shell. */
+  beforeLine: ((line: string) => void) | undefined;
+  #typing: Job | undefined;
+  /** The line that was entered at the prompt, until the next prompt. */
+  #running: { readonly job: Job | undefined; output: string } | undefined;
+  #prompts: number | undefined;
+
+  constructor() {
+    world.onTerminal(({ text, prompts }, isWhole) => {
+      const hasPrompted = prompts !== this.#prompts && world.isAtPrompt;
+      if (world.isAtPrompt) this.#prompts = prompts;
+      // The history has changed: what waited was meant for another moment.
+      if (isWhole && world.isOpen) this.cancelWaiting();
+      if (this.#running?.job) this.#running.output += text;
+      if (isWhole || hasPrompted) this.#finish(isWhole ? undefined : this.#running?.output);
+    });
+  }
+
+  /** Whether the shell is at its own prompt, and not at the `> ` of an unfinished command. */
+  get #isFree(): boolean {
+    return !this.#typing && !this.#running && world.isAtPrompt && !/\n> $/.test(world.transcript);
+  }
+
+  get isIdle(): boolean {
+    return this.#isFree && this.waiting.length === 0;
+  }
 
   /** Keys as a terminal sends them. */
   hear(data: string): void {
@@ -91,7 +133,8 @@ class Console {
     }
   }
 
-  #send(lines: readonly string[]): void {
+  #send(lines: readonly string[], job?: Job): void {
+    if (world.isAtPrompt) this.#running ??= { job, output: '' };
     // A waiting shell shows the lines of a paste one by one, as it comes to them.
     this.sent = [...this.sent, ...(world.isAtPrompt ? lines.slice(0, 1) : lines)];
     this.view?.redraw();
@@ -102,7 +145,11 @@ class Console {
   /** What a lesson refuses never reaches the world; the arrow up still has it. */
   async #enter(text: string): Promise<void> {
     const refused = world.lesson?.isRestricted && (await world.director?.refusedIn(text));
-    if (refused === undefined) return world.act({ type: 'line', terminal: world.terminal, text });
+    if (refused === undefined) {
+      this.beforeLine?.(text);
+      return world.act({ type: 'line', terminal: world.terminal, text });
+    }
+    if (world.isAtPrompt) this.#finish(undefined);
     this.sent = [];
     this.view?.redraw();
     world.notice = { text: words.now.notInThisStep(refused), kind: 'bad', isOfLast: true };
@@ -126,11 +173,45 @@ class Console {
     this.view?.redraw();
   }
 
-  /** Types a command so that it can be read, then runs it, or leaves it to be finished. */
-  type(command: string, isDraft = false): void {
-    this.#hurry();
-    this.view?.focus();
-    this.isLent = !isDraft;
+  /**
+   * Types a command and runs it, as soon as the shell is at its prompt. Resolves with what the console
+   * printed up to the next prompt, or with undefined if the command did not run to its end.
+   */
+  run(command: string, options: RunOptions = {}): Promise<string | undefined> {
+    return new Promise((resolve) => {
+      this.waiting = [...this.waiting, { ...options, command, resolve }];
+      this.#next();
+    });
+  }
+
+  cancelWaiting(): void {
+    const { waiting } = this;
+    this.waiting = [];
+    for (const job of waiting) job.resolve(undefined);
+  }
+
+  #finish(output: string | undefined): void {
+    this.#running?.job?.resolve(output);
+    this.#running = undefined;
+    // After the screen has shown the prompt.
+    queueMicrotask(() => this.#next());
+  }
+
+  #next(): void {
+    const [job, ...others] = this.waiting;
+    if (job === undefined || !this.#isFree) return;
+    this.waiting = others;
+    this.#type(job);
+  }
+
+  /** Types a command slowly enough to be read. What the learner had typed comes back after it. */
+  #type(job: Job): void {
+    const { command, isDraft = false, takesFocus = true } = job;
+    const before = this.editor.line;
+    this.#typing = job;
+    this.typed = new Set(this.typed).add(command);
+    if (takesFocus) this.view?.focus();
+    this.isLent = !isDraft && before.text === '';
     const start = performance.now();
     const step = (time: number): void => {
       const share = Math.min(1, Math.max(0, (time - start) / TYPING_MS));
@@ -144,7 +225,16 @@ class Console {
       cancelAnimationFrame(frame);
       this.#hurry = rest;
       this.editor.set(command);
-      this.#do(isDraft ? { do: 'redraw' } : this.editor.submit());
+      this.#typing = undefined;
+      if (isDraft) {
+        job.resolve(undefined);
+        this.#finish(undefined);
+      } else {
+        this.editor.submit();
+        this.editor.set(before.text, before.cursor);
+        this.#send([command], job);
+      }
+      this.view?.redraw();
     };
   }
 }

@@ -1,53 +1,66 @@
 <script lang="ts">
-  /**
-   * Files of the console's machine, to be written and applied. What is typed is kept in this
-   * browser at once, and lies on the machine when it is saved or applied.
-   */
+  /** The editor: writes files on the laptop and applies them, and serves `kubectl edit`. */
   import { onMount, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
-  import { loadDrafts, saveDraft } from '../session/store.ts';
+  import Icon from '../Icon.svelte';
+  import { said } from '../reader/words/index.ts';
   import { settings } from '../settings.svelte.ts';
   import { isOfInputMethod } from '../shortcuts.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
-  import type { OpenFile } from '../../worker/protocol.ts';
+  import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
+  import { EditorFiles } from './files.svelte.ts';
   import type { Sheet, Slip } from './monaco.ts';
+  import type { EditorRequest } from './request.ts';
+  import Status from './Status.svelte';
 
   let {
+    request,
+    isVisible,
+    isLarge,
     onapply,
-    first,
-  }: { onapply: () => void; first?: { name: string; text: string } | undefined } = $props();
+    onapplied,
+    onresize,
+  }: {
+    request: EditorRequest | undefined;
+    isVisible: boolean;
+    isLarge: boolean;
+    onapply: () => void;
+    /** Called unless kubectl reports an error, which is read here. */
+    onapplied: () => void;
+    /** Enlarges the editor, or closes the large one. */
+    onresize: () => void;
+  } = $props();
 
-  const FIRST = 'nginx-deployment.yaml';
+  /** Real ms between two looks at the file on the laptop. */
+  const REFRESH_MS = 700;
 
+  const files = new EditorFiles();
   let host: HTMLElement;
   let compareHost: HTMLElement;
   let sheet = $state.raw<Sheet | undefined>();
   let hasFailed = $state(false);
-  let files = $state.raw<readonly string[]>([]);
-  let path = $state(FIRST);
-  /** By file: what is typed and not on the machine yet. */
-  let drafts = $state.raw<ReadonlyMap<string, string>>(new Map());
-  let text = $state('');
+  let isLoaded = $state(false);
   let message = $state('');
-  /** The first thing that is wrong as it stands: in words, for who cannot point at it. */
+  /** The first thing that the schema finds wrong. */
   let slip = $state.raw<Slip | undefined>();
-  /** What the server has against it, in its own words. */
-  let problem = $state('');
+  let answer = $state.raw<ApplyAnswer | undefined>();
+  let isApplying = $state(false);
   let comparison = $state.raw<{ name: string; before: string; after: string }[] | undefined>();
   let compared = $state(0);
-  let saving: ReturnType<typeof setTimeout> | undefined;
-  /** Files of which the browser's store has not got the newest text. */
-  const unkept = new Set<string>();
   let isNaming = $state(false);
-  /** A file that a program waits for: it goes before the learner's own. */
-  let edited = $state.raw<OpenFile | undefined>();
-  let ownPath = FIRST;
-  /** Asked to open something before the editor was there. */
-  let waiting = untrack(() => first);
+  let wantsFocus = $state(false);
+  /** Counts the files that were asked for by name. */
+  let opened = 0;
+
+  const isReady = $derived(isLoaded && (sheet !== undefined || hasFailed));
+  const key = $derived(files.key);
+  const text = $derived(files.text);
+  const isEditing = $derived(files.edited !== undefined);
 
   onMount(() => {
     let isGone = false;
+    void Promise.all([files.load(), world.opened]).then(() => (isLoaded = true));
     void start().catch((problem: unknown) => {
       hasFailed = true;
       console.warn('the editor could not be loaded', problem);
@@ -56,23 +69,23 @@
     async function start(): Promise<void> {
       // Its menus speak the language that is there before it.
       if (settings.language === 'zh') await import('monaco-editor/nls/lang/zh-cn');
-      const [{ configure, createSheet }, schema, known] = await Promise.all([
+      const [{ configure, createSheet }, schema] = await Promise.all([
         import('./monaco.ts'),
         world.director?.schema(),
-        loadDrafts().catch(() => new Map<string, string>()),
         world.opened,
       ]);
       if (isGone) return;
-      drafts = known;
       configure(schema);
       sheet = createSheet(host, compareHost, typed, (first) => (slip = first));
-      await refresh();
-      if (world.openFiles[0] !== undefined) turnTo(world.openFiles[0]);
-      else if (waiting !== undefined) openText(waiting.name, waiting.text);
-      else await open(files.includes(FIRST) ? FIRST : (files[0] ?? FIRST));
     }
+    // In a lesson, `kubectl apply -f` typed in the console uses what the editor shows.
+    shell.beforeLine = (line) => {
+      const isCurrent = world.lessonId !== undefined && files.isUnsaved && !files.isOutdated;
+      if (isCurrent && sendsFile(line, files.path)) void files.save();
+    };
     return () => {
       isGone = true;
+      shell.beforeLine = undefined;
       sheet?.dispose();
     };
   });
@@ -82,115 +95,107 @@
     sheet?.restyle();
   });
 
-  const isUnsaved = $derived(edited === undefined && drafts.has(path));
-
+  // Each session has its own files.
   $effect(() => {
-    const next = world.openFiles[0];
-    if (sheet !== undefined || hasFailed) untrack(() => turnTo(next));
+    if (world.isOpening) return files.forgetSaved();
+    if (!isReady) return;
+    const before = opened;
+    void untrack(() => files.list()).then(() => {
+      const isKept = before !== opened || untrack(() => isLarge && request?.path === files.path);
+      if (!isKept && !files.names.includes(files.path)) files.path = files.defaultPath;
+    });
   });
 
-  function turnTo(next: OpenFile | undefined): void {
-    if (next?.path === edited?.path && next?.machine === edited?.machine) return;
-    if (edited === undefined) ownPath = path;
-    edited = next;
-    leaveComparison();
+  $effect(() => {
+    if (!isReady || request === undefined) return;
+    const { path, text: draft, takesFocus } = request;
+    untrack(() => (path === undefined ? undefined : open(path, draft)));
+    if (takesFocus) focus();
+  });
+
+  $effect(() => {
+    void [key, world.isAtPrompt, world.resets, world.lesson?.step];
+    if (!isReady) return undefined;
+    const refresh = (): void => void files.refresh();
+    untrack(refresh);
+    const timer = isVisible ? setInterval(refresh, REFRESH_MS) : undefined;
+    return () => clearInterval(timer);
+  });
+
+  $effect(() => {
+    void key;
+    untrack(leaveComparison);
     message = '';
-    if (next === undefined) return void open(ownPath);
-    path = next.path;
-    show(next.text);
-    // Whoever opened it goes on typing.
+    answer = undefined;
+  });
+
+  $effect(() => {
+    if (isReady && text !== undefined) sheet?.open(key, text, files.isReadOnly);
+  });
+
+  // After `kubectl edit`, typing goes into the file, as in a terminal's editor.
+  $effect(() => {
+    if (isReady && isEditing) focus();
+  });
+
+  // Monaco takes the focus only when it has a text.
+  $effect(() => {
+    if (!wantsFocus || !isReady || text === undefined) return;
+    wantsFocus = false;
     void tick().then(() => sheet?.focus());
+  });
+
+  const focus = (): void => void (wantsFocus = true);
+
+  function open(path: string, draft?: string): void {
+    opened += 1;
+    files.path = path;
+    if (draft !== undefined) files.write(draft, path);
+    void files.list();
+    void files.refresh();
+  }
+
+  function typed(at: string, next: string): void {
+    if (at !== key || next === text) return;
+    message = '';
+    // An error stays in view while it is being fixed.
+    if (answer?.isError !== true) answer = undefined;
+    files.write(next);
   }
 
   function press(event: KeyboardEvent): void {
     if (event.key !== 's' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    if (edited === undefined) void save();
-    else closeEdited(true);
-  }
-
-  /** @param isSaved whether the program gets what was typed. */
-  function closeEdited(isSaved: boolean): void {
-    if (edited === undefined) return;
-    const { machine, path: at } = edited;
-    void world.act({ type: 'edited', machine, path: at, ...(isSaved ? { text } : {}) });
-  }
-
-  async function refresh(): Promise<void> {
-    const found = (await world.director?.files()) ?? [];
-    const manifests = found.filter((each) => /\.(ya?ml|json)$/.test(each));
-    files = [...new Set([...manifests, ...drafts.keys()])].toSorted();
-  }
-
-  async function open(next: string): Promise<void> {
-    leaveComparison();
-    const onMachine = await world.director?.readFile(next);
-    path = next;
-    show(drafts.get(next) ?? onMachine ?? '');
-  }
-
-  function show(next: string): void {
-    text = next;
-    sheet?.open(path, next);
-  }
-
-  export function openText(name: string, next: string): void {
-    if (sheet === undefined && !hasFailed) {
-      waiting = { name, text: next };
-      return;
-    }
-    waiting = undefined;
-    leaveComparison();
-    path = name;
-    keep(name, next);
-    show(next);
-  }
-
-  function typed(at: string, next: string): void {
-    if (at !== path || next === text) return;
-    text = next;
-    message = '';
-    problem = '';
-    if (edited === undefined) keep(at, next);
-  }
-
-  function keep(at: string, next: string): void {
-    drafts = new Map(drafts).set(at, next);
-    if (!files.includes(at)) files = [...files, at].toSorted();
-    unkept.add(at);
-    clearTimeout(saving);
-    saving = setTimeout(keepAll, 250);
-  }
-
-  function keepAll(): void {
-    for (const at of unkept) void saveDraft(at, drafts.get(at)).catch(() => undefined);
-    unkept.clear();
+    void (isEditing ? files.closeEdited(true) : save());
   }
 
   async function save(): Promise<void> {
-    unkept.delete(path);
-    await world.act({ type: 'file', path, text });
-    const next = new Map(drafts);
-    next.delete(path);
-    drafts = next;
-    await saveDraft(path, undefined).catch(() => undefined);
+    await files.save();
     message = words.now.saved;
-    problem = '';
   }
 
   async function apply(): Promise<void> {
-    await save();
+    if (isApplying) return;
+    isApplying = true;
+    answer = undefined;
+    leaveComparison();
+    const applied = { key, command: applyCommand(files.path) };
     onapply();
-    shell.type(`kubectl apply -f ${path}`);
+    await save();
+    const output = await shell.run(applied.command, { takesFocus: false });
+    isApplying = false;
+    if (key !== applied.key) return;
+    answer = output === undefined ? undefined : answerIn(output);
+    if (answer?.isError !== true) onapplied();
   }
 
   async function compare(): Promise<void> {
-    const answer = await world.director?.diff(text);
-    if (answer === undefined) return;
+    const diff = await world.director?.diff(text ?? '');
+    if (diff === undefined) return;
     message = '';
-    problem = answer.error ?? '';
-    if (problem !== '') return;
-    const changed = answer.objects.filter((each) => each.before !== each.after);
+    answer = diff.error ? { text: diff.error, isError: true } : undefined;
+    if (answer !== undefined) return;
+    const changed = diff.objects.filter((each) => each.before !== each.after);
     if (changed.length === 0) return void (message = words.now.diffNothing);
     comparison = changed;
     showComparison(0);
@@ -214,105 +219,127 @@
     event.preventDefault();
     const name = event.currentTarget.value.trim();
     isNaming = false;
-    // What is there already is opened, not written over.
-    if (files.includes(name)) void open(name);
-    else if (name !== '') openText(name, '');
-    void tick().then(() => sheet?.focus());
+    // A file that exists is opened, not overwritten.
+    if (name !== '') open(name, files.names.includes(name) ? undefined : '');
+    focus();
   }
 </script>
 
+<svelte:window onpagehide={files.store} />
+
 <!-- svelte-ignore a11y_no_static_element_interactions -->
-<div class="editor" onkeydown={press}>
-  {#if edited}
-    <div class="row edited">
-      <code class="path">{edited.path}</code>
-      <span class="said" role="status">{words.now.editWaits}</span>
-      <button class="button" onclick={() => closeEdited(false)}>{words.now.closeUnsaved}</button>
-      <button class="button strong" onclick={() => closeEdited(true)}
+<div class="editor" class:large={isLarge} onkeydown={press}>
+  {#if files.edited}
+    <div class="row">
+      <code class="path">{files.edited.path}</code>
+      <button class="button" onclick={() => void files.closeEdited(false)}
+        >{words.now.closeUnsaved}</button
+      >
+      <button class="button strong" onclick={() => void files.closeEdited(true)}
         >{words.now.saveAndClose}</button
       >
     </div>
-  {/if}
-  <div class="row" hidden={edited !== undefined}>
-    <label>
-      <span class="unseen">{words.now.file}</span>
-      <select
-        value={path}
-        onchange={(event) => void open(event.currentTarget.value)}
-        onfocus={() => void refresh()}
-      >
-        {#each files as file (file)}<option value={file}
-            >{file}{drafts.has(file) ? ' •' : ''}</option
-          >{/each}
-        {#if !files.includes(path)}<option value={path}>{path}</option>{/if}
-      </select>
-    </label>
-    {#if isNaming}
-      <input
-        value="my.yaml"
-        aria-label={words.now.newFileName}
-        title={words.now.newFileName}
-        spellcheck="false"
-        autocapitalize="off"
-        {@attach (field) => {
-          field.focus();
-          field.select();
-        }}
-        onkeydown={nameFile}
-        onblur={() => (isNaming = false)}
-      />
-    {:else}
-      <button class="button" onclick={() => (isNaming = true)}>{words.now.newFile}</button>
-    {/if}
-    <span class="said" class:problem={problem !== ''} role="status" title={problem}
-      >{problem || message || (isUnsaved ? words.now.unsaved : '')}</span
-    >
-    {#if comparison}
-      {#if comparison.length > 1}
+  {:else}
+    <div class="row">
+      {#if isNaming}
+        <input
+          value="my.yaml"
+          aria-label={words.now.newFileName}
+          title={words.now.newFileName}
+          spellcheck="false"
+          autocapitalize="off"
+          {@attach (field) => {
+            field.focus();
+            field.select();
+          }}
+          onkeydown={nameFile}
+          onblur={() => (isNaming = false)}
+        />
+      {:else}
         <select
-          value={String(compared)}
-          onchange={(event) => showComparison(Number(event.currentTarget.value))}
+          aria-label={words.now.file}
+          value={files.path}
+          onchange={(event) => open(event.currentTarget.value)}
+          onfocus={() => void files.list()}
         >
-          {#each comparison as object, index (object.name)}<option value={String(index)}
-              >{object.name}</option
+          {#each new Set([...files.names, files.path]) as name (name)}<option value={name}
+              >{name}{files.hasDraft(name) ? ' •' : ''}</option
             >{/each}
         </select>
+        <button
+          class="button"
+          aria-label={words.now.newFile}
+          title={words.now.newFile}
+          disabled={files.isReadOnly}
+          onclick={() => (isNaming = true)}><Icon name="plus" /></button
+        >
       {/if}
-      <button class="button" onclick={leaveComparison}>{words.now.backToEditing}</button>
-    {:else}
-      <button class="button" title={words.now.diffHint} onclick={() => void compare()}
-        >{words.now.diff}</button
+      <span class="space"></span>
+      {#if comparison}
+        {#if comparison.length > 1}
+          <select
+            aria-label={words.now.diff}
+            value={String(compared)}
+            onchange={(event) => showComparison(Number(event.currentTarget.value))}
+          >
+            {#each comparison as object, index (object.name)}<option value={String(index)}
+                >{object.name}</option
+              >{/each}
+          </select>
+        {/if}
+        <button class="button" onclick={leaveComparison}>{words.now.backToEditing}</button>
+      {:else}
+        <button class="button" title={words.now.diffHint} onclick={() => void compare()}
+          >{words.now.diff}</button
+        >
+        <button class="button" disabled={files.isReadOnly} onclick={() => void save()}
+          >{words.now.save}</button
+        >
+      {/if}
+      <button
+        class="button strong apply"
+        title={words.now.applyHint}
+        disabled={files.isReadOnly || text === undefined}
+        aria-busy={isApplying}
+        onclick={() => void apply()}><Icon name="play" />{words.now.apply}</button
       >
-      <button class="button" onclick={() => void save()}>{words.now.save}</button>
-    {/if}
-    <button class="button strong" title={words.now.applyHint} onclick={() => void apply()}
-      >{words.now.apply}</button
-    >
-  </div>
-  {#if slip && !comparison}
-    {@const found = slip}
-    <button class="slip" onclick={() => sheet?.goTo(found)}
-      ><b>{words.now.line(found.line)}</b> {found.message}</button
-    >
+      <button
+        class="button resize"
+        aria-label={isLarge ? said.now.closeEditor : said.now.enlargeEditor}
+        title={isLarge ? said.now.closeEditor : said.now.enlargeEditor}
+        onclick={onresize}><Icon name={isLarge ? 'close' : 'fit'} /></button
+      >
+    </div>
   {/if}
   <div class="sheets">
     {#if hasFailed}
       <textarea
         aria-label="YAML"
-        value={text}
+        value={text ?? ''}
+        readonly={files.isReadOnly}
         spellcheck="false"
-        oninput={(event) => typed(path, event.currentTarget.value)}></textarea>
+        oninput={(event) => typed(key, event.currentTarget.value)}></textarea>
     {:else if sheet === undefined}<p class="opening" role="status">
         {words.now.openingEditor}
       </p>{/if}
     <div
       class="sheet"
       bind:this={host}
-      data-ready={sheet !== undefined}
+      data-ready={isReady && text !== undefined}
       hidden={comparison !== undefined}
     ></div>
     <div class="sheet" bind:this={compareHost} hidden={comparison === undefined}></div>
+    {#if sheet && text === '' && !files.isReadOnly}
+      <p class="empty" aria-hidden="true">{said.now.emptyFile}</p>
+    {/if}
   </div>
+  <Status
+    {files}
+    {answer}
+    message={isApplying ? said.now.applying : message}
+    slip={comparison ? undefined : slip}
+    ongo={(found) => sheet?.goTo(found)}
+  />
   <p class="unseen">{words.now.tabMoves}</p>
 </div>
 
@@ -348,43 +375,48 @@
   option {
     background: var(--raised);
   }
-  .said {
-    flex: 1;
+  select {
     min-width: 0;
-    padding: 0 8px;
+    text-overflow: ellipsis;
+  }
+  .space {
+    flex: 1;
+  }
+  .row .button {
+    flex: none;
+  }
+  .large .row {
+    height: 46px;
+    padding: 0 8px 0 10px;
+    border-bottom: 1px solid var(--hairline);
+  }
+  .large .strong {
+    height: 32px;
+    padding: 0 14px;
+    font-size: 14px;
+  }
+  .apply :global(svg) {
+    width: 13px;
+    fill: currentColor;
+  }
+  .apply[aria-busy='true'] {
+    opacity: 0.7;
+  }
+  .empty {
+    position: absolute;
+    inset: 8px 12px auto 50px;
+    margin: 0;
     color: var(--quiet);
-    font-size: var(--type-small);
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    font: 13px/20px var(--mono);
+    pointer-events: none;
   }
-  .problem {
-    color: var(--failed);
-  }
-  .slip {
-    flex: none;
-    padding: 4px 18px;
-    border: 0;
-    background: var(--paper);
-    color: var(--failed);
-    font-size: var(--type-small);
-    text-align: left;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-    cursor: pointer;
-  }
-  .slip:hover {
-    text-decoration: underline;
-  }
-  .row[hidden] {
-    display: none;
-  }
-  .edited .button {
-    flex: none;
-    white-space: nowrap;
+  @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
+    .resize {
+      display: none;
+    }
   }
   .path {
+    flex: 1;
     min-width: 0;
     overflow: hidden;
     text-overflow: ellipsis;

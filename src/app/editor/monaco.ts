@@ -62,7 +62,8 @@ export interface Slip {
 }
 
 export interface Sheet {
-  open(path: string, text: string): void;
+  /** Shows a text. Each key has its own undo history. */
+  open(key: string, text: string, isReadOnly: boolean): void;
   readonly text: string;
   compare(before: string, after: string): void;
   leaveComparison(): void;
@@ -83,6 +84,10 @@ const LOOKS = {
   renderLineHighlight: 'none',
   overviewRulerBorder: false,
   tabSize: 2,
+  // An empty file has no indentation to detect, and YAML allows no tabs.
+  detectIndentation: false,
+  lineNumbersMinChars: 3,
+  stickyScroll: { enabled: false },
   fixedOverflowWidgets: true,
   padding: { top: 8, bottom: 8 },
   quickSuggestions: { other: true, comments: false, strings: true },
@@ -100,10 +105,12 @@ export function createSheet(
   const editor = monaco.editor.create(host, { ...LOOKS, ariaLabel: 'YAML', model: null });
   let differ: monaco.editor.IStandaloneDiffEditor | undefined;
   let path = '';
+  let isLoading = false;
+  const models = new Map<string, monaco.editor.ITextModel>();
   const flags = editor.createDecorationsCollection();
   const colour = (): void => void flags.set(labelDecorations(editor.getValue()));
   editor.onDidChangeModelContent(() => {
-    changed(path, editor.getValue());
+    if (!isLoading) changed(path, editor.getValue());
     colour();
   });
   const judge = (): void => judged(firstSlip(editor.getModel()?.uri));
@@ -114,21 +121,30 @@ export function createSheet(
   const judging = monaco.editor.onDidChangeMarkers(judge);
 
   function leaveComparison(): void {
-    const models = differ?.getModel();
+    const pair = differ?.getModel();
     differ?.dispose();
-    models?.original.dispose();
-    models?.modified.dispose();
+    pair?.original.dispose();
+    pair?.modified.dispose();
     differ = undefined;
   }
 
   return {
-    open(next, text) {
-      const uri = monaco.Uri.from({ scheme: 'inmemory', path: `/${next.replace(/^\//, '')}` });
-      const known = monaco.editor.getModel(uri);
-      const model = known ?? monaco.editor.createModel(text, 'yaml', uri);
+    open(next, text, isReadOnly) {
+      const uri = monaco.Uri.from({ scheme: 'inmemory', path: `/${models.size}.yaml` });
+      const model = models.get(next) ?? monaco.editor.createModel(text, 'yaml', uri);
+      models.set(next, model);
       path = next;
-      if (model.getValue() !== text) model.setValue(text);
+      if (model.getValue() !== text) {
+        // As an edit, so that Ctrl+Z brings back the text before it.
+        isLoading = true;
+        model.pushStackElement();
+        model.pushEditOperations(null, [{ range: model.getFullModelRange(), text }], () => null);
+        model.pushStackElement();
+        isLoading = false;
+      }
+      if (editor.getModel() === model) return;
       editor.setModel(model);
+      editor.updateOptions({ readOnly: isReadOnly });
     },
     get text() {
       return editor.getValue();
@@ -159,6 +175,7 @@ export function createSheet(
       judging.dispose();
       leaveComparison();
       editor.dispose();
+      for (const model of models.values()) model.dispose();
     },
   };
 }

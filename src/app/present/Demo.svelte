@@ -207,7 +207,7 @@
     border-top: 1px solid var(--hairline);
   }
   /* Few lines: they are for what is to be said. */
-  @media (max-width: 1199px) {
+  @media (max-width: 899px), (max-height: 500px) {
     .then,
     .windows p[role='status'] {
       display: none;

@@ -68,7 +68,7 @@ class Demo {
     if (!world.playback.isPlaying) world.play();
     if (phase === 'question') return this.#play(act);
     if (phase === 'playing') return this.#hurry();
-    if (phase === 'over') lesson.goOn();
+    if (phase === 'over') await lesson.goOn();
   }
 
   /** To where the present step began; from there, to where the one before began. */

@@ -2,9 +2,9 @@
   /** A goal that asks for something: it is typed here, or clicked on the stage. */
   import { onMount } from 'svelte';
   import type { GoalView } from '../../worker/protocol.ts';
-  import { settings } from '../settings.svelte.ts';
   import { world } from '../world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
+  import { reveal } from './reveal.ts';
   import { toldObject } from './told-object.ts';
   import { said } from './words/index.ts';
 
@@ -17,8 +17,7 @@
   let place = $state<HTMLElement>();
   onMount(() => {
     if (world.now < lesson.begunAt + LATE_MS) return;
-    const behavior = settings.isMotionReduced ? 'instant' : 'smooth';
-    place?.scrollIntoView({ block: 'nearest', behavior });
+    reveal(place);
   });
   const isWaiting = $derived(!lesson.isInPast && world.lesson?.isShown !== true);
 
@@ -64,7 +63,7 @@
   input {
     flex: 1;
     min-width: 0;
-    height: 34px;
+    height: 32px;
     padding: 0 10px;
     border: 1px solid var(--rim);
     border-radius: 8px;
@@ -73,7 +72,7 @@
     font: 14px var(--mono);
   }
   .button {
-    height: 34px;
+    height: 32px;
   }
   .pick {
     display: block;

@@ -1,25 +1,18 @@
 <script lang="ts">
-  /** Below what is to be done: what the cluster does, and why. */
+  /** In free play, the narration takes the rest of the panel. */
   import { hasColumn } from '../room.ts';
   import Story from './Story.svelte';
-
-  /** Whether it takes all the room that is left. */
-  let { isLarge = false }: { isLarge?: boolean } = $props();
 </script>
 
 {#if hasColumn()}
-  <div class="below" class:large={isLarge}><Story /></div>
+  <div class="below"><Story /></div>
 {/if}
 
 <style>
   .below {
-    flex: none;
-    height: clamp(150px, 27vh, 300px);
-    padding: 10px 12px 8px 20px;
-    border-top: 1px solid var(--hairline);
-  }
-  .large {
     flex: 1;
     min-height: 0;
+    padding: 10px 12px 8px 20px;
+    border-top: 1px solid var(--hairline);
   }
 </style>

@@ -1,6 +1,8 @@
 <script lang="ts">
   /** A command that types itself into the console, to be seen; by hand it counts as well. */
+  import { looksOnly } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
+  import { shell } from '../console/console.svelte.ts';
   import './action.css';
   import type { Look } from './Blocks.svelte';
   import CommandText from './CommandText.svelte';
@@ -10,25 +12,39 @@
   let { command, look, onact }: { command: string; look: Look; onact: (action: Action) => void } =
     $props();
 
-  const ONLY_LOOKS = /^kubectl (get|describe|logs|top)\b/;
-
   const filled = $derived(lesson.filled(command));
-  /** What only looks can be run again when the step is solved: the cluster may have been faster. */
-  const isOver = $derived(look === 'over' && !ONLY_LOOKS.test(command));
+  /** A command that only looks can still be run when the step is solved. */
+  const isOver = $derived(look === 'over' && !looksOnly(command));
+  const needsGuess = $derived(look === 'waiting' && lesson.isAsking);
   const isOff = $derived(
     look === 'waiting' || isOver || lesson.isInPast || lesson.isMissing(command),
   );
-  let isTyped = $state(false);
+  const isWaiting = $derived(shell.waiting.some((job) => job.command === filled));
+  let isClicked = $state(false);
+  const isTyped = $derived(isClicked && shell.typed.has(filled));
+  const label = $derived.by(() => {
+    if (needsGuess) return said.now.guessFirst;
+    if (isWaiting) return said.now.waits;
+    return isTyped ? said.now.typeAgain : said.now.typeIt;
+  });
 
-  function type(): void {
-    isTyped = true;
+  function type({ detail }: MouseEvent): void {
+    // A double click runs it once.
+    if (isWaiting || detail > 1) return;
+    isClicked = true;
     onact({ id: 'lesson', text: filled, command: filled });
   }
 </script>
 
-<button class="command action" class:typed={isTyped} disabled={isOff} onclick={type}>
+<button
+  class="command action"
+  class:typed={isTyped}
+  class:waits={isWaiting}
+  disabled={isOff}
+  onclick={type}
+>
   <CommandText {command} />
   {#if !isOver}
-    <span class="do">{isTyped ? said.now.typeAgain : said.now.typeIt}</span>
+    <span class="do">{label}</span>
   {/if}
 </button>

@@ -6,7 +6,7 @@
   let { command }: { command: string } = $props();
 
   /** Longer words do not fit into a line of the column. */
-  const WHOLE_MAX = 28;
+  const WHOLE_MAX = 26;
 
   const isWhole = (word: readonly Piece[]): boolean => {
     const text = word.map((piece) => piece.text).join('');

@@ -6,9 +6,9 @@
   import { onMount } from 'svelte';
   import type { CueView, StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
-  import { settings } from '../settings.svelte.ts';
   import { cued } from '../stage/cued.svelte.ts';
   import { world } from '../world.svelte.ts';
+  import { reveal } from './reveal.ts';
   import Said from './Said.svelte';
   import { keyOf } from './told-object.ts';
   import { said } from './words/index.ts';
@@ -34,8 +34,7 @@
     const { pace } = world.playback;
     const isNear = view === 'near' && keys.length > 0;
     look(isNear ? keys : []);
-    const behavior = settings.isMotionReduced ? 'instant' : 'smooth';
-    place.scrollIntoView({ block: 'nearest', behavior });
+    reveal(place);
     if (speed !== undefined) world.setPace(speed);
     return () => {
       if (isNear) look([]);

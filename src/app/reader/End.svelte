@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** The end of a lesson: what one has seen, and the ways on. */
+  /** The end of a lesson: its recap, the certificate, and the next lesson. */
   import type { Action } from '../actions.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
   import Blocks from './Blocks.svelte';
   import BrokenEntry from './BrokenEntry.svelte';
-  import HandIn from './HandIn.svelte';
+  import { showOwnCertificate } from './certificate.ts';
   import { lesson } from './lesson.svelte.ts';
+  import { goToLesson } from './place.svelte.ts';
   import { resetLesson } from './resets.ts';
   import { said } from './words/index.ts';
 
@@ -14,69 +14,148 @@
   let heading: HTMLElement;
 
   const next = $derived(lesson.following);
+  const recap = $derived(lesson.words?.recap);
   $effect(() => heading.focus());
 </script>
 
-<div class="body">
-  <h3 class="ended" tabindex="-1" bind:this={heading}>{said.now.ended}</h3>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="body roomy" tabindex="0">
+  <div class="banner">
+    <svg viewBox="0 0 48 48" aria-hidden="true">
+      <circle class="ripple" cx="24" cy="24" r="20" />
+      <circle cx="24" cy="24" r="20" />
+      <path d="m15.5 24.8 5.8 5.8 11.4-12.4" />
+    </svg>
+    <div>
+      <h3 tabindex="-1" bind:this={heading}>{said.now.ended}</h3>
+      <span>{said.now.stepsSolved(lesson.steps.length)}</span>
+    </div>
+    <div class="ways">
+      <button class="button" onclick={showOwnCertificate}>{said.now.viewCertificate}</button>
+      <a class="button" href="#cheat-sheet">{said.now.cheatSheet}</a>
+    </div>
+  </div>
   <Blocks blocks={lesson.words?.end ?? []} {onact} />
+  {#if recap}
+    <h3>{said.now.recap}</h3>
+    <Blocks blocks={recap.blocks} {onact} />
+  {/if}
+  {#if lesson.isLast}<BrokenEntry />{/if}
+  <div class="others">
+    <button class="button" onclick={() => goToLesson(undefined)}>{said.now.sandbox}</button>
+    <button class="button" onclick={() => void resetLesson()}>{said.now.anew}</button>
+  </div>
+</div>
+<div class="foot">
   {#if next}
-    <button class="next" onclick={() => void world.openLesson(next.id)}>
+    <button class="big next" onclick={() => goToLesson(next.id)}>
       <small
         >{lesson.isLast ? said.now.nextCourse : said.now.nextLesson} · {said.now.minutes(
           next.minutes,
         )}</small
       >
       <b>{next.title[words.language]}</b>
-      <span>{next.about[words.language]}</span>
     </button>
-  {/if}
-  {#if lesson.isLast}<BrokenEntry />{/if}
-  <button class="way" onclick={() => void world.openSandbox()}>
-    <b>{said.now.sandbox}</b>
-    <span>{said.now.sandboxAbout}</span>
-  </button>
-  <HandIn />
-</div>
-<div class="foot">
-  <button class="button" onclick={() => void resetLesson()}>{said.now.anew}</button>
+  {:else}<a class="big" href="#lessons">{said.now.allLessons}</a>{/if}
 </div>
 
 <style>
-  .ended.ended {
-    color: var(--ready);
+  .banner {
+    display: grid;
+    grid-template-columns: 48px 1fr;
+    align-items: center;
+    gap: 10px 12px;
+    padding: 14px;
+    border-radius: 14px;
+    background: linear-gradient(
+      135deg,
+      color-mix(in srgb, var(--ready) 18%, transparent),
+      color-mix(in srgb, var(--ready) 5%, transparent)
+    );
   }
-  .ended:focus {
+  .banner h3 {
+    margin: 0;
+    color: var(--ink);
+    font-size: 20px;
+    font-weight: 700;
+    letter-spacing: -0.012em;
+    line-height: 1.25;
     outline: none;
   }
-  .next,
-  .way {
+  .banner span {
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  svg {
+    width: 48px;
+    fill: var(--ready);
+    overflow: visible;
+  }
+  .ripple {
+    opacity: 0;
+    transform-origin: center;
+    animation: ripple 1100ms var(--ease) 2;
+  }
+  path {
+    fill: none;
+    stroke: var(--paper);
+    stroke-width: 3.5;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+    stroke-dasharray: 26;
+    animation: tick 520ms var(--ease) both;
+  }
+  .ways {
+    grid-column: 1 / -1;
+    display: flex;
+    gap: 8px;
+  }
+  .ways .button {
+    flex: 1;
+    height: 32px;
+    border: 1px solid var(--rim);
+    background: var(--paper);
+    color: var(--ink);
+    font-weight: 540;
+    text-decoration: none;
+  }
+  .others {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    margin: 0 -8px;
+  }
+  .foot .next {
     display: grid;
-    gap: 2px;
-    padding: 13px 16px 14px;
-    border: 1px solid var(--hairline);
-    border-radius: 12px;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 0 10px;
+    padding: 8px 16px 10px;
+    line-height: 1.35;
     text-align: left;
-    transition: border-color 150ms var(--ease);
   }
-  .next {
-    margin-top: 8px;
-    border-color: var(--accent);
-    background: color-mix(in srgb, var(--accent) 10%, transparent);
-  }
-  .way:hover {
-    border-color: var(--rim);
+  .next::after {
+    content: '→' / '';
+    grid-area: 1 / 2 / 3;
+    font-size: 20px;
   }
   small {
-    color: var(--quiet);
     font-size: var(--type-small);
+    font-weight: 500;
   }
   b {
     font-weight: 640;
   }
-  span {
-    color: var(--quiet);
-    font-size: 14px;
-    text-wrap: pretty;
+  @keyframes tick {
+    from {
+      stroke-dashoffset: 26;
+    }
+  }
+  @keyframes ripple {
+    from {
+      opacity: 0.5;
+    }
+    to {
+      transform: scale(1.7);
+    }
   }
 </style>

@@ -72,7 +72,7 @@
   {:else if world.version > 0}<p>{said.now.tryWatch}</p>
   {/if}
 </div>
-<Below isLarge />
+<Below />
 <div class="foot">
   <button class="button" onclick={() => showCatalogue()}>{said.now.lessons}</button>
 </div>

@@ -57,12 +57,13 @@
     display: grid;
     grid-template-columns: 18px minmax(0, 1fr);
     gap: 10px;
+    line-height: 1.45;
     transition: color 300ms var(--ease);
   }
   svg {
     width: 18px;
     height: 18px;
-    margin-top: 0.18em;
+    margin-top: 0.1em;
     fill: none;
     stroke: var(--rim);
     stroke-width: 1.5;
@@ -93,7 +94,8 @@
     display: block;
     color: var(--quiet);
     font-size: var(--type);
-    line-height: 1.5;
+    line-height: 1.4;
+    overflow-wrap: anywhere;
   }
   .broken small {
     color: var(--failed);

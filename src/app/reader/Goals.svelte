@@ -19,15 +19,29 @@
   });
 </script>
 
-<h3>{said.now.goals}</h3>
-<ul aria-live="polite" aria-relevant="text additions">
+<h3>
+  {said.now.goals}
+  {#if lesson.goals.length > 1}
+    <span class="number" aria-hidden="true"
+      >{lesson.goals.filter(({ isMet }) => isMet).length}/{lesson.goals.length}</span
+    >
+  {/if}
+</h3>
+<ul class="goals" aria-live="polite" aria-relevant="text additions">
   {#each lesson.goals as goal (goal.id)}<Goal {goal} {words} isExplained={hasBegun} />{/each}
 </ul>
 
 <style>
+  h3 {
+    display: flex;
+    justify-content: space-between;
+  }
+  .number {
+    font-weight: 400;
+  }
   ul {
     display: grid;
-    gap: 9px;
+    gap: 6px;
     margin: 0;
     padding: 0;
     list-style: none;

@@ -6,6 +6,7 @@
   import Blocks from './Blocks.svelte';
   import Command from './Command.svelte';
   import { lesson } from './lesson.svelte.ts';
+  import { reveal } from './reveal.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';
   import { suggestionForStuck } from './stuck.ts';
   import { said } from './words/index.ts';
@@ -16,29 +17,25 @@
   const stuck = watchStuck();
   /** What one is to find out or to guess is not given away. */
   const isRiddle = $derived(lesson.isBroken || lesson.isAsking || lesson.isForeseeing);
-
-  /** What is said below the column's edge would not be heard. */
-  const show = (hint: HTMLElement): void =>
-    hint.scrollIntoView({ block: 'nearest', behavior: 'smooth' });
 </script>
 
-<div class="hints" aria-live="polite">
+<div class="spread hints" aria-live="polite">
   {#if advice !== undefined}
     {#key advice}
-      <div class="hint advice" {@attach show}>
+      <div class="hint advice" {@attach reveal}>
         <h4>{said.now.advice}</h4>
         <Blocks blocks={words[advice] ?? []} {onact} />
       </div>
     {/key}
   {:else if stuck.now !== undefined && !isRiddle}
     {@const { text, command = '' } = suggestionForStuck(stuck.now, said.now)}
-    <div class="hint stuck">
+    <div class="hint stuck" {@attach reveal}>
       <p>{text}</p>
       {#key command}<Command {command} look="over" {onact} />{/key}
     </div>
   {/if}
   {#each lesson.hints as hint (hint)}
-    <div class="hint" {@attach show}>
+    <div class="hint" {@attach reveal}>
       <h4>{said.now.hint}</h4>
       <Blocks blocks={words[hint] ?? []} {onact} />
     </div>
@@ -46,13 +43,6 @@
 </div>
 
 <style>
-  .hints:empty {
-    display: none;
-  }
-  .hints {
-    display: grid;
-    gap: 10px;
-  }
   .hint {
     display: grid;
     gap: 8px;
@@ -76,7 +66,6 @@
   @keyframes come {
     from {
       opacity: 0;
-      transform: translateY(6px);
     }
   }
 </style>

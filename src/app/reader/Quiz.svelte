@@ -1,13 +1,26 @@
 <script lang="ts">
   /** A question on what one has seen. A wrong answer is answered, too, and one can try again. */
+  import './question.css';
   import { untrack } from 'svelte';
-  import { plainText, type QuizView, type StepWords } from '../../worker/protocol.ts';
+  import { plainText, type QuizView, type QuizWords } from '../../worker/protocol.ts';
   import { world } from '../world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
+  import { reveal } from './reveal.ts';
   import Said from './Said.svelte';
   import { said } from './words/index.ts';
 
-  let { quiz, words }: { quiz: QuizView; words: NonNullable<StepWords['quiz']> } = $props();
+  let {
+    quiz,
+    words,
+    label,
+    isRevealed = false,
+  }: {
+    quiz: QuizView;
+    words: QuizWords;
+    label: string;
+    /** Whether the panel turns to its page at once. */
+    isRevealed?: boolean;
+  } = $props();
 
   const uid = $props.id();
   const isOver = $derived(quiz.isRight === true || lesson.isInPast);
@@ -25,6 +38,13 @@
   );
   /** Feedback is of the answer that was given, not of what is being chosen. */
   const heard = $derived((quiz.answer ?? []).filter((option) => words.feedback[option]));
+
+  let card: HTMLElement;
+  // Feedback makes the card taller, which may move it to another page.
+  const tries = $derived(quiz.tries);
+  $effect(() => {
+    if (isRevealed || tries > 0) reveal(card);
+  });
 
   const answer = (options: readonly string[]): void =>
     void world.move({ do: 'quiz', quiz: quiz.id, answer: [...options] });
@@ -46,7 +66,8 @@
   }
 </script>
 
-<div class="card" role="group" aria-labelledby={uid}>
+<div class="ask roomy" role="group" aria-labelledby={uid} bind:this={card}>
+  <header>{label}</header>
   <p class="question" id={uid}><Said spans={words.question} /></p>
   {#if quiz.type === 'single'}
     {#each quiz.options as option (option)}
@@ -56,7 +77,8 @@
         class:right={isChosen && quiz.isRight}
         aria-pressed={isChosen}
         disabled={isOver}
-        onclick={() => choose(option)}><Said spans={textOf(option)} isInControl /></button
+        onclick={() => choose(option)}
+        ><span><Said spans={textOf(option)} isInControl /></span></button
       >
     {/each}
   {:else if quiz.type === 'multi'}
@@ -111,27 +133,15 @@
   {/if}
   <div class="verdict" role="status">
     {#if quiz.answer !== undefined}
-      {#if heard.length === 0 || quiz.type !== 'single'}
-        <p class:good={quiz.isRight}>{quiz.isRight ? said.now.quizRight : said.now.quizWrong}</p>
-      {/if}
+      <p class="word" class:good={quiz.isRight}>
+        {quiz.isRight ? said.now.quizRight : said.now.quizWrong}
+      </p>
       {#each heard as option (option)}<p><Said spans={words.feedback[option] ?? []} /></p>{/each}
     {/if}
   </div>
 </div>
 
 <style>
-  .card {
-    display: grid;
-    gap: 6px;
-    padding: 13px 14px 12px;
-    border: 1px solid var(--hairline);
-    border-radius: 12px;
-    background: var(--raised);
-  }
-  .question {
-    margin-bottom: 4px;
-    font-weight: 620;
-  }
   ol {
     display: grid;
     gap: 6px;
@@ -139,7 +149,6 @@
     padding: 0;
     list-style: none;
   }
-  .option,
   .pair {
     display: flex;
     align-items: center;
@@ -152,7 +161,7 @@
     line-height: 1.35;
     text-align: left;
   }
-  li.option {
+  .ask li.option {
     padding-right: 4px;
   }
   .pair {
@@ -164,13 +173,10 @@
   li span {
     flex: 1;
   }
-  .option:is(button, label):hover:not(:disabled) {
-    border-color: var(--accent);
-  }
-  .option[aria-pressed='true'] {
+  .ask .option[aria-pressed='true'] {
     border-color: var(--warning);
   }
-  .option.right {
+  .ask .option.right {
     border-color: var(--ready);
     background: color-mix(in srgb, var(--ready) 12%, transparent);
     color: var(--ink);
@@ -197,9 +203,12 @@
   }
   .verdict:not(:empty) {
     display: grid;
-    gap: 4px;
     margin-top: 2px;
     font-size: 14px;
+  }
+  .word {
+    color: var(--warning);
+    font-weight: 620;
   }
   .good {
     color: var(--ready);

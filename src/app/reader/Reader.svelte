@@ -25,9 +25,20 @@
     if (new URLSearchParams(location.search).has('world')) return false;
     return !world.model.ticks.some(({ kind }) => kind === 'input' || kind === 'fault');
   });
+
+  let clicked: Element | null = null;
+  /** The second half of a double click must not press the button that replaced the first one. */
+  function guard(event: MouseEvent): void {
+    const control = (event.target as Element).closest('button, a');
+    if (event.detail <= 1) clicked = control;
+    else if (control !== null && control !== clicked) {
+      event.preventDefault();
+      event.stopPropagation();
+    }
+  }
 </script>
 
-<section class="reader" class:up={isUp} aria-label={words.now.reader}>
+<section class="reader" class:up={isUp} aria-label={words.now.reader} onclickcapture={guard}>
   <button
     class="grip"
     aria-expanded={isUp}
@@ -61,7 +72,7 @@
   }
   .fold {
     position: absolute;
-    top: 8px;
+    top: 7px;
     right: 8px;
     z-index: 1;
   }
@@ -71,7 +82,7 @@
   /* What all that stands in it has in common. */
   .reader :global(.head) {
     flex: none;
-    padding: 13px 48px 0 20px;
+    padding: 10px 48px 0 20px;
   }
   .reader :global(.course) {
     color: var(--quiet);
@@ -83,6 +94,10 @@
     font-weight: 680;
     letter-spacing: -0.014em;
     line-height: 1.3;
+  }
+  :global(.lesson.tall) .reader :global(.head h2) {
+    margin-right: -28px;
+    font-size: 18px;
   }
   .reader :global(h3) {
     margin: 4px 0 -4px;
@@ -98,10 +113,11 @@
     overflow: auto;
     display: flex;
     flex-direction: column;
-    gap: 14px;
-    padding: 16px 20px 20px;
-    mask-image: linear-gradient(transparent, #000 14px);
+    gap: 12px;
+    padding: 14px 20px 12px;
+    mask-image: linear-gradient(transparent, #000 12px);
     scroll-padding-top: 14px;
+    scrollbar-width: thin;
   }
   .reader :global(.body > *) {
     flex: none;
@@ -112,12 +128,30 @@
     line-height: var(--reading);
     text-wrap: pretty;
   }
+  /* The goals stay in view below the task. */
+  .reader :global(.pinned) {
+    position: relative;
+    display: grid;
+    gap: 9px;
+    font-size: 14px;
+  }
+  .reader > :global(.pinned) {
+    flex: none;
+    max-height: 46%;
+    padding: 7px 20px 12px;
+    border-top: 1px solid var(--hairline);
+    background: var(--sunken);
+    overflow: auto;
+  }
+  .reader :global(.pinned > .guess) {
+    margin: 3px 0 -4px;
+  }
   .reader :global(.foot) {
     flex: none;
     display: flex;
     align-items: center;
     gap: 4px;
-    min-height: 46px;
+    min-height: 55px;
     padding: 6px 12px;
     border-top: 1px solid var(--hairline);
   }
@@ -139,34 +173,36 @@
   .reader :global(.big:hover) {
     filter: brightness(1.1);
   }
+  @media (max-height: 800px) {
+    :global(.lesson) .reader {
+      font-size: 14px;
+    }
+    :global(.lesson.tall) .reader :global(.head h2) {
+      font-size: 16px;
+    }
+  }
   /* Few lines: the head is one, and nothing is large. */
-  @media (max-width: 1199px) {
-    .reader :global(.head) {
-      display: flex;
-      align-items: center;
-      gap: 12px;
-      height: 40px;
-      padding: 0 48px 0 16px;
-    }
-    .reader :global(.head h2) {
-      flex: 1;
-      margin: 0;
-      overflow: hidden;
-      font-size: var(--type-large);
-      text-overflow: ellipsis;
-      white-space: nowrap;
-    }
-    .reader :global(.body) {
-      gap: 11px;
-      padding: 4px 16px 12px;
-    }
-    .reader :global(.foot) {
-      min-height: 40px;
-      padding: 4px 8px;
-    }
-    .fold {
-      top: 6px;
-    }
+  :global(.page:not(.tall)) .reader :global(.head) {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    height: 40px;
+    padding: 0 48px 0 16px;
+  }
+  :global(.page:not(.tall)) .reader :global(.head h2) {
+    flex: 1;
+    margin: 0;
+    overflow: hidden;
+    font-size: var(--type-large);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  :global(.page:not(.tall)) .reader > :global(.body:not(.welcome)) {
+    padding: 8px 16px 12px;
+  }
+  :global(.page:not(.tall)) .reader :global(.foot) {
+    min-height: 40px;
+    padding: 4px 8px;
   }
   @media (max-width: 640px) {
     .grip {

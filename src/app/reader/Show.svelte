@@ -2,12 +2,12 @@
   /** While a step is shown: what is done, what comes of it, and the way back. */
   import type { StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
-  import Below from './Below.svelte';
   import CommandText from './CommandText.svelte';
   import Fault from './Fault.svelte';
   import Goals from './Goals.svelte';
   import { lesson } from './lesson.svelte.ts';
   import Onward from './Onward.svelte';
+  import OpenFile from './OpenFile.svelte';
   import Said from './Said.svelte';
   import { show } from './show.svelte.ts';
   import { said } from './words/index.ts';
@@ -26,15 +26,21 @@
   </div>
   <ol aria-live="polite">
     {#each show.actions as action, index (index)}
-      <li class:now={show.isUnderWay && index === show.actions.length - 1}>
+      <li
+        class:now={show.isUnderWay && index === show.actions.length - 1}
+        {@attach (item) => item.scrollIntoView({ block: 'nearest' })}
+      >
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
         {:else if 'fault' in action}<Fault fault={action.fault} look="over" {onact} />
-        {:else if 'write' in action}{said.now.showWrites} <code>{action.write}</code>
+        {:else if 'write' in action}
+          <p class="what">{said.now.showWrites}</p>
+          <OpenFile path={action.write} {onact} />
         {:else if 'visit' in action}{said.now.showVisits} <code>{lesson.filled(action.visit)}</code>
         {:else if 'quiz' in action}
-          {said.now.showAnswers}
-          {#each action.choice as option (option)}
-            <p><Said spans={words.questions?.[action.quiz]?.options[option] ?? [option]} /></p>
+          {@const asked = words.questions?.[action.quiz]}
+          <p class="what"><Said spans={asked?.question ?? []} /></p>
+          {#each action.choice as option, number (number)}
+            <p><strong><Said spans={asked?.options[option] ?? [option]} /></strong></p>
           {/each}
         {:else if 'tell' in action}
           {#if typeof action.answer === 'string'}
@@ -45,9 +51,8 @@
     {/each}
     {#if show.isDone && !lesson.isOver}<li class="now">{said.now.showWaits}</li>{/if}
   </ol>
-  <Goals {words} />
 </div>
-<Below />
+{#if lesson.goals.length > 0}<div class="pinned"><Goals {words} /></div>{/if}
 <div class="foot">
   {#if isOver}
     {#if show.hasAnother}
@@ -82,6 +87,9 @@
   }
   .now {
     border-color: var(--accent);
+  }
+  li .what {
+    margin-bottom: 4px;
   }
   .typed {
     border-radius: 8px;

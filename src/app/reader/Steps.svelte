@@ -22,20 +22,18 @@
 <style>
   ol {
     display: flex;
-    gap: 6px;
-    margin: 12px -28px 0 0;
+    gap: 4px;
+    margin: 9px -28px 0 0;
     padding: 0;
     list-style: none;
   }
-  @media (max-width: 1199px) {
-    ol {
-      flex: none;
-      gap: 4px;
-      margin: 0;
-    }
-    li {
-      width: 16px;
-    }
+  :global(.page:not(.tall)) ol {
+    flex: none;
+    gap: 3px;
+    margin: 0;
+  }
+  :global(.page:not(.tall)) li {
+    width: 11px;
   }
   li {
     position: relative;

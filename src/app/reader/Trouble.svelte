@@ -3,6 +3,7 @@
   import { CHANCE } from '../words/story.ts';
   import { world } from '../world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
+  import { reveal } from './reveal.ts';
   import { toldStory } from './story-told.ts';
   import StoryPhrase from './StoryPhrase.svelte';
 
@@ -12,7 +13,7 @@
   });
 </script>
 
-{#if latest}<p role="status"><StoryPhrase activity={latest} /></p>{/if}
+{#if latest}<p role="status" {@attach reveal}><StoryPhrase activity={latest} /></p>{/if}
 
 <style>
   p {

@@ -1,18 +1,60 @@
-/** A finished lesson's file is a certificate: what counts is what its replay reaches, not what it says. */
-import { reachedIn, resultOf, type SessionFile } from '../../worker/protocol.ts';
+/** Certificates: what counts is what the replay of a result file reaches, not what the file claims. */
+import { mount, unmount } from 'svelte';
+import {
+  editionOf,
+  reachedIn,
+  resultOf,
+  type SessionFile,
+  stepsOfEdition,
+} from '../../worker/protocol.ts';
 import { world } from '../world.svelte.ts';
+import type { Certificate } from './certificate-data.ts';
+import { fetchLesson } from './fetch-lesson.ts';
+import { lesson } from './lesson.svelte.ts';
 import { until } from './perform.ts';
 import { said } from './words/index.ts';
 
-/** Says what the session that has just been opened has reached. */
+async function showCertificate(certificate: Certificate): Promise<void> {
+  const { default: Dialog } = await import('./Certificate.svelte');
+  if (document.querySelector('dialog.certificate') !== null) return;
+  const shown = mount(Dialog, {
+    target: document.body,
+    props: { certificate, onclose: () => void unmount(shown) },
+  });
+}
+
+export function showOwnCertificate(): void {
+  const { module } = lesson;
+  const reached = world.lesson === undefined ? [] : reachedIn(world.lesson);
+  if (module === undefined || reached.length === 0) return;
+  const steps = stepsOfEdition(module.lesson, editionOf(module.lesson));
+  void showCertificate({ module, steps, reached, date: new Date() });
+}
+
+/** Says whether the result file that was just opened holds. */
 export async function verify(session: SessionFile): Promise<void> {
   await until(() => !world.isOpening);
-  const { lesson } = world;
+  const view = world.lesson;
   const result = resultOf(session);
-  if (lesson === undefined || result === undefined) return;
-  const reached = reachedIn(lesson);
-  const isTrue = result.reached.every((step) => reached.includes(step));
-  const sentence = isTrue ? said.now.certificateTrue : said.now.certificateFalse;
-  const name = result.name.slice(0, 80) || said.now.somebody;
-  world.say(sentence(name, reached.length, lesson.steps.length), isTrue ? 'good' : 'bad');
+  const module = view && (await fetchLesson(view.id));
+  if (view === undefined || module === undefined || result === undefined) return;
+  const steps = stepsOfEdition(module.lesson, result.edition ?? 1);
+  const replayed = reachedIn(view);
+  const reached = replayed.filter((step) => steps.includes(step));
+  if (replayed.length + result.reached.length === 0) {
+    return world.say(said.now.certificateEmpty, 'bad');
+  }
+  const name = result.name.slice(0, 80);
+  const counts = [name || said.now.somebody, reached.length, steps.length] as const;
+  if (!result.reached.every((step) => replayed.includes(step))) {
+    return world.say(said.now.certificateFalse(...counts), 'bad');
+  }
+  const gained = module.lesson.steps.length - steps.length;
+  const go = (): void =>
+    void showCertificate({ module, steps, reached, date: new Date(result.at), name });
+  world.say(
+    said.now.certificateTrue(...counts) + (gained > 0 ? said.now.certificateOlder(gained) : ''),
+    'good',
+    reached.length > 0 ? { text: said.now.viewCertificate, go } : undefined,
+  );
 }

@@ -1,19 +1,28 @@
 /** A finished lesson as one small file: whoever has it can play it again, and see what was reached. */
-import { reachedIn, type ResultFile } from '../../worker/protocol.ts';
+import { editionOf, reachedIn, type ResultFile } from '../../worker/protocol.ts';
 import { download } from '../download.ts';
 import { world } from '../world.svelte.ts';
+import { fetchLesson } from './fetch-lesson.ts';
 
 export async function handIn(name: string): Promise<void> {
   const session = await world.director?.export();
   const { lesson } = world;
-  if (session === undefined || lesson === undefined) return;
+  const module = lesson && (await fetchLesson(lesson.id));
+  if (session === undefined || lesson === undefined || module === undefined) return;
+  const reached = reachedIn(lesson);
+  if (reached.length === 0) return;
   // What was tried and taken back is nobody's business.
   const { branches: _branches, at: _at, record, ...history } = session;
   const { end: _end, ...kept } = record ?? {};
   const file = {
     ...history,
     ...(record === undefined ? {} : { record: kept as typeof record }),
-    result: { name: name.trim(), at: new Date().toISOString(), reached: reachedIn(lesson) },
+    result: {
+      name: name.trim(),
+      at: new Date().toISOString(),
+      reached,
+      edition: editionOf(module.lesson),
+    },
   } satisfies ResultFile;
   download(`${[lesson.id, ...wordsIn(name)].join('-')}.json`, JSON.stringify(file));
 }

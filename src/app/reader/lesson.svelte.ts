@@ -12,12 +12,16 @@ import type {
 } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../world.svelte.ts';
-import { finish } from './finished.svelte.ts';
+import { finish, isFinished } from './finished.svelte.ts';
 import { showCatalogue } from './place.svelte.ts';
+import { progress } from './progress.svelte.ts';
 
 /** Simulated ms: as near to the end as this is the end; while it plays, the page is a little behind. */
 const PRESENT_MS = 50;
 const PLAYING_MS = 2_000;
+/** Real ms: how long an update may take to follow its move. */
+const UPDATE_MS = 2_000;
+const POLL_MS = 10;
 
 class OpenLesson {
   course = $state.raw<Course | undefined>();
@@ -28,6 +32,12 @@ class OpenLesson {
   hasFailed = $state(false);
   /** The last step is behind the learner. */
   isAtEnd = $state(false);
+  /** The next step is being set up. */
+  isPreparing = $state(false);
+  /** How often the learner asked to see the open prediction. */
+  guessRequests = $state(0);
+  /** The prediction whose answer is being changed. */
+  #reopened = $state<string | undefined>();
   /** Questions that one would rather not answer, by step. */
   #skipped = $state.raw<ReadonlySet<string>>(new Set());
   /** How many hints were asked for, by step. */
@@ -37,10 +47,7 @@ class OpenLesson {
   /** Fetches the words of the lesson that the session is of. */
   async fetch(id: string): Promise<void> {
     this.hasFailed = false;
-    this.isAtEnd = false;
-    this.#skipped = new Set();
-    this.#asked = {};
-    this.#names = {};
+    this.forget();
     try {
       const { courses, courseOf, lessonAfter, loadLesson } = await import('../lessons.ts');
       const module = await loadLesson(id);
@@ -54,6 +61,36 @@ class OpenLesson {
     } catch {
       this.hasFailed = true;
     }
+  }
+
+  /** Forgets what only the panel remembers, for a lesson that starts anew. */
+  forget(): void {
+    this.isAtEnd = false;
+    this.guessRequests = 0;
+    this.#reopened = undefined;
+    this.#skipped = new Set();
+    this.#asked = {};
+    this.#names = {};
+  }
+
+  /** The manifest that the step is about. */
+  get file(): string | undefined {
+    return this.module?.lesson.steps.find(({ id }) => id === world.lesson?.step)?.open;
+  }
+
+  /** Ids of the steps that were added since the learner finished this lesson, and are not solved. */
+  get newSteps(): readonly string[] {
+    const { id = '', steps = [] } = this.module?.lesson ?? {};
+    if (!isFinished(id)) return [];
+    const reached = progress.stepsOf(id);
+    return steps.flatMap((step) =>
+      (step.edition ?? 1) > 1 && !reached.includes(step.id) ? [step.id] : [],
+    );
+  }
+
+  get isNextStepNew(): boolean {
+    const next = this.steps[this.at + 1];
+    return next !== undefined && next.id === this.newSteps[0];
   }
 
   get words(): LessonWords | undefined {
@@ -153,11 +190,15 @@ class OpenLesson {
   /** Whether a guess is still to come before the action. */
   get isAsking(): boolean {
     const { prediction } = this;
-    return (
-      prediction?.isOpen === true &&
-      prediction.answer === undefined &&
-      !this.#skipped.has(prediction.id)
-    );
+    if (prediction?.isOpen !== true || this.isOver) return false;
+    if (this.#reopened === prediction.id) return true;
+    return prediction.answer === undefined && !this.#skipped.has(prediction.id);
+  }
+
+  /** Shows the prediction, also if it was answered or skipped. */
+  guessAgain(): void {
+    this.#reopened = this.prediction?.id;
+    this.guessRequests += 1;
   }
 
   /** The hints that were asked for in this step. */
@@ -178,22 +219,40 @@ class OpenLesson {
   skip(): void {
     const { prediction } = this;
     if (prediction !== undefined) this.#skipped = new Set([...this.#skipped, prediction.id]);
+    this.#closePrediction();
   }
 
-  answer(option: string): void {
+  async answer(option: string): Promise<void> {
     const { prediction } = this;
     if (prediction?.isOpen !== true) return;
-    void world.move({ do: 'answer', prediction: prediction.id, option });
+    await world.move({ do: 'answer', prediction: prediction.id, option });
+    this.#closePrediction();
+  }
+
+  #closePrediction(): void {
+    this.#reopened = undefined;
+    this.guessRequests = 0;
   }
 
   /** To the next step, or to the end; only from a step that is solved, and in the present. */
-  goOn(): void {
-    if (!this.isSolved || this.isInPast || this.isAtEnd) return;
+  async goOn(): Promise<void> {
+    if (!this.isSolved || this.isInPast || this.isAtEnd || this.isPreparing) return;
     const next = this.steps[this.at + 1];
-    if (next !== undefined) return void world.move({ do: 'begin', step: next.id });
+    if (next !== undefined) return this.#begin(next.id);
     if (this.isBroken) showCatalogue('challenges');
     else this.isAtEnd = true;
     finish(world.lessonId ?? '');
+  }
+
+  async #begin(step: string): Promise<void> {
+    this.isPreparing = true;
+    this.#closePrediction();
+    await world.move({ do: 'begin', step });
+    // The update with the new step follows the move, unless its setup was interrupted.
+    for (let waited = 0; world.lesson?.step !== step && waited < UPDATE_MS; waited += POLL_MS) {
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    }
+    this.isPreparing = false;
   }
 
   /**

@@ -1,11 +1,13 @@
 /** Does before somebody's eyes what a solution says: typed, clicked, or waited for. */
 import { faultOf, interruptionIn, type LearnerAction } from '../../worker/protocol.ts';
 import type { Action } from '../actions.ts';
+import { shell } from '../console/console.svelte.ts';
 import { world } from '../world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 
 /** Real ms: until a command stands there, and to look at what came of it. */
 const TYPED_MS = 900;
+const READ_FILE_MS = 2_500;
 const LOOK_MS = 1_800;
 const LOOKS_EVERY_MS = 100;
 
@@ -27,12 +29,18 @@ export async function perform(
     const end = world.now + action.waitMs;
     return until(() => !isOn() || world.now >= end);
   }
-  if ('write' in action) await world.act({ type: 'file', path: action.write, text });
-  else if ('quiz' in action)
+  if ('write' in action) {
+    await world.act({ type: 'file', path: action.write, text });
+    if (isWatched) {
+      act({ id: 'lesson', text, editor: { path: action.write } });
+      await pass(READ_FILE_MS);
+    }
+  } else if ('quiz' in action)
     await world.move({ do: 'quiz', quiz: action.quiz, answer: [...action.choice] });
   else if ('visit' in action) {
     act({ id: 'lesson', text, visit: text });
     await pass(isWatched ? TYPED_MS : LOOKS_EVERY_MS);
+    await until(() => !isOn() || world.browser?.loading === undefined);
   } else if ('tell' in action) {
     const answer = typeof action.answer === 'string' ? text : { ...action.answer, name: text };
     await world.move({ do: 'tell', goal: action.tell, answer });
@@ -42,10 +50,9 @@ export async function perform(
     act({ id: 'lesson', text, command });
     await pass(isWatched ? TYPED_MS : LOOKS_EVERY_MS);
     const end = world.now + afterMs;
-    await until(() => !isOn() || world.isAtPrompt || world.now >= end);
-    if (isOn() && !world.isAtPrompt)
-      await world.act({ type: 'interrupt', terminal: world.terminal });
-    await until(() => !isOn() || world.isAtPrompt);
+    await until(() => !isOn() || shell.isIdle || world.now >= end);
+    if (isOn() && !shell.isIdle) await world.act({ type: 'interrupt', terminal: world.terminal });
+    await until(() => !isOn() || shell.isIdle);
   }
   if (isWatched) await pass(LOOK_MS);
 }

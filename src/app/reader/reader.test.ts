@@ -139,10 +139,12 @@ describe('why a goal is not met', () => {
   it('is not said in the language of expressions', () => {
     const untrue = { is: 'untrue', expression: 'size(pods) > 2', values: {} } as const;
     expect(whyNot(view({ ...untrue, actual: '1', want: '> 2' }), { fails: {} }, en)).toEqual([
-      'Now: 1. Wanted: > 2.',
+      'Now: 1. Expected: > 2.',
     ]);
     const vague = view({ ...untrue, actual: 'false', want: 'true' });
     expect(whyNot(vague, { fails: {} }, en)).toBeUndefined();
+    const negated = view({ ...untrue, actual: 'false', want: '!= false' });
+    expect(whyNot(negated, { fails: {} }, en)).toBeUndefined();
   });
 });
 

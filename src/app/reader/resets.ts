@@ -5,6 +5,7 @@
 import { removeLessons, saveSession, LESSON } from '../session/store.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../world.svelte.ts';
+import { lesson } from './lesson.svelte.ts';
 import { progress } from './progress.svelte.ts';
 import { said } from './words/index.ts';
 
@@ -26,8 +27,9 @@ export async function resetStep(): Promise<void> {
 export async function resetLesson(): Promise<void> {
   const id = world.lessonId ?? '';
   const session = await world.director?.export();
-  const back = progress.resetLesson(id);
+  lesson.forget();
   await world.openLesson(id, true);
+  const back = progress.resetLesson(id);
   sayWithUndo(said.now.lessonReset, async () => {
     back();
     await world.openLesson(id, false, session);
@@ -40,6 +42,7 @@ export async function resetAll(): Promise<void> {
   const session = lessonId === undefined ? undefined : await world.director?.export();
   const removed = await removeLessons().catch(() => new Map<string, never>());
   const back = progress.reset();
+  lesson.forget();
   if (lessonId !== undefined) await world.openLesson(lessonId, true);
   sayWithUndo(said.now.allReset, async () => {
     back();

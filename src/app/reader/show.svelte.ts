@@ -4,6 +4,8 @@
  */
 import type { LearnerAction, Pace, Solutions } from '../../worker/protocol.ts';
 import type { Action } from '../actions.ts';
+import { shell } from '../console/console.svelte.ts';
+import { clearObstacle } from '../console/obstacle.ts';
 import { world } from '../world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 import { pass, perform, until } from './perform.ts';
@@ -55,9 +57,14 @@ class Show {
     if (pace !== 'explain') world.setPace('explain');
     await world.move({ do: 'show' });
     await until(() => world.lesson?.isShown === true);
-    for (const action of ways[shown % ways.length] ?? []) {
+    for (const action of ways[shown % ways.length] ?? answersOf(step)) {
       this.actions = [...this.actions, action];
       await pass(READ_MS);
+      // The step may have begun inside `ssh` or a command that never ends.
+      while ('command' in action && isOn() && !shell.isIdle) {
+        await clearObstacle();
+        await pass(READ_MS);
+      }
       await perform(action, act, isOn);
       if (!isOn()) return;
     }
@@ -70,6 +77,7 @@ class Show {
   async end(): Promise<void> {
     this.#number += 1;
     this.isUnderWay = false;
+    shell.cancelWaiting();
     const { playback } = world;
     const [, ...others] = playback.branches;
     // After a reload, it is the one that parts from this one last.
@@ -84,9 +92,15 @@ class Show {
   }
 }
 
+/** Returns the right answers to a question-only step. */
+const answersOf = (id: string): readonly LearnerAction[] =>
+  (lesson.module?.lesson.steps.find((step) => step.id === id)?.questions ?? []).map(
+    ({ id: quiz, answer: choice }) => ({ quiz, choice }),
+  );
+
 /** The ways to solve a step: two solutions may have one of them in common. */
 function waysOf(solutions: Solutions, step: string): readonly (readonly LearnerAction[])[] {
-  const ways = solutions.map((solution) => solution[step] ?? []);
+  const ways = solutions.map((solution) => solution[step] ?? []).filter(({ length }) => length > 0);
   return [...new Map(ways.map((way) => [JSON.stringify(way), way])).values()];
 }
 

@@ -33,7 +33,7 @@ function sentence(why: Shortfall, words: ReaderWords, isPast: boolean): string |
       return words.whyPresent(`${why.kind} ${why.name}`);
     case 'untrue':
       // True and false are words of the expression, not of the cluster.
-      return /^(true|false|–)$/.test(want) || actual === '–'
+      return /^(!= )?(true|false|–)$/.test(want) || actual === '–'
         ? undefined
         : (isPast ? words.whyBroken : words.whyUntrue)(actual, inSigns(want));
     case 'traffic':

@@ -1,0 +1,68 @@
+<script lang="ts">
+  /** The clicked commands that wait for the prompt, why they wait, and the way out. */
+  import { said } from '../reader/words/index.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../world.svelte.ts';
+  import { shell } from './console.svelte.ts';
+  import { clearObstacle, obstacle } from './obstacle.ts';
+
+  let heard = $state(0);
+  $effect(() => world.onTerminal(() => queueMicrotask(() => (heard += 1))));
+
+  const why = $derived((void heard, obstacle()));
+  const [reason, way] = $derived(
+    {
+      editor: [said.now.waitsForEditor],
+      paused: [said.now.waitsForClock, words.now.play],
+      shell: [said.now.waitsForExit, said.now.typeExit],
+      unfinished: [said.now.waitsForQuote, 'Ctrl+C'],
+      running: [said.now.waitsForCommand, 'Ctrl+C'],
+    }[why],
+  );
+</script>
+
+<div class="queue" role="status">
+  <div>
+    <p><b>{said.now.waitingCommands(shell.waiting.length)}</b> {reason}</p>
+    <ol>
+      {#each shell.waiting.slice(0, 3) as job (job)}<li><code>{job.command}</code></li>{/each}
+    </ol>
+  </div>
+  {#if way}<button class="button way" onclick={() => void clearObstacle()}>{way}</button>{/if}
+  <button class="button" onclick={() => shell.cancelWaiting()}>{words.now.cancel}</button>
+</div>
+
+<style>
+  .queue {
+    display: flex;
+    flex: none;
+    align-items: start;
+    gap: 4px;
+    padding: 6px 8px 6px 11px;
+    border-left: 3px solid var(--warning);
+    background: color-mix(in srgb, var(--warning) 10%, var(--paper));
+  }
+  .queue > div {
+    flex: 1;
+    min-width: 0;
+  }
+  p,
+  ol {
+    margin: 0;
+    padding: 0;
+  }
+  b {
+    font-weight: 620;
+  }
+  li {
+    color: var(--quiet);
+    list-style: none;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .way {
+    border: 1px solid var(--rim);
+    color: var(--ink);
+  }
+</style>

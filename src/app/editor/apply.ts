@@ -1,0 +1,34 @@
+/** The command behind the Apply button, and kubectl's answer to it. */
+
+export interface ApplyAnswer {
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+// oxlint-disable-next-line no-control-regex
+const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\r/g;
+const SUCCESS = /^(\S+\/\S+ (created|configured|unchanged|serverside-applied)\b|Warning: )/;
+
+const quoted = (path: string): string =>
+  /^[\w./@+,:-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;
+
+export const applyCommand = (path: string): string => `kubectl apply -f ${quoted(path)}`;
+
+/** Returns whether a command line sends this file to the cluster. */
+export function sendsFile(line: string, path: string): boolean {
+  const found = line.matchAll(
+    /\bkubectl\b[^|;&]*?\b(?:apply|create|replace|diff)\b[^|;&]*?\s(?:-f|--filename)[= ]\s*(?:\.\/|~\/)?([^\s|;&]+)/g,
+  );
+  return [...found].some(([, name]) => name === path);
+}
+
+/** @param output what the console printed, from the echo of the command to the next prompt. */
+export function answerIn(output: string): ApplyAnswer {
+  const lines = output
+    .replaceAll(ESCAPES, '')
+    .split('\n')
+    .slice(1, -1)
+    .filter((line) => line.trim() !== '');
+  const isError = lines.some((line) => /^(error|Error|The |Unable |-?bash: )/.test(line));
+  return { text: lines.join('\n'), isError: isError || !lines.some((line) => SUCCESS.test(line)) };
+}

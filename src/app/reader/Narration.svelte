@@ -1,0 +1,77 @@
+<script lang="ts">
+  /**
+   * The narration below the cluster view: its newest sentence, or all of them on request. It takes no
+   * room until something has happened.
+   */
+  import Icon from '../Icon.svelte';
+  import { isNarrow } from '../room.ts';
+  import { world } from '../world.svelte.ts';
+  import Story from './Story.svelte';
+  import StoryLine from './StoryLine.svelte';
+  import { toldStory } from './story-told.ts';
+  import StoryWait from './StoryWait.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import { said } from './words/index.ts';
+
+  let { isPresenting }: { isPresenting: boolean } = $props();
+
+  let isOpen = $state(false);
+  const newest = $derived((void world.version, toldStory().at(-1)));
+  const label = $derived(isOpen ? said.now.narrationLess : said.now.narrationMore);
+</script>
+
+{#if isPresenting}<StoryLine />
+{:else if newest !== undefined || lesson.isInPast}
+  {#if isNarrow()}<StoryLine />
+  {:else}
+    <div class="narration" class:open={isOpen}>
+      {#if isOpen}<Story />
+      {:else}
+        <StoryLine />
+        {#if newest?.dueAt !== undefined}<div class="wait">
+            <StoryWait activity={newest} />
+          </div>{/if}
+      {/if}
+      <button
+        class="button"
+        aria-expanded={isOpen}
+        aria-label={label}
+        title={label}
+        onclick={() => (isOpen = !isOpen)}><Icon name="down" /></button
+      >
+    </div>
+  {/if}
+{/if}
+
+<style>
+  .narration {
+    --story-size: 15px;
+    display: flex;
+    align-items: center;
+    min-width: 0;
+    padding-right: 8px;
+    border-top: 1px solid var(--hairline);
+    background: var(--paper);
+  }
+  .narration > :global(section) {
+    flex: 1;
+    min-width: 0;
+    border: 0;
+  }
+  .wait:has(:global(p)) {
+    flex: none;
+    width: 150px;
+    margin: -4px 8px 0 0;
+  }
+  .open {
+    align-items: start;
+    height: clamp(130px, 22vh, 240px);
+    padding: 8px 8px 6px 18px;
+  }
+  .button {
+    flex: none;
+  }
+  .button[aria-expanded='false'] :global(svg) {
+    transform: scaleY(-1);
+  }
+</style>

@@ -1,0 +1,16 @@
+<script lang="ts">
+  /** A button that opens the step's manifest in the editor. */
+  import './action.css';
+  import type { Action } from '../actions.ts';
+  import { said } from './words/index.ts';
+
+  let { path, onact }: { path: string; onact: (action: Action) => void } = $props();
+</script>
+
+<button
+  class="file action"
+  onclick={() => onact({ id: 'lesson', text: path, editor: { path, takesFocus: true } })}
+>
+  <code>{path}</code>
+  <span class="do">{said.now.editFile}</span>
+</button>

@@ -1,0 +1,187 @@
+<script lang="ts">
+  /** One step: its task with a prediction or questions, the pinned goals, the outcome, and the quiz. */
+  import { untrack } from 'svelte';
+  import type { StepWords } from '../../worker/protocol.ts';
+  import type { Action } from '../actions.ts';
+  import { hasLessonColumn } from '../room.ts';
+  import { world } from '../world.svelte.ts';
+  import Blocks, { type Look } from './Blocks.svelte';
+  import { broken } from './broken-words.ts';
+  import Cue from './Cue.svelte';
+  import Goals from './Goals.svelte';
+  import Guess from './Guess.svelte';
+  import Hints from './Hints.svelte';
+  import { lesson } from './lesson.svelte.ts';
+  import NewSteps from './NewSteps.svelte';
+  import Onward from './Onward.svelte';
+  import OpenFile from './OpenFile.svelte';
+  import Outcome from './Outcome.svelte';
+  import Pager from './Pager.svelte';
+  import Prediction from './Prediction.svelte';
+  import Quiz from './Quiz.svelte';
+  import Required from './Required.svelte';
+  import { resetLesson, resetStep } from './resets.ts';
+  import { reveal } from './reveal.ts';
+  import { show } from './show.svelte.ts';
+  import Trouble from './Trouble.svelte';
+  import { said } from './words/index.ts';
+
+  let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
+
+  const cue = $derived(world.lesson?.cue);
+  const quiz = $derived(step.quiz && world.lesson?.quiz);
+  const isSolved = $derived(lesson.isSolved);
+  const isAsking = $derived(lesson.isAsking);
+  const look = $derived<Look>(
+    isSolved ? 'over' : isAsking || lesson.isInPast ? 'waiting' : 'ready',
+  );
+
+  // A question stays on screen with its feedback until Next is pressed.
+  const questions = $derived(world.lesson?.questions ?? []);
+  const firstOpen = $derived(questions.filter((_, at) => areRight(at + 1)).length);
+  const areRight = (count: number): boolean =>
+    questions.slice(0, count).every(({ isRight }) => isRight === true);
+  let passed = $state(untrack(() => firstOpen));
+  const questionAt = $derived(Math.min(passed, firstOpen));
+  const question = $derived(questions[questionAt]);
+
+  const hasOutcome = $derived(isSolved && !lesson.isForeseeing && question === undefined);
+  let wantsQuiz = $state(false);
+  const isInQuiz = $derived(wantsQuiz && hasOutcome);
+  const isQuizNext = $derived(quiz !== undefined && quiz.isRight !== true && !isInQuiz);
+  const onward = $derived.by(() => {
+    if (lesson.isBroken) return broken.now.more;
+    if (lesson.isNextStepNew) return said.now.tryNewStep;
+    return lesson.at + 1 < lesson.steps.length ? said.now.next : said.now.finish;
+  });
+
+  function passQuestion(): void {
+    const isLast = questionAt === questions.length - 1;
+    if (isLast && step.done.length === 0 && quiz === undefined) void lesson.goOn();
+    else passed = questionAt + 1;
+  }
+
+  let task = $state<HTMLElement>();
+  let wasAsking = false;
+  // After the guess, back to the action that it was about.
+  $effect(() => {
+    if (wasAsking && !isAsking && !isSolved) {
+      reveal(task?.querySelector('.action, .fault') ?? task?.lastElementChild);
+    }
+    wasAsking = isAsking;
+  });
+</script>
+
+{#snippet status()}
+  {#if !isAsking && lesson.goals.length > 0}
+    <div class="pinned">
+      {#if step.predict && !hasOutcome}<Guess words={step.predict} />{/if}
+      <Goals words={step} />
+    </div>
+  {/if}
+{/snippet}
+
+{#if isInQuiz && quiz && step.quiz}
+  <Pager><Quiz {quiz} words={step.quiz} label={said.now.quiz} /></Pager>
+{:else}
+  <Pager>
+    {#if lesson.at === 0 && !isSolved}<Required /><NewSteps />{/if}
+    {#if questions.length === 0 || !hasOutcome}
+      <div class="spread task" bind:this={task}>
+        <Blocks blocks={step.task} {onact} {look} />
+        {#if lesson.file !== undefined}<OpenFile path={lesson.file} {onact} />{/if}
+      </div>
+    {/if}
+    {#if step.predict && isAsking}<Prediction question={step.predict} />{/if}
+    {#if question}
+      {@const words = step.questions?.[question.id]}
+      {#key question.id}
+        {#if words}
+          <Quiz
+            quiz={question}
+            {words}
+            label={said.now.questionOf(questionAt + 1, questions.length)}
+            isRevealed={questionAt > 0}
+          />
+        {/if}
+      {/key}
+    {/if}
+    {#if world.lesson?.troubleAt}<Trouble />{/if}
+    {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
+    {#if cue && !lesson.isInPast}
+      {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
+    {/if}
+    {#if !hasLessonColumn()}{@render status()}{/if}
+    {#if hasOutcome}<Outcome {step} {onact} />{/if}
+  </Pager>
+  {#if hasLessonColumn()}{@render status()}{/if}
+{/if}
+
+<div class="foot">
+  {#if lesson.isPreparing}
+    <p class="busy" role="status">{said.now.preparingStep}</p>
+  {:else if lesson.isSandbox}
+    <button class="button" onclick={() => void resetLesson()}>{said.now.sandboxAnew}</button>
+  {:else if question?.isRight && !lesson.isInPast}
+    {#key question.id}<Onward text={said.now.next} onclick={passQuestion} />{/key}
+  {:else if isInQuiz && quiz?.isRight !== true}
+    <button class="button" onclick={() => (wantsQuiz = false)}>{said.now.pageBack}</button>
+    <span class="space"></span>
+    <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.goOn()}
+      >{said.now.skip}</button
+    >
+  {:else if hasOutcome && !lesson.isInPast}
+    {#if isQuizNext}<Onward text={said.now.next} onclick={() => (wantsQuiz = true)} />
+    {:else}<Onward text={onward} onclick={() => void lesson.goOn()} />{/if}
+  {:else if !isSolved}
+    {#if lesson.hasMoreHints}
+      <button class="button help" onclick={() => lesson.askForHint()}
+        >{lesson.hints.length === 0 ? said.now.hint : said.now.nextHint}</button
+      >
+    {:else}
+      <button class="button help" onclick={() => void show.begin(onact)}>{said.now.showMe}</button>
+    {/if}
+    <span class="space"></span>
+    <button class="button" disabled={lesson.isInPast} onclick={() => void resetStep()}
+      >{said.now.again}</button
+    >
+  {:else if !lesson.isInPast}
+    <p class="busy" role="status">{said.now.watch}</p>
+  {/if}
+</div>
+
+<style>
+  .space {
+    flex: 1;
+  }
+  .help {
+    height: 32px;
+    padding: 0 14px;
+    border: 1px solid var(--rim);
+    color: var(--ink);
+    font-weight: 540;
+  }
+  .busy {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    margin: 0 8px;
+    color: var(--quiet);
+    font-size: 14px;
+  }
+  .busy::before {
+    content: '';
+    flex: none;
+    width: 14px;
+    height: 14px;
+    border: 2px solid var(--hairline);
+    border-top-color: var(--accent);
+    border-radius: 50%;
+    animation: spin 900ms linear infinite;
+  }
+  @keyframes spin {
+    to {
+      transform: rotate(1turn);
+    }
+  }
+</style>

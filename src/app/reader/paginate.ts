@@ -1,0 +1,39 @@
+/** Divides a column of blocks into pages. */
+
+export interface Item {
+  readonly height: number;
+  /** A heading, or a sentence that ends in a colon. */
+  readonly keepsWithNext?: boolean;
+  /** It and everything after it go to a new page, unless they fit on this one. */
+  readonly startsSection?: boolean;
+}
+
+export interface Room {
+  readonly height: number;
+  /** Between two items. */
+  readonly gap: number;
+  /** What the page buttons take, if there is more than one page. */
+  readonly buttons: number;
+}
+
+/** Returns the page of each item, from 0. An item that is too tall gets a page of its own. */
+export function paginate(items: readonly Item[], { height, gap, buttons }: Room): number[] {
+  const heightOf = (from: number, to: number): number =>
+    items.slice(from, to).reduce((sum, item) => sum + item.height + gap, -gap);
+  if (heightOf(0, items.length) <= height) return items.map(() => 0);
+
+  const room = height - buttons - gap;
+  let page = 0;
+  let first = 0;
+  return items.map((item, index) => {
+    let end = index + 1;
+    while (end < items.length && items[end - 1]?.keepsWithNext === true) end += 1;
+    if (heightOf(index, end) > room) end = index + 1;
+    if (item.startsSection === true) end = items.length;
+    if (index > first && heightOf(first, end) > room) {
+      page += 1;
+      first = index;
+    }
+    return page;
+  });
+}
