@@ -23,10 +23,10 @@
       : date.toLocaleDateString(words.language === 'zh' ? 'zh-CN' : 'en', { dateStyle: 'long' }),
   );
 
-  /** Steps have no titles, so each is named by its last goal that is not a question. */
+  /** Steps have no titles, so each is named by its last goal about the cluster. */
   function titleOf(id: string): string {
     const { goals = [] } = module.lesson.steps.find((step) => step.id === id) ?? {};
-    const goal = goals.findLast(({ answer }) => answer === undefined) ?? goals.at(-1);
+    const goal = goals.findLast(({ answer, history }) => !answer && !history) ?? goals[0];
     const spans = text.steps[id]?.goals[goal?.id ?? ''];
     return spans === undefined ? said.now.questionsAnswered : lesson.filled(plainText(spans));
   }

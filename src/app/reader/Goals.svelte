@@ -1,6 +1,6 @@
 <script lang="ts">
   /** What is to come true; ticks come off while the cluster moves. */
-  import type { StepWords } from '../../worker/protocol.ts';
+  import type { GoalView, StepWords } from '../../worker/protocol.ts';
   import { world } from '../world.svelte.ts';
   import Goal from './Goal.svelte';
   import { lesson } from './lesson.svelte.ts';
@@ -17,6 +17,11 @@
       ({ at, kind }) => at >= from && at <= world.now && isAction(kind),
     );
   });
+
+  /** Two reasons at a time are enough to act on. A wrong answer and a broken goal always have theirs. */
+  const next = $derived(lesson.goals.filter(({ why }) => why && why.is !== 'waiting').slice(0, 2));
+  const isExplained = (goal: GoalView): boolean =>
+    next.includes(goal) || goal.why?.is === 'wrong' || goal.brokenAt !== undefined;
 </script>
 
 <h3>
@@ -28,7 +33,11 @@
   {/if}
 </h3>
 <ul class="goals" aria-live="polite" aria-relevant="text additions">
-  {#each lesson.goals as goal (goal.id)}<Goal {goal} {words} isExplained={hasBegun} />{/each}
+  {#each lesson.goals as goal (goal.id)}<Goal
+      {goal}
+      {words}
+      isExplained={hasBegun && isExplained(goal)}
+    />{/each}
 </ul>
 
 <style>

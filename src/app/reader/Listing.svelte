@@ -10,12 +10,18 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="listing" class:table={isTable} tabindex={isTable ? 0 : undefined}>
+<div
+  class="listing"
+  class:table={isTable}
+  class:commands={language === 'sh'}
+  tabindex={isTable ? 0 : undefined}
+>
   {#each lines as tokens, number (number)}
     <code style:--indent="{(tokens[0]?.text.search(/\S|$/) ?? 0) + 2}ch"
       >{#each tokens as { text, kind, hue }, index (index)}<span
           class={kind}
-          style:color={hue === undefined ? undefined : `var(--hue-${hue})`}>{text}</span
+          style:color={hue === undefined ? undefined : `var(--hue-${hue})`}
+          >{language === 'sh' && kind === 'comment' ? text.replace(/^\s*#\s*/, '') : text}</span
         >{/each}</code
     >
   {/each}
@@ -41,6 +47,15 @@
   .table code {
     font-size: 0.8em;
     white-space: pre;
+  }
+  /* A comment stands below its command, where it has the whole width. */
+  .commands code + code {
+    margin-top: 0.6em;
+  }
+  .commands .comment {
+    display: block;
+    font: 1.04em / 1.4 var(--sans);
+    text-indent: 0;
   }
   .key {
     color: var(--accent);

@@ -201,9 +201,11 @@
   .strong {
     justify-self: start;
   }
-  .verdict:not(:empty) {
+  .verdict:not(:has(p)) {
+    margin-top: -6px;
+  }
+  .verdict {
     display: grid;
-    margin-top: 2px;
     font-size: 14px;
   }
   .word {

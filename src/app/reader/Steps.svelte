@@ -41,7 +41,7 @@
     height: 4px;
     border-radius: 2px;
     background: linear-gradient(90deg, var(--accent) 50%, var(--hairline) 50%);
-    background-size: 200% 100%;
+    background-size: 204% 100%;
     background-position: 100% 0;
     transition: background-position 500ms var(--ease);
   }

@@ -1,0 +1,97 @@
+/** A newcomer goes from Begin to a Deployment and a Service from their own manifest, in the browser. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import {
+  answerQuestions,
+  apply,
+  atStep,
+  editorLines,
+  editorShows,
+  finishStep,
+  guess,
+  inPanel,
+  turnTo,
+  typeManifest,
+} from './lesson-panel.ts';
+import { advance, advanceUntil, complaints, readyPods, run, untilFinished } from './page.ts';
+
+const solution = (name: string): string =>
+  readFileSync(`lessons/your-first-manifest/solutions/${name}`, 'utf8');
+
+for (const language of ['en', 'zh']) {
+  test(`from Begin to a website from the learner's own manifest (${language})`, async ({
+    page,
+  }) => {
+    const heard = complaints(page);
+    const click = async (selector: string): Promise<void> =>
+      (await turnTo(page, inPanel(page, selector).first())).click();
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(`./?lang=${language}`);
+    await inPanel(page, '.welcome .big').click();
+
+    await atStep(page, 0);
+    await expect(page).toHaveURL(/#lesson=what-is-kubernetes$/);
+    await run(page, 'kubectl get nodes');
+    await finishStep(page);
+    await atStep(page, 1);
+    await guess(page);
+    await untilFinished(page, () => click('.task .command'));
+    await run(page, 'kubectl get pods');
+    await finishStep(page);
+    await atStep(page, 2);
+    await answerQuestions(page);
+    await finishStep(page);
+    await atStep(page, 3);
+    await run(page, 'kubectl run cache --image=redis');
+    await finishStep(page);
+    await expect(inPanel(page, '.listing')).toContainText('kubectl get nodes');
+    await inPanel(page, '.foot .next').click();
+
+    // The manifest opens by itself, with room for 25 lines.
+    await expect(page).toHaveURL(/#lesson=your-first-manifest$/);
+    await editorShows(page, 'web.yaml');
+    await expect(editorLines(page)).toContainText('Deployment');
+    expect((await page.locator('.sheets').boundingBox())?.height).toBeGreaterThan(25 * 20 + 16);
+    expect(await apply(page)).toBe('deployment.apps/web created');
+    await finishStep(page);
+    await atStep(page, 1);
+    await answerQuestions(page);
+    await finishStep(page);
+    await atStep(page, 2);
+    await typeManifest(page, solution('web.yaml'));
+    expect(await apply(page)).toBe('deployment.apps/web configured');
+    await finishStep(page);
+    await atStep(page, 3);
+    await guess(page);
+    await untilFinished(page, () => click('.task .command'));
+    await run(page, 'kubectl apply -f web.yaml');
+    await finishStep(page);
+
+    await editorShows(page, 'shop.yaml');
+    expect(await apply(page)).toContain('yaml: line');
+    await expect(page.locator('.editor .answer.error')).toBeVisible();
+    await untilFinished(page, () => click('.task .command'));
+    await typeManifest(page, solution('shop.yaml'));
+    expect(await apply(page)).toBe('deployment.apps/shop created');
+    await finishStep(page);
+    await editorShows(page, 'service.yaml');
+    await apply(page);
+    await advance(page, 3_000);
+    await click('.task .visit');
+    await finishStep(page);
+
+    await editorShows(page, 'blog.yaml');
+    await expect(editorLines(page)).toHaveText('');
+    await typeManifest(page, solution('blog.yaml'));
+    expect(await apply(page)).toBe('deployment.apps/blog created\nservice/blog created');
+    await advanceUntil(page, async () => (await readyPods(page, 'blog').count()) === 2);
+    await advance(page, 3_000);
+    await page.locator('#tab-browser').click();
+    await page.locator('.browser input').fill('worker-1:30081');
+    await page.keyboard.press('Enter');
+    await finishStep(page);
+    await expect(page.frameLocator('.browser iframe').getByText('It works!')).toBeVisible();
+    await expect(inPanel(page, 'a[href="#cheat-sheet"]')).toBeVisible();
+    expect(heard).toEqual([]);
+  });
+}
