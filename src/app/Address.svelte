@@ -7,6 +7,9 @@
   import { world } from './world.svelte.ts';
 
   let open = $state.raw<LessonModule | undefined>();
+  /** Following a link takes the focus away before the catalogue is there to remember it. */
+  let opener: EventTarget | null = null;
+  const restoreFocus = (): void => (opener as HTMLElement | null)?.focus?.({ preventScroll: true });
 
   $effect(() => {
     const id = world.lessonId;
@@ -27,10 +30,14 @@
   }
 </script>
 
-<svelte:window onhashchange={() => void followAddress()} onkeydowncapture={guard} />
+<svelte:window
+  onhashchange={() => void followAddress()}
+  onkeydowncapture={guard}
+  onfocusin={({ target }) => place.page ?? (opener = target)}
+/>
 
 {#if place.page !== undefined}
   {#await import('./catalogue/Catalogue.svelte').catch(closeCatalogue) then loaded}
-    {#if loaded}<loaded.default />{/if}
+    {#if loaded}<loaded.default onclosed={restoreFocus} />{/if}
   {/await}
 {/if}

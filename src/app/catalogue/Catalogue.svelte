@@ -11,7 +11,8 @@
   import Lessons from './Lessons.svelte';
   import { text } from './words.ts';
 
-  const opener = document.activeElement;
+  let { onclosed }: { onclosed: () => void } = $props();
+
   const isSheet = $derived(place.page === 'cheat-sheet');
   const name = $derived(isSheet ? text.now.cheatSheet : text.now.catalogue);
   const back = $derived(
@@ -30,7 +31,7 @@
     return () => {
       covered?.removeAttribute('inert');
       document.documentElement.classList.remove('has-catalogue');
-      if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+      onclosed();
     };
   });
 

@@ -3,9 +3,6 @@ import { words } from '../words/index.svelte.ts';
 
 const en = {
   demo: 'Demo for a class',
-  demos: 'For a class',
-  demosAbout: 'Scripted demos with speaker notes.',
-  handouts: 'Printable lessons, with solutions',
   handout: 'Handout',
   preparing: 'Getting the cluster ready…',
   onScreen: 'On the class’s screen',
@@ -36,9 +33,6 @@ const en = {
 
 const zh: typeof en = {
   demo: '课堂演示',
-  demos: '课堂演示',
-  demosAbout: '编排好的演示，附带讲稿。',
-  handouts: '可以打印的讲义，附答案',
   handout: '讲义',
   preparing: '正在准备集群……',
   onScreen: '大屏幕上的文字',
