@@ -187,6 +187,19 @@
       padding-left: var(--s3);
     }
   }
+  /* The logo stands for the name where the buttons need the room. */
+  @media (max-width: 420px) {
+    button + h1 {
+      gap: 0;
+      font-size: 0;
+    }
+  }
+  @media (max-width: 385px) {
+    h1 {
+      gap: 0;
+      font-size: 0;
+    }
+  }
   /* A phone that lies. */
   @media (max-width: 1000px) and (max-height: 500px) {
     .wide {

@@ -43,7 +43,7 @@
           <SearchField
             bind:value={typed}
             label={text.now.sheetSearch}
-            placeholder={text.now.sheetSearchExample}
+            placeholder={text.now.sheetSearch}
           />
           <button class="action" onclick={() => print()}>
             <Glyph name="print" />{text.now.print}

@@ -69,7 +69,7 @@
     align-items: center;
     gap: 6px;
     height: 30px;
-    padding: 0 12px 0 10px;
+    padding: 0 11px 0 9px;
     border: 1px solid var(--hairline);
     border-radius: 15px;
     background: var(--paper);

@@ -84,7 +84,10 @@
     <div class="columns">
       <div class="intro">
         <h1>{text.now.heading}</h1>
-        <p>{text.now.intro(contents.path.length, contents.challenges.length)}</p>
+        <p>
+          {text.now.intro(contents.path.length, contents.challenges.length)}
+          <button onclick={() => void jump('challenges')}>{text.now.toChallenges}</button>
+        </p>
       </div>
       <div class="tools">
         <SearchField
@@ -115,6 +118,11 @@
   .intro {
     grid-column: 1 / -1;
     margin-bottom: 20px;
+  }
+  .intro button {
+    color: var(--accent);
+    text-decoration: underline;
+    text-underline-offset: 3px;
   }
   .tools {
     display: grid;

@@ -35,6 +35,9 @@
     color: var(--quiet);
     font-size: var(--type-small);
   }
+  dt:lang(zh) {
+    min-width: 0;
+  }
   dd {
     margin: 0;
     overflow-wrap: anywhere;

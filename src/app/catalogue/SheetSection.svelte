@@ -42,17 +42,6 @@
   <div class="parts">
     {#if section.terms.length + section.facts.length > 0}
       <div>
-        {#if section.terms.length > 0}
-          <h3>{text.now.terms}</h3>
-          <dl>
-            {#each section.terms as { name, definition }, at (at)}
-              <div>
-                <dt><Marked text={name} {query} /></dt>
-                <dd><Marked text={definition} {query} /></dd>
-              </div>
-            {/each}
-          </dl>
-        {/if}
         {#if section.facts.length > 0}
           <h3>{text.now.facts}</h3>
           <ul class="facts">
@@ -68,6 +57,17 @@
               </li>
             {/each}
           </ul>
+        {/if}
+        {#if section.terms.length > 0}
+          <h3>{text.now.terms}</h3>
+          <dl>
+            {#each section.terms as { name, definition }, at (at)}
+              <div>
+                <dt><Marked text={name} {query} /></dt>
+                <dd><Marked text={definition} {query} /></dd>
+              </div>
+            {/each}
+          </dl>
         {/if}
       </div>
     {/if}
@@ -141,16 +141,14 @@
   .facts li {
     margin-bottom: 6px;
   }
-  dt,
-  dd {
-    display: inline;
+  dl > div {
+    display: grid;
+    grid-template-columns: 8.5em minmax(0, 1fr);
+    column-gap: 12px;
   }
   dt,
   .facts :global(b) {
     font-weight: 640;
-  }
-  dt {
-    margin-right: 6px;
   }
   .facts {
     padding-left: 18px;
@@ -174,6 +172,7 @@
   .commands li + li {
     border-top: 1px solid var(--hairline);
   }
+  dt,
   code {
     overflow-wrap: anywhere;
   }

@@ -15,10 +15,11 @@ const en = {
   backToCluster: 'Back to the cluster',
   heading: 'Learn Kubernetes',
   intro: (lessons: number, challenges: number) =>
-    `${count(lessons, 'lesson')} and ${count(challenges, 'challenge')}, each with a cluster of its own. Follow the path, or start anywhere.`,
+    `${count(lessons, 'lesson')} and ${count(challenges, 'challenge')}, each with a cluster of its own.`,
+  toChallenges: 'Go to the challenges',
   // Search and filters
   search: 'Search the catalogue',
-  searchExample: 'Search titles, terms and commands',
+  searchExample: 'Search titles, terms, commands',
   clearSearch: 'Clear the search',
   topic: 'Topic',
   difficulty: 'Difficulty',
@@ -31,7 +32,7 @@ const en = {
     scheduling: 'Scheduling',
     security: 'Security',
     observability: 'Observability',
-    cluster: 'Cluster administration',
+    cluster: 'Cluster admin',
   } satisfies Record<Topic, string>,
   difficulties: {
     beginner: 'Beginner',
@@ -97,7 +98,6 @@ const en = {
   sheetIntro: (number: number, all: number) =>
     `The terms, facts and commands of the lessons that you have finished: ${number} of ${all} so far.`,
   sheetSearch: 'Search the cheat sheet',
-  sheetSearchExample: 'Search terms, facts and commands',
   sheetResults: (number: number) => `Found in ${count(number, 'lesson')}`,
   sheetEmpty: 'Your cheat sheet is still empty',
   sheetEmptyHelp:
@@ -125,8 +125,8 @@ const zh: typeof en = {
   backToLesson: '返回课程',
   backToCluster: '返回集群',
   heading: '学习 Kubernetes',
-  intro: (lessons, challenges) =>
-    `${lessons} 节课，${challenges} 个挑战，各有独立的集群。可以按顺序学，也可以从任意一课开始。`,
+  intro: (lessons, challenges) => `${lessons} 节课，${challenges} 个挑战，各有独立的集群。`,
+  toChallenges: '直接去看挑战',
   search: '搜索课程目录',
   searchExample: '搜索标题、术语或命令',
   clearSearch: '清除搜索内容',
@@ -197,7 +197,6 @@ const zh: typeof en = {
   sheetIntro: (number, all) =>
     `汇总你已学完课程的术语、要点和命令。目前已收录 ${number}/${all} 课。`,
   sheetSearch: '搜索速查表',
-  sheetSearchExample: '搜索术语、要点或命令',
   sheetResults: (number) => `在 ${number} 节课中找到`,
   sheetEmpty: '速查表还是空的',
   sheetEmptyHelp:
