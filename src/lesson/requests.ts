@@ -75,7 +75,8 @@ export class Requests {
     const sender = this.podAt(call.fromIp);
     const receiver = this.podAt(call.receiverIp);
     const service = this.serviceAt(call.to);
-    const ingress = request && receiver && matchIngress(this.cluster, receiver, request);
+    const ingress =
+      request?.method && receiver ? matchIngress(this.cluster, receiver, request) : undefined;
     const value = {
       ...emptyRequest,
       ...request,

@@ -104,9 +104,15 @@ export class MachineWatcher {
 
   private readonly onPacket = (packet: Packet, direction: 'sent' | 'received'): void => {
     const { id, payload, sport, dport } = packet;
+    const isBrowser = packet.sender === 'chromium';
+    if (packet.kind === 'SYN' && direction === 'sent' && isBrowser) {
+      // The connection may be refused, and then no request follows.
+      const request = { method: '', host: '', path: '', isBrowser };
+      return this.report({ type: 'watched-request', packet: id, request });
+    }
     if (packet.kind !== 'DATA' || packet.isBrief) return;
     if (direction === 'sent') {
-      const request = clusterPorts.has(dport) ? undefined : requestIn(payload);
+      const request = clusterPorts.has(dport) ? undefined : requestIn(payload, isBrowser);
       if (request !== undefined) this.report({ type: 'watched-request', packet: id, request });
       return;
     }
@@ -128,7 +134,7 @@ export class MachineWatcher {
 }
 
 /** Returns the HTTP or HTTPS request in a payload. Kubernetes' own clients send no Host header. */
-function requestIn(payload: unknown): WatchedRequest | undefined {
+function requestIn(payload: unknown, isBrowser: boolean): WatchedRequest | undefined {
   const message = payload as ClientMessage | undefined;
   const request = isHttpRequest(payload)
     ? payload
@@ -141,7 +147,7 @@ function requestIn(payload: unknown): WatchedRequest | undefined {
     method: request.method,
     host: host.replace(/:\d+$/, '').toLowerCase(),
     path: request.path.replace(/\?.*/s, ''),
-    isBrowser: request.headers?.['user-agent']?.startsWith('Mozilla/') === true,
+    isBrowser,
   };
 }
 

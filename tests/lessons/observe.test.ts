@@ -194,7 +194,7 @@ spec:
         browser:
           'requests.exists(r, r.isBrowser && r.from == "laptop" && r.service == "api" && r.namespace == "shop" && r.pod == "api" && r.status == 200 && r.body.contains("nginx"))',
         missing: 'requests.exists(r, r.from == "client" && r.path == "/no" && r.status == 404)',
-        refused: 'requests.exists(r, r.service == "empty" && r.status == 0)',
+        refused: 'requests.exists(r, r.isBrowser && r.service == "empty" && r.status == 0)',
         'from-pod': { traffic: { to: 'svc/api.shop', from: 'run=client', success: '>0' } },
         'other-body': { traffic: { to: 'svc/api.shop', body: 'purple', success: '>0' } },
         ingress: { traffic: { ...through, from: 'machine/laptop', body: 'nginx' } },
@@ -217,11 +217,9 @@ spec:
     const settle = { waitMs: 10_000 };
     expect(after(settle, 'curl worker-1:30080')).toEqual([]);
     expect(after({ visit: 'http://worker-1:30080' })).toEqual(['browser']);
-    expect(after('kubectl exec client -- curl api.shop/no', 'curl worker-1:30082')).toEqual([
-      'browser',
-      'missing',
-      'refused',
-    ]);
+    expect(
+      after('kubectl exec client -- curl api.shop/no', { visit: 'http://worker-1:30082' }),
+    ).toEqual(['browser', 'missing', 'refused']);
     expect(after('kubectl exec client -- curl api.shop')).toContain('from-pod');
     const curl = 'curl -H "Host: shop.test"';
     const create = 'kubectl -n shop create ingress api --class=nginx --rule="shop.test/*=api:80"';

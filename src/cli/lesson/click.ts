@@ -32,7 +32,11 @@ export function clickOn(learner: Learner, { type, words, place }: Click): string
   }
   learner.click(words);
   const { printed } = learner;
-  const isWrong = mistyped.test(printed) || (notThere.test(printed) && !onlyLooks.test(words));
+  // Events quote errors of other programs.
+  const own = /^kubectl (describe|logs|events)\b/.test(words)
+    ? (printed.split('\n')[0] ?? '')
+    : printed;
+  const isWrong = mistyped.test(own) || (notThere.test(printed) && !onlyLooks.test(words));
   return isWrong ? `prints: ${printed.trim().split('\n')[0] ?? ''}` : undefined;
 }
 
