@@ -1,7 +1,6 @@
 /** The words of the page in the language chosen; a switch keeps everything else as it is. */
 import type { Words } from './en.ts';
 import { en } from './en.ts';
-import { meanings } from './meanings.ts';
 
 export type Language = 'en' | 'zh';
 
@@ -10,6 +9,15 @@ const chosen = $state<{ language: Language }>({ language: 'en' });
 /** Fetched when it is first spoken: who reads English does without. */
 let chinese = $state.raw<typeof import('./chinese.ts') | undefined>();
 let wanted: Language = 'en';
+
+/** The English definitions, loaded when the first one is asked for. */
+let meanings = $state.raw<Readonly<Record<string, string>> | undefined>();
+let isLoadingMeanings = false;
+
+async function loadMeanings(): Promise<void> {
+  isLoadingMeanings = true;
+  ({ meanings } = await import('./meanings.ts'));
+}
 
 /** The dictionary of now: read in markup, it follows the switch. */
 export const words = {
@@ -23,10 +31,11 @@ export const words = {
   get chinese(): typeof chinese {
     return chosen.language === 'zh' ? chinese : undefined;
   },
-  /** What such a thing is for, in a sentence; empty for what needs none. */
+  /** Returns the one-sentence definition of a kind, role or component; empty if there is none yet. */
   meaning(term: string): string {
-    const known = (chosen.language === 'zh' ? chinese?.meaningsInChinese : undefined) ?? meanings;
-    return known[term as keyof typeof meanings] ?? '';
+    if (!isLoadingMeanings) void loadMeanings();
+    const known: typeof meanings = this.chinese?.meaningsInChinese ?? meanings;
+    return known?.[term] ?? '';
   },
 };
 
