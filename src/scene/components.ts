@@ -26,16 +26,14 @@ export function placeComponents(
   const { components, name, role } = tank.machine;
   const isControlPlane = (each: ComponentView) =>
     role === 'control-plane' && CONTROL_PLANE.includes(each.name);
-  const daemons = components
-    .filter((each) => !isControlPlane(each))
-    .toSorted((a, b) => rank(a.name) - rank(b.name));
+  const daemons = components.filter((each) => !isControlPlane(each));
   return [
     ...controlPlaneOf(name, components.filter(isControlPlane), room),
     ...(isLow(tank.box) ? [] : pills(name, daemons, floor, isOpen)),
   ];
 }
 
-const DAEMONS = ['kubelet', 'containerd', 'kube-proxy', 'flanneld'];
+const DAEMONS = ['kubelet', 'kube-proxy', 'containerd', 'flanneld'];
 
 /** The daemon that one asks about most comes first, and so keeps its name longest. */
 function rank(name: string): number {
@@ -83,26 +81,37 @@ function controlPlaneOf(
   });
 }
 
-const DOT = 16;
+const DOT = 14;
 
-/** The kubelet says its name, and who has stopped; the others are dots until one looks closer. */
-function pills(
+/** Daemons that are named even while they run and the machine is not unfolded. */
+const ALWAYS_NAMED: readonly string[] = ['kubelet', 'kube-proxy'];
+
+/** Lays the daemons out in a row. As far as there is room they have names; the others are dots. */
+export function pills(
   machine: string,
-  daemons: readonly ComponentView[],
+  components: readonly ComponentView[],
   floor: Box,
   isOpen: boolean,
 ): ComponentGlyph[] {
+  const daemons = components.toSorted((a, b) => rank(a.name) - rank(b.name));
+  const namedWidth = (name: string): number => sansWidth(name) + 10;
+  const isUrgent = ({ name, isRunning }: ComponentView): boolean =>
+    name === 'kubelet' || !isRunning;
   let spare = floor.width - DOT * daemons.length;
+  const named = new Set<string>();
+  for (const each of daemons.toSorted((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)))) {
+    const need = namedWidth(each.name) - DOT;
+    if (need > spare || !(isOpen || !each.isRunning || ALWAYS_NAMED.includes(each.name))) continue;
+    spare -= need;
+    named.add(each.name);
+  }
   let x = floor.x;
   return daemons.map((component) => {
-    const { name, isRunning } = component;
-    const need = sansWidth(name) + 10 - DOT;
-    const isNamed = (isOpen || !isRunning || name === 'kubelet') && need <= spare;
-    if (isNamed) spare -= need;
-    const width = isNamed ? DOT + need : Math.min(DOT, floor.width / daemons.length);
+    const { name } = component;
+    const width = named.has(name) ? namedWidth(name) : Math.min(DOT, floor.width / daemons.length);
     const box = { x, y: floor.y, width, height: PILL_HEIGHT };
     x += width;
-    const label = isNamed ? name : '';
+    const label = named.has(name) ? name : '';
     return { key: componentKey(machine, name), box, shape: 'pill', label, component };
   });
 }

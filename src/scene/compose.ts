@@ -19,11 +19,13 @@ import {
   placeSky,
   skyHeight,
   versionsOf,
+  waitingRoomIn,
   widthNeeded,
 } from './sky.ts';
 import type { Tank } from './tanks.ts';
 import { NARROW, inOrder, placeTanks } from './tanks.ts';
 import { isSystem, sansWidth } from './text.ts';
+import { placeWaiting } from './waiting.ts';
 
 export const MARGIN = 18;
 /** A row of cards. */
@@ -63,18 +65,23 @@ export function compose(model: SceneModel, viewport: Viewport, attention: Attent
   const rooms = { sky: whole, workers: over, tanks, isEmpty: idle !== undefined };
   const shared = overlay?.share(model, rooms, attention);
   const left = shared === undefined ? whole : shared.sky;
-  // Pods may wait under the cards, but not in a figure that shares the sky.
-  const below = { workers, waitingRoom: shared?.sky ?? field };
-  const sky = left ? placeSky(floating, left, related.selectedBy, attention, below) : emptySky();
+  const sky = left ? placeSky(floating, left, related.selectedBy, attention, workers) : emptySky();
   if (idle !== undefined && left !== undefined) {
     sky.notes.push(...introduction(speech.first(idle), { ...workers, y: top }));
   }
-  const spared = floating.waiting.length > 0 ? 32 : 16;
-  const aside = { ...field, y: MARGIN, height: isAside ? above - spared : SHELF * rows };
+  const aside = { ...field, y: MARGIN, height: isAside ? above - 16 : SHELF * rows };
   if (isAside) aside.width = workers.x - MARGIN - 24;
   const { cards = [], notes = [] } = shelf?.place(model, aside, { ...sky, top, isOpen }) ?? {};
   const versions = versionsOf(floating);
-  const pods = [...inside.pods, ...sky.pods].map((glyph) => {
+  // Pods may wait beside the cards, but not in a figure that shares the sky.
+  const area = left === whole ? { ...field, y: top, height: above } : left;
+  const waiting =
+    area &&
+    placeWaiting(
+      floating.waiting,
+      waitingRoomIn(area, workers, sky, cards, [...sky.notes, ...notes]),
+    );
+  const pods = [...inside.pods, ...(waiting?.pods ?? [])].map((glyph) => {
     const version = versions.get(glyph.pod.owner ?? '');
     return version === undefined ? glyph : { ...glyph, version };
   });
@@ -91,7 +98,7 @@ export function compose(model: SceneModel, viewport: Viewport, attention: Attent
       ...(shelf?.lines(model, cards, places, attention) ?? []),
     ],
     wires: wiresOf(tanks),
-    notes: [...inside.notes, ...sky.notes, ...notes],
+    notes: [...inside.notes, ...sky.notes, ...notes, ...(waiting?.notes ?? [])],
     focus: [],
     ports: new Map(
       tanks.map(({ machine, port, trunkY, riserX }) => [

@@ -35,6 +35,9 @@ export interface Speech {
   readonly notReady: string;
   /** Revisions that are scaled to nothing: `2 old`. */
   readonly old: string;
+  /** Says that a share of a node is reserved by requests: `65% reserved`. */
+  readonly reserved: (share: string) => string;
+  readonly memory: string;
   /** What one looks at, as long as nothing of one's own is there: a line each. */
   readonly first: (computers: number) => readonly string[];
 }
@@ -129,8 +132,10 @@ export interface MachineGlyph {
   /** Heights of the waterlines, in the tank's own pixels; absent where nothing is allocatable. */
   readonly cpuY?: number;
   readonly memoryY?: number;
-  /** What of it matters now: its address, how full it is. */
+  /** Facts beside its name, such as its address. The last are dropped first. */
   readonly facts: readonly string[];
+  /** Ways to say how much of it is reserved, the longest first. Absent while that is little. */
+  readonly reserved?: readonly string[];
   /** The last command that was typed on it. */
   readonly typed?: string;
   /** Its plate has no room for its state: the overlay says that. */
@@ -212,6 +217,8 @@ export interface LineGlyph {
   readonly to: Point;
   /** It goes round the Pods above its own: from here on straight down, beside them. */
   readonly past?: Point;
+  /** Its ends are side by side, and it hangs this many pixels below them. */
+  readonly sag?: number;
   /** Wanted and actual differ, or the selected Pod is not ready: the line shows it. */
   readonly isTense: boolean;
   readonly weight: number;

@@ -10,9 +10,9 @@ import type {
   Viewport,
 } from './frame.ts';
 import { isLow, machineKey } from './frame.ts';
-import type { Box } from './geometry.ts';
+import { type Box, overlaps } from './geometry.ts';
 import type { SceneModel } from './model.ts';
-import { PILL_HEIGHT, placeComponents } from './components.ts';
+import { PILL_HEIGHT, pills, placeComponents } from './components.ts';
 import type { Context, Packed } from './pack.ts';
 import { packDots, packPods } from './pack.ts';
 import type { Tank } from './tanks.ts';
@@ -23,8 +23,13 @@ const RIM = 20;
 /** On its foot: the name, and over it what the cluster itself runs there. */
 const PLATE = 28;
 const footOf = (box: Box): number => PLATE + (isLow(box) ? 0 : PILL_HEIGHT);
+/** Whether a low tank is a worker's that can show its daemons while its Pods leave the room. */
+const hasSpareFloor = ({ box, machine, detail }: Tank): boolean =>
+  detail === 'full' && machine.role === 'worker' && isLow(box) && box.height >= 120;
 /** The most that the control plane's components take, so that they stay where they are. */
 const COMPONENTS_MOST = 150;
+/** The width of a node's daemons when the kubelet and kube-proxy are named. */
+const DAEMONS_WIDTH = 152;
 /** From this share on it matters how full a machine is. */
 const FULL = 0.6;
 
@@ -124,11 +129,15 @@ function fillTank(
     ...placeComponents(tank, room, { ...floor, width: left - floor.x }, isOpen),
   );
   if (isControlPlane) bottom -= height + 12;
-  if (own.length === 0) return;
   const packed = packPods(own, { x, y: top, width, height: Math.max(30, bottom - top) }, context);
   inside.pods.push(...packed.pods);
   inside.groups.push(...packed.groups);
   inside.dots.push(...packed.dots);
+  const spare = { ...floor, y: floor.y - PILL_HEIGHT };
+  const isTaken = [...packed.pods, ...packed.groups].some((each) => overlaps(each.box, spare));
+  if (hasSpareFloor(tank) && !isTaken) {
+    inside.components.push(...pills(machine.name, machine.components, spare, isOpen));
+  }
 }
 
 /**
@@ -147,7 +156,9 @@ function placeSystemPods(
   const at = { x: right, y: floor.y + 14 };
   inside.notes.push({ key: `fold/${machine}`, at, text: '', folds: machine, isOpen });
   if (isOpen) return right - 8;
-  const step = Math.min(15, (floor.width * 0.5) / pods.length);
+  // They move closer together if that leaves room for the daemons' names.
+  const tight = (floor.width - 16 - DAEMONS_WIDTH) / pods.length;
+  const step = Math.min(15, tight >= 8 ? tight : (floor.width * 0.5) / pods.length);
   const left = right - 6 - pods.length * step;
   const sorted = pods.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   sorted.forEach((pod, index) => {
@@ -171,16 +182,29 @@ function machineGlyph(
   if (detail === 'speck' || cpu === undefined || memory === undefined) return base;
   const share = ({ requested, allocatable }: Level): number =>
     allocatable > 0 ? Math.min(1, requested / allocatable) : 0;
-  for (const [name, level] of [
-    ['cpu', cpu],
-    ['mem', memory],
-  ] as const) {
-    if (isNode && (isOpen || share(level) >= FULL))
-      facts.push(`${name} ${Math.round(share(level) * 100)}%`);
-  }
+  const shares = [
+    { name: 'CPU', share: share(cpu) },
+    { name: speech.memory, share: share(memory) },
+  ].filter((each) => isNode && (isOpen || each.share >= FULL));
   // The floor, where daemons and the cluster's own Pods lie, is under water always.
-  const ground = detail === 'full' ? box.height - footOf(box) : box.height;
+  const foot = footOf(box) + (hasSpareFloor(tank) ? PILL_HEIGHT : 0);
+  const ground = detail === 'full' ? box.height - foot : box.height;
   const depth = ground - (detail === 'full' ? RIM : 24);
   const height = (level: Level): number => ground - share(level) * depth;
-  return { ...base, cpuY: height(cpu), memoryY: height(memory) };
+  const reserved = waysToSayReserved(shares, speech);
+  return { ...base, reserved, cpuY: height(cpu), memoryY: height(memory) };
+}
+
+/** Returns `CPU 65% · memory 20% reserved` and shorter forms, down to `65% reserved`. */
+function waysToSayReserved(
+  shares: readonly { name: string; share: number }[],
+  speech: Speech,
+): string[] {
+  const [largest] = shares.toSorted((a, b) => b.share - a.share);
+  if (largest === undefined) return [];
+  const percent = (share: number): string => `${Math.round(share * 100)}%`;
+  const named = ({ name, share }: typeof largest): string => `${name} ${percent(share)}`;
+  return [shares.map(named).join(' · '), named(largest), percent(largest.share)].map(
+    speech.reserved,
+  );
 }

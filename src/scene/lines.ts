@@ -50,6 +50,17 @@ function around(
   };
 }
 
+/** Returns the way to a Pod that waits beside or above `source`, and undefined for one below it. */
+function across(
+  source: Box,
+  pod: Box,
+  shift: number,
+): Pick<LineGlyph, 'from' | 'to' | 'sag'> | undefined {
+  if (pod.y >= source.y + source.height) return undefined;
+  const to = { x: centreOf(pod).x + shift, y: pod.y + pod.height };
+  return to.y <= source.y ? { from: topOf(source), to } : { from: bottomOf(source), to, sag: 20 };
+}
+
 const isTense = (owner: OwnerView): boolean => owner.wanted !== owner.actual || owner.isTerminating;
 
 /** From each float down to what it owns: other floats, Pods, or a group of them. */
@@ -78,7 +89,7 @@ export function ownerLines(
       if (place === undefined) continue;
       const make = (): LineGlyph => ({
         ...line,
-        ...{ from, to: topOf(place), ...around(place, false, ends) },
+        ...{ from, to: topOf(place), ...around(place, false, ends), ...across(box, place, 0) },
         ...{ key: `${key}>${pod.uid}`, weight: 1.2, look: pod.look },
       });
       toPods.push({ from: key, pod, isTense: false, make });
@@ -109,6 +120,7 @@ export function selectorLines(
         ...line,
         to: { x: place.x + place.width - Math.min(24, place.width / 4), y: place.y },
         ...around(place, true, ends),
+        ...across(box, place, 16),
         ...{ key: `${key}>${pod.uid}`, isTense: isBroken, weight: 1.5 },
       });
       toPods.push({ from: key, pod, isTense: isBroken, make });

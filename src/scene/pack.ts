@@ -21,9 +21,12 @@ interface Measure {
   readonly gapY: number;
 }
 
+/** The smallest capsule that has room for a status such as CrashLoopBackOff. */
+const MEDIUM: Measure = { size: 'medium', least: 104, most: 150, height: 36, gapX: 10, gapY: 8 };
+
 const MEASURES: readonly Measure[] = [
   { size: 'large', least: 150, most: 270, height: 66, gapX: 14, gapY: 22 },
-  { size: 'medium', least: 104, most: 150, height: 36, gapX: 10, gapY: 8 },
+  MEDIUM,
   { size: 'medium', least: 80, most: 103, height: 36, gapX: 8, gapY: 8 },
   { size: 'small', least: 52, most: 66, height: 22, gapX: 8, gapY: 5 },
 ];
@@ -72,7 +75,7 @@ export function packPods(pods: readonly PodView[], room: Box, context: Context):
   }
   const packed: Packed = { pods: [], groups: [], dots: [] };
   const rest = single.flat();
-  if (measure !== undefined) packed.pods.push(...inRows(rest, share, measure));
+  if (measure !== undefined) packed.pods.push(...capsules(rest, share, measure));
   else if (rest.length > 0) grouped.push(rest.splice(0));
   const below = { ...room, y: share.y + share.height, height: room.height - share.height };
   placeGroups(grouped, grouped.length > 0 && rest.length === 0 ? room : below, context, packed);
@@ -107,12 +110,28 @@ function shareOf(single: readonly PodView[][], grouped: readonly PodView[][], ro
 const columnsIn = (width: number, measure: Measure): number =>
   Math.max(1, Math.floor((width + measure.gapX) / (measure.least + measure.gapX)));
 
+const heightOf = (count: number, width: number, measure: Measure): number =>
+  Math.ceil(count / columnsIn(width, measure)) * (measure.height + measure.gapY) - measure.gapY;
+
 function measureFor(count: number, room: Box): Measure | undefined {
-  return MEASURES.find((measure) => {
-    if (room.width < measure.least) return false;
-    const rows = Math.ceil(count / columnsIn(room.width, measure));
-    return rows * (measure.height + measure.gapY) - measure.gapY <= room.height;
-  });
+  return MEASURES.find(
+    (measure) => room.width >= measure.least && heightOf(count, room.width, measure) <= room.height,
+  );
+}
+
+/** Lays Pods out in one size. If that is too small to show a status, stuck Pods get a larger one. */
+function capsules(pods: readonly PodView[], room: Box, measure: Measure): PodGlyph[] {
+  if (measure.size !== 'small' || room.width < MEDIUM.least) return inRows(pods, room, measure);
+  const stuck = pods.filter(({ look }) => look === 'backoff');
+  for (let count = stuck.length; count > 0; count -= 1) {
+    const first = stuck.slice(0, count);
+    const others = pods.filter((pod) => !first.includes(pod));
+    const height = heightOf(count, room.width, MEDIUM) + MEDIUM.gapY;
+    if (height + heightOf(others.length, room.width, measure) > room.height) continue;
+    const below = { ...room, y: room.y + height };
+    return [...inRows(first, room, MEDIUM), ...inRows(others, below, measure)];
+  }
+  return inRows(pods, room, measure);
 }
 
 function inRows(pods: readonly PodView[], room: Box, measure: Measure): PodGlyph[] {
@@ -157,7 +176,7 @@ function placeGroups(
     packed.groups.push({
       key: `group/${context.machine}/${isFamily ? (first.owner ?? 'others') : 'others'}`,
       box,
-      title: isFamily ? (owner?.name ?? 'Pods') : 'Pods',
+      title: isFamily ? (owner?.name ?? '') : '',
       count: family.length,
       trouble: troubles(family, context.speech.notReady) || context.speech.allReady,
       worst: (sorted[0] as PodView).look,

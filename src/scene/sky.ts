@@ -1,11 +1,19 @@
-/** What floats above the tanks: owners in ranks, Services in the lower one, Pods without a node. */
+/** What floats above the tanks: owners in ranks, and Services in the lower one. */
 import type { OwnerView, PodView, ServiceView } from '../worker/protocol.ts';
-import type { Attention, NoteGlyph, OwnerGlyph, PodGlyph, ServiceGlyph, Version } from './frame.ts';
-import type { Box } from './geometry.ts';
+import type {
+  Attention,
+  CardGlyph,
+  NoteGlyph,
+  OwnerGlyph,
+  ServiceGlyph,
+  Version,
+} from './frame.ts';
+import { type Box, centreOf } from './geometry.ts';
 import type { SceneModel } from './model.ts';
-import { hueOf, isSystem, sansWidth } from './text.ts';
+import { hueOf, isSystem } from './text.ts';
+import { WAITING_LEAST, type WaitingRoom } from './waiting.ts';
 
-/** Heights: of a float, between two ranks, and under them, for owner lines and Pods without a node. */
+/** Heights: of a float, between two ranks, and under them, for owner lines. */
 const ROOMY = { float: 42, gap: 18, basin: 44 };
 const TIGHT = { float: 36, gap: 10, basin: 32 };
 const FLAT = { float: 36, gap: 6, basin: 20 };
@@ -16,6 +24,8 @@ const LOWEST = 300;
 type Ranks = typeof ROOMY;
 const ranksOf = (stage: number): Ranks => (stage < LOWEST ? FLAT : stage < LOW ? TIGHT : ROOMY);
 const heightOf = ({ float, gap, basin }: Ranks): number => 2 * float + gap + basin;
+const ranksIn = ({ height }: Box): Ranks =>
+  [FLAT, TIGHT].find((each) => heightOf(each) === height) ?? ROOMY;
 
 /** Kept free from the start: nothing sinks when the first Deployment comes. */
 export const skyHeight = (stage: number): number => heightOf(ranksOf(stage));
@@ -25,7 +35,6 @@ const WIDTH = { squeezed: 100, least: 164, most: 204 };
 const GAP = 12;
 /** Beside a rank that has no room for all, for the note that unfolds it. */
 const MORE = 30;
-const WAITING = { width: 64, height: 22, gap: 8, most: 8 };
 
 /** What floats, before it has a place. */
 export interface Floating {
@@ -41,11 +50,10 @@ export interface Floating {
 export interface Sky {
   readonly owners: OwnerGlyph[];
   readonly services: ServiceGlyph[];
-  readonly pods: PodGlyph[];
   readonly notes: NoteGlyph[];
 }
 
-export const emptySky = (): Sky => ({ owners: [], services: [], pods: [], notes: [] });
+export const emptySky = (): Sky => ({ owners: [], services: [], notes: [] });
 
 export function floatingOf(model: SceneModel): Floating {
   const own = [...model.owners.values()].filter((owner) => !isSystem(owner.namespace));
@@ -137,12 +145,6 @@ export const widthNeeded = (
 
 const spanOf = (count: number, width: number): number => count * (width + GAP) - GAP;
 
-interface Beneath {
-  /** The width of the tanks that Pods go to. */
-  readonly workers: Box;
-  readonly waitingRoom: Box;
-}
-
 /**
  * Places all of it in two ranks over the workers. What has no room in `whole` is counted in a note;
  * unfolded, the ranks go on beyond it.
@@ -152,7 +154,7 @@ export function placeSky(
   whole: Box,
   selectedBy: (service: ServiceView) => readonly PodView[],
   { speech, unfolded }: Attention,
-  { workers, waitingRoom }: Beneath,
+  workers: Box,
 ): Sky {
   const sky = emptySky();
   const slots = slotsOf(floating, selectedBy);
@@ -163,12 +165,17 @@ export function placeSky(
   const most = Math.max(1, Math.floor((area.width + GAP) / (WIDTH.squeezed + GAP)));
   const shown = slots.slice(0, most);
   const each = (room: number): number => (room - GAP * (shown.length - 1)) / shown.length;
-  const width = Math.min(WIDTH.most, each(area.width), Math.max(WIDTH.least, each(workers.width)));
+
+  // On a phone, a Pod without a node has to fit beside a single owner.
+  const widest = Math.min(
+    WIDTH.most,
+    Math.max(WIDTH.least, area.width - 2 * (WAITING_LEAST + GAP)),
+  );
+  const width = Math.min(widest, each(area.width), Math.max(WIDTH.least, each(workers.width)));
   const span = spanOf(shown.length, width);
   const limit = area.x + area.width - span;
   const first = Math.max(area.x, Math.min(limit, workers.x + (workers.width - span) / 2));
-  const ranks = [FLAT, TIGHT].find((each) => heightOf(each) === area.height) ?? ROOMY;
-  const { float: height, gap, basin } = ranks;
+  const { float: height, gap } = ranksIn(area);
   const lowerY = area.y + height + gap;
   const boxAt = (slot: number, y: number): Box => ({
     x: first + slot * (width + GAP),
@@ -197,16 +204,6 @@ export function placeSky(
     const at = { x: first + span + GAP, y: lowerY + height / 2 + 4 };
     sky.notes.push({ key: 'more/floats', at, text: `+${hidden}`, folds: 'floats', isOpen });
   }
-  const centres = new Map(sky.owners.map(({ key, box }) => [key, box.x + width / 2]));
-  // Who has no owner to hang from waits beside all lines, over the scheduler.
-  const aside = workers.x - 2 * WAITING.width;
-  const basinY = lowerY + height + (basin - WAITING.height) / 3;
-  placeWaiting(
-    floating.waiting,
-    { ...waitingRoom, y: basinY },
-    (pod) => centres.get(pod.owner ?? '') ?? aside,
-    sky,
-  );
   return sky;
 }
 
@@ -215,27 +212,22 @@ function serviceGlyph(service: ServiceView, box: Box): ServiceGlyph {
   return { key: service.uid, box, service, hue: hueOf(key, value) };
 }
 
-/** Pods that nobody has placed yet drift under their owner, above the tanks. */
-function placeWaiting(
-  pods: readonly PodView[],
+/** Describes the room that Pods without a node have in `area`, around what `sky` and `cards` hold. */
+export function waitingRoomIn(
   area: Box,
-  wants: (pod: PodView) => number,
+  workers: Box,
   sky: Sky,
-): void {
-  const sorted = pods.toSorted((a, b) => wants(a) - wants(b) || (a.uid < b.uid ? -1 : 1));
-  const shown = sorted.slice(0, Math.min(WAITING.most, Math.floor(area.width / 80)));
-  const span = shown.length * (WAITING.width + WAITING.gap) - WAITING.gap;
-  const first = shown[0];
-  if (first === undefined) return;
-  const mean = shown.reduce((sum, pod) => sum + wants(pod), 0) / shown.length;
-  const more = pods.length - shown.length;
-  const text = more > 0 ? `+${more} Pending` : 'Pending';
-  const limit = area.x + area.width - span - WAITING.gap - sansWidth(text);
-  let x = Math.max(area.x, Math.min(limit, mean - span / 2));
-  for (const pod of shown) {
-    const box = { x, y: area.y, width: WAITING.width, height: WAITING.height };
-    sky.pods.push({ key: pod.uid, size: 'small', pod, box });
-    x += WAITING.width + WAITING.gap;
-  }
-  sky.notes.push({ key: 'waiting', at: { x: x + 2, y: area.y + 15 }, text });
+  cards: readonly CardGlyph[],
+  notes: readonly NoteGlyph[],
+): WaitingRoom {
+  const { basin } = ranksIn(area);
+  const centres = new Map(sky.owners.map(({ key, box }) => [key, centreOf(box).x]));
+  const noted = notes.map(({ at }) => ({ x: at.x - 8, y: at.y - 17, width: MORE, height: 24 }));
+  return {
+    band: { ...area, height: area.height - basin },
+    below: basin,
+    taken: [...[...sky.owners, ...sky.services, ...cards].map(({ box }) => box), ...noted],
+    // A Pod without an owner waits over the scheduler, left of the workers.
+    anchorOf: ({ owner = '' }) => centres.get(owner) ?? workers.x - WIDTH.least,
+  };
 }

@@ -5,10 +5,11 @@ import { isSystemNamespace, type Look, type PodView } from '../worker/protocol.t
 export const MONO_11 = 6.65;
 export const SANS_11 = 6.1;
 
-/** Width of a word at 11 px: thin letters take half of what others do. */
+/** Width of a word at 11 px: thin letters take half of what others do, Chinese ones nearly twice. */
 export function sansWidth(text: string): number {
   const thin = text.match(/[filjt]/g)?.length ?? 0;
-  return thin * 3.4 + (text.length - thin) * 6.3;
+  const wide = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  return thin * 3.4 + wide * 11 + (text.length - thin - wide) * 6.3;
 }
 
 /** Cuts the middle out, so that the telling end of a generated name stays. */
@@ -117,3 +118,29 @@ export const withRoom = (object: { readonly namespace: string; readonly name: st
 
 /** Whether a namespace is the cluster's own. The cluster view draws its Pods small. */
 export const isSystem = isSystemNamespace;
+
+/**
+ * Breaks a command into at most `rows` lines of `columns` characters. Lines break between words; a
+ * word that is too long for a line breaks after punctuation, or is cut with an ellipsis.
+ */
+export function wrapWords(text: string, columns: number, rows: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.match(/\S+/g) ?? []) {
+    const pieces = word.length <= columns ? [word] : word.split(/(?<=\w[=/:.,-]+)(?=\w)/);
+    pieces.forEach((piece, index) => {
+      const joined = `${lines.at(-1)}${index === 0 ? ' ' : ''}${piece}`;
+      if (lines.length > 0 && joined.length <= columns) lines[lines.length - 1] = joined;
+      else lines.push(clip(piece, columns, 1));
+    });
+  }
+  if (lines.length <= rows) return lines;
+  return lines
+    .slice(0, rows)
+    .map((line, row) => (row < rows - 1 ? line : endedEarly(line, columns)));
+}
+
+/** Marks a line as followed by more, at the cost of its last word if the line is full. */
+function endedEarly(line: string, columns: number): string {
+  if (line.length < columns) return `${line}…`;
+  return line.includes(' ') ? line.replace(/\S+$/, '…') : `${line.slice(0, -1)}…`;
+}

@@ -323,10 +323,11 @@ describe('more Services than the sky has room for', () => {
 });
 
 it('a small Pod of a StatefulSet has its whole name', () => {
-  const update = moment('mid-rollout');
-  const waiting = update.pods.find(({ node }) => node === undefined)!;
+  const update = crowd(24, 2);
+  const own = update.pods.filter(({ namespace }) => namespace === 'default');
+  const pods = own.map((pod, index) => ({ ...pod, name: `web-${index}`, look: 'ready' as const }));
   const here = bench();
-  draw(here, { ...update, pods: [{ ...waiting, name: 'web-0', owner: 'uid-web' }] });
+  draw(here, { ...update, pods }, narrow);
   expect(here.svg.querySelector('g.pod[data-size=small] .name')?.textContent).toBe('web-0');
 });
 
@@ -337,7 +338,11 @@ describe('lines', () => {
     expect(led.length).toBeGreaterThan(0);
     for (const { past, to } of led) {
       const crossed = pods.filter(
-        ({ box }) => past.x > box.x && past.x < box.x + box.width && box.y < to.y,
+        ({ box }) =>
+          past.x > box.x &&
+          past.x < box.x + box.width &&
+          box.y < to.y &&
+          box.y + box.height > past.y,
       );
       expect(crossed).toEqual([]);
     }
@@ -420,6 +425,26 @@ describe('labels', () => {
       ),
     );
     expect(hues.size).toBe(1);
+  });
+});
+
+describe('cards', () => {
+  const texts = (selector: string): (string | null)[] =>
+    [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
+
+  it.each([wide, narrow])('name their kind at width $width', (viewport) => {
+    draw(bench(), moment('node-lost'), viewport);
+    expect(texts('g.service .kind')).toEqual(['Service · ClusterIP']);
+    expect(texts('g.owner .kind').map((text) => text?.split(' ')[0])).toEqual([
+      'ReplicaSet',
+      'Deployment',
+    ]);
+    expect(texts('g.pod .kind')).toEqual(Array(4).fill('Pod'));
+  });
+
+  it('show the text of their labels on a phone', () => {
+    draw(bench(), crowd(8, 2), narrow);
+    expect(texts('.flag .pair')).toEqual(Array(8).fill('app=web'));
   });
 });
 

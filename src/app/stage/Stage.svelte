@@ -78,6 +78,8 @@
     allReady: words.now.stageAllReady,
     notReady: words.now.stageNotReady,
     old: words.now.stageOld,
+    reserved: words.now.stageReserved,
+    memory: words.now.stageMemory,
     first: words.now.stageFirst,
   });
 
@@ -289,7 +291,8 @@
     if (said === undefined) return;
     const x = Math.min(at.x + 14, width - covered - 300);
     const y = Math.min(at.y + 18, height - 80);
-    hinting = setTimeout(() => (hint = { ...said, x, y }), HINT_MS);
+    // Asked again: the definitions may have loaded in the meantime.
+    hinting = setTimeout(() => (hint = { ...(hintFor(world.hovered) ?? said), x, y }), HINT_MS);
   }
   let hinting: ReturnType<typeof setTimeout> | undefined;
   const HINT_MS = 320;

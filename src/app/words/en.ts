@@ -87,6 +87,8 @@ export const en = {
   stageAllReady: 'all Ready',
   stageNotReady: 'not ready',
   stageOld: 'old',
+  stageReserved: (share: string) => `${share} reserved`,
+  stageMemory: 'memory',
   /** The caption of the cluster view until the user runs something. */
   stageFirst: (count: number): readonly string[] => {
     if (count === 0) return ['These machines are not a cluster yet.', 'Create one with kubeadm.'];

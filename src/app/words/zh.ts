@@ -109,6 +109,8 @@ export const zh: Words = {
   stageAllReady: '全部就绪',
   stageNotReady: '未就绪',
   stageOld: '旧版',
+  stageReserved: (share) => `已预留 ${share}`,
+  stageMemory: '内存',
   stageFirst: (count) => {
     if (count === 0) return ['这些机器还没有组成集群。', '用 kubeadm 创建集群。'];
     return [`这个集群有${'一两三'[count - 1] ?? ` ${count} `}个节点。`, '你还没有运行任何 Pod。'];

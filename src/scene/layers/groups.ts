@@ -16,10 +16,10 @@ function drawGroup(g: SVGGElement, glyph: GroupGlyph): void {
   set(part(g, 'rect', 'body'), { width: round(box.width), height: round(box.height), rx: 12 });
   const count = part(g, 'text', 'count');
   set(count, { x: round(box.width - 12), y: 17 });
-  say(count, `×${glyph.count}`);
+  say(count, `${glyph.count} ${glyph.count === 1 ? 'Pod' : 'Pods'}`);
   const name = part(g, 'text', 'name');
   set(name, { x: 12, y: 17 });
-  say(name, fit(glyph.title, box.width - 70, MONO_11));
+  say(name, fit(glyph.title, box.width - 88, MONO_11));
   const trouble = part(g, 'text', 'trouble');
   set(trouble, { x: 12, y: 31 });
   say(trouble, fit(glyph.trouble, box.width - 24, SANS_11));

@@ -1,6 +1,6 @@
 /** Labels as flags on the rim: the same pair has the same hue everywhere on the page. */
 import type { PodGlyph } from '../frame.ts';
-import { round } from '../geometry.ts';
+import { type Point, round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { join, part, say, set } from '../layer.ts';
 import { MONO_11, clip, fit, flagsOf, isSystem } from '../text.ts';
@@ -18,14 +18,17 @@ export const labels: Layer = {
   },
 };
 
-/** While there are several: at the left of the rim; in a small capsule, in the place of its name. */
-function drawVersion(g: SVGGElement, { box, size, version }: PodGlyph): void {
+/** Places a Pod's version: at the left of the rim, or instead of the name in a small capsule. */
+function versionPlate({ box, size, version }: PodGlyph): Point & { text: string; width: number } {
   const text = clip(version?.text ?? '', box.width - 20);
   const width = text.length * MONO_11 + 10;
-  const [x, y] =
-    size === 'small'
-      ? [(box.width - width) / 2, box.height / 2 - 7]
-      : [box.width > 100 ? 16 : 8, -8];
+  if (size === 'small') return { text, width, x: (box.width - width) / 2, y: box.height / 2 - 7 };
+  return { text, width, x: size === 'large' ? 16 : 8, y: -8 };
+}
+
+function drawVersion(g: SVGGElement, glyph: PodGlyph): void {
+  const { box, version } = glyph;
+  const { text, width, x, y } = versionPlate(glyph);
   set(g, {
     transform: `translate(${round(box.x + x)},${round(box.y + y)})`,
     'data-new': version?.isNew === true ? '' : undefined,
@@ -36,20 +39,38 @@ function drawVersion(g: SVGGElement, { box, size, version }: PodGlyph): void {
   say(said, text);
 }
 
-function drawFlags(g: SVGGElement, { box, size, pod }: PodGlyph): void {
+/** The width of a flag that shows only its colour. */
+const BLANK = 10;
+/** A flag is left blank rather than cut to fewer characters than this. */
+const READABLE = 7;
+
+/** Draws a Pod's labels from the right of its rim: with their text as far as there is room. */
+function drawFlags(g: SVGGElement, glyph: PodGlyph): void {
+  const { box, size, pod } = glyph;
   set(g, { transform: `translate(${round(box.x)},${round(box.y)})`, 'data-look': pod.look });
-  const isLarge = size === 'large';
-  const most = isLarge ? 1 : 2;
-  const flags = flagsOf(pod.labels).slice(0, most);
-  let right = box.width - (isLarge ? 16 : 12);
-  const wanted = flags.map((flag) => {
-    const text = isLarge ? fit(flag.text, Math.min(96, box.width * 0.5)) : '';
-    const width = isLarge ? text.length * MONO_11 + 12 : 10;
+  const version = glyph.version === undefined || size === 'small' ? undefined : versionPlate(glyph);
+  const left = version === undefined ? 8 : version.x + version.width + 2;
+  let right = box.width - (size === 'large' ? 16 : 10);
+  const wanted: Flag[] = [];
+  for (const { text: whole, hue } of flagsOf(pod.labels).slice(0, 2)) {
+    const room = size === 'small' ? 0 : right - left - 12;
+    // Only the first label is worth cutting.
+    const least = wanted.length === 0 ? Math.min(READABLE, whole.length) : whole.length;
+    const text = room >= least * MONO_11 ? fit(whole, room) : '';
+    const width = text === '' ? BLANK : text.length * MONO_11 + 12;
+    if (wanted.length > 0 && right - width < left) break;
+    wanted.push({ text, hue, width, x: right - width });
     right -= width + 4;
-    return { ...flag, text, width, x: right + 4 };
-  });
+  }
   while (g.children.length > wanted.length) g.lastElementChild?.remove();
-  wanted.forEach((flag, index) => drawFlag(flagAt(g, index), flag, isLarge ? 14 : 6));
+  wanted.forEach((flag, index) => drawFlag(flagAt(g, index), flag, flag.text === '' ? 6 : 14));
+}
+
+interface Flag {
+  readonly x: number;
+  readonly width: number;
+  readonly text: string;
+  readonly hue: number;
 }
 
 function flagAt(g: SVGGElement, index: number): Element {
@@ -61,11 +82,7 @@ function flagAt(g: SVGGElement, index: number): Element {
   return made;
 }
 
-function drawFlag(
-  g: Element,
-  flag: { x: number; width: number; text: string; hue: number },
-  height: number,
-): void {
+function drawFlag(g: Element, flag: Flag, height: number): void {
   set(g, {
     transform: `translate(${round(flag.x)},${round(-height / 2 - 1)})`,
     'data-hue': flag.hue,

@@ -28,14 +28,14 @@ function drawLine(g: SVGGElement, line: LineGlyph): void {
     'data-look': line.look,
     'data-lit': line.isLit === true ? 'yes' : undefined,
   });
-  const { from, to, past } = line;
+  const { from, to, past, sag } = line;
   const end = past ?? to;
   const reach = (end.y - from.y) * (line.isTense && line.kind === 'owns' ? 0.15 : 0.55);
   const lean = line.isTense && line.kind === 'owns' ? (end.x - from.x) * 0.15 : 0;
   set(part(g, 'path', 'line'), {
     d:
-      `M${round(from.x)} ${round(from.y)}C${round(from.x + lean)} ${round(from.y + reach)} ` +
-      `${round(end.x - lean)} ${round(end.y - reach)} ${round(end.x)} ${round(end.y)}` +
+      `M${round(from.x)} ${round(from.y)}C${round(from.x + lean)} ${round(from.y + (sag ?? reach))} ` +
+      `${round(end.x - lean)} ${round(end.y + (sag ?? -reach))} ${round(end.x)} ${round(end.y)}` +
       (past === undefined
         ? ''
         : `V${round(to.y - 8)}Q${round(past.x)} ${round(to.y)} ${round(to.x)} ${round(to.y)}`),

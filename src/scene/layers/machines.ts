@@ -4,7 +4,7 @@ import type { MachineGlyph, Speech } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { join, part, say, set } from '../layer.ts';
-import { MONO_11, SANS_11, fit, fullest } from '../text.ts';
+import { MONO_11, SANS_11, fit, fullest, sansWidth, wrapWords } from '../text.ts';
 
 export const machines: Layer = {
   name: 'machines',
@@ -63,7 +63,8 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const { box, machine, detail, speech } = glyph;
   mark(g, glyph);
   const isFull = detail === 'full';
-  const edge = !isFull ? 8 : box.width < 100 ? 10 : 16;
+  const isNarrow = box.width < (machine.role === 'workstation' ? 100 : 180);
+  const edge = !isFull ? 8 : isNarrow ? 10 : 16;
   const room = box.width - 2 * edge;
   // On a tank's foot; above the laptop's screen.
   const isBelow = isFull && machine.role !== 'workstation';
@@ -85,7 +86,17 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   set(facts, { x: round(edge + start), y });
   const { length } = glyph.facts;
   const ways = glyph.facts.map((_, index) => glyph.facts.slice(0, length - index).join('  '));
-  say(facts, fullest([...ways, ''], left - start));
+  const { reserved = [] } = glyph;
+  const both = reserved.map((way) => [...glyph.facts, way].join('  '));
+  // The dots of an address are narrower than `sansWidth` assumes.
+  const slack = glyph.facts.includes(machine.ip) ? 12 : 0;
+  const said = fullest([...both, ...ways, ...reserved, ''], left - start + slack);
+  say(facts, said);
+  const isNode = isBelow && machine.nodeStatus !== undefined;
+  const hasRoom = status === '' && start + sansWidth(`${said} Node`) <= left;
+  const kind = part(g, 'text', 'kind');
+  set(kind, { x: round(box.width - edge), y });
+  say(kind, isNode && hasRoom ? 'Node' : '');
 }
 
 function nodeState({ machine }: MachineGlyph): string {
@@ -112,6 +123,7 @@ function statusWord(
 }
 
 const LINE = 15;
+const ROWS = 5;
 
 /** What was typed at a prompt, or where the browser is. */
 const shownOf = (typed: string): string => (/^https?:/.test(typed) ? typed : `$ ${typed}`);
@@ -124,22 +136,18 @@ function drawScreen(g: SVGGElement, { box, typed }: MachineGlyph): void {
   const screen = { x: 14, y: top, width: round(width), height: round(Math.max(0, height)), rx: 7 };
   set(part(g, 'rect', 'screen'), { ...screen, visibility: isShown ? undefined : 'hidden' });
   const characters = Math.floor((width - 14) / MONO_11);
-  const room = Math.floor((height - 8) / LINE);
-  const lines = isShown ? wrap(shownOf(typed ?? ''), characters).slice(0, room) : [];
-  for (let row = 0; row < 5; row += 1) {
+  const room = Math.min(ROWS, Math.floor((height - 8) / LINE));
+  const lines = isShown ? wrapWords(shownOf(typed ?? ''), characters, room) : [];
+  for (let row = 0; row < ROWS; row += 1) {
     const text = part(g, 'text', `prompt row-${row}`);
     set(text, { x: 22, y: top + 18 + row * LINE });
     say(text, lines[row] ?? '');
   }
-  const end = lines.at(-1)?.length ?? 0;
+  const end = typed === undefined ? '$ '.length : (lines.at(-1)?.length ?? 0);
   set(part(g, 'rect', 'cursor'), {
-    x: round(22 + Math.min(end, characters - 1) * MONO_11),
+    x: round(22 + Math.min(end, characters) * MONO_11),
     y: top + 8 + Math.max(0, lines.length - 1) * LINE,
     width: isShown ? 6 : 0,
     height: 12,
   });
 }
-
-/** Lines of whole characters, as a terminal breaks them. */
-const wrap = (text: string, width: number): string[] =>
-  text.match(new RegExp(`.{1,${Math.max(1, width)}}`, 'gs')) ?? [];

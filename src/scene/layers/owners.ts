@@ -25,26 +25,28 @@ function drawOwner(g: SVGGElement, { box, owner, old }: OwnerGlyph): void {
   });
   set(part(g, 'rect', 'float'), { width: round(box.width), height: box.height, rx: 11 });
   const kind = part(g, 'text', 'kind');
-  set(kind, { x: 12, y: 15.5 });
+  // A squeezed card still has room for the word Deployment.
+  const edge = box.width < 116 ? 7 : 12;
+  set(kind, { x: edge, y: 15.5 });
   const counts = owner.kind === 'CronJob' ? '' : `${owner.ready}/${owner.wanted}`;
   const countWidth = counts.length * 7.2;
   const tag = owner.note?.split(':').at(-1) ?? '';
   const notes = [`${owner.note ?? ''}  ${old}`, `${tag}  ${old}`, old || tag, ''];
   const ways = notes.map((note) => `${owner.kind}  ${note.trim()}`.trimEnd());
-  say(kind, fullest(ways, box.width - 24 - countWidth));
+  say(kind, fullest(ways, box.width - 2 * edge - countWidth));
   const name = part(g, 'text', 'name');
-  set(name, { x: 12, y: 31 });
+  set(name, { x: edge, y: 31 });
   const beads = Math.max(owner.wanted, owner.actual);
   const letter = MONO_11 + 0.6;
-  const room = box.width - 24;
+  const room = box.width - 2 * edge;
   // The count says the same: where there is no room for both, the name is worth more.
   const whole = withRoom(owner);
   const isFew = beads <= BEADS_MAX && whole.slice(0, 20).length * letter + beads * 8 + 8 <= room;
   say(name, fit(whole, isFew ? room - beads * 8 - 8 : room, letter));
   const count = part(g, 'text', 'count');
-  set(count, { x: round(box.width - 12), y: 16 });
+  set(count, { x: round(box.width - edge), y: 16 });
   say(count, counts);
-  drawBeads(part(g, 'g', 'beads'), owner, isFew ? beads : 0, box.width - 12);
+  drawBeads(part(g, 'g', 'beads'), owner, isFew ? beads : 0, box.width - edge);
 }
 
 /** One bead for each Pod: ready, there, or still wanted. */

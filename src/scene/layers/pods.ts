@@ -57,6 +57,8 @@ function drawForm(g: SVGGElement, { box, pod }: PodGlyph, radius: number): void 
 
 /** A large capsule's letters, beside those of 11 px. */
 const LARGE = 12.5 / 11;
+/** The room for the word Pod before a name. */
+const KIND_WIDTH = 25;
 
 function drawWords(g: SVGGElement, glyph: PodGlyph): void {
   const { box, size, pod } = glyph;
@@ -71,9 +73,17 @@ function drawWords(g: SVGGElement, glyph: PodGlyph): void {
     return;
   }
   const isLarge = size === 'large';
-  set(name, { x: isLarge ? 18 : 13, y: isLarge ? 19 : 16 });
   const ringRoom = !isLarge && hasRing(glyph) ? 24 : 0;
-  const nameRoom = box.width - (isLarge ? 34 : 24) - ringRoom;
+  const rowRoom = box.width - (isLarge ? 34 : 24) - ringRoom;
+  // The word Pod may shorten the middle of a generated name, but not its start or its end.
+  const needed = Math.min(pod.name.length, suffixOf(pod).length + 8) * MONO_11;
+  const indent = rowRoom - KIND_WIDTH >= needed * (isLarge ? LARGE : 1) ? KIND_WIDTH : 0;
+  const [x, y] = isLarge ? [18, 19] : [13, 16];
+  const kind = part(g, 'text', 'kind');
+  set(kind, { x, y });
+  say(kind, indent > 0 ? 'Pod' : '');
+  set(name, { x: x + indent, y });
+  const nameRoom = rowRoom - indent;
   // One of a kind on each machine: what it is for says more than which one it is.
   if (!isLarge && isSystem(pod.namespace))
     writeName(name, clip(stemOf(pod), nameRoom), '', nameRoom);

@@ -1,4 +1,4 @@
-/** Services as buoys: an address that is nowhere, so a ring without a body. */
+/** Draws a Service's card: its kind and type, its name and ports, and its ClusterIP on the rim. */
 import type { ServiceGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
@@ -25,14 +25,23 @@ function drawService(g: SVGGElement, { box, service, hue }: ServiceGlyph): void 
   // In a low float the address on its rim would touch the name.
   const lift = box.height < 40 ? 2.5 : 0;
   set(kind, { x: 42, y: 14 - lift / 2 });
-  const ports = service.ports.map((port) => `${service.type}  ${port}`);
-  say(
-    kind,
-    fullest([`${service.type}  ${service.ports.join(', ')}`, ...ports, service.type], room),
-  );
+  say(kind, fullest([`Service · ${service.type}`, `Service ${service.type}`, 'Service'], room + 2));
   const name = part(g, 'text', 'name');
   set(name, { x: 42, y: 28 - lift });
-  say(name, fit(withRoom(service), room, MONO_11 + 0.6));
+  const called = fit(withRoom(service), room, MONO_11 + 0.6);
+  say(name, called);
+  const start = called.length * (MONO_11 + 0.6) + 6;
+  const ports = part(g, 'text', 'ports');
+  set(ports, { x: round(42 + start), y: 28 - lift });
+  const [first = ''] = service.ports;
+  // `80:30080/TCP`, `80:30080`, and at last the node port alone.
+  const ways = [
+    service.ports.join(', '),
+    first,
+    first.replace(/\/.*/, ''),
+    /:\d+/.exec(first)?.[0],
+  ];
+  say(ports, fullest([...ways.filter((way) => way !== undefined), ''], room - start));
   const address = service.clusterIP;
   const width = address.length * MONO_11 + 10;
   set(part(g, 'rect', 'knock'), {

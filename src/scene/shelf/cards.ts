@@ -3,7 +3,7 @@ import type { CardGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { join, part, say, set } from '../layer.ts';
-import { MONO_11, fit, fullest, withRoom } from '../text.ts';
+import { MONO_11, fit, fullest, sansWidth, withRoom } from '../text.ts';
 import './cards.css';
 
 export const cards: Layer = {
@@ -35,9 +35,16 @@ function drawCard(g: SVGGElement, { box, card }: CardGlyph): void {
   set(what, { x: 10, y: 14 });
   const short = SHORT[kind] ?? kind;
   // Without a mark between them, a key would be read as the name.
-  const noted = note === '' ? [] : [`${kind} · ${note}`, `${short} · ${note}`];
-  say(what, fullest([...noted, kind, short], room));
+  const noted = (word: string): string => (note === '' ? word : `${word} · ${note}`);
+  const called = fit(withRoom(card), box.width - 18, MONO_11 + 0.6);
+  // The note moves beside the name if that lets the kind be written in full.
+  const isNoteBelow =
+    sansWidth(noted(kind)) > room && called.length * (MONO_11 + 0.6) + sansWidth(note) <= room;
+  say(what, fullest(isNoteBelow ? [kind, short] : [noted(kind), noted(short), kind, short], room));
+  const below = part(g, 'text', 'kind remark');
+  set(below, { x: w - 8, y: round(box.height - 8) });
+  say(below, isNoteBelow ? note : '');
   const name = part(g, 'text', 'name');
   set(name, { x: 10, y: round(box.height - 8) });
-  say(name, fit(withRoom(card), box.width - 18, MONO_11 + 0.6));
+  say(name, called);
 }

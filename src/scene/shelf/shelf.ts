@@ -34,8 +34,14 @@ function place(
     else rest.push(card);
   }
   const least = room.width < 400 ? CARD.least : 128;
-  const columns = Math.max(1, Math.floor((room.width + GAP) / (least + GAP)));
+  const columnsOf = (width: number): number =>
+    Math.max(1, Math.floor((room.width + GAP) / (width + GAP)));
   const rows = Math.max(1, Math.floor((room.height + GAP) / (CARD.height + GAP)));
+  // A few cards are wide enough for the longest kinds; more of them get narrower.
+  const columns = Math.min(
+    columnsOf(least),
+    Math.max(columnsOf(CARD.most), Math.ceil(rest.length / rows)),
+  );
   const width = Math.min(CARD.most, (room.width + GAP) / columns - GAP);
   const isAll = rest.length <= columns * rows;
   const shown = isAll || sky.isOpen ? rest : rest.slice(0, columns * rows - 1);

@@ -1,0 +1,134 @@
+/** The layout of the cluster view, without a browser. tests/browser checks what is drawn. */
+import { describe, expect, it } from 'vitest';
+import type { StageUpdate } from '../worker/protocol.ts';
+import { compose } from './compose.ts';
+import { machine, pod, threeMachines } from './fixtures/cluster.ts';
+import { ENGLISH } from './fixtures/english.ts';
+import { crowd, justOpened, midRollout, nodeLost } from './fixtures/moments.ts';
+import type { Frame } from './frame.ts';
+import { overlaps } from './geometry.ts';
+import { applyUpdate, emptyModel } from './model.ts';
+import { wrapWords } from './text.ts';
+
+type Size = readonly [width: number, height: number];
+
+const DESKTOP: Size = [1088, 560];
+const TABLET: Size = [1024, 330];
+const PHONE: Size = [390, 600];
+
+function frameOf(update: StageUpdate, [width, height]: Size): Frame {
+  const viewport = { width, height, scale: 1, view: { x: 0, y: 0, width, height } };
+  const attention = { unfolded: new Set<string>(), speech: ENGLISH };
+  return compose(applyUpdate(emptyModel(), update), viewport, attention);
+}
+
+const waitingIn = ({ pods }: Frame) => pods.filter((each) => each.pod.node === undefined);
+
+describe.each([DESKTOP, TABLET, PHONE])('a Pod without a node at %i x %i', (...size) => {
+  it.each([
+    ['beside a Service', nodeLost()],
+    ['beside a single owner', { ...nodeLost(), services: [] }],
+    ['during a rollout', midRollout()],
+  ])('shows its name and status, clear of everything else: %s', (_, update) => {
+    const frame = frameOf(update, size);
+    const [waiting] = waitingIn(frame);
+    expect(waiting?.size).toMatch(/large|medium/);
+    const { box } = waiting!;
+    const others = [...frame.owners, ...frame.services, ...frame.machines];
+    expect(others.filter((other) => overlaps(other.box, box))).toEqual([]);
+    expect(box.x).toBeGreaterThan(0);
+    expect(box.x + box.width).toBeLessThan(size[0]);
+    // Lines to other Pods start at the bottom of a card and go down.
+    const toOthers = frame.lines.filter(
+      ({ key, kind }) => kind !== 'watches' && key.includes('>') && !key.endsWith(waiting!.key),
+    );
+    expect(toOthers.length).toBeGreaterThan(0);
+    for (const { from } of toOthers) expect(from.y).toBeGreaterThanOrEqual(box.y + box.height);
+    const own = frame.lines.find(({ key, kind }) => kind === 'owns' && key.endsWith(waiting!.key));
+    expect(own?.to.y).toBe(box.y + box.height);
+  });
+
+  it('is counted in a note when there are too many', () => {
+    const update = nodeLost();
+    const more = Array.from({ length: 20 }, (_, index) => pod(`extra-${index}`, 'pending'));
+    const frame = frameOf({ ...update, pods: [...update.pods, ...more] }, size);
+    const shown = waitingIn(frame);
+    expect(shown.length).toBeGreaterThan(0);
+    expect(frame.notes.find(({ key }) => key === 'waiting')?.text).toBe(
+      `+${21 - shown.length} Pending`,
+    );
+    for (const one of shown) {
+      expect(shown.filter((other) => overlaps(one.box, other.box))).toEqual([one]);
+    }
+  });
+});
+
+it('a Pod without a node is as tall as the running Pods on a desktop', () => {
+  const frame = frameOf(nodeLost(), DESKTOP);
+  const tallest = Math.max(...frame.pods.map(({ box }) => box.height));
+  expect(waitingIn(frame)[0]?.box.height).toBe(tallest);
+});
+
+it('a Pod without a node is shown even when the cards leave no room', () => {
+  const update = nodeLost();
+  const owners = ['a', 'b', 'c'].flatMap((id) =>
+    update.owners.map((each) => ({
+      ...each,
+      uid: id + each.uid,
+      ...(each.owner && { owner: id + each.owner }),
+    })),
+  );
+  const frame = frameOf({ ...update, owners, services: [] }, PHONE);
+  expect(waitingIn(frame).map(({ size }) => size)).toEqual(['medium']);
+});
+
+it('a crashing Pod keeps its status when the others shrink to their names', () => {
+  const update = crowd(16, 2);
+  const own = update.pods.filter(({ namespace }) => namespace === 'default');
+  const pods = own.map((each, i) => ({ ...each, look: i === 9 ? 'backoff' : 'ready' }) as const);
+  const frame = frameOf({ ...update, pods }, PHONE);
+  const sizesOf = (look: string) =>
+    frame.pods.filter((each) => each.pod.look === look).map(({ size }) => size);
+  expect(sizesOf('backoff')).toEqual(['medium']);
+  expect(sizesOf('ready')).toEqual(Array(15).fill('small'));
+  for (const one of frame.pods) {
+    expect(frame.pods.filter((other) => overlaps(one.box, other.box))).toEqual([one]);
+  }
+});
+
+it('a node says how much of it is reserved once that is much', () => {
+  const busy = machine('worker-1', '192.168.10.11', { cpuRequested: 1300 });
+  const machines = threeMachines().map((each) => (each.name === busy.name ? busy : each));
+  const frame = frameOf({ ...justOpened(), machines }, DESKTOP);
+  const reserved = (name: string) =>
+    new Set(frame.machines.find((each) => each.machine.name === name)?.reserved);
+  expect(reserved('worker-1')).toEqual(new Set(['CPU 65% reserved', '65% reserved']));
+  expect(reserved('worker-2')).toEqual(new Set());
+});
+
+it('kube-proxy has a label on every node', () => {
+  const { components } = frameOf(justOpened(), DESKTOP);
+  const proxies = components.filter(({ component }) => component.name === 'kube-proxy');
+  expect(proxies.map(({ label }) => label)).toEqual(Array(3).fill('kube-proxy'));
+});
+
+it.each([TABLET, PHONE])(
+  'low workers name kube-proxy until Pods need the room: %i x %i',
+  (width) => {
+    const labels = (update: StageUpdate) =>
+      frameOf(update, [width, width < 400 ? 368 : 310]).components.filter(
+        ({ label }) => label === 'kube-proxy',
+      );
+    expect(labels(crowd(2, 2))).toHaveLength(2);
+    expect(labels(crowd(300, 2))).toHaveLength(0);
+  },
+);
+
+it.each([
+  ['$ kubectl run web --image=nginx', ['$ kubectl', 'run web', '--image=', 'nginx']],
+  ['http://192.168.56.11:30080', ['http://192.', '168.56.11:', '30080']],
+  ['$ kubectl get horizontalpodautoscalers', ['$ kubectl', 'get', 'horizontalp…']],
+  ['$ kubectl create deployment web --replicas=3', ['$ kubectl', 'create', 'deployment', 'web…']],
+])('the laptop’s screen breaks "%s" between words', (text, lines) => {
+  expect(wrapWords(text, 12, 4)).toEqual(lines);
+});
