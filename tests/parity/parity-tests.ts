@@ -11,6 +11,7 @@ import { type State, states } from './cases.ts';
 import { type Compared, compareLive, compareRecorded, writeRecord } from './compare.ts';
 import { knownDifferences } from './known-differences.ts';
 import { isRewriting } from '../rewriting.ts';
+import { shardOf } from '../shards.ts';
 import { findKubectl } from './worlds.ts';
 
 const { env } = process;
@@ -43,16 +44,20 @@ function report(state: State, compared: readonly Compared[]): void {
 
 const isReady = binary !== undefined || states.some((state) => existsSync(recordOf(state)));
 
-describe.skipIf(!isReady)(`kubectl ${version}`, () => {
-  const only = env['PARITY_STATE'];
-  for (const state of states.filter(({ name }) => only === undefined || only === name)) {
-    test(state.name, { timeout: 300_000 }, async () => {
-      const compared = await compare(state);
-      report(state, compared);
-      for (const { line, real, ours } of compared) {
-        if (real !== ours && knownDifferences.has(line)) continue;
-        expect(`$ ${line}\n${ours}`).toBe(`$ ${line}\n${real}`);
-      }
-    });
-  }
-});
+/** Defines the tests of one shard. */
+export function testParity(testFile: string): void {
+  describe.skipIf(!isReady)(`kubectl ${version}`, () => {
+    const only = env['PARITY_STATE'];
+    for (const state of shardOf(testFile, states)) {
+      const skip = only !== undefined && only !== state.name;
+      test(state.name, { skip, timeout: 300_000 }, async () => {
+        const compared = await compare(state);
+        report(state, compared);
+        for (const { line, real, ours } of compared) {
+          if (real !== ours && knownDifferences.has(line)) continue;
+          expect(`$ ${line}\n${ours}`).toBe(`$ ${line}\n${real}`);
+        }
+      });
+    }
+  });
+}

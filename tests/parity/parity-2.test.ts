@@ -1,0 +1,3 @@
+import { testParity } from './parity-tests.ts';
+
+testParity(import.meta.filename);

@@ -1,0 +1,3 @@
+import { testStories } from './story-tests.ts';
+
+testStories(import.meta.filename);
