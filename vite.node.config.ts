@@ -2,14 +2,16 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vite';
 
-/** Of all that decides what happens in a world: a play that was kept tells by it whether it is still true. */
+/**
+ * Returns a hash of everything that can change what a lesson's play records: the simulation, the
+ * lesson engine, the checker and the libraries. A cached play with another hash is discarded.
+ */
 function simulationHash(): string {
-  const hash = createHash('sha256');
-  for (const folder of ['kernel', 'api', 'host', 'k8s', 'images', 'shell', 'world', 'cli/lesson']) {
-    const names = readdirSync(`src/${folder}`, { recursive: true, encoding: 'utf8' }).toSorted();
-    for (const name of names.filter((each) => /(?<!\.test)\.(ts|json)$/.test(each))) {
-      hash.update(name).update(readFileSync(`src/${folder}/${name}`));
-    }
+  const hash = createHash('sha256').update(readFileSync('package-lock.json'));
+  const names = readdirSync('src', { recursive: true, encoding: 'utf8' }).toSorted();
+  const isSource = /^(?!(app|scene)\b).*(?<!\.test)\.(ts|json)$/;
+  for (const name of names.filter((each) => isSource.test(each))) {
+    hash.update(name).update(readFileSync(`src/${name}`));
   }
   return hash.digest('hex');
 }

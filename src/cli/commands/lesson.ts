@@ -2,13 +2,13 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Problem, problemLine, readCourse } from '../../lesson/read/index.ts';
+import { type Problem, problemLine } from '../../lesson/read/index.ts';
 import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';
 import { checkAll } from '../lesson/check-all.ts';
+import { checkFolder } from '../lesson/check-folder.ts';
 import type { TimedVerdict } from '../lesson/check.ts';
-import { type Contents, contentsOf, readerOf } from '../lesson/folder.ts';
-import { lockProblem } from '../lesson/gates/translation.ts';
+import { type Contents, contentsOf } from '../lesson/folder.ts';
 import { coverageOf } from '../lesson/author/coverage.ts';
 import { makeLesson } from '../lesson/author/make.ts';
 import { sourceIn } from '../lesson/author/named-way.ts';
@@ -90,20 +90,9 @@ async function check(words: Words, folder: string, asked: readonly string[]): Pr
     isSound &&= verdict.problems.length === 0;
     tellVerdict(folder, id, verdict, port);
   });
-  for (const id of asked.length === 0 ? contents(folder).courses : []) {
-    // What is wrong inside its lessons has been told.
-    const problems = readCourse(readerOf(folder), id).problems.filter(({ file }) =>
-      file.startsWith('courses/'),
-    );
-    for (const problem of problems) tell(folder, problem);
-    isSound &&= problems.length === 0;
-  }
-  // Not while one lesson is being written: every word that is mended would have to be accepted.
-  for (const id of asked.length === 0 ? contents(folder).lessons : []) {
-    const problem = lockProblem(readerOf(folder), id);
-    if (problem === undefined) continue;
+  for (const problem of asked.length === 0 ? checkFolder(folder) : []) {
     tell(folder, problem);
-    console.log('    G7');
+    if (problem.gate !== undefined) console.log(`    ${problem.gate}`);
     isSound = false;
   }
   return isSound ? 0 : 1;

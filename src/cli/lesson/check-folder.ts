@@ -1,0 +1,18 @@
+/** The checks that `lesson check` runs only when it is asked for a whole folder. */
+import { readCourse } from '../../lesson/read/index.ts';
+import type { Finding } from './findings.ts';
+import { contentsOf, readerOf } from './folder.ts';
+import { lockProblem } from './gates/translation.ts';
+
+/** Returns the problems of a folder's course files, and the translation locks that are out of date. */
+export function checkFolder(folder: string): readonly Finding[] {
+  const read = readerOf(folder);
+  const { courses, lessons } = contentsOf(folder);
+  // Problems inside a course's lessons are reported with those lessons.
+  const ofCourses = courses
+    .flatMap((id) => readCourse(read, id).problems)
+    .filter(({ file }) => file.startsWith('courses/'));
+  // Not for a single lesson: its author would have to accept every corrected word.
+  const ofLocks = lessons.flatMap((id) => lockProblem(read, id) ?? []);
+  return [...ofCourses, ...ofLocks.map((problem) => ({ ...problem, gate: 'G7' as const }))];
+}

@@ -1,0 +1,49 @@
+/** One test for each lesson and challenge: it passes `kubarium lesson check` (lessons/README.md). */
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { promisify } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { TimedVerdict } from '../../src/cli/lesson/check.ts';
+import { contentsOf } from '../../src/cli/lesson/folder.ts';
+import type { Task } from '../../src/cli/lesson/thread.ts';
+import { problemLine } from '../../src/lesson/read/index.ts';
+import { shardOf } from '../shards.ts';
+
+/**
+ * The built checker, which is faster than its source and keeps its plays. There is one thread for
+ * each Vitest worker, which waits for it. Test files share it: a new one is slow for ten seconds.
+ */
+let thread: Worker | undefined;
+
+async function startThread(): Promise<Worker> {
+  // It builds dist-node if that is out of date, and prints its usage.
+  await promisify(execFile)(process.execPath, ['bin/kubarium.js', 'lesson', 'check', '--help']);
+  const worker = new Worker('./dist-node/lesson-thread.js', { execArgv: [] });
+  worker.unref();
+  return worker;
+}
+
+async function check(id: string): Promise<TimedVerdict> {
+  const worker = thread ?? (await startThread());
+  // A thread that has crashed or is still busy must not answer the next test.
+  thread = undefined;
+  onTestFinished(async () => void (thread === worker || (await worker.terminate())));
+  const options = { seeds: 0, hasMutants: true, isKept: true };
+  worker.postMessage({ folder: 'lessons', id, options } satisfies Task);
+  const [verdict] = (await once(worker, 'message')) as [TimedVerdict];
+  thread = worker;
+  return verdict;
+}
+
+/** Defines the tests of one shard. */
+export function testLessons(testFile: string): void {
+  const { lessons, broken } = contentsOf('lessons');
+  describe('lesson check', () => {
+    it.each(shardOf(testFile, [...lessons, ...broken]))('%s', { timeout: 600_000 }, async (id) => {
+      const { problems } = await check(id);
+      const lines = problems.map((each) => `${each.gate ?? 'G1'} ${problemLine(each, 'lessons/')}`);
+      expect(lines, `npx kubarium lesson check ${id}`).toEqual([]);
+    });
+  });
+}
