@@ -19,8 +19,8 @@ const address = `http://127.0.0.1:${PORT}`;
 export default defineConfig({
   testDir: 'tests/e2e',
   fullyParallel: true,
-  // Much of a test is waiting for the cluster's clock: on two cores three are quicker than two.
-  workers: 3,
+  // `npm test` runs Vitest beside these.
+  workers: 2,
   // Nothing is timed: these only end what hangs, on the busiest computer.
   timeout: 300_000,
   expect: { timeout: 60_000 },

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root, tool } from './set-up.mjs';
 
@@ -14,26 +15,29 @@ export function step(name, command, args) {
 }
 
 /**
- * Begins a step that keeps one core busy, while others run. Gives what waits for its end, and then
- * prints what it had to say.
+ * Starts a step in the background, with its output in node_modules/.kubarium/NAME.log. Returns a
+ * function that waits for its end and prints that output.
  */
 export function begin(name, command, args) {
+  const folder = join(root, 'node_modules', '.kubarium');
+  mkdirSync(folder, { recursive: true });
+  const log = join(folder, `${name.replaceAll(' ', '-')}.log`);
+  // A file, because nobody would empty a pipe while `step` blocks this process.
+  const output = openSync(log, 'w');
   const began = performance.now();
   const child = spawn(
     process.execPath,
     [join(root, 'node_modules', ...command.split('/')), ...args],
-    {
-      cwd: root,
-    },
+    { cwd: root, stdio: ['ignore', output, output] },
   );
-  let said = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (said += text));
+  closeSync(output);
   const ended = new Promise((resolve) => {
     child.on('error', resolve).on('close', (status) => resolve(status));
   });
   return async () => {
+    console.log(`\n── ${name}`);
     const status = await ended;
-    console.log(`\n── ${name}\n${said.trimEnd()}`);
+    console.log(readFileSync(log, 'utf8').trimEnd());
     end(name, status, began);
   };
 }

@@ -1,27 +1,48 @@
 /**
- * `npm test`: sets up, then everything that must hold: types, lint, form, unit and browser tests, the
+ * `npm test`: sets up, then runs everything: types, lint, formatting, unit and browser tests, and the
  * built page in a real browser. `npm test -- PATTERN` runs the tests of matching files only.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { fail, installBrowser, installPackages, root } from './set-up.mjs';
 import { begin, failures, step } from './step.mjs';
+
+/** Returns the CPU seconds that the whole machine has used since it was started. */
+const cpuSeconds = () =>
+  cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000;
+const cpuBefore = cpuSeconds();
 
 installPackages();
 process.env.CHROMIUM = installBrowser();
 
 const patterns = process.argv.slice(2);
+const isAll = patterns.length === 0;
+// The lessons' play cache is in this folder too, and stays.
 const results = join(root, 'node_modules', '.kubarium');
-rmSync(results, { recursive: true, force: true });
-mkdirSync(results, { recursive: true });
-
-if (patterns.length === 0) {
-  const isBuilt = begin('build', 'vite/bin/vite.js', ['build', '--logLevel', 'warn']);
-  await import('./check.mjs');
-  await isBuilt();
-  process.env.BUILT ??= 'some';
-}
 const vitest = join(results, 'vitest.json');
+const browser = join(results, 'e2e.json');
+mkdirSync(results, { recursive: true });
+for (const report of [vitest, browser]) rmSync(report, { force: true });
+
+let browserTests;
+if (isAll) {
+  const build = ['build', '--logLevel', 'warn'];
+  const builds = [
+    begin('build the page', 'vite/bin/vite.js', build),
+    // Otherwise each of the first tests that need it would build it.
+    begin('build the command line', 'vite/bin/vite.js', [...build, '-c', 'vite.node.config.ts']),
+  ];
+  await import('./check.mjs');
+  for (const isBuilt of builds) await isBuilt();
+  process.env.BUILT ??= 'some';
+  process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = browser;
+  // Browser tests wait a lot: beside Vitest, no core is idle meanwhile.
+  browserTests = begin('the page in a browser', '@playwright/test/cli.js', [
+    'test',
+    '--reporter=list,json',
+  ]);
+}
 step('unit and browser tests', 'vitest/vitest.mjs', [
   'run',
   '--reporter=dot',
@@ -29,15 +50,13 @@ step('unit and browser tests', 'vitest/vitest.mjs', [
   `--outputFile.json=${vitest}`,
   ...patterns,
 ]);
-if (patterns.length === 0) {
-  process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = join(results, 'e2e.json');
-  step('the page in a browser', '@playwright/test/cli.js', ['test', '--reporter=list,json']);
-}
+await browserTests?.();
 
 const counts = existsSync(vitest) ? JSON.parse(readFileSync(vitest, 'utf8')) : {};
-const browser = join(results, 'e2e.json');
 const { stats = {} } = existsSync(browser) ? JSON.parse(readFileSync(browser, 'utf8')) : {};
 const passed = (counts.numPassedTests ?? 0) + (stats.expected ?? 0);
 const failed = (counts.numFailedTests ?? 0) + (stats.unexpected ?? 0);
-console.log(`\n${passed} passed, ${Math.max(failed, failures.length)} failed`);
+const cpu = Math.round(cpuSeconds() - cpuBefore);
+console.log(`\n${Math.round(process.uptime())} s; this machine used ${cpu} CPU seconds meanwhile`);
+console.log(`${passed} passed, ${Math.max(failed, failures.length)} failed`);
 if (failures.length > 0) fail(`Failed: ${failures.join(', ')}`);
