@@ -1,46 +1,96 @@
+/** The working tree as an installed package. It uses the build under test, and no network. */
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { consoleText } from './page.ts';
 
 const root = process.cwd();
+const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
+const { dependencies, ...manifest } = readJson('package.json');
+
 let folder = '';
 test.beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
+  // It builds dist-node if that is out of date, and prints its usage.
+  execFileSync(process.execPath, ['bin/kubarium.js', 'lesson', 'check', '--help']);
 });
 test.afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const npm = (words: readonly string[]): string =>
-  execFileSync('npm', [...words, '--no-audit', '--no-fund', '--prefer-offline'], {
-    cwd: folder,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
+function write(file: string, text: string): void {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}
 
-/** What was built for these tests, as `npm pack` puts it together. */
-function packed(): string {
+function npm(cwd: string, words: readonly string[]): string {
+  const options = { offline: 'true', audit: 'false', fund: 'false', cache: join(folder, 'cache') };
+  // Through the environment, they also apply to the npm that prepares a git dependency.
+  const settings = Object.entries(options).map(([key, value]) => [`npm_config_${key}`, value]);
+  const env = { ...process.env, ...Object.fromEntries(settings) };
+  return execFileSync('npm', words, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
+}
+
+/** Returns a new project that already has the run-time dependencies, copied from this checkout. */
+function createProject(): string {
+  const project = join(folder, 'project');
+  write(join(project, 'package.json'), JSON.stringify({ private: true, dependencies }));
+  const { packages } = readJson('package-lock.json');
+  for (const [path, { dev, optional }] of Object.entries<Record<string, unknown>>(packages)) {
+    if (path !== '' && !dev && !optional) cpSync(path, join(project, path), { recursive: true });
+  }
+  return project;
+}
+
+/** Returns the tarball that `npm pack` makes of the build. */
+function pack(): string {
   const words = ['pack', root, '--ignore-scripts', '--loglevel', 'error'];
-  return join(folder, npm(words).trim().split('\n').at(-1) ?? '');
+  return join(folder, npm(folder, words).trim().split('\n').at(-1) ?? '');
+}
+
+/**
+ * Returns the address of a repository without a build, which npm has to run `prepare` in. Its only
+ * dependency is a stand-in for Vite that copies the build which it is asked to make.
+ */
+function commit(): string {
+  const repository = join(folder, 'repository');
+  for (const path of ['.gitignore', 'bin', 'lessons', 'tools']) {
+    cpSync(path, join(repository, path), { recursive: true });
+  }
+  const devDependencies = { vite: 'file:vite' };
+  write(join(repository, 'package.json'), JSON.stringify({ ...manifest, devDependencies }));
+  write(join(repository, 'vite/package.json'), '{"name": "vite", "version": "0.0.0"}');
+  write(
+    join(repository, 'vite/bin/vite.js'),
+    `const out = process.argv.includes('vite.node.config.ts') ? 'dist-node' : 'dist';
+    require('node:fs').cpSync(${JSON.stringify(`${root}/`)} + out, out, { recursive: true });`,
+  );
+  const settings = ['user.name=test', 'user.email=test@example.com', 'commit.gpgsign=false'];
+  for (const words of [['init'], ['add', '.'], ['commit', '-m', 'test']]) {
+    const all = [...settings.flatMap((setting) => ['-c', setting]), ...words];
+    execFileSync('git', all, { cwd: repository, stdio: 'pipe' });
+  }
+  return `git+${pathToFileURL(repository).href}`;
 }
 
 for (const [name, source] of [
-  ['a packed package', packed],
-  ['a git address', () => `git+file://${root}`],
+  ['a packed package', pack],
+  ['a git address', commit],
 ] as const) {
-  test(`installed from ${name}, it runs in an empty folder`, async ({ page }) => {
-    npm(['install', source()]);
+  test(`installed from ${name}, it runs in another project`, async ({ page }) => {
+    const cwd = createProject();
+    npm(cwd, ['install', source()]);
     const kubarium = (...words: readonly string[]): string =>
-      execFileSync('npx', ['kubarium', ...words], { cwd: folder, encoding: 'utf8' });
-    writeFileSync(join(folder, 'script.sh'), 'kubectl get nodes -o name');
+      npm(cwd, ['exec', '--', 'kubarium', ...words]);
+    writeFileSync(join(cwd, 'script.sh'), 'kubectl get nodes -o name');
     expect(kubarium('run', 'script.sh', '--save', 'saved.json')).toContain('node/worker-2\n');
     expect(kubarium('replay', 'saved.json')).toMatch(/\n[0-9a-f]{16}\n$/);
 
     const words = ['serve', '--http', '--port', '0', '--api-port', '0'];
     // npx would keep the signal for itself.
-    const program = join(folder, 'node_modules/.bin/kubarium');
-    const serving = spawn(program, words, { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
+    const program = join(cwd, 'node_modules/.bin/kubarium');
+    const serving = spawn(program, words, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     try {
       let printed = '';
       serving.stdout.on('data', (data: Buffer) => (printed += data.toString()));
