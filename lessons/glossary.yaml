@@ -158,6 +158,13 @@ controller:
   zh:
     name: 控制器
     definition: 不断比较期望状态和实际状态并消除差异的程序。
+replica:
+  en:
+    name: replica
+    definition: "One of several identical Pods that a Deployment or ReplicaSet keeps running."
+  zh:
+    name: 副本
+    definition: Deployment 或 ReplicaSet 维持的一组相同 Pod 中的一个。
 
 # nobody-lives-here
 cluster-ip:
@@ -204,6 +211,20 @@ flannel:
   zh:
     name: flannel
     definition: 一种网络插件，通过覆盖网络连通所有节点上的 Pod。
+toleration:
+  en:
+    name: toleration
+    definition: "A setting of a Pod that allows it to run on a node with a matching taint."
+  zh:
+    name: 容忍度
+    definition: Pod 的一项设置，允许它在带有相应污点的节点上运行。
+eviction:
+  en:
+    name: eviction
+    definition: "Ending a Pod so that it leaves its node."
+  zh:
+    name: 驱逐
+    definition: 终止某个 Pod，使它离开所在的节点。
 
 # a-new-coat-of-paint
 rolling-update:
@@ -229,20 +250,6 @@ taint:
   zh:
     name: 污点
     definition: 节点上的标记，不能容忍它的 Pod 不会留在该节点上或被调度过去。
-toleration:
-  en:
-    name: toleration
-    definition: "A setting of a Pod that allows it to run on a node with a matching taint."
-  zh:
-    name: 容忍度
-    definition: Pod 的一项设置，允许它在带有相应污点的节点上运行。
-eviction:
-  en:
-    name: eviction
-    definition: "Ending a Pod so that it leaves its node."
-  zh:
-    name: 驱逐
-    definition: 终止某个 Pod，使它离开所在的节点。
 control-plane:
   en:
     name: control plane
