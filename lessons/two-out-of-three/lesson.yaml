@@ -74,6 +74,9 @@ steps:
     edition: 2
     setup:
       run:
+        - {do: mend-cable, machine: control-plane-1}
+        - {do: mend-cable, machine: control-plane-2}
+        - {do: mend-cable, machine: control-plane-3}
         - 'for n in 1 2 3; do ipmitool -H control-plane-$n power on; done; sleep 30'
         - 'ssh control-plane-2 "systemctl disable kubelet; reboot"'
         - 'ssh control-plane-3 mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 25'
