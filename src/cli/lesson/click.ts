@@ -32,10 +32,8 @@ export function clickOn(learner: Learner, { type, words, place }: Click): string
   }
   learner.click(words);
   const { printed } = learner;
-  // Events quote errors of other programs.
-  const own = /^kubectl (describe|logs|events)\b/.test(words)
-    ? (printed.split('\n')[0] ?? '')
-    : printed;
+  // Logs and events quote the errors of other programs.
+  const own = printsLogs.test(words) ? (printed.split('\n')[0] ?? '') : printed;
   const isWrong = mistyped.test(own) || (notThere.test(printed) && !onlyLooks.test(words));
   return isWrong ? `prints: ${printed.trim().split('\n')[0] ?? ''}` : undefined;
 }
@@ -46,3 +44,4 @@ const mistyped =
 /** What is not there can be asked for, to see just that, but not changed. */
 const notThere = /\(NotFound\)/;
 const onlyLooks = /^kubectl (get|describe|logs|events)\b/;
+const printsLogs = /^kubectl (describe|logs|events)\b|\b(journalctl|crictl logs)\b/;

@@ -21,7 +21,7 @@ export function checkOwnTask(source: LessonSource, findings: Findings): void {
     findings.tell('G13', places.get(last.id) as Place, cause);
   }
   for (const { type, words, place } of buttonsOfLastStep(source)) {
-    if (type === 'visit' || looksOnly(words) || / --help$/.test(words)) continue;
+    if (type === 'visit' || looksOnly(words) || / --help$|^grep [^>|;&]*$/.test(words)) continue;
     const cause = `\`${words}\` is a button in the last step: only buttons that look are allowed there`;
     findings.tell('G13', place, cause);
   }
