@@ -89,8 +89,8 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const { reserved = [] } = glyph;
   const both = reserved.map((way) => [...glyph.facts, way].join('  '));
   // The dots of an address are narrower than `sansWidth` assumes.
-  const slack = glyph.facts.includes(machine.ip) ? 12 : 0;
-  const said = fullest([...both, ...ways, ...reserved, ''], left - start + slack);
+  const slack = glyph.facts.includes(machine.ip) ? 14 : 0;
+  const said = fullest([...both, ...reserved, ...ways, ''], left - start + slack);
   say(facts, said);
   const isNode = isBelow && machine.nodeStatus !== undefined;
   const hasRoom = status === '' && start + sansWidth(`${said} Node`) <= left;

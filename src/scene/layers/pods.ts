@@ -34,15 +34,14 @@ function drawForm(g: SVGGElement, { box, pod }: PodGlyph, radius: number): void 
   const form = part(g, 'path', 'form');
   const [w, h] = [box.width, box.height];
   if (pod.look === 'backoff' || pod.look === 'failed') {
-    const x = w * 0.64;
-    const step = h / 5;
-    const crack =
-      `M${round(x)} 0L${round(x - 5)} ${round(step)}L${round(x + 4)} ${round(step * 2)}` +
-      `L${round(x - 4)} ${round(step * 3)}L${round(x + 5)} ${round(step * 4)}` +
-      `L${round(x)} ${round(h)}`;
-    set(form, {
-      d: pod.look === 'failed' ? `${crack}M${round(x + 9)} 0l-4 ${round(step)}` : crack,
-    });
+    // The crack runs across the left end, clear of the name and the status.
+    const [x, swing] = [radius * 0.42, radius * 0.16];
+    const top = radius * 0.19;
+    const points = [0, -1, 1, -1, 1, 0].map(
+      (side, index) => `${round(x + side * swing)} ${round(top + (index * (h - 2 * top)) / 5)}`,
+    );
+    const crack = `M${points.join('L')}`;
+    set(form, { d: pod.look === 'failed' ? `${crack}M${round(w)} ${round(h / 2)}l-7 -3` : crack });
   } else if (pod.look === 'succeeded' && h > 12) {
     const r = round(Math.max(1, radius - 4));
     const corner = (x: number, y: number): string => `a${r} ${r} 0 0 1 ${round(x)} ${round(y)}`;
