@@ -27,6 +27,13 @@ interface ProgressFile extends Kept {
 
 const nothing: Kept = { name: '', steps: {} };
 
+// `read` runs while this module loads, so these two must come before it.
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const textsIn = (value: unknown): readonly string[] =>
+  Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [];
+
 function read(): Kept {
   try {
     return keptOf(JSON.parse(localStorage.getItem(KEY) ?? '{}'));
@@ -113,12 +120,6 @@ export const progress = {
     };
   },
 };
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const textsIn = (value: unknown): readonly string[] =>
-  Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [];
 
 /** Takes what it knows, and passes over the rest. */
 function keptOf(value: unknown): Kept {
