@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { apply, askForHints, editorShows, press } from './lesson-panel.ts';
 import {
   complaints,
   consoleText,
@@ -8,6 +9,7 @@ import {
   run,
   startCommand,
   setSpeed,
+  storeText,
 } from './page.ts';
 
 test('writes a manifest with help, compares it, applies it, and loses nothing', async ({
@@ -68,6 +70,7 @@ test('kubectl edit opens its file here, and goes on when it is saved', async ({ 
   const lines = page.locator('.monaco-editor .view-lines').first();
   await expect(lines).toContainText('Please edit the object below');
   await expect(page.getByText('is waiting for this file')).toBeVisible();
+  expect((await page.locator('.sheets').boundingBox())?.height).toBeGreaterThan(25 * 20 + 16);
   // What is typed now goes into the file, as in an editor of a terminal.
   await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
 
@@ -117,6 +120,57 @@ test('a new file gets a name; one that is there is not written over', async ({ p
   await page.getByRole('tab', { name: 'Editor' }).click();
   await page.locator('.editor select').first().selectOption('quota.yaml');
   await expect(lines).toContainText('kind: ResourceQuota');
+});
+
+test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson", async ({
+  page,
+}) => {
+  const heard = complaints(page);
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto('./?lang=en#lesson=your-first-manifest');
+  await editorShows(page, 'web.yaml');
+  const lines = page.locator('.monaco-editor .view-lines').first();
+  await lines.click();
+  await page.keyboard.press('Control+End');
+  await page.keyboard.insertText('mine: 1');
+
+  await askForHints(page);
+  await page.getByRole('button', { name: 'Show me' }).click();
+  await expect(page.locator('.editor')).toContainText('Read-only');
+  await expect(lines).not.toContainText('mine');
+  await page.getByRole('button', { name: 'Stop and let me try' }).click();
+  await press(page, '.task .file');
+  await expect(lines).toContainText('mine');
+
+  // An error keeps the editor in view, although it covers the cluster view at this width.
+  expect(await apply(page)).toContain('unknown field "mine"');
+  await expect(page.locator('.editor .answer.error')).toBeVisible();
+  await expect(page.locator('.editor')).not.toContainText('Revert');
+  await page.getByRole('button', { name: 'Restart this step' }).click();
+  await expect(page.getByRole('button', { name: 'Revert' })).toBeVisible();
+  await expect.poll(() => storeText(page)).not.toContain('"type":"line"');
+  await kept(page, 'mine: 1');
+  await page.reload();
+  await editorShows(page, 'web.yaml');
+  await expect(lines).toContainText('mine');
+
+  await page.getByRole('button', { name: 'Revert' }).click();
+  await expect(lines).not.toContainText('mine');
+  await lines.click();
+  await page.keyboard.press('Control+z');
+  await expect(lines).toContainText('mine');
+
+  // A command that is typed by hand applies what the editor shows.
+  await run(page, 'kubectl apply -f web.yaml 2>&1 | grep -c mine | sed s/^/errors:/');
+  await expect.poll(() => consoleText(page)).toContain('errors:1');
+  await lines.click();
+  await page.keyboard.insertText('# unsaved');
+  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
+  await page.getByRole('button', { name: /^Your own cluster/ }).click();
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  await editorShows(page, 'nginx-deployment.yaml');
+  await expect(page.locator('.editor option', { hasText: 'web.yaml' })).toHaveCount(0);
+  expect(heard).toEqual([]);
 });
 
 const editorLines = async (page: Page): Promise<string[]> => {

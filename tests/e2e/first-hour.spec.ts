@@ -1,5 +1,6 @@
 /** What a newcomer runs into, and what the page does about it. */
 import { expect, test } from '@playwright/test';
+import { atStep, guess } from './lesson-panel.ts';
 import { complaints, openPage, readyPods, run, setSpeed } from './page.ts';
 
 test('what is stuck is said, with the next thing to try; a rollout shows who is new', async ({
@@ -12,7 +13,7 @@ test('what is stuck is said, with the next thing to try; a rollout shows who is 
   await run(page, 'kubectl create deployment web --image=nginx:1.27 --replicas=4');
   await expect(readyPods(page, 'web')).toHaveCount(4);
   await run(page, 'kubectl set image deployment/web nginx=nginx:1.277');
-  await expect(reader).toContainText('its image cannot be fetched');
+  await expect(reader).toContainText('its image cannot be pulled');
   await expect(reader.getByRole('button', { name: 'kubectl describe pod web-' })).toBeVisible();
   await expect(page.locator('g.version[data-new]')).toHaveText(['1.277', '1.277']);
   await expect(page.locator('g.version:not([data-new])')).toHaveText(['1.27', '1.27', '1.27']);
@@ -25,9 +26,10 @@ test('what is stuck is said, with the next thing to try; a rollout shows who is 
 
   // In a lesson, too, where the lesson has no word of its own for it.
   await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
-  await reader.getByRole('button', { name: 'A web server that works' }).click();
+  await atStep(page, 0);
+  await guess(page);
   await run(page, 'kubectl create service clusterip shop --tcp=80');
-  await expect(reader).toContainText('Service shop leads nowhere');
+  await expect(reader).toContainText('Service shop has no endpoints');
   expect(heard).toEqual([]);
 });
 

@@ -20,6 +20,17 @@ export async function turnTo(page: Page, element: Locator): Promise<Locator> {
   return element;
 }
 
+/** Clicks the first match in the panel, on whichever page it is. */
+export async function press(page: Page, selector: string): Promise<void> {
+  await (await turnTo(page, inPanel(page, selector).first())).click();
+}
+
+/** Asks for all hints. */
+export async function askForHints(page: Page): Promise<void> {
+  const hint = inPanel(page, '.foot').getByRole('button', { name: /hint/i });
+  while (await hint.isVisible()) await hint.click();
+}
+
 /** Chooses the first option of the step's prediction, if it has one. */
 export async function guess(page: Page): Promise<void> {
   const option = inPanel(page, '.prediction .option').first();

@@ -1,109 +1,143 @@
-/**
- * Lessons to their end, by what a learner clicks: one with all kinds of actions, one that is solved by its
- * hints. `lesson check` clicks what the others offer, without a page.
- */
+/** Lessons in the page: their buttons, quizzes, end and certificates. tests/lessons plays all of them. */
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page, test } from '@playwright/test';
-import { complaints, consoleText, run, startCommand, setSpeed } from './page.ts';
+import { expect, type Page, test } from '@playwright/test';
+import {
+  answerQuestions,
+  atStep,
+  editorShows,
+  finishStep,
+  guess,
+  inPanel,
+  press,
+} from './lesson-panel.ts';
+import {
+  advanceUntil,
+  complaints,
+  consoleText,
+  openPage,
+  run,
+  startCommand,
+  untilFinished,
+} from './page.ts';
 
-const lessons = ['your-first-pod', 'pull-the-plug'];
+test.use({ reducedMotion: 'reduce' });
 
-/** A guess, what the task offers to do, and where it offers nothing, what a hint does. */
-async function solve(page: Page): Promise<void> {
-  const guess = page.locator('.option:enabled').first();
-  const offered = page.locator('.body > :is(.command, .fault)');
-  const hinted = page.locator('.hints :is(.command, .fault)');
-  await expect(page.locator('.body h3').first()).toBeVisible();
-  if (await guess.isVisible()) await guess.click();
-  const actions = (await offered.count()) > 0 ? offered : hinted;
-  while (!(await actions.first().isVisible())) {
-    await page.locator('.foot').getByRole('button', { name: /hint/i }).click();
-  }
-  const count = await actions.count();
-  for (let at = 0; at < count; at += 1) await click(page, actions.nth(at));
-  await expect(page.locator('.outcome')).toBeVisible();
-}
-
-async function click(page: Page, action: Locator): Promise<void> {
-  await expect(action).toBeEnabled();
-  const typed = await action.locator('code').innerText();
-  const isCommand = await action.evaluate((element) => element.classList.contains('command'));
-  await action.click();
-  if (!isCommand) return;
-  await expect.poll(() => consoleText(page)).toContain(typed.slice(0, 40));
-  // What runs in the background prints behind the prompt.
-  if (!typed.endsWith('&')) await expect.poll(() => consoleText(page)).toMatch(/\$\s*$/);
-}
-
-async function save(page: Page): Promise<string> {
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as a file' }).click();
-  return readFileSync(await (await download).path(), 'utf8');
-}
-
-async function choose(page: Page, within: Locator, text: string): Promise<void> {
+async function importFile(page: Page, text: string): Promise<void> {
+  await page.getByRole('button', { name: 'Session', exact: true }).click();
   const chooser = page.waitForEvent('filechooser');
-  await within.getByRole('button', { name: /(Open|Import) a file/ }).click();
+  await page.getByRole('button', { name: 'Import a file' }).click();
   const file = { name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(text) };
   await (await chooser).setFiles(file);
 }
 
-/** What stays of a finished lesson: progress as a file, and a certificate that is judged by its replay. */
-async function takeAlong(page: Page): Promise<void> {
-  const reader = page.getByRole('region', { name: 'Lesson' });
+test('a finished lesson has a certificate that is printed, saved and verified; it can be restarted', async ({
+  page,
+}) => {
+  const heard = complaints(page);
+  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await atStep(page, 0);
+  await run(page, 'kubectl get nodes');
+  await finishStep(page);
+  await atStep(page, 1);
+  await run(page, 'kubectl run web --image=nginx; kubectl get pods');
+  await finishStep(page);
+  await atStep(page, 2);
+  await answerQuestions(page);
+  await finishStep(page);
+  await atStep(page, 3);
+  await run(page, 'kubectl run cache --image=redis');
+  const finish = page.getByRole('button', { name: 'Finish' });
+  await advanceUntil(page, finish);
+  // The second click lands on "Next lesson", and must do nothing.
+  await finish.dblclick({ delay: 100 });
+  await page.getByRole('button', { name: 'View certificate' }).click();
+  await expect(page).toHaveURL(/#lesson=what-is-kubernetes$/);
+
   await page.getByLabel('Your name').fill('Mei <b>');
-  const certificate = JSON.parse(await save(page));
+  const sheet = page.getByRole('dialog').getByRole('article');
+  await expect(sheet).toContainText(/Mei <b>.*Kubernetes.*4 of 4 steps.*20\d\d/s);
+  await page.emulateMedia({ media: 'print' });
+  await expect(sheet).toBeVisible();
+  await expect(page.locator('.page')).toBeHidden();
+  await page.emulateMedia({ media: 'screen' });
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a file' }).click();
+  const saved = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+  expect(saved.result).toMatchObject({ name: 'Mei <b>', edition: 1 });
+  await page.keyboard.press('Escape');
 
-  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
-  await page.getByRole('button', { name: /^Your own cluster/ }).click();
-  await expect(reader.getByRole('button', { name: 'Lessons', exact: true })).toBeVisible();
+  await page.getByRole('button', { name: 'Restart the lesson' }).click();
+  await atStep(page, 0);
+  await expect(page.getByText('Lesson finished')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'View certificate' })).toHaveCount(0);
 
-  for (const [inputs, said] of [
-    [certificate.inputs, 'the certificate of Mei <b> holds: 4 of 4 steps'],
-    [certificate.inputs.slice(0, -1), 'claims more than its replay reaches: 3 of 4'],
-  ]) {
-    await page.getByRole('button', { name: 'Session', exact: true }).click();
-    await choose(page, page.getByRole('banner'), JSON.stringify({ ...certificate, inputs }));
-    await expect(page.locator('.notice')).toContainText(said);
+  const notice = page.locator('.notice');
+  await importFile(page, JSON.stringify({ ...saved, inputs: saved.inputs.slice(0, -1) }));
+  await expect(notice).toContainText(/Not verified.* 3 of 4/);
+  await importFile(page, JSON.stringify(saved));
+  await expect(notice).toContainText('Verified: Mei <b> solved 4 of 4 steps.');
+  await notice.getByRole('button', { name: 'View certificate' }).click();
+  await expect(sheet).toContainText('Mei <b>');
+  expect(heard).toEqual([]);
+});
+
+test('a certificate of an earlier edition holds, and its lesson offers the new steps', async ({
+  page,
+}) => {
+  await page.addInitScript(() => localStorage.setItem('kubarium.finished', '["your-first-pod"]'));
+  await openPage(page);
+  await importFile(page, readFileSync('tests/sessions/cd656bc/your-first-pod.result.json', 'utf8'));
+  await expect(page.locator('.notice')).toContainText(/solved 4 of 4 steps. The lesson has gained/);
+  await expect(inPanel(page, '.new')).toContainText('You have already finished this lesson');
+  // The step has a setup, and begins once.
+  await page.getByRole('button', { name: 'Try the new step' }).dblclick({ delay: 100 });
+  await atStep(page, 4);
+  await expect(inPanel(page, '.hint')).toHaveCount(0);
+  const finished = await page.evaluate(() => localStorage.getItem('kubarium.finished'));
+  expect(finished).toContain('your-first-pod');
+});
+
+test('fault buttons work, and Next leads to a quiz instead of past it', async ({ page }) => {
+  const heard = complaints(page);
+  await page.goto('./?lang=en#lesson=pull-the-plug');
+  for (const step of [0, 1, 2]) {
+    await atStep(page, step);
+    await guess(page);
+    // The second step only waits.
+    if (step !== 1) await press(page, '.task .fault');
+    await finishStep(page);
   }
-}
+  await atStep(page, 3);
+  await run(page, 'kubectl rollout restart deployment web');
+  await advanceUntil(page, inPanel(page, '.outcome'));
+  await page.keyboard.press('F9');
+  const options = inPanel(page, '.ask').getByRole('checkbox');
+  await expect(options).toHaveCount(4);
+  await expect(inPanel(page, '.foot .big')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Skip the question' })).toBeVisible();
+  for (const right of [0, 2]) await options.nth(right).check();
+  await page.getByRole('button', { name: 'Answer', exact: true }).click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await atStep(page, 4);
+  await editorShows(page, 'shop.yaml');
+  expect(heard).toEqual([]);
+});
 
-for (const lesson of lessons) {
-  test(lesson, async ({ page }) => {
-    const heard = complaints(page);
-    await page.goto(`./?lang=en#lesson=${lesson}`);
-    const steps = page.locator('.reader .head li');
-    // It may have to set things up.
-    await expect(steps.first()).toHaveAttribute('aria-current', 'step');
-    await setSpeed(page, '60');
-    const count = await steps.count();
-    for (let step = 0; step < count; step += 1) {
-      await expect(steps.nth(step)).toHaveAttribute('aria-current', 'step');
-      await solve(page);
-      await page.getByRole('button', { name: /^(Next|Finish)$/ }).click();
-    }
-    await expect(page.getByText('Lesson finished')).toBeVisible();
-    if (lesson === lessons[0]) await takeAlong(page);
-    expect(heard).toEqual([]);
-  });
-}
-
-test('a step refuses what it denies; a lesson leads to the one that it builds on', async ({
+test('a step refuses what it denies; a lesson names the one that it builds on', async ({
   page,
 }) => {
   await page.goto('./?lang=en#lesson=one-too-many');
-  await expect(page.getByText('This builds on')).toContainText('A Pod drifts away');
-  await setSpeed(page, '60');
-  for (const next of [1, 2]) {
-    await solve(page);
-    await page.getByRole('button', { name: 'Next', exact: true }).click();
-    await expect(page.locator('.reader .head li').nth(next)).toHaveAttribute(
-      'aria-current',
-      'step',
-    );
-  }
+  await expect(page.getByText('Recommended first').getByRole('button')).toBeVisible();
+  await atStep(page, 0);
+  await guess(page);
+  await untilFinished(page, () => press(page, '.task .command'));
+  await finishStep(page);
+  await atStep(page, 1);
+  await run(page, 'kubectl set image replicaset/day nginx=nginx:1.28');
+  await finishStep(page);
+  await atStep(page, 2);
   await startCommand(page, 'kubectl set image pods --all nginx=nginx:1.28');
-  await expect(page.locator('.notice')).toContainText('without “kubectl set image pod”');
+  await expect(page.locator('.notice')).toContainText('“kubectl set image pod” is not allowed');
   await run(
     page,
     'echo old: $(kubectl get pods -o jsonpath={..spec..image} | grep -o 1.27 | wc -l)',

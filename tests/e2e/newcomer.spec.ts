@@ -10,7 +10,7 @@ import {
   finishStep,
   guess,
   inPanel,
-  turnTo,
+  press,
   typeManifest,
 } from './lesson-panel.ts';
 import { advance, advanceUntil, complaints, readyPods, run, untilFinished } from './page.ts';
@@ -23,8 +23,6 @@ for (const language of ['en', 'zh']) {
     page,
   }) => {
     const heard = complaints(page);
-    const click = async (selector: string): Promise<void> =>
-      (await turnTo(page, inPanel(page, selector).first())).click();
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`./?lang=${language}`);
     await inPanel(page, '.welcome .big').click();
@@ -35,7 +33,7 @@ for (const language of ['en', 'zh']) {
     await finishStep(page);
     await atStep(page, 1);
     await guess(page);
-    await untilFinished(page, () => click('.task .command'));
+    await untilFinished(page, () => press(page, '.task .command'));
     await run(page, 'kubectl get pods');
     await finishStep(page);
     await atStep(page, 2);
@@ -63,21 +61,21 @@ for (const language of ['en', 'zh']) {
     await finishStep(page);
     await atStep(page, 3);
     await guess(page);
-    await untilFinished(page, () => click('.task .command'));
+    await untilFinished(page, () => press(page, '.task .command'));
     await run(page, 'kubectl apply -f web.yaml');
     await finishStep(page);
 
     await editorShows(page, 'shop.yaml');
     expect(await apply(page)).toContain('yaml: line');
     await expect(page.locator('.editor .answer.error')).toBeVisible();
-    await untilFinished(page, () => click('.task .command'));
+    await untilFinished(page, () => press(page, '.task .command'));
     await typeManifest(page, solution('shop.yaml'));
     expect(await apply(page)).toBe('deployment.apps/shop created');
     await finishStep(page);
     await editorShows(page, 'service.yaml');
     await apply(page);
     await advance(page, 3_000);
-    await click('.task .visit');
+    await press(page, '.task .visit');
     await finishStep(page);
 
     await editorShows(page, 'blog.yaml');

@@ -1,45 +1,124 @@
-/** Who comes for the first time is led: from "Begin" through a step of the first lesson. */
-import { expect, test } from '@playwright/test';
-import { complaints, consoleText, kept, onStage, openPage, run, storeText } from './page.ts';
+/** The lesson panel: guesses, terms, Show me, the inspector beside it, and clicked commands. */
+import { expect, type Page, test } from '@playwright/test';
+import { askForHints, atStep, finishStep, guess, inPanel, press, turnTo } from './lesson-panel.ts';
+import {
+  advanceUntil,
+  complaints,
+  consoleField,
+  consoleText,
+  kept,
+  onStage,
+  openPage,
+  run,
+  startCommand,
+  storeText,
+} from './page.ts';
 
-test('begins, guesses, does, sees what came true, and goes on; a reload comes back', async ({
+test.use({ reducedMotion: 'reduce' });
+
+test('a guess comes before the action and is repeated after it; Show me earns nothing', async ({
   page,
 }) => {
   const heard = complaints(page);
-  await openPage(page);
-  const reader = page.getByRole('region', { name: 'Lesson' });
-  await reader.getByRole('button', { name: 'Begin' }).click();
-  await expect(reader.getByRole('heading', { level: 2 })).toHaveText(/first Pod/);
+  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await atStep(page, 0);
 
-  // The action waits for the guess.
-  const command = reader.getByRole('button', { name: 'kubectl run web' });
-  await expect(command).toBeDisabled();
-  await reader.getByRole('button', { name: 'A web server that works' }).click();
-  await command.click();
-  await expect.poll(() => consoleText(page)).toContain('pod/web created');
-  await expect(reader).toContainText('your guess');
-  await expect(reader.getByRole('listitem').filter({ hasText: 'reached' })).toHaveCount(1);
-  await expect(reader).toContainText('What the cluster did');
+  const term = inPanel(page, '.term').first();
+  const definition = page.getByRole('tooltip');
+  await term.click();
+  await expect(definition).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(definition).toHaveCount(0);
+  await term.press('Enter');
+  await expect(definition).toContainText(await term.innerText(), { ignoreCase: true });
+  await page.keyboard.press('Tab');
+  await expect(definition).toHaveCount(0);
 
+  await run(page, 'kubectl get nodes');
+  await advanceUntil(page, inPanel(page, '.outcome'));
   // From the console, where the focus is.
   await page.keyboard.press('F9');
-  await expect(reader.getByRole('button', { name: 'Kill container web' })).toBeVisible();
+  await atStep(page, 1);
+  const command = inPanel(page, '.task .command');
+  await expect(command).toBeDisabled();
+  const [wrong = '', right = ''] = await inPanel(page, '.option').allInnerTexts();
+  await guess(page);
+  await expect(command).toBeEnabled();
 
-  // What is shown earns nothing: one comes back to where one was.
-  const hint = reader.getByRole('button', { name: /hint/i });
-  while (await hint.isVisible()) await hint.click();
-  await reader.getByRole('button', { name: 'Show me' }).click();
-  await expect(reader).toContainText('Watch how it can be done.');
+  await askForHints(page);
+  await page.getByRole('button', { name: 'Show me' }).click();
   await kept(page, '"do":"show"');
-  await reader.getByRole('button', { name: 'Enough, let me try' }).click();
-  await expect(reader.getByRole('button', { name: 'Start this step again' })).toBeVisible();
-
-  await expect(page).toHaveURL(/#lesson=your-first-pod$/);
+  await page.getByRole('button', { name: 'Stop and let me try' }).click();
   await expect.poll(() => storeText(page)).not.toContain('"do":"show"');
   await page.reload();
-  await expect(reader.getByRole('button', { name: 'Kill container web' })).toBeVisible();
-  await expect(onStage(page, /^Pod web/)).toBeAttached();
+  await atStep(page, 1);
+  await expect(inPanel(page, '.guess')).toContainText(wrong);
+
+  await press(page, '.task .command');
+  await advanceUntil(page, onStage(page, /^Pod web/));
+  await run(page, 'kubectl get pods');
+  await advanceUntil(page, inPanel(page, '.outcome'));
+  await expect(inPanel(page, '.outcome')).toContainText(`You guessed: ${wrong}`);
+  await expect(inPanel(page, '.outcome')).toContainText(`The answer: ${right}`);
+
+  await page.locator('g.pod', { hasText: 'web' }).first().click();
+  await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('web');
+  // A trial click fails if something covers the element.
+  await inPanel(page, '.task p').first().click({ trial: true });
+  await inPanel(page, '.goals').click({ trial: true });
   expect(heard).toEqual([]);
+});
+
+/** Opens the first lesson, and returns the command button of its hints: `kubectl get nodes`. */
+async function openWithButton(page: Page) {
+  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await atStep(page, 0);
+  await askForHints(page);
+  return turnTo(page, inPanel(page, '.hint .command'));
+}
+
+test('a clicked command waits for the prompt, and says why', async ({ page }) => {
+  const heard = complaints(page);
+  const button = await openWithButton(page);
+  const queue = page.locator('.queue');
+  const shows = (text: string) => async () => (await consoleText(page)).includes(text);
+
+  await startCommand(page, 'kubectl edit namespace default');
+  await advanceUntil(page, page.getByRole('button', { name: 'Close without saving' }));
+  await button.click();
+  await expect(queue).toContainText('open in the editor');
+  await expect(button).toContainText('Waiting');
+  await queue.getByRole('button', { name: 'Cancel' }).click();
+  await page.getByRole('button', { name: 'Close without saving' }).click();
+  await advanceUntil(page, shows('Edit cancelled'));
+
+  await startCommand(page, 'ssh worker-1');
+  await advanceUntil(page, shows('@worker-1'));
+  await button.dblclick();
+  await expect(queue).toContainText('Leave it with exit');
+  await expect(queue.getByRole('listitem')).toHaveText(['kubectl get nodes']);
+  // What the learner is typing meanwhile is kept.
+  await consoleField(page).pressSequentially('echo mine');
+  await queue.getByRole('button', { name: 'Run exit' }).click();
+  await advanceUntil(page, inPanel(page, '.outcome'));
+  await expect(queue).toHaveCount(0);
+  await expect.poll(() => consoleText(page)).toMatch(/worker-2 +Ready[^]*\$ echo mine\s*$/);
+  expect(heard).toEqual([]);
+});
+
+test('on a phone, a command that only prints brings up the console', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await (await openWithButton(page)).click();
+  await expect(page.getByRole('log')).toContainText('worker-2');
+  await expect(page.getByRole('log')).toBeInViewport();
+  await finishStep(page);
+  await atStep(page, 1);
+  await page.getByRole('navigation').getByRole('button', { name: 'Cluster view' }).click();
+  await guess(page);
+  // This one is watched in the cluster view, and the console's tab gets a dot.
+  await press(page, '.task .command');
+  await advanceUntil(page, page.locator('nav .news:enabled'));
+  await expect(page.getByRole('log')).toBeHidden();
 });
 
 test('a lesson leaves the own cluster as it is, and one comes back to it', async ({ page }) => {
@@ -49,7 +128,7 @@ test('a lesson leaves the own cluster as it is, and one comes back to it', async
   const reader = page.getByRole('region', { name: 'Lesson' });
   await reader.getByRole('button', { name: 'Lessons' }).click();
   await page.locator('a.title[href="#lesson=your-first-pod"]').click();
-  await expect(reader.getByText('Goals', { exact: true })).toBeVisible();
+  await atStep(page, 0);
   await expect(onStage(page, /^Deployment mine/)).toHaveCount(0);
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await page.getByRole('button', { name: /^Your own cluster/ }).click();

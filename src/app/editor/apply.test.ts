@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import { answerIn, applyCommand, sendsFile } from './apply.ts';
+
+const printed = (text: string): string => `kubectl apply -f a.yaml\n${text}\n\x1b[32m$\x1b[0m `;
+
+describe('Apply', () => {
+  it('quotes a file name that the shell would split or expand', () => {
+    expect(applyCommand('shop/web.yaml')).toBe('kubectl apply -f shop/web.yaml');
+    expect(applyCommand("Mei's $x.yaml")).toBe(`kubectl apply -f 'Mei'\\''s $x.yaml'`);
+  });
+
+  it('shows the answer without the command and the prompt', () => {
+    const text = 'deployment.apps/web created';
+    expect(answerIn(printed(text))).toEqual({ text, isError: false });
+  });
+
+  it.each([
+    'error: no objects passed to apply',
+    'deployment.apps/web created\nThe Service "web" is invalid: spec.ports: Required value',
+    '^C',
+  ])('takes this for an error: %s', (text) => {
+    expect(answerIn(printed(text)).isError).toBe(true);
+  });
+
+  it('knows which command lines send a file to the cluster', () => {
+    expect(sendsFile('kubectl apply -f web.yaml', 'web.yaml')).toBe(true);
+    expect(sendsFile('kubectl -n a replace --force --filename=./web.yaml; ls', 'web.yaml')).toBe(
+      true,
+    );
+    expect(sendsFile('kubectl apply -f my-web.yaml', 'web.yaml')).toBe(false);
+    expect(sendsFile('kubectl create deployment web -o yaml > web.yaml', 'web.yaml')).toBe(false);
+  });
+});
