@@ -190,13 +190,15 @@ describe('a made-up step at 1000x720', () => {
     return (await faultsIn(module, 'en')).join('\n');
   };
 
-  it('fits with 170 words, 14 lines of YAML and 4 goals, on several pages', async () => {
-    expect(await faultsOfStep(stepWith([paragraph, paragraph, yaml(14), paragraph]))).toBe('');
+  it('fits with 170 words, 30 lines of YAML and 4 goals, on several pages', async () => {
+    expect(await faultsOfStep(stepWith([paragraph, paragraph, yaml(30), paragraph]))).toBe('');
     expect(inPanel('.pages')).toHaveLength(1);
   });
 
-  it('is reported if a listing, a question or the goals are taller than the panel', async () => {
-    expect(await faultsOfStep(stepWith([yaml(40)]))).toMatch(/task: the text is \d+ px too tall/);
+  it('is reported if a paragraph, a question or the goals are taller than the panel', async () => {
+    expect(await faultsOfStep(stepWith([{ text: ['A long paragraph. '.repeat(80)] }]))).toMatch(
+      /task: the text is \d+ px too tall/,
+    );
     expect(await faultsOfStep(stepWith([paragraph], 4, 'A long option. '.repeat(30)))).toMatch(
       /prediction: the text is \d+ px too tall/,
     );

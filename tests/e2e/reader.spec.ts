@@ -85,7 +85,7 @@ test('a clicked command waits for the prompt, and says why', async ({ page }) =>
 
   await startCommand(page, 'kubectl edit namespace default');
   await advanceUntil(page, page.getByRole('button', { name: 'Close without saving' }));
-  await button.click();
+  await (await turnTo(page, button)).click();
   await expect(queue).toContainText('open in the editor');
   await expect(button).toContainText('Waiting');
   await queue.getByRole('button', { name: 'Cancel' }).click();
@@ -94,7 +94,7 @@ test('a clicked command waits for the prompt, and says why', async ({ page }) =>
 
   await startCommand(page, 'ssh worker-1');
   await advanceUntil(page, shows('@worker-1'));
-  await button.dblclick();
+  await (await turnTo(page, button)).dblclick();
   await expect(queue).toContainText('Leave it with exit');
   await expect(queue.getByRole('listitem')).toHaveText(['kubectl get nodes']);
   // What the learner is typing meanwhile is kept.

@@ -14,54 +14,60 @@
   let { words, onact }: { words: StepWords['hints']; onact: (action: Action) => void } = $props();
 
   const advice = $derived(world.lesson?.advice.at(-1));
+  const count = $derived(world.lesson?.hints.length ?? 0);
   const stuck = watchStuck();
   /** What one is to find out or to guess is not given away. */
   const isRiddle = $derived(lesson.isBroken || lesson.isAsking || lesson.isForeseeing);
 </script>
 
 <div class="spread hints" aria-live="polite">
+  {#each lesson.hints as hint, index (hint)}
+    <div class="spread together hint">
+      <h4 class="numbered" {@attach reveal}>{said.now.hintOf(index + 1, count)}</h4>
+      <Blocks blocks={words[hint] ?? []} {onact} />
+    </div>
+  {/each}
   {#if advice !== undefined}
     {#key advice}
-      <div class="hint advice" {@attach reveal}>
+      <div class="advice" {@attach reveal}>
         <h4>{said.now.advice}</h4>
         <Blocks blocks={words[advice] ?? []} {onact} />
       </div>
     {/key}
   {:else if stuck.now !== undefined && !isRiddle}
     {@const { text, command = '' } = suggestionForStuck(stuck.now, said.now)}
-    <div class="hint stuck" {@attach reveal}>
+    <div class="stuck" {@attach reveal}>
       <p>{text}</p>
       {#key command}<Command {command} look="over" {onact} />{/key}
     </div>
   {/if}
-  {#each lesson.hints as hint (hint)}
-    <div class="hint" {@attach reveal}>
-      <h4>{said.now.hint}</h4>
-      <Blocks blocks={words[hint] ?? []} {onact} />
-    </div>
-  {/each}
 </div>
 
 <style>
-  .hint {
-    display: grid;
-    gap: 8px;
-    padding: 2px 0 2px 13px;
-    border-left: 2px solid var(--rim);
-    animation: come 260ms var(--ease);
-  }
   .advice,
   .stuck {
-    border-color: var(--warning);
+    display: grid;
+    gap: 12px;
+    padding: 2px 0 2px 13px;
+    border-left: 2px solid var(--warning);
+    animation: come 260ms var(--ease);
   }
   h4 {
-    margin: 0 0 -6px;
-    color: var(--quiet);
-    font-size: var(--type-small);
-    font-weight: 560;
-  }
-  .advice h4 {
+    margin: 0 0 -8px;
     color: var(--warning);
+    font-size: var(--type-small);
+    font-weight: 620;
+  }
+  .numbered {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    color: var(--accent);
+  }
+  .numbered::after {
+    content: '';
+    flex: 1;
+    border-top: 1px solid var(--hairline);
   }
   @keyframes come {
     from {

@@ -1,7 +1,8 @@
 <script lang="ts">
   /**
    * Shows its children without scrolling: what does not fit goes to further pages. The children of an
-   * element with the class `spread` are paged one by one. On small screens it scrolls instead.
+   * element with the class `spread` are paged one by one; with `together`, they share a page if they
+   * can. On small screens it scrolls instead.
    */
   import { onMount, type Snippet } from 'svelte';
   import Icon from '../Icon.svelte';
@@ -30,6 +31,11 @@
       child.classList.contains('spread') ? itemsOf(child) : [child as HTMLElement],
     );
 
+  const keepsWithNext = (item: HTMLElement): boolean =>
+    'section' in item.dataset ||
+    /[:：]\s*$/.test(item.textContent) ||
+    item.matches('.together > :not(:last-child)');
+
   function divide(): void {
     const known = items;
     items = itemsOf(flow);
@@ -40,7 +46,7 @@
     pages = paginate(
       items.map((item) => ({
         height: item.offsetHeight,
-        keepsWithNext: 'section' in item.dataset || /[:：]\s*$/.test(item.textContent),
+        keepsWithNext: keepsWithNext(item),
         startsSection: 'section' in item.dataset,
       })),
       {

@@ -28,7 +28,7 @@ export function paginate(items: readonly Item[], { height, gap, buttons }: Room)
   return items.map((item, index) => {
     let end = index + 1;
     while (end < items.length && items[end - 1]?.keepsWithNext === true) end += 1;
-    if (heightOf(index, end) > room) end = index + 1;
+    while (end > index + 1 && heightOf(index, end) > room) end -= 1;
     if (item.startsSection === true) end = items.length;
     if (index > first && heightOf(first, end) > room) {
       page += 1;

@@ -26,6 +26,7 @@ export const en = {
   pageBack: 'Back',
   pageOf: (number: number, all: number) => `Page ${number} of ${all}`,
   hint: 'Hint',
+  hintOf: (number: number, all: number) => (all > 1 ? `Hint ${number} of ${all}` : 'Hint'),
   nextHint: 'Next hint',
   advice: 'Note',
   again: 'Restart this step',

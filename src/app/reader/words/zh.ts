@@ -25,6 +25,7 @@ export const zh: ReaderWords = {
   pageBack: '返回',
   pageOf: (number, all) => `第 ${number} 页，共 ${all} 页`,
   hint: '提示',
+  hintOf: (number, all) => (all > 1 ? `提示 ${number}/${all}` : '提示'),
   nextHint: '下一条提示',
   advice: '注意',
   again: '重做这一步',
