@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The whole catalogue in order: the path, challenges, demos, sandboxes and the learner's progress. */
+  import { addressOfLesson } from '../session/address.ts';
   import Icon from '../Icon.svelte';
   import { goToLesson } from '../reader/place.svelte.ts';
   import { isServed } from '../served.ts';
@@ -14,7 +15,7 @@
   import { nextLesson } from './path.ts';
   import Progress from './Progress.svelte';
   import Section from './Section.svelte';
-  import { learner, linkTo, play } from './state.svelte.ts';
+  import { learner, linkTarget, play } from './state.svelte.ts';
   import { text } from './words.ts';
 
   const { courses, path, challenges, demos, sandboxes } = contents;
@@ -61,7 +62,7 @@
           {text.now.solveAgain}
         </button>
       {:else}
-        <a class="action primary" {...linkTo(today.id)}>
+        <a class="action primary" href={addressOfLesson(today.id)} target={linkTarget()}>
           {today.id === learner.open ? text.now.resume : text.now.solve}<Glyph name="arrow" />
         </a>
       {/if}

@@ -1,11 +1,12 @@
 <script lang="ts">
   /** The card that says where to start or continue on the path. */
+  import { addressOfLesson } from '../session/address.ts';
   import { words } from '../words/index.svelte.ts';
   import { contents } from './entries.ts';
   import Feature from './Feature.svelte';
   import Glyph from './Glyph.svelte';
   import { nextLesson, type Status, statusOf } from './path.ts';
-  import { learner, linkTo } from './state.svelte.ts';
+  import { learner, linkTarget } from './state.svelte.ts';
   import { text } from './words.ts';
 
   const entry = $derived(nextLesson(contents.path, learner));
@@ -33,7 +34,7 @@
     label={isFirstVisit ? text.now.startHere : text.now.continueHere}
     note={noteOn(entry.id, status, entry.steps.length)}
   >
-    <a class="action primary" {...linkTo(entry.id)}>
+    <a class="action primary" href={addressOfLesson(entry.id)} target={linkTarget()}>
       {status.is === 'new' ? text.now.start : text.now.resume}<Glyph name="arrow" />
     </a>
   </Feature>

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A lesson, challenge, demo or sandbox in a list. All of it is one link; its prerequisites are others. */
+  import { addressOfLesson } from '../session/address.ts';
   import type { CatalogueEntry } from '../../worker/protocol.ts';
   import Icon from '../Icon.svelte';
   import { isServed } from '../served.ts';
@@ -11,7 +12,7 @@
   import { newStepsOf, statusOf } from './path.ts';
   import Prerequisites from './Prerequisites.svelte';
   import type { Match } from './search.ts';
-  import { learner, linkTo, play } from './state.svelte.ts';
+  import { learner, linkTarget, play } from './state.svelte.ts';
   import { text } from './words.ts';
 
   interface Props {
@@ -41,7 +42,12 @@
   </span>
   <div class="what">
     <div class="line">
-      <a class="title" {...linkTo(entry.id)} aria-current={entry.id === learner.open || undefined}>
+      <a
+        class="title"
+        href={addressOfLesson(entry.id)}
+        target={linkTarget()}
+        aria-current={entry.id === learner.open || undefined}
+      >
         <Marked text={title} {query} />
       </a>
       {#if status.is === 'finished'}

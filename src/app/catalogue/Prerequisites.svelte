@@ -1,10 +1,11 @@
 <script lang="ts">
   /** Links to the lessons that an entry builds on, each marked as finished or not. Nothing is locked. */
+  import { addressOfLesson } from '../session/address.ts';
   import Icon from '../Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import { contents } from './entries.ts';
   import Glyph from './Glyph.svelte';
-  import { learner, linkTo } from './state.svelte.ts';
+  import { learner, linkTarget } from './state.svelte.ts';
   import { text } from './words.ts';
 
   let { ids }: { ids: readonly string[] } = $props();
@@ -18,7 +19,13 @@
     {#each required as { id, title } (id)}
       {@const isDone = learner.isFinished(id)}
       {@const name = `${title[words.language]} (${isDone ? text.now.finished : text.now.notFinished})`}
-      <a {...linkTo(id)} class:done={isDone} title={name} aria-label="{text.now.requires}: {name}">
+      <a
+        href={addressOfLesson(id)}
+        target={linkTarget()}
+        class:done={isDone}
+        title={name}
+        aria-label="{text.now.requires}: {name}"
+      >
         {#if isDone}<Icon name="tick" />{:else}<Glyph name="ring" />{/if}
         <!-- The subject is enough here: "Services" for "Services: one stable address". -->
         <span>{title[words.language].split(/: |：/)[0]}</span>

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** One lesson's part of the cheat sheet. */
+  import { addressOfLesson } from '../session/address.ts';
   import Icon from '../Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
@@ -8,7 +9,7 @@
   import Glyph from './Glyph.svelte';
   import Marked from './Marked.svelte';
   import type { QueryWord } from './match.ts';
-  import { linkTo } from './state.svelte.ts';
+  import { linkTarget } from './state.svelte.ts';
   import { text } from './words.ts';
 
   let { section, query }: { section: SheetSection; query: readonly QueryWord[] } = $props();
@@ -37,7 +38,9 @@
 
 <article>
   <h2>
-    <a {...linkTo(section.id)}>{contents.byId.get(section.id)?.title[words.language]}</a>
+    <a href={addressOfLesson(section.id)} target={linkTarget()}
+      >{contents.byId.get(section.id)?.title[words.language]}</a
+    >
   </h2>
   <div class="parts">
     {#if section.terms.length + section.facts.length > 0}
@@ -49,10 +52,10 @@
               <li>
                 {#each spans as span, index (index)}
                   {@const has = (key: string) => typeof span === 'object' && key in span}
-                  <svelte:element
-                    this={has('code') || has('label') ? 'code' : has('strong') ? 'b' : 'span'}
-                    ><Marked text={textOf(span)} {query} /></svelte:element
-                  >
+                  {#if has('code') || has('label')}<code
+                      ><Marked text={textOf(span)} {query} /></code
+                    >{:else if has('strong')}<b><Marked text={textOf(span)} {query} /></b
+                    >{:else}<Marked text={textOf(span)} {query} />{/if}
                 {/each}
               </li>
             {/each}

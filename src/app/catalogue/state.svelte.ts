@@ -29,11 +29,8 @@ export const learner: Learner = {
   },
 };
 
-/** Returns the attributes of a link to a lesson. A served cluster is shared, so there it opens a new tab. */
-export const linkTo = (id: string): { href: string; target?: string; rel?: string } => ({
-  href: addressOfLesson(id),
-  ...(isServed() && { target: '_blank', rel: 'noopener' }),
-});
+/** Returns the target of a link to a lesson. A served cluster is shared, so there it opens a new tab. */
+export const linkTarget = (): string | undefined => (isServed() ? '_blank' : undefined);
 
 /** Opens a lesson from a button. A finished one starts again with a new cluster, and stays finished. */
 export async function play(id: string): Promise<void> {

@@ -46,9 +46,12 @@
   {#each all as block, index (index)}
     {#if 'text' in block}<p><Text spans={block.text} {names} /></p>
     {:else if 'list' in block}
-      <svelte:element this={block.isOrdered ? 'ol' : 'ul'} class="list">
-        {#each block.list as spans, number (number)}<li><Text {spans} {names} /></li>{/each}
-      </svelte:element>
+      {#snippet items()}{#each block.list as spans, number (number)}<li>
+            <Text {spans} {names} />
+          </li>{/each}{/snippet}
+      {#if block.isOrdered}<ol class="list">{@render items()}</ol>{:else}<ul class="list">
+          {@render items()}
+        </ul>{/if}
     {:else if 'listing' in block}<pre>{block.listing}</pre>
     {:else}<pre><Text spans={[lineOf(block)]} {names} /></pre>{/if}
   {/each}

@@ -27,9 +27,12 @@
 {#each blocks as block, index (index)}
   {#if 'text' in block}<p><Said spans={block.text} /></p>
   {:else if 'list' in block}
-    <svelte:element this={block.isOrdered ? 'ol' : 'ul'} class="list">
-      {#each block.list as spans, number (number)}<li><Said {spans} /></li>{/each}
-    </svelte:element>
+    {#snippet items()}{#each block.list as spans, number (number)}<li>
+          <Said {spans} />
+        </li>{/each}{/snippet}
+    {#if block.isOrdered}<ol class="list">{@render items()}</ol>{:else}<ul class="list">
+        {@render items()}
+      </ul>{/if}
   {:else if 'listing' in block}<Listing listing={block.listing} language={block.language} />
   {:else if 'command' in block}<Command command={block.command} {look} {onact} />
   {:else if 'visit' in block}<Visit address={block.visit} {look} {onact} />
