@@ -9,14 +9,16 @@ import type { Trust } from '../client/wire.ts';
 import { expiryProblem, handshakeProblem, signerProblem } from '../../api/x509/verify.ts';
 import type { Server } from './request-context.ts';
 
-/** By a file's entry, which is another after each write. */
-const decoded = new WeakMap<object, Certificate | undefined>();
+/** Each server's decoded certificates, by text: a file that came with the disk has no lasting entry. */
+const decoded = new WeakMap<object, Map<string, Certificate | undefined>>();
 
 function certificateAt({ process }: Server, path: string | undefined): Certificate | undefined {
   const entry = path === undefined ? undefined : process.files.stat(path);
   if (entry?.type !== 'file') return undefined;
-  if (!decoded.has(entry)) decoded.set(entry, decodeCertificate(entry.text));
-  return decoded.get(entry);
+  let known = decoded.get(process);
+  if (known === undefined) decoded.set(process, (known = new Map()));
+  if (!known.has(entry.text)) known.set(entry.text, decodeCertificate(entry.text));
+  return known.get(entry.text);
 }
 
 /** What a client gets instead of an answer when it does not believe this server. */
