@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { complaints, openPage, readyPods, run } from './page.ts';
+import { advanceUntil, complaints, openHeld, openPage, readyPods, run } from './page.ts';
 
 const types: Readonly<Record<string, string>> = {
   '.html': 'text/html',
@@ -49,9 +49,9 @@ test.describe('in a folder of any web server', () => {
     const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}${folder}` });
     const page = await context.newPage();
     const heard = complaints(page);
-    await openPage(page);
+    await openHeld(page);
     await run(page, 'kubectl run web --image=nginx');
-    await expect(readyPods(page, 'web')).toBeAttached();
+    await advanceUntil(page, readyPods(page, 'web'));
     expect(heard).toEqual([]);
     await context.close();
   });

@@ -1,10 +1,9 @@
 import { expect, test } from '@playwright/test';
 import {
   advanceUntil,
-  holdClock,
   complaints,
   consoleText,
-  openPage,
+  openHeld,
   readyPods,
   run,
   setSpeed,
@@ -12,8 +11,7 @@ import {
 
 test('one sees one’s website: a reload finds another Pod', async ({ page }) => {
   const heard = complaints(page);
-  await openPage(page);
-  await holdClock(page);
+  await openHeld(page);
   await run(page, 'kubectl create deployment web --image=nginxdemos/hello --replicas=2');
   await run(page, 'kubectl create service nodeport web --tcp=80 --node-port=30080');
   await advanceUntil(page, readyPods(page, 'web-').nth(1));

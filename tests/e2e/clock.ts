@@ -20,8 +20,6 @@ declare const kubarium: {
   isHeld?: boolean;
 };
 
-/** The speed at which allowed time is played. */
-const PACE = 100;
 /** Real ms between two checks of a condition. */
 const intervals = [20];
 
@@ -42,12 +40,12 @@ async function synchronize(page: Page): Promise<void> {
 
 /** Stops simulated time. Unlike Pause, it also stays stopped when the learner does something. */
 export async function holdClock(page: Page): Promise<void> {
-  await page.waitForFunction(() => 'kubarium' in globalThis);
-  await page.evaluate(async (pace) => {
-    await kubarium.world.opened;
-    await kubarium.world.director.setPace(pace, 0);
+  await synchronize(page);
+  await page.evaluate(async () => {
+    const { director, playback } = kubarium.world;
+    await director.setPace(playback.pace, 0);
     kubarium.isHeld = true;
-  }, PACE);
+  });
   await synchronize(page);
 }
 
@@ -65,22 +63,19 @@ const isClockHeld = (page: Page): Promise<boolean> => page.evaluate(() => kubari
 /** Plays so many simulated ms, or up to a breakpoint, and holds the clock there. */
 export async function advance(page: Page, ms: number): Promise<void> {
   if (!(await isClockHeld(page))) await holdClock(page);
-  await page.evaluate(
-    async ([pace, allowed]) => {
-      const { world } = kubarium;
-      const { resets, playback, director } = world;
-      const { now = 0 } = await director.figures();
-      await director.setPace(pace, allowed);
-      await director.play();
-      const isStopped = (): boolean => world.playback !== playback && !!world.playback.stoppedBy;
-      while (world.now < now + allowed - 0.001 && world.resets === resets && !isStopped()) {
-        await new Promise((resolve) => setTimeout(resolve, 10));
-      }
-      // What the page draws from that state is there after the next frame.
-      if (!document.hidden) await new Promise(requestAnimationFrame);
-    },
-    [PACE, ms] as const,
-  );
+  await page.evaluate(async (allowed) => {
+    const { world } = kubarium;
+    const { resets, playback, director } = world;
+    const { now = 0 } = await director.figures();
+    await director.setPace(playback.pace, allowed);
+    await director.play();
+    const isStopped = (): boolean => world.playback !== playback && !!world.playback.stoppedBy;
+    while (world.now < now + allowed - 0.001 && world.resets === resets && !isStopped()) {
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+    // What the page draws from that state is there after the next frame.
+    if (!document.hidden) await new Promise(requestAnimationFrame);
+  }, ms);
 }
 
 interface AdvanceOptions {

@@ -6,7 +6,14 @@ import { expect, test } from '@playwright/test';
 import { toFragment } from '../../src/app/session/share.ts';
 import type { SessionFile } from '../../src/world/session-file.ts';
 import type { BrowserStore } from '../../tools/sessions/browser-store.ts';
-import { consoleField, consoleText, onStage, readyPods, setSpeed } from './page.ts';
+import {
+  advanceToCount,
+  consoleField,
+  consoleText,
+  holdClock,
+  onStage,
+  readyPods,
+} from './page.ts';
 
 const all = 'tests/sessions';
 const releases = readdirSync(all).filter((name) => existsSync(join(all, name, 'links.txt')));
@@ -15,14 +22,15 @@ const releases = readdirSync(all).filter((name) => existsSync(join(all, name, 'l
 async function expectStory(page: Page, story: string): Promise<void> {
   const pods = new Map<string, number>();
   for (const line of readFileSync(`${story}.state.txt`, 'utf8').split('\n')) {
-    const [kind, , object = ''] = line.split(' ');
+    const [kind, namespace, object = ''] = line.split(' ');
+    // The cluster view counts the provisioner among the system's Pods, and folds it away.
+    if (namespace === 'local-path-storage') continue;
     if (kind === 'Deployment') await expect(onStage(page, `Deployment ${object}`)).toBeAttached();
     if (kind !== 'Pod') continue;
     const stem = object.replace(/-\w{5}$/, '-');
     pods.set(stem, (pods.get(stem) ?? 0) + 1);
   }
-  await setSpeed(page, '10');
-  for (const [stem, count] of pods) await expect(readyPods(page, stem)).toHaveCount(count);
+  for (const [stem, count] of pods) await advanceToCount(page, readyPods(page, stem), count);
 }
 
 for (const release of releases) {
@@ -51,14 +59,40 @@ for (const release of releases) {
     await expect(onStage(page, 'Deployment two')).toBeAttached();
     const { pace } = JSON.parse(store.local['kubarium.moment'] ?? '') as { pace: number | string };
     await expect(page.getByLabel('Speed')).toHaveValue(String(pace));
-    await setSpeed(page, '10');
-    await expect(readyPods(page, 'two-')).toHaveCount(3);
+    await advanceToCount(page, readyPods(page, 'two-'), 3);
     await expect.poll(() => consoleText(page)).toContain('deployment.apps/two scaled');
     await consoleField(page).press('ArrowUp');
     const typed = JSON.parse(store.local['kubarium.history'] ?? '') as readonly string[];
     await expect.poll(() => consoleText(page)).toMatch(new RegExp(`\\$ ${typed.at(-1)}\\s*$`));
   });
 }
+
+test('lessons of cd656bc stay finished, and one left midway opens at its step', async ({
+  page,
+}) => {
+  const read = (file: string) => JSON.parse(readFileSync(join(all, 'cd656bc', file), 'utf8'));
+  const local = read('local-storage.json') as BrowserStore['local'];
+  const midway = { savedAt: 1, session: read('your-first-pod.midway.json') };
+  const stores = {
+    drafts: { keys: [], values: [] },
+    sessions: { keys: ['lesson/your-first-pod'], values: [midway] },
+  };
+  await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
+  await page.goto('./before');
+  await page.evaluate(putBack, { version: 1, stores, local });
+  await page.goto('./#lesson=your-first-pod');
+  await holdClock(page);
+  await expect(page.locator('.reader .head li').nth(1)).toHaveAttribute('aria-current', 'step');
+  await expect(readyPods(page, 'web')).toHaveCount(1);
+
+  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
+  const entry = (status: string, id: string) =>
+    page.locator(`li.entry.${status}:has(a.title[href$="=${id}"])`).first();
+  for (const id of ['your-first-pod', 'a-pod-drifts-away', 'pull-the-plug']) {
+    await expect(entry('finished', id)).toBeVisible();
+  }
+  await expect(entry('started', 'not-ready')).toContainText(/1 of \d/);
+});
 
 test('what an earlier version did otherwise is said, and the session can be had as it was', async ({
   page,

@@ -5,11 +5,12 @@ import {
   consoleText,
   kept,
   onStage,
+  openHeld,
   openPage,
   readyPods,
   run,
-  startCommand,
   setSpeed,
+  startCommand,
 } from './page.ts';
 
 const create = async (page: Page, name: string): Promise<void> => {
@@ -19,10 +20,10 @@ const create = async (page: Page, name: string): Promise<void> => {
 };
 
 test('two tabs go on from the same session, and none writes over the other', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await create(page, 'first');
   const other = await page.context().newPage();
-  await openPage(other);
+  await openHeld(other);
   await expect(onStage(other, /^Deployment first/)).toBeAttached();
   await create(other, 'second');
   await page.bringToFront();
@@ -49,7 +50,7 @@ test('a store that the browser has closed in the background is opened again', as
     };
     Object.assign(globalThis, { closeAll: () => opened.splice(0).forEach((db) => db.close()) });
   });
-  await openPage(page);
+  await openHeld(page);
   await create(page, 'before');
   await page.evaluate(() => (globalThis as unknown as { closeAll: () => void }).closeAll());
   await create(page, 'after');
@@ -72,7 +73,7 @@ test('a store that never answers does not keep the page from opening', async ({ 
 });
 
 test('a store that answers late still has the session', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await create(page, 'mine');
   await page.addInitScript(() => {
     const { addEventListener } = EventTarget.prototype;
@@ -87,7 +88,7 @@ test('a store that answers late still has the session', async ({ page }) => {
 });
 
 test('a damaged save: a fresh world, and the old one can still be had', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await create(page, 'mine');
   await page.evaluate(async () => {
     const db = await new Promise<IDBDatabase>((resolve) => {
@@ -116,7 +117,7 @@ test('a damaged save: a fresh world, and the old one can still be had', async ({
 });
 
 test('left in the past, it opens in the past, and the future is still there', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await create(page, 'early');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();

@@ -2,10 +2,20 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
-import { atRest, consoleField, consoleText, onStage, openPage, run } from './page.ts';
+import {
+  advanceUntil,
+  atRest,
+  consoleField,
+  consoleText,
+  onStage,
+  openHeld,
+  openPage,
+  readyPods,
+  run,
+} from './page.ts';
 
 test('walks the stage, opens what it finds, and comes back', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await consoleField(page).focus();
   await page.keyboard.press('F6');
   await expect(page.locator(':focus')).toHaveAttribute('role', 'treeitem');
@@ -25,7 +35,7 @@ test('walks the stage, opens what it finds, and comes back', async ({ page }) =>
 });
 
 test('a screen reader finds what is on the stage', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   const client = await page.context().newCDPSession(page);
   const told = async (): Promise<string> => {
     const { nodes } = await client.send('Accessibility.getFullAXTree');
@@ -35,7 +45,7 @@ test('a screen reader finds what is on the stage', async ({ page }) => {
 });
 
 test('a menu by keyboard: opens, walks, closes, gives the focus back', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   const row = onStage(page, /^worker-2,/);
   await row.focus();
   await page.keyboard.press('Shift+F10');
@@ -47,7 +57,7 @@ test('a menu by keyboard: opens, walks, closes, gives the focus back', async ({ 
 });
 
 test('nothing holds the focus captive, and everything that has it shows it', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await page.locator('h1').click();
   const seen = new Set<string>();
   for (let step = 0; step < 40; step += 1) {
@@ -90,10 +100,10 @@ test('single keys are shortcuts on the stage alone, and can be switched off', as
 test('a menu begins with what does no harm, and nothing of it is under the pointer', async ({
   page,
 }) => {
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'kubectl run web --image=nginx:1.27');
   const pod = page.locator('g.pod', { hasText: 'web' }).first();
-  await expect(pod).toBeVisible();
+  await advanceUntil(page, readyPods(page, 'web'));
   await pod.click({ button: 'right', clickCount: 2, position: { x: 20, y: 12 } });
   await expect(page.getByRole('menuitem').first()).toBeFocused();
   await page.keyboard.press('Enter');

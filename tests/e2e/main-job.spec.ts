@@ -1,14 +1,19 @@
 /** The main job, as a newcomer does it: apply, watch, break, watch it heal, take it back, return. */
 import { expect, test } from '@playwright/test';
 import {
+  advance,
+  advanceToCount,
+  advanceUntil,
   complaints,
   consoleText,
+  holdClock,
   kept,
   onStage,
+  openHeld,
   openPage,
   readyPods,
   run,
-  setSpeed,
+  untilFinished,
 } from './page.ts';
 
 test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
@@ -21,32 +26,32 @@ test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
   await expect(page.getByRole('list', { name: 'What is happening' })).toContainText(
     /You created the Deployment nginx-deployment.*deployment-controller created the ReplicaSet/s,
   );
-  await setSpeed(page, '10');
-  await expect(readyPods(page, 'nginx-deployment')).toHaveCount(3);
+  await holdClock(page);
+  await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
 
   // A Pod is deleted from the stage: the command is typed, and another Pod takes its place.
   const victim = page.locator('g.pod[data-look=ready]:not([data-size=quiet])').first();
   const key = (await victim.getAttribute('data-key')) as string;
   await victim.click({ button: 'right', position: { x: 20, y: 12 } });
-  await page.getByRole('menuitem', { name: 'Delete Pod' }).click();
+  await untilFinished(page, () => page.getByRole('menuitem', { name: 'Delete Pod' }).click());
   await expect.poll(() => consoleText(page)).toMatch(/kubectl delete pod nginx-deployment-\S+/);
   await expect(page.locator(`[data-tree="${key}"]`)).toHaveCount(0);
-  await expect(readyPods(page, 'nginx-deployment')).toHaveCount(3);
+  await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
 
   // A container is killed: the same Pod, one restart more.
   const second = page.locator('g.pod[data-look=ready]:not([data-size=quiet])').first();
   await second.click({ position: { x: 20, y: 12 } });
   await page.getByRole('button', { name: 'Kill container nginx' }).click();
-  await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('↻ 1');
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await advanceUntil(page, inspector.filter({ hasText: '↻ 1' }));
   await page.keyboard.press('Escape');
 
   // A machine loses its power.
   await onStage(page, /^worker-1,/).focus();
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Power off' }).click();
-  await expect(onStage(page, /^worker-1,.*powered off/)).toBeAttached();
-  await setSpeed(page, '100');
-  await expect(onStage(page, /^worker-1,.*NotReady/)).toBeAttached();
+  await advanceUntil(page, onStage(page, /^worker-1,.*powered off/));
+  await advanceUntil(page, onStage(page, /^worker-1,.*NotReady/));
 
   // Back to a moment at which all was well.
   const line = page.getByRole('slider', { name: 'Position on the timeline' });
@@ -66,10 +71,9 @@ test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
 });
 
 test('acting in the past forks, and the old branch stays reachable', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'kubectl create deployment one --image=nginx:1.27');
   await expect(onStage(page, /^Deployment one/)).toBeAttached();
-  await setSpeed(page, '10');
   await page.getByRole('slider', { name: 'Position on the timeline' }).focus();
   await page.keyboard.press('Home');
   await expect(onStage(page, /^Deployment one/)).toHaveCount(0);
@@ -94,16 +98,17 @@ test('acting in the past forks, and the old branch stays reachable', async ({ pa
 });
 
 test('a moment can be looked at without going there', async ({ page }) => {
-  await openPage(page);
-  await setSpeed(page, '10');
+  await openHeld(page);
   // There is a moment before it to look at.
-  await expect(page.getByLabel('Simulated time')).not.toContainText('2:00');
+  await advance(page, 5_000);
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
-  await expect(readyPods(page, 'web')).toHaveCount(1);
+  await advanceToCount(page, readyPods(page, 'web'), 1);
+  await advance(page, 20_000);
   const line = page.getByRole('slider', { name: 'Position on the timeline' });
   const { width } = (await line.boundingBox()) as { width: number };
-  // The line grows: sooner or later a moment at which the Pod was ready comes to stand there.
+  // The line is longer than the history: advance until a moment with the ready Pod is under the pointer.
   await expect(async () => {
+    await advance(page, 10_000);
     await line.hover({ position: { x: width - 41, y: 24 } });
     await line.hover({ position: { x: width - 40, y: 24 } });
     await expect(page.locator('.peek')).toContainText('web 1/1', { timeout: 3_000 });
@@ -111,5 +116,5 @@ test('a moment can be looked at without going there', async ({ page }) => {
   await line.hover({ position: { x: 12, y: 24 } });
   await expect(page.locator('.peek .tank')).toHaveCount(3);
   await expect(page.locator('.peek')).not.toContainText('web');
-  await expect(readyPods(page, 'web')).toHaveCount(1);
+  await advanceToCount(page, readyPods(page, 'web'), 1);
 });

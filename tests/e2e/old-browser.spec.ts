@@ -3,7 +3,7 @@
  * page and in its workers, before any script of ours runs.
  */
 import { expect, type Page, test } from '@playwright/test';
-import { complaints, onStage, openPage, run } from './page.ts';
+import { complaints, onStage, openHeld, run } from './page.ts';
 
 /** Runs in the page and in workers: it may use nothing from around it. */
 function forget(): void {
@@ -52,7 +52,7 @@ async function age(page: Page): Promise<void> {
 test('Chrome 109 runs the cluster, its menus and the editor', async ({ page }) => {
   const heard = complaints(page);
   await age(page);
-  await openPage(page);
+  await openHeld(page);
   await run(page, 'kubectl create deployment old --image=nginx:1.27');
   await expect(onStage(page, /^Deployment old/)).toBeAttached();
 

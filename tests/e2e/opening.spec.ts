@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { consoleText, onStage, readyPods, startCommand, setSpeed } from './page.ts';
+import { advanceToCount, consoleText, onStage, readyPods, setSpeed, startCommand } from './page.ts';
 
 /** Holds back files of the page until they are let go. */
 async function hold(page: Page, files: RegExp): Promise<() => void> {
@@ -41,8 +41,7 @@ test('a first command needs the first file only; what needs more waits for the r
   await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
   await startCommand(page, 'echo typed meanwhile');
   letGo();
-  await setSpeed(page, '10');
-  await expect(readyPods(page, 'nginx-deployment')).toHaveCount(3);
+  await advanceToCount(page, readyPods(page, 'nginx-deployment'), 3);
   // What screen readers are told follows the screen by up to a second.
   await expect.poll(() => consoleText(page)).toMatch(/\ntyped meanwhile\s/);
   const text = await consoleText(page);

@@ -1,7 +1,7 @@
 /** How a test uses the page: by what a learner sees and reads. */
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { countPrompts, releaseClock, waitForPrompts } from './clock.ts';
+import { advanceUntil, countPrompts, holdClock, releaseClock, waitForPrompts } from './clock.ts';
 
 export { advance, advanceUntil, holdClock, releaseClock } from './clock.ts';
 
@@ -27,6 +27,17 @@ export async function openPage(page: Page, query = ''): Promise<void> {
   await expect.poll(() => consoleText(page)).toContain('$');
   // On a busy computer the world comes long after its picture.
   await expect(page.locator('[data-open=true]')).toBeAttached();
+}
+
+/** Opens the page with simulated time stopped: only `run`, `advance` and `advanceUntil` move it. */
+export async function openHeld(page: Page, query = ''): Promise<void> {
+  await openPage(page, query);
+  await holdClock(page);
+}
+
+/** Advances simulated time until a locator matches exactly so many elements. */
+export async function advanceToCount(page: Page, locator: Locator, count: number): Promise<void> {
+  await advanceUntil(page, async () => (await locator.count()) === count);
 }
 
 /** Waits until all that fades or glides has arrived, and is drawn. What pulses for ever goes on. */

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { consoleField, consoleText, kept, onStage, openPage, run } from './page.ts';
+import { consoleField, consoleText, kept, onStage, openHeld, openPage, run } from './page.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -44,7 +44,7 @@ test.describe('a link that cannot be opened leaves the own session as it is', ()
     ['of another version', '#s=9AAAA', 'another version'],
   ] as const) {
     test(name, async ({ page }) => {
-      await openPage(page);
+      await openHeld(page);
       await run(page, 'kubectl create deployment mine --image=nginx:1.27');
       await expect(onStage(page, /^Deployment mine/)).toBeAttached();
       await kept(page, 'deployment mine');
@@ -57,7 +57,7 @@ test.describe('a link that cannot be opened leaves the own session as it is', ()
 });
 
 test('language and theme change without touching anything else', async ({ page }) => {
-  await openPage(page);
+  await openHeld(page);
   await consoleField(page).focus();
   await page.keyboard.type('kubectl get no');
   await page.getByRole('button', { name: '切换到简体中文' }).click();

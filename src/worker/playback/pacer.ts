@@ -27,6 +27,8 @@ const fastest = 12;
 /** While it is known for how long there is nothing to see. */
 const fastestWait = 25;
 const atRest = 1;
+/** The speed at which an allowance is played, whatever the pace. */
+const allowanceFactor = 100;
 /** Per real ms in silence. */
 const growth = 1.012;
 /** Real ms without news that end a storm. */
@@ -60,6 +62,7 @@ export class Pacer {
 
   /** Simulated ms per real ms now. */
   get factor(): number {
+    if (this.allowance < Infinity) return allowanceFactor;
     return this.pace === 'explain' ? this.explained : this.pace;
   }
 
@@ -82,7 +85,7 @@ export class Pacer {
   }
 
   get isExplaining(): boolean {
-    return this.pace === 'explain';
+    return this.pace === 'explain' && this.allowance === Infinity;
   }
 
   /** Whether the last sentence still needs its time. `real` is the real clock in ms. */
