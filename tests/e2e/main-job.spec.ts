@@ -20,7 +20,7 @@ test('apply, delete, kill, power off, rewind, reload', async ({ page }) => {
   const heard = complaints(page);
   await openPage(page);
   await page.getByRole('button', { name: 'Just look around' }).click();
-  await expect(page.locator('.try')).toContainText('Give it something to run');
+  await expect(page.locator('.try')).toContainText('Your cluster runs nothing yet');
   await page.getByRole('button', { name: 'kubectl apply -f nginx-deployment.yaml' }).click();
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/nginx-deployment created');
   await expect(page.getByRole('list', { name: 'What is happening' })).toContainText(
