@@ -70,7 +70,7 @@
     }
     if (action.editor === 'close') return dock.closeEditor();
     if (action.editor !== undefined) {
-      tab = 'console';
+      if (action.editor.staysHidden !== true) tab = 'console';
       return dock.openEditor(action.editor, true);
     }
     const { command, isDraft = false } = action;

@@ -43,7 +43,8 @@
 
   /** In a lesson the editor is always large. */
   export function openEditor(asked: EditorRequest, isLarge = world.lessonId !== undefined): void {
-    request = asked;
+    request = asked.path === undefined ? { ...request, ...asked } : asked;
+    if (asked.staysHidden === true) return;
     hasEditor = true;
     isEditorLarge = canEnlarge && (isLarge || isEditorLarge);
     if (!isEditorLarge) pane = 'editor';
@@ -77,6 +78,11 @@
     show('browser');
     void world.act({ type: 'visit', url });
   }
+
+  $effect(() => {
+    void world.lessonId;
+    untrack(() => isEditorLarge && closeEditor());
+  });
 
   $effect(() => {
     if (canEnlarge || !isEditorLarge) return;
@@ -212,7 +218,7 @@
       >
         {#await import('./editor/Editor.svelte') then { default: Editor }}
           <Editor
-            {request}
+            bind:request
             {isVisible}
             isLarge={isEditorLarge}
             onapply={() => isEditorLarge && (pane = 'console')}

@@ -36,7 +36,7 @@ test('nothing keeps anybody out of the page, a lesson, the lists, the editor', a
   await look('page');
   const reader = page.getByRole('region', { name: 'Lesson' });
   await reader.getByRole('button', { name: 'Begin' }).click();
-  await expect(reader.getByRole('button', { name: 'A web server that works' })).toBeVisible();
+  await expect(reader.getByRole('button', { name: 'Hint' })).toBeVisible();
   await look('lesson');
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Surprise me' })).toBeVisible();

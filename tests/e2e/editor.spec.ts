@@ -148,8 +148,9 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await expect(page.locator('.editor')).not.toContainText('Revert');
   await page.getByRole('button', { name: 'Restart this step' }).click();
   await expect(page.getByRole('button', { name: 'Revert' })).toBeVisible();
-  await expect.poll(() => storeText(page)).not.toContain('"type":"line"');
-  await kept(page, 'mine: 1');
+  // The restart is stored as a branch; the first list in the store is that of the drafts.
+  await kept(page, '"branches"');
+  await expect.poll(() => storeText(page)).toMatch(/^\[\["[^"]*mine: 1"\]/);
   await page.reload();
   await editorShows(page, 'web.yaml');
   await expect(lines).toContainText('mine');

@@ -127,7 +127,7 @@ test('a step refuses what it denies; a lesson names the one that it builds on', 
   page,
 }) => {
   await page.goto('./?lang=en#lesson=one-too-many');
-  await expect(page.getByText('Recommended first').getByRole('button')).toBeVisible();
+  await expect(page.getByText('Recommended first').getByRole('link')).toBeVisible();
   await atStep(page, 0);
   await guess(page);
   await untilFinished(page, () => press(page, '.task .command'));

@@ -64,9 +64,9 @@ test('a lesson that is begun beside a served world has a world of its own', asyn
     page.getByRole('link', { name: 'Begin' }).click(),
   ]);
   const heard = complaints(own);
-  await own.locator('.option').first().click();
+  await expect(own.locator('.reader .pager')).toBeVisible();
   await setSpeed(own, '10');
-  await own.locator('.command').first().click();
+  await run(own, 'kubectl run web --image=nginx');
   await expect(onStage(own, /^Pod web.*Running/)).toBeAttached();
   const pods = await fetch(`${printed.get('API')}/api/v1/namespaces/default/pods`);
   expect(await pods.json()).toMatchObject({ items: [] });

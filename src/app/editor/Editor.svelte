@@ -15,7 +15,7 @@
   import Status from './Status.svelte';
 
   let {
-    request,
+    request = $bindable(),
     isVisible,
     isLarge,
     onapply,
@@ -52,6 +52,7 @@
   let wantsFocus = $state(false);
   /** Counts the files that were asked for by name. */
   let opened = 0;
+  let requested: string | undefined;
 
   const isReady = $derived(isLoaded && (sheet !== undefined || hasFailed));
   const key = $derived(files.key);
@@ -101,7 +102,7 @@
     if (!isReady) return;
     const before = opened;
     void untrack(() => files.list()).then(() => {
-      const isKept = before !== opened || untrack(() => isLarge && request?.path === files.path);
+      const isKept = before !== opened || (isLarge && requested === files.path);
       if (!isKept && !files.names.includes(files.path)) files.path = files.defaultPath;
     });
   });
@@ -109,7 +110,9 @@
   $effect(() => {
     if (!isReady || request === undefined) return;
     const { path, text: draft, takesFocus } = request;
-    untrack(() => (path === undefined ? undefined : open(path, draft)));
+    request = undefined;
+    requested = path ?? requested;
+    if (path !== undefined) untrack(() => open(path, draft));
     if (takesFocus) focus();
   });
 

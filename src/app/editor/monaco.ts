@@ -87,6 +87,8 @@ const LOOKS = {
   // An empty file has no indentation to detect, and YAML allows no tabs.
   detectIndentation: false,
   lineNumbersMinChars: 3,
+  // Dimmed, the last line's number has too little contrast.
+  renderFinalNewline: 'on',
   stickyScroll: { enabled: false },
   fixedOverflowWidgets: true,
   padding: { top: 8, bottom: 8 },

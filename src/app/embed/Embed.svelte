@@ -102,6 +102,10 @@
   :global(.page .head:has(.bar)) {
     display: none;
   }
+  /* This link lies over the corner of the large editor. */
+  :global(.page.covered .editor.large .row) {
+    padding-right: 40px;
+  }
   a {
     position: fixed;
     top: 6px;

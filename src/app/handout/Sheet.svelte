@@ -77,6 +77,14 @@
             </ul>
           {/if}
           {@render blocks(said.task.slice(actionAt(said.task)), done?.names ?? {})}
+          {#each Object.entries(said.questions ?? {}) as [key, { question, options }] (key)}
+            <p><b><Text spans={question} names={done?.names ?? {}} /></b></p>
+            <ul>
+              {#each Object.entries(options) as [option, spans], index (option)}
+                <li><i></i>{LETTERS[index]}&ensp;<Text {spans} names={done?.names ?? {}} /></li>
+              {/each}
+            </ul>
+          {/each}
           {#if !isDemo}
             <ul class="goals">
               {#each Object.entries(said.goals) as [goal, spans] (goal)}
@@ -105,6 +113,17 @@
             {#each done?.actions ?? [] as action, index (index)}
               {@const line = lineOf(action)}
               {#if line !== ''}<pre><Text spans={[line]} names={done?.names ?? {}} /></pre>{/if}
+              {#if 'quiz' in action}
+                {@const options = said.questions?.[action.quiz]?.options ?? {}}
+                {#each action.choice as option, number (number)}
+                  <p>
+                    <b>{LETTERS[Object.keys(options).indexOf(option)]}</b>&ensp;<Text
+                      spans={options[option] ?? []}
+                      names={done?.names ?? {}}
+                    />
+                  </p>
+                {/each}
+              {/if}
             {/each}
             {#each optionsOf(said) as [option, spans], index (option)}
               {#if option === done?.outcome}
@@ -115,7 +134,7 @@
           </li>
         {/each}
       </ol>
-      {@render blocks(lesson.end, {})}
+      {@render blocks([...lesson.end, ...(lesson.recap?.blocks ?? [])], {})}
     </section>
   {/if}
 </article>

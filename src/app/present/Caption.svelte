@@ -17,8 +17,16 @@
 
   const step = $derived(lesson.step);
   const cue = $derived(world.lesson?.cue);
-  const outcome = $derived(world.lesson?.prediction?.outcome);
-  const options = $derived(Object.entries(step?.predict?.options ?? {}));
+  /** Of a question-only step: the question that was answered last, or the first. */
+  const asked = $derived(
+    world.lesson?.questions?.findLast(({ answer }) => answer) ?? world.lesson?.questions?.[0],
+  );
+  const question = $derived(step?.predict ?? step?.questions?.[asked?.id ?? '']);
+  const prediction = $derived(world.lesson?.prediction);
+  const right = $derived(
+    asked?.isRight ? asked.answer : prediction?.outcome && [prediction.outcome],
+  );
+  const options = $derived(Object.entries(question?.options ?? {}));
 
   const LETTERS = 'ABCDEFGH';
 </script>
@@ -33,7 +41,8 @@
 
 <section class="caption" aria-live="polite">
   {#if lesson.isAtEnd}
-    {@render text(lesson.words?.end ?? [], true)}
+    {@const { end = [], recap } = lesson.words ?? {}}
+    {@render text(end.length > 0 ? end : (recap?.blocks ?? []), true)}
   {:else if step === undefined}
     <p class="main">{lesson.words?.title ?? '…'}</p>
     <p>{lesson.words?.about ?? told.now.preparing}</p>
@@ -42,16 +51,16 @@
       {@render text(step.done, true)}
     {:else if cue}
       {#key cue.id}<div class="main"><Cue {cue} words={step.cues} {onact} /></div>{/key}
-    {:else if step.predict}
+    {:else if question}
       {@render text(step.task, false)}
-      <p class="main"><Said spans={step.predict.question} /></p>
+      <p class="main"><Said spans={question.question} /></p>
     {:else}
       {@render text(step.task, true)}
     {/if}
     {#if options.length > 0}
-      <ol class:known={outcome !== undefined}>
+      <ol class:known={right}>
         {#each options as [id, spans], index (id)}
-          <li class:true={id === outcome}>
+          <li class:true={right?.includes(id)}>
             <b>{LETTERS[index]}</b><span><Said {spans} /></span>
           </li>
         {/each}

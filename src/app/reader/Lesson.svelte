@@ -4,6 +4,7 @@
   import type { Action } from '../actions.ts';
   import Icon from '../Icon.svelte';
   import { isNarrow } from '../room.ts';
+  import { settings } from '../settings.svelte.ts';
   import { world } from '../world.svelte.ts';
   import { broken } from './broken-words.ts';
   import End from './End.svelte';
@@ -41,10 +42,14 @@
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
   const file = $derived(step === undefined || lesson.isAtEnd ? undefined : lesson.file);
   $effect(() => {
-    if (file === undefined || isNarrow()) return undefined;
+    if (file === undefined) return undefined;
     void stepId;
-    untrack(() => onact({ id: 'lesson', text: file, editor: { path: file } }));
-    return () => onact({ id: 'lesson', text: '', editor: 'close' });
+    untrack(() =>
+      onact({ id: 'lesson', text: file, editor: { path: file, staysHidden: isNarrow() } }),
+    );
+    return () => {
+      if (!settings.isReaderFolded) onact({ id: 'lesson', text: '', editor: 'close' });
+    };
   });
 </script>
 

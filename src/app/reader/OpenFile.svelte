@@ -2,6 +2,7 @@
   /** A button that opens the step's manifest in the editor. */
   import './action.css';
   import type { Action } from '../actions.ts';
+  import { world } from '../world.svelte.ts';
   import { said } from './words/index.ts';
 
   let { path, onact }: { path: string; onact: (action: Action) => void } = $props();
@@ -12,5 +13,5 @@
   onclick={() => onact({ id: 'lesson', text: path, editor: { path, takesFocus: true } })}
 >
   <code>{path}</code>
-  <span class="do">{said.now.editFile}</span>
+  <span class="do">{world.lesson?.isShown ? said.now.visit : said.now.editFile}</span>
 </button>

@@ -76,7 +76,8 @@
     anchor = itemsOf(flow).find((item) => item.contains(target as Node)) ?? anchor;
     divide();
     const behavior = settings.isMotionReduced ? 'instant' : 'smooth';
-    if (!hasLessonColumn()) anchor?.scrollIntoView({ block: 'nearest', behavior });
+    const block = anchor?.matches('[data-section], h4') ? 'start' : 'nearest';
+    if (!hasLessonColumn()) anchor?.scrollIntoView({ block, behavior });
   }
 
   onMount(() => {

@@ -223,7 +223,7 @@
       background: var(--rim);
     }
     .fold {
-      top: 16px;
+      top: 22px;
     }
   }
   .reader {

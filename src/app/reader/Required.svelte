@@ -1,7 +1,6 @@
 <script lang="ts">
   /** For whoever comes in by a link: the lesson that this one builds on. Nothing is locked. */
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
   import { isFinished } from './finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { said } from './words/index.ts';
@@ -11,20 +10,17 @@
 
 {#if missed}
   <p>
-    {said.now.buildsOn}<button onclick={() => void world.openLesson(missed.id)}
-      >{missed.title[words.language]}</button
-    >
+    {said.now.buildsOn}<a href="#lesson={missed.id}">{missed.title[words.language]}</a>
   </p>
 {/if}
 
 <style>
   p {
     color: var(--quiet);
-    font-size: 14px;
+    font-size: 0.93em;
   }
-  button {
-    min-height: 24px;
+  a {
     color: var(--accent);
-    text-decoration: underline;
+    text-underline-offset: 0.22em;
   }
 </style>

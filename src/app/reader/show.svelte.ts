@@ -57,7 +57,7 @@ class Show {
     if (pace !== 'explain') world.setPace('explain');
     await world.move({ do: 'show' });
     await until(() => world.lesson?.isShown === true);
-    for (const action of ways[shown % ways.length] ?? answersOf(step)) {
+    for (const action of ways[shown % ways.length] ?? []) {
       this.actions = [...this.actions, action];
       await pass(READ_MS);
       // The step may have begun inside `ssh` or a command that never ends.
@@ -92,15 +92,9 @@ class Show {
   }
 }
 
-/** Returns the right answers to a question-only step. */
-const answersOf = (id: string): readonly LearnerAction[] =>
-  (lesson.module?.lesson.steps.find((step) => step.id === id)?.questions ?? []).map(
-    ({ id: quiz, answer: choice }) => ({ quiz, choice }),
-  );
-
 /** The ways to solve a step: two solutions may have one of them in common. */
 function waysOf(solutions: Solutions, step: string): readonly (readonly LearnerAction[])[] {
-  const ways = solutions.map((solution) => solution[step] ?? []).filter(({ length }) => length > 0);
+  const ways = solutions.map((solution) => solution[step] ?? []);
   return [...new Map(ways.map((way) => [JSON.stringify(way), way])).values()];
 }
 
