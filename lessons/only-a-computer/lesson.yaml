@@ -79,9 +79,11 @@ steps:
         - 'ssh worker-1 "rm -f /etc/apt/keyrings/k8s.gpg; curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
         - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /" | ssh worker-1 tee /etc/apt/sources.list.d/kubernetes.list'
     goals:
-      - {id: software, cel: '"containerd" in worker.daemons && ["kubelet", "kubeadm"].all(p, p in worker.packages)'}
+      - {id: runtime, cel: '"containerd" in worker.daemons'}
+      - {id: software, cel: '["kubelet", "kubeadm"].all(p, p in worker.packages)'}
       - {id: boots-without-swap, cel: '!worker.atBoot.hasSwap'}
-      - {id: boots-with-network-settings, cel: 'worker.atBoot.isForwarding && "br_netfilter" in worker.atBoot.modules'}
+      - {id: boots-forwarding, cel: 'worker.atBoot.isForwarding'}
+      - {id: boots-with-the-module, cel: '"br_netfilter" in worker.atBoot.modules'}
     hints:
       - {id: packages-first}
       - {id: compare-the-files}
@@ -156,10 +158,10 @@ rejects:
   only-the-running-kernel:
     your-turn:
       run: ['ssh worker-1 "swapoff -a; sysctl -w net.ipv4.ip_forward=1; modprobe br_netfilter"']
-      fails: [software, boots-without-swap, boots-with-network-settings]
+      fails: [runtime, software, boots-without-swap, boots-forwarding, boots-with-the-module]
       hint: until-the-reboot
   without-quotes:
     your-turn:
       run: ['ssh worker-1 echo br_netfilter > /etc/modules-load.d/k8s.conf']
-      fails: [software, boots-without-swap, boots-with-network-settings]
+      fails: [runtime, software, boots-without-swap, boots-forwarding, boots-with-the-module]
       hint: written-on-the-laptop
