@@ -71,6 +71,8 @@ steps:
     hints:
       - {id: where-it-came-from}
       - {id: move-the-file}
+      - id: whole-path
+        when: 'typed.exists(t, t.contains("mv kube-scheduler")) && "/etc/kubernetes/manifests/kube-scheduler.yaml" in box.files'
       - {id: only-a-reflection, when: 'typed.exists(t, t.matches("delete po.*kube-scheduler"))'}
       - {id: they-run-on, when: 'box.units["kubelet"] == "inactive"'}
     wait: 30s
@@ -88,7 +90,13 @@ steps:
       - {id: read-the-log}
       - {id: through-the-api, when: '"status" in po'}
       - id: no-pod-network
-        when: 'machines["control-plane"].files["/etc/kubernetes/manifests/status.yaml"].contains("containers") && !machines["control-plane"].files["/etc/kubernetes/manifests/status.yaml"].contains("hostNetwork")'
+        when: 'fromYaml(box.files["/etc/kubernetes/manifests/status.yaml"]).exists(d, has(d.spec.containers) && (!has(d.spec.hostNetwork) || d.spec.hostNetwork == false))'
+      - id: not-a-pod
+        when: '!fromYaml(box.files["/etc/kubernetes/manifests/status.yaml"]).exists(d, has(d.apiVersion) && has(d.kind) && d.kind == "Pod" && has(d.metadata) && has(d.spec) && has(d.spec.containers))'
+      - id: wrong-directory
+        when: >-
+          mirror == null && !("/etc/kubernetes/manifests/status.yaml" in box.files)
+          && ("/root/status.yaml" in box.files || "/etc/kubernetes/status.yaml" in box.files || "/etc/kubernetes/manifest" in box.files)
     wait: 30s
 solutions:
   phase-by-phase:
@@ -142,7 +150,7 @@ rejects:
       hint: only-a-reflection
   stopped-the-kubelet:
     no-scheduler:
-      run: ['ssh control-plane systemctl stop kubelet']
+      run: ['ssh control-plane mv kube-scheduler.yaml /root', {wait: 3s}, 'ssh control-plane systemctl stop kubelet']
       fails: [it-stays-away, the-rest-runs]
       hint: they-run-on
   applied-it:
@@ -150,8 +158,15 @@ rejects:
       run: [{write: status.yaml, from: solutions/status.yaml}, 'kubectl apply -f status.yaml']
       fails: [is-static, serves]
       hint: through-the-api
-  without-host-network:
+  three-mistakes-with-the-file:
     your-turn:
-      run: ['kubectl run status --image=nginx --dry-run=client -o yaml | ssh control-plane tee /etc/kubernetes/manifests/status.yaml']
+      run:
+        - {write: status.yaml, text: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: status\n spec:\n"}
+        - 'scp status.yaml control-plane:/root/'
+        - {wait: 3s}
+        - 'scp status.yaml control-plane:/etc/kubernetes/manifests/'
+        - {wait: 3s}
+        - {write: status.yaml, text: '{apiVersion: v1, kind: Pod, metadata: {name: status}, spec: {containers: [{name: web, image: nginx, hostNetwork: true}]}}'}
+        - 'scp status.yaml control-plane:/etc/kubernetes/manifests/'
       fails: [is-static, serves]
       hint: no-pod-network
