@@ -55,6 +55,8 @@ steps:
     hints:
       - {id: the-same-again}
       - {id: let-it-be-written}
+      - id: on-the-laptop
+        when: 'typed.exists(t, t.startsWith("kubeadm join")) && machines["worker-2"].kubeadm.command == ""'
       - {id: a-second-cluster, when: 'machines["worker-2"].kubeadm.command == "init"'}
     wait: 40s
   - id: tear-it-up
@@ -134,7 +136,7 @@ rejects:
       hint: eyes-shut
   init-everywhere:
     and-a-third:
-      run: ['ssh worker-2 kubeadm init  # ^C after 5s']
+      run: ['kubeadm join 192.168.56.10:6443', {wait: 3s}, 'ssh worker-2 kubeadm init  # ^C after 5s']
       fails: [three-are-ready]
       hint: a-second-cluster
   with-the-deleted-token:
