@@ -35,7 +35,7 @@ steps:
       - {id: its-settings}
       - {id: plain-settings}
       - id: it-has-not-read-it
-        when: 'box.hasCri && box.kubeadm.problem.contains("unknown service") && !typed.exists(t, t.matches("start|reboot"))'
+        when: 'box.hasCri && box.kubeadm.problem.contains("unknown service") && typed[size(typed) - 1].contains("kubeadm init")'
     wait: 10s
   - id: only-a-warning
     predict:
@@ -77,6 +77,7 @@ steps:
     goals:
       - {id: kubelet-is-back, cel: '"kubelet" in box.daemons', holdFor: 5s}
       - {id: api-server-is-back, cel: '"kube-apiserver" in box.daemons', holdFor: 5s}
+      - {id: limit-is-set, cel: 'no["control-plane"].status.capacity["pods"] == "200"'}
       - {id: data-is-kept, never: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
     hints:
       - {id: kubelet-first}
@@ -111,7 +112,7 @@ solutions:
     ask-the-kubelet:
       - 'ssh control-plane "swapoff -a; kubeadm init --pod-network-cidr=10.244.0.0/16 --skip-phases=preflight"'
     your-turn:
-      - 'ssh control-plane "rm /etc/default/kubelet; kubeadm init phase control-plane apiserver; systemctl restart kubelet"'
+      - 'ssh control-plane "rm /etc/default/kubelet; echo maxPods: 200 >> /var/lib/kubelet/config.yaml; kubeadm init phase control-plane apiserver; systemctl restart kubelet"'
 rejects:
   ignored-it:
     it-says-so:
@@ -143,10 +144,10 @@ rejects:
   restarted-the-kubelet:
     your-turn:
       run: ['ssh control-plane systemctl restart kubelet']
-      fails: [kubelet-is-back, api-server-is-back]
+      fails: [kubelet-is-back, api-server-is-back, limit-is-set]
       hint: restart-is-no-fix
   reset-the-cluster:
     your-turn:
       run: ['ssh control-plane kubeadm reset -f']
-      fails: [kubelet-is-back, api-server-is-back, data-is-kept]
+      fails: [kubelet-is-back, api-server-is-back, limit-is-set, data-is-kept]
       hint: reset-deletes-data
