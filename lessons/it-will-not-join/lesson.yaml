@@ -78,7 +78,9 @@ steps:
     goals:
       - id: rejoined
         cel: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
-      - {id: checks-are-met, cel: 'machines["worker-1"].isForwarding'}
+      - {id: checks-are-met, cel: 'machines["worker-1"].atBoot.isForwarding'}
+      - {id: runtime-is-enabled, cel: '"/etc/systemd/system/multi-user.target.wants/containerd.service" in machines["worker-1"].files'}
+      - {id: module-at-boot, cel: '"br_netfilter" in machines["worker-1"].atBoot.modules'}
       - id: runs-a-pod
         cel: 'pods.exists(p, p.metadata.name.startsWith("web-") && p.spec.nodeName == "worker-1" && !p.spec.hostNetwork && p.status.containerStatuses.exists(c, c.ready))'
     hints:
@@ -86,9 +88,9 @@ steps:
       - {id: move-a-pod}
       - {id: check-flannel}
       - id: kubelet-is-down
-        when: '"kubelet-start" in machines["worker-1"].kubeadm.done && !("containerd" in machines["worker-1"].daemons)'
+        when: 'machines["worker-1"].units["kubelet"] == "activating" && "kubelet-start" in machines["worker-1"].kubeadm.done && !("containerd" in machines["worker-1"].daemons)'
       - id: ready-is-not-enough
-        when: '!("br_netfilter" in machines["worker-1"].modules) && pods.exists(p, p.spec.nodeName == "worker-1")'
+        when: 'machines["worker-1"].isOn && !("br_netfilter" in machines["worker-1"].modules) && pods.exists(p, p.spec.nodeName == "worker-1")'
     wait: 40s
 solutions:
   at-the-root:
@@ -100,9 +102,10 @@ solutions:
     follow-the-trail:
       - 'ssh worker-2 "modprobe br_netfilter; echo br_netfilter > /etc/modules-load.d/k8s.conf" && kubectl delete pod -n kube-flannel {flannel}'
     your-turn:
-      - 'ssh worker-1 "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf; sysctl --system"'
+      - 'ssh worker-1 "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf"'
       - 'ssh worker-1 systemctl enable --now containerd'
-      - 'ssh worker-1 "modprobe br_netfilter; echo br_netfilter > /etc/modules-load.d/k8s.conf"'
+      - 'ssh worker-1 "echo br_netfilter > /etc/modules-load.d/k8s.conf; reboot"'
+      - {wait: 20s}
       - 'ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)'
       - {wait: 20s}
       - 'kubectl scale deployment web --replicas=4'
@@ -113,9 +116,11 @@ solutions:
     follow-the-trail: ['ssh worker-2 "echo br_netfilter > /etc/modules-load.d/k8s.conf; reboot"']
     your-turn:
       - >-
-        ssh worker-1 "sysctl -w net.ipv4.ip_forward=1; systemctl start containerd; modprobe br_netfilter"
+        ssh worker-1 "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/99-node.conf; sysctl --system; systemctl enable --now containerd"
+        && ssh worker-1 "echo br_netfilter > /etc/modules-load.d/node.conf; modprobe br_netfilter"
         && ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)
         && kubectl wait --for=condition=Ready node/worker-1 --timeout=1m && kubectl rollout restart deployment web
+        && kubectl rollout status deployment web && ssh worker-1 reboot
 rejects:
   skipped-the-check:
     since-friday:
@@ -131,7 +136,7 @@ rejects:
       run:
         - 'ssh worker-1 sysctl -w net.ipv4.ip_forward=1'
         - 'ssh -t worker-1 $(ssh control-plane kubeadm token create --print-join-command)  # ^C after 15s'
-      fails: [rejoined, runs-a-pod]
+      fails: [rejoined, checks-are-met, runtime-is-enabled, module-at-boot, runs-a-pod]
       hint: kubelet-is-down
   trusted-ready:
     your-turn:
@@ -140,7 +145,7 @@ rejects:
         - 'ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)'
         - {wait: 20s}
         - 'kubectl scale deployment web --replicas=4'
-      fails: [runs-a-pod]
+      fails: [checks-are-met, runtime-is-enabled, module-at-boot, runs-a-pod]
       hint: ready-is-not-enough
 waive:
   G4 try-it-out/one-more: A third replica shows the stuck Pod just as well.
