@@ -84,6 +84,8 @@ steps:
       - {id: quorum-is-back, cel: 'machines.exists(m, machines[m].raft.role == "leader") && running >= 2'}
       - id: all-members-run
         cel: 'machines.filter(m, machines[m].raft.role in ["leader", "follower"]).size() == 3'
+      - id: starts-at-boot
+        cel: '[1, 2, 3].all(n, "/etc/systemd/system/multi-user.target.wants/kubelet.service" in machines["control-plane-" + string(n)].files)'
       - {id: web-is-scaled, assert: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {readyReplicas: 3}}}
     hints:
       - {id: which-members}
@@ -112,7 +114,7 @@ solutions:
     a-majority: [{do: power-on, machine: '{dead}'}]
     your-turn:
       - >-
-        ssh control-plane-3 cp /root/etcd.yaml /etc/kubernetes/manifests/ && ssh control-plane-2 systemctl start kubelet
+        ssh control-plane-3 cp /root/etcd.yaml /etc/kubernetes/manifests/ && ssh control-plane-2 "systemctl enable kubelet; systemctl start kubelet"
         && sleep 20 && kubectl patch deployment web -p '{"spec": {"replicas": 3}}'
 rejects:
   a-follower:
@@ -133,10 +135,10 @@ rejects:
   rebooted-it:
     your-turn:
       run: ['ssh control-plane-2 reboot']
-      fails: [quorum-is-back, all-members-run, web-is-scaled]
+      fails: [quorum-is-back, all-members-run, starts-at-boot, web-is-scaled]
       hint: reboot-is-no-fix
   only-the-quorum:
     your-turn:
       run: ['ssh control-plane-2 systemctl start kubelet', {wait: 20s}, 'kubectl scale deployment web --replicas=3']
-      fails: [all-members-run]
+      fails: [all-members-run, starts-at-boot]
       hint: no-spare-member
