@@ -129,6 +129,8 @@ steps:
         cel: 'no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2")'
       - id: web-serves
         cel: 'deploy["web"].status.readyReplicas >= 4'
+      - id: never-stranded
+        never: 'pods.exists(p, p.metadata.name.startsWith("web-") && p.status.conditions.exists(c, c.reason == "Unschedulable"))'
     hints:
       - {id: look-first}
       - {id: in-this-order}
@@ -232,7 +234,7 @@ rejects:
         - {write: report.yaml, from: solutions/report.yaml}
         - 'kubectl apply -f report.yaml'
         - 'kubectl drain worker-2 --ignore-daemonsets --force'
-      fails: [report-is-managed, web-serves]
+      fails: [report-is-managed, web-serves, never-stranded]
       hint: nowhere-to-go
   old-pod-blocks:
     your-turn:

@@ -3,7 +3,7 @@ kind: Service
 metadata:
   name: web
 spec:
-  # Lets the laptop in, too.
+  # Also reachable from the laptop.
   type: NodePort
   selector:
     app: web
@@ -25,7 +25,7 @@ spec:
         app: web
     spec:
       tolerations:
-        # Nobody gives these Pods up, however long their machine is silent.
+        # No time limit: these Pods stay on an unreachable node.
         - key: node.kubernetes.io/unreachable
           operator: Exists
           effect: NoExecute

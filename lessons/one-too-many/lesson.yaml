@@ -155,12 +155,14 @@ steps:
       - id: every-pod-labelled
         cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && pods.filter(p, "team" in p.metadata.labels && p.metadata.labels["team"] == "news").size() >= 4'
       - id: in-the-manifest
-        cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && d.spec.template.spec.containers[0].image == "nginx:1.28")'
+        cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && d.spec.template.spec.containers[0].image == "nginx:1.28" && (!("blog" in deploy) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
     hints:
       - {id: generate-it}
       - {id: which-labels}
       - id: label-on-the-deployment
         when: '"team" in deploy["blog"].metadata.labels && !("team" in deploy["blog"].spec.template.metadata.labels)'
+      - id: selector-changed
+        when: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.spec.selector.matchLabels != deploy["blog"].spec.selector.matchLabels)'
       - id: labelled-by-hand
         when: 'pods.exists(p, "team" in p.metadata.labels) && !("team" in deploy["blog"].spec.template.metadata.labels)'
       - id: no-manifest
@@ -266,6 +268,16 @@ rejects:
         - 'kubectl apply -f blog.yaml'
       fails: [every-pod-labelled, in-the-manifest]
       hint: label-on-the-deployment
+  selector-changed:
+    your-turn:
+      run:
+        - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml > blog.yaml'
+        - 'kubectl apply -f blog.yaml'
+        - {write: blog.yaml, from: solutions/blog.yaml}
+        - "sed -i 's/^      app: blog/&\\n      team: news/' blog.yaml"
+        - 'kubectl apply -f blog.yaml'
+      fails: [every-pod-labelled, in-the-manifest]
+      hint: selector-changed
   labelled-by-hand:
     your-turn:
       run:

@@ -121,6 +121,8 @@ steps:
       - {id: copy-the-default}
       - {id: where-it-goes}
       - {id: run-the-test}
+      - id: misplaced
+        when: 'files["shop.yaml"].contains("tolerations") && !fromYaml(files["shop.yaml"]).exists(d, has(d.spec.template.spec.tolerations))'
       - id: no-time-limit
         when: 'deploy["shop"].spec.template.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && !has(t.tolerationSeconds))'
       - id: another-key
@@ -195,6 +197,14 @@ rejects:
       run: ['kubectl uncordon {dead}']
       fails: [both-work]
       hint: door-is-open
+  misplaced:
+    your-turn:
+      run:
+        - {write: shop.yaml, from: solutions/shop.yaml}
+        - "sed -i 's/^      tolerations:/    tolerations:/' shop.yaml"
+        - 'kubectl apply -f shop.yaml'
+      fails: [in-the-manifest, evicted-sooner, replaced]
+      hint: misplaced
   no-time-limit:
     your-turn:
       run:

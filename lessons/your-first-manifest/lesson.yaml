@@ -59,6 +59,8 @@ steps:
     hints:
       - {id: line-up}
       - {id: compare-the-key}
+      - id: still-invalid
+        when: 'size(fromYaml(files["shop.yaml"])) == 0 && size(typed.filter(t, t.contains("apply"))) > 1'
       - id: second-error
         when: 'fromYaml(files["shop.yaml"]).exists(d, has(d.spec.replica))'
       - id: too-far-left
@@ -164,6 +166,11 @@ rejects:
       run: ["sed -i 's/replicas: 3/replicas: 4/' web.yaml"]
       fails: [scaled, applied, settled]
       hint: file-changed
+  still-invalid:
+    fix-the-errors:
+      run: ['kubectl apply -f shop.yaml', "sed -i 's/ image:/   image:/' shop.yaml; kubectl apply -f shop.yaml"]
+      fails: [explained, shop-runs]
+      hint: still-invalid
   fixed-only-one:
     fix-the-errors:
       run: ["sed -i 's/ image:/  image:/' shop.yaml; kubectl apply -f shop.yaml"]
