@@ -113,7 +113,7 @@ steps:
       - {id: others-stay, cel: 'pods.filter(p, p.metadata.name in ["blog-1", "wiki-1"] && !has(p.metadata.deletionTimestamp)).size() == 2'}
     hints:
       - {id: list-first}
-      - {id: no-space, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("=[a-z]+,? +(app|env)=")'}
+      - {id: no-space, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("=[a-z]+(,? +|[，、；] *)(app|env)=")'}
       - {id: deleted-too-many, when: '!("blog-1" in po) || !("wiki-1" in po)'}
     wait: 20s
   - id: your-turn
@@ -138,6 +138,8 @@ steps:
       - {id: like-the-first-step}
       - id: selects-the-blog
         when: '"env" in svc["shop"].spec.selector && !("app" in svc["shop"].spec.selector)'
+      - id: needs-overwrite
+        when: 'typed.exists(t, t.matches(" label .* (app|env)=") && !t.contains("--overwrite")) && size(faulty.metadata.ownerReferences) > 0 && faulty.metadata.uid == start.faulty.metadata.uid'
       - id: added-a-label
         when: 'size(faulty.metadata.labels) > size(start.faulty.metadata.labels) && size(faulty.metadata.ownerReferences) > 0'
       - {id: deleted-the-faulty, when: '!(start.faulty.metadata.name in po)'}
@@ -230,6 +232,11 @@ rejects:
       run: ["sed -i 's/app: shop/env: prod/' shop-service.yaml; kubectl apply -f shop-service.yaml"]
       fails: [selects-the-shop, faulty-is-isolated]
       hint: selects-the-blog
+  needs-overwrite:
+    your-turn:
+      run: ['kubectl label pod {faulty} env=debug']
+      fails: [selects-the-shop, faulty-is-isolated]
+      hint: needs-overwrite
   added-a-label:
     your-turn:
       run: ['kubectl label pod {faulty} status=faulty']

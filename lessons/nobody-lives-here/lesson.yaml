@@ -94,6 +94,7 @@ steps:
   - id: your-turn
     edition: 2
     setup:
+      files: [service.yaml]
       run:
         - 'kubectl delete services --field-selector metadata.name!=kubernetes'
         - 'kubectl delete deployments,pods --all'

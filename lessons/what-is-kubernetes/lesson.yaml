@@ -52,8 +52,10 @@ steps:
         when: '!po["cache"].spec.containers[0].image.matches("(^|/)redis(:|$)")'
       - id: wrong-name
         when: '!("cache" in po) && typed.exists(t, t.matches("kubectl +run +[^ -]") && !t.matches("run +cache( |$)"))'
+      - id: capital-letters
+        when: '!("cache" in po) && typed.exists(t, t.matches(" --image(=| +)[a-z]*[A-Z]"))'
       - id: no-image
-        when: '!("cache" in po) && typed.exists(t, t.matches("kubectl +run +cache") && !t.matches(" --image(=| +)[a-z]"))'
+        when: '!("cache" in po) && typed.exists(t, t.matches("kubectl +run +cache") && !t.matches(" --image(=| +)[A-Za-z]"))'
     wait: 20s
 solutions:
   as-written:
@@ -75,5 +77,7 @@ rejects:
     your-turn: {run: ['kubectl run cache --image=nginx'], fails: [cache-runs], hint: wrong-image}
   kept-the-name:
     your-turn: {run: ['kubectl run web --image=redis'], fails: [cache-runs], hint: wrong-name}
+  capital-letters:
+    your-turn: {run: ['kubectl run cache --image=Redis'], fails: [cache-runs], hint: capital-letters}
   no-dashes:
     your-turn: {run: ['kubectl run cache image=redis'], fails: [cache-runs], hint: no-image}
