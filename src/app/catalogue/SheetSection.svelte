@@ -224,6 +224,7 @@
       border-radius: 4pt;
     }
     .commands li {
+      grid-template-columns: minmax(0, 1fr);
       padding: 2pt 5pt;
     }
     .links a {
