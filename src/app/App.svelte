@@ -7,7 +7,6 @@
   import Bar from './Bar.svelte';
   import { shell } from './console/console.svelte.ts';
   import Dock, { heightOf, type Pane } from './Dock.svelte';
-  import { readManifest, readSession } from './files.ts';
   import Keys from './Keys.svelte';
   import Notice from './Notice.svelte';
   import { place } from './reader/place.svelte.ts';
@@ -126,7 +125,7 @@
     shell.view?.focus();
   }
 
-  function drop(event: DragEvent): void {
+  async function drop(event: DragEvent): Promise<void> {
     event.preventDefault();
     isDropping = false;
     const file = event.dataTransfer?.files[0];
@@ -135,8 +134,8 @@
       tab = 'console';
       dock.openEditor({ path: file.name, text });
     };
-    if (/\.ya?ml$/.test(file.name)) void readManifest(file, openText);
-    else void readSession(file, openText);
+    const { readManifest, readSession } = await import('./files.ts');
+    await (/\.ya?ml$/.test(file.name) ? readManifest : readSession)(file, openText);
   }
 </script>
 
@@ -148,7 +147,7 @@
     isDropping = event.dataTransfer?.types.includes('Files') === true;
   }}
   ondragleave={() => (isDropping = false)}
-  ondrop={drop}
+  ondrop={(event) => void drop(event)}
 />
 
 <div

@@ -2,7 +2,6 @@
   /** The bar: the name, the world, the session, and how the page looks and speaks. */
   import Icon from './Icon.svelte';
   import Popover from './Popover.svelte';
-  import { openFile } from './files.ts';
   import { settings } from './settings.svelte.ts';
   import type { Words } from './words/en.ts';
   import { words } from './words/index.svelte.ts';
@@ -22,6 +21,18 @@
   ];
 
   const EARLIER = 6;
+
+  /** Lets the user choose a session file, and opens it. */
+  function openFile(): void {
+    const input = document.createElement('input');
+    input.type = 'file';
+    input.accept = '.json,application/json';
+    input.addEventListener('change', () => {
+      const file = input.files?.[0];
+      if (file) void import('./files.ts').then(({ readSession }) => readSession(file));
+    });
+    input.click();
+  }
 
   async function share(): Promise<void> {
     await (await import('./session/share-link.ts')).share();

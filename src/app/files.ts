@@ -8,18 +8,6 @@ import { world } from './world.svelte.ts';
 /** A session file is a few kilobytes; the editor and the world take somewhat more. */
 const FILE_MAX = 32 * 1024 * 1024;
 
-/** Lets somebody choose a session's file, and opens it. */
-export function openFile(): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.accept = '.json,application/json';
-  input.addEventListener('change', () => {
-    const file = input.files?.[0];
-    if (file !== undefined) void readSession(file);
-  });
-  input.click();
-}
-
 /** @param asManifest gets what is no session, but an object of Kubernetes. */
 export async function readSession(file: File, asManifest?: (text: string) => void): Promise<void> {
   const text = await textOf(file);

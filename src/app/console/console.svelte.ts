@@ -1,7 +1,6 @@
 /** The console's wits: the line, its history, completion, pasting; shared by both its looks. */
 import { world } from '../world.svelte.ts';
 import { words } from '../words/index.svelte.ts';
-import { completed, inColumns } from './completion.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';
 
@@ -165,7 +164,10 @@ class Console {
 
   async complete(): Promise<void> {
     const { line } = this.editor;
-    const found = await world.director?.complete(world.terminal, line.text, line.cursor);
+    const [found, { completed, inColumns }] = await Promise.all([
+      world.director?.complete(world.terminal, line.text, line.cursor),
+      import('./completion.ts'),
+    ]);
     if (found === undefined || this.editor.line.text !== line.text) return;
     const { line: next, choices } = completed(line, found);
     this.editor.set(next.text, next.cursor);

@@ -174,7 +174,7 @@
 
   async function save(): Promise<void> {
     await files.save();
-    message = words.now.saved;
+    message = said.now.saved;
   }
 
   async function apply(): Promise<void> {
@@ -199,7 +199,7 @@
     answer = diff.error ? { text: diff.error, isError: true } : undefined;
     if (answer !== undefined) return;
     const changed = diff.objects.filter((each) => each.before !== each.after);
-    if (changed.length === 0) return void (message = words.now.diffNothing);
+    if (changed.length === 0) return void (message = said.now.diffNothing);
     comparison = changed;
     showComparison(0);
   }
@@ -236,10 +236,10 @@
     <div class="row">
       <code class="path">{files.edited.path}</code>
       <button class="button" onclick={() => void files.closeEdited(false)}
-        >{words.now.closeUnsaved}</button
+        >{said.now.closeUnsaved}</button
       >
       <button class="button strong" onclick={() => void files.closeEdited(true)}
-        >{words.now.saveAndClose}</button
+        >{said.now.saveAndClose}</button
       >
     </div>
   {:else}
@@ -247,8 +247,8 @@
       {#if isNaming}
         <input
           value="my.yaml"
-          aria-label={words.now.newFileName}
-          title={words.now.newFileName}
+          aria-label={said.now.newFileName}
+          title={said.now.newFileName}
           spellcheck="false"
           autocapitalize="off"
           {@attach (field) => {
@@ -271,8 +271,8 @@
         </select>
         <button
           class="button"
-          aria-label={words.now.newFile}
-          title={words.now.newFile}
+          aria-label={said.now.newFile}
+          title={said.now.newFile}
           disabled={files.isReadOnly}
           onclick={() => (isNaming = true)}><Icon name="plus" /></button
         >
@@ -281,7 +281,7 @@
       {#if comparison}
         {#if comparison.length > 1}
           <select
-            aria-label={words.now.diff}
+            aria-label={said.now.diff}
             value={String(compared)}
             onchange={(event) => showComparison(Number(event.currentTarget.value))}
           >
@@ -290,18 +290,18 @@
               >{/each}
           </select>
         {/if}
-        <button class="button" onclick={leaveComparison}>{words.now.backToEditing}</button>
+        <button class="button" onclick={leaveComparison}>{said.now.backToEditing}</button>
       {:else}
-        <button class="button" title={words.now.diffHint} onclick={() => void compare()}
-          >{words.now.diff}</button
+        <button class="button" title={said.now.diffHint} onclick={() => void compare()}
+          >{said.now.diff}</button
         >
         <button class="button" disabled={files.isReadOnly} onclick={() => void save()}
-          >{words.now.save}</button
+          >{said.now.save}</button
         >
       {/if}
       <button
         class="button strong apply"
-        title={words.now.applyHint}
+        title={said.now.applyHint}
         disabled={files.isReadOnly || text === undefined}
         aria-busy={isApplying}
         onclick={() => void apply()}><Icon name="play" />{words.now.apply}</button
@@ -323,7 +323,7 @@
         spellcheck="false"
         oninput={(event) => typed(key, event.currentTarget.value)}></textarea>
     {:else if sheet === undefined}<p class="opening" role="status">
-        {words.now.openingEditor}
+        {said.now.openingEditor}
       </p>{/if}
     <div
       class="sheet"
@@ -343,7 +343,7 @@
     slip={comparison ? undefined : slip}
     ongo={(found) => sheet?.goTo(found)}
   />
-  <p class="unseen">{words.now.tabMoves}</p>
+  <p class="unseen">{said.now.tabMoves}</p>
 </div>
 
 <style>

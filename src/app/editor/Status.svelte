@@ -1,7 +1,6 @@
 <script lang="ts">
   /** Below the editor: kubectl's answer, the first schema error, and whether the file is saved. */
   import { said } from '../reader/words/index.ts';
-  import { words } from '../words/index.svelte.ts';
   import type { ApplyAnswer } from './apply.ts';
   import type { EditorFiles } from './files.svelte.ts';
   import type { Slip } from './monaco.ts';
@@ -21,10 +20,10 @@
   } = $props();
 
   const state = $derived.by(() => {
-    if (files.edited !== undefined) return words.now.editWaits;
+    if (files.edited !== undefined) return said.now.editWaits;
     if (files.isReadOnly) return said.now.shownFile;
     if (files.isOutdated) return said.now.fileChanged;
-    return message || (files.isUnsaved ? words.now.unsaved : '');
+    return message || (files.isUnsaved ? said.now.unsaved : '');
   });
 </script>
 
@@ -38,7 +37,7 @@
   {#if slip && files.text?.trim()}
     {@const found = slip}
     <button class="slip" title={found.message} onclick={() => ongo(found)}
-      ><b>{words.now.line(found.line)}</b> {found.message}</button
+      ><b>{said.now.line(found.line)}</b> {found.message}</button
     >
   {/if}
   <div class="state" class:outdated={files.isOutdated}>

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The sheet itself: what there is to do and to guess, how it looks in the end; overleaf, how it is done. */
   import type { Block, LearnerAction, LessonWords, StepWords } from '../../worker/protocol.ts';
-  import { actionAt } from '../reader/action-at.ts';
   import { words } from '../words/index.svelte.ts';
   import type { PlayedStep } from './rehearsal.svelte.ts';
   import Text from './Text.svelte';
@@ -67,7 +66,7 @@
     <ol class="steps">
       {#each steps as { id, said, done } (id)}
         <li>
-          {@render blocks(said.task.slice(0, actionAt(said.task)), done?.names ?? {})}
+          {@render blocks(said.task, done?.names ?? {})}
           {#if said.predict}
             <p><b><Text spans={said.predict.question} names={done?.names ?? {}} /></b></p>
             <ul>
@@ -76,7 +75,6 @@
               {/each}
             </ul>
           {/if}
-          {@render blocks(said.task.slice(actionAt(said.task)), done?.names ?? {})}
           {#each Object.entries(said.questions ?? {}) as [key, { question, options }] (key)}
             <p><b><Text spans={question} names={done?.names ?? {}} /></b></p>
             <ul>
@@ -161,7 +159,7 @@
     font-size: 15pt;
   }
   .name {
-    flex: 1;
+    flex: 1 0 14em;
     border-bottom: 1px solid #777;
     color: #555;
     font-size: 9.5pt;

@@ -5,7 +5,7 @@
    */
   import type { Block } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
-  import { isButton } from '../reader/action-at.ts';
+  import { isButton } from '../reader/is-button.ts';
   import Blocks from '../reader/Blocks.svelte';
   import Cue from '../reader/Cue.svelte';
   import { lesson } from '../reader/lesson.svelte.ts';

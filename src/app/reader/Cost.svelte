@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Where one had to find the way oneself: how much one changed, and how little is enough. */
   import type { StepWords } from '../../worker/protocol.ts';
-  import { isButton } from './action-at.ts';
+  import { isButton } from './is-button.ts';
   import { lesson } from './lesson.svelte.ts';
   import { said } from './words/index.ts';
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The lesson panel while a lesson or a challenge is open: its title, and the current step or the end. */
+  import './lesson.css';
   import { untrack } from 'svelte';
   import type { Action } from '../actions.ts';
   import Icon from '../Icon.svelte';

@@ -95,10 +95,6 @@
     letter-spacing: -0.014em;
     line-height: 1.3;
   }
-  :global(.lesson.tall) .reader :global(.head h2) {
-    margin-right: -28px;
-    font-size: 18px;
-  }
   .reader :global(h3) {
     margin: 4px 0 -4px;
     color: var(--quiet);
@@ -128,24 +124,6 @@
     line-height: var(--reading);
     text-wrap: pretty;
   }
-  /* The goals stay in view below the task. */
-  .reader :global(.pinned) {
-    position: relative;
-    display: grid;
-    gap: 9px;
-    font-size: 14px;
-  }
-  .reader > :global(.pinned) {
-    flex: none;
-    max-height: 46%;
-    padding: 7px 20px 12px;
-    border-top: 1px solid var(--hairline);
-    background: var(--sunken);
-    overflow: auto;
-  }
-  .reader :global(.pinned > .guess) {
-    margin: 3px 0 -4px;
-  }
   .reader :global(.foot) {
     flex: none;
     display: flex;
@@ -172,14 +150,6 @@
   }
   .reader :global(.big:hover) {
     filter: brightness(1.1);
-  }
-  @media (max-height: 800px) {
-    :global(.lesson) .reader {
-      font-size: 14px;
-    }
-    :global(.lesson.tall) .reader :global(.head h2) {
-      font-size: 16px;
-    }
   }
   /* Few lines: the head is one, and nothing is large. */
   :global(.page:not(.tall)) .reader :global(.head) {
