@@ -216,6 +216,8 @@ export class InlineEngine implements Engine {
     for (let steps = 1; !recorder.isStopped(stopsAtInterest); steps++) {
       if (!this.step(until)) {
         shard.now = Math.max(shard.now, until);
+        // Machines without a cluster are silent for long, and a goal or a hint may be due meanwhile.
+        recorder.lesson?.reach(shard.now);
         return true;
       }
       if (steps % 16 === 0 && isOver()) return false;

@@ -202,6 +202,19 @@ describe('a lesson in the director', () => {
     expect(inputs.filter(({ input }) => input.type === 'script')).toHaveLength(2);
   });
 
+  it('meets a goal when its time has come, also on machines where nothing happens', async () => {
+    const goals = [{ id: 'held', cel: 'true', holdForMs: 2_000 }];
+    const world = { name: 'bare', seed: 1 };
+    const steps = [{ id: 'wait', goals, hints: [] }];
+    const bench = new Bench();
+    await bench.director.open({ lesson: { ...lesson, world, setup: { apply: [] }, steps } });
+    await bench.director.setPace(10);
+    await bench.pass(32);
+    expect(viewOf(bench).goals).toMatchObject([{ isMet: false }]);
+    await bench.playTo(bench.now + 2_500);
+    expect(viewOf(bench).goals).toMatchObject([{ isMet: true }]);
+  });
+
   it('counts what other threads play', async () => {
     const bench = await opened(undefined, 2);
     const { director } = bench;
