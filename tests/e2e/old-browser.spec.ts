@@ -78,7 +78,7 @@ test('Chrome 109 runs the cluster, its menus and the editor', async ({ page }) =
     page.evaluate(() => document.documentElement.style.getPropertyValue('--mixed-0'));
   await expect.poll(mixed).toMatch(/^rgba\(/);
   const dark = await mixed();
-  await page.getByRole('button', { name: /Chart/ }).click();
+  await page.getByRole('button', { name: 'Switch to the light theme' }).click();
   await expect.poll(mixed).not.toBe(dark);
   expect(heard).toEqual([]);
 });
