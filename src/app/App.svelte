@@ -16,7 +16,7 @@
   import { applySettings, settings } from './settings.svelte.ts';
   import type { Shortcut } from './shortcuts.ts';
   import Stage from './stage/Stage.svelte';
-  import Tabs, { type Tab } from './Tabs.svelte';
+  import type { Tab } from './Tabs.svelte';
   import Timeline from './timeline/Timeline.svelte';
   import { words } from './words/index.svelte.ts';
   import Way from './stage/Way.svelte';
@@ -201,7 +201,9 @@
       {/await}
     </div>
   {/if}
-  <Tabs bind:tab />
+  {#if isNarrow()}
+    {#await import('./Tabs.svelte') then { default: Tabs }}<Tabs bind:tab />{/await}
+  {/if}
 </div>
 
 {#if isPresenting}
@@ -365,7 +367,10 @@
   /* A phone, see room.ts: one thing at a time. The lesson is a sheet that can be pulled up. */
   @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
     .page {
-      grid-template: 'head' auto 'main' minmax(0, 1fr) 'column' auto 'tabs' auto / minmax(0, 1fr);
+      grid-template: 'head' auto 'main' minmax(0, 1fr) 'column' auto 'tabs' minmax(
+          49px,
+          auto
+        ) / minmax(0, 1fr);
     }
     .page[data-tab='inspector'] {
       grid-template: 'head' auto 'main' auto 'side' minmax(0, 1fr) 'tabs' auto / minmax(0, 1fr);

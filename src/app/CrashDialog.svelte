@@ -4,7 +4,7 @@
   import { shell } from './console/console.svelte.ts';
   import { download } from './download.ts';
   import { type RecoveryOption, recoveryOf } from './session/recovery.ts';
-  import { words } from './words/index.svelte.ts';
+  import { crashWords } from './words/crash.ts';
   import { world } from './world.svelte.ts';
 
   let dialog: HTMLDialogElement;
@@ -29,8 +29,8 @@
   {#if world.crash}
     {@const crash = world.crash}
     {@const way = recoveryOf(crash, world.recovered)}
-    <h2 id="crash-title">{words.now.crashTitle}</h2>
-    <p>{words.now.crashText}</p>
+    <h2 id="crash-title">{crashWords.now.crashTitle}</h2>
+    <p>{crashWords.now.crashText}</p>
     <pre>{crash.message}</pre>
     <div class="row">
       <button
@@ -39,10 +39,12 @@
           download(
             'kubarium-crash.json',
             JSON.stringify({ ...crash.session, crash: crash.message }),
-          )}>{words.now.crashDownload}</button
+          )}>{crashWords.now.crashDownload}</button
       >
       <button class="button strong" onclick={() => goOn(way)}>
-        {way.without === undefined ? words.now.crashGoOn : words.now.crashGoBack} · {clock(way.at)}
+        {way.without === undefined ? crashWords.now.crashGoOn : crashWords.now.crashGoBack} · {clock(
+          way.at,
+        )}
       </button>
     </div>
   {/if}

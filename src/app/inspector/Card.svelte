@@ -3,6 +3,7 @@
   import type { CardView, Inspection } from '../../worker/protocol.ts';
   import { columnFacts, otherTables } from './columns.ts';
   import { words } from '../words/index.svelte.ts';
+  import { inspectorWords } from '../words/inspector.ts';
   import { world } from '../world.svelte.ts';
 
   let { card, tables }: { card: CardView; tables: Inspection['tables'] } = $props();
@@ -43,7 +44,7 @@
     </dl>
     {#if card.kind === 'Secret'}
       <button class="button" onclick={() => (uncovered = isCovered ? card.uid : '')}
-        >{isCovered ? words.now.showValues : words.now.hideValues}</button
+        >{isCovered ? inspectorWords.now.showValues : inspectorWords.now.hideValues}</button
       >
     {/if}
   {:else}
@@ -64,7 +65,7 @@
   {/if}
 {/each}
 {#if users.length > 0}
-  <h3>{words.now.usedBy}</h3>
+  <h3>{inspectorWords.now.usedBy}</h3>
   <ul>
     {#each users as { uid, name } (uid)}
       <li>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A statechart as it stands: every state, every arrow, where it is, and what it waits for. */
   import type { ChartView } from '../../worker/protocol.ts';
-  import { words } from '../words/index.svelte.ts';
+  import { inspectorWords } from '../words/inspector.ts';
   import { world } from '../world.svelte.ts';
   import { STATE_HEIGHT, isIn, planChart, waysOn } from './chart-layout.ts';
 
@@ -18,7 +18,7 @@
   <figcaption>
     <b>{chart.id}</b>
     {chart.subject}
-    <span>{words.now.stateNow}: <b>{chart.value}</b></span>
+    <span>{inspectorWords.now.stateNow}: <b>{chart.value}</b></span>
   </figcaption>
   <svg {width} height={plan.height} aria-hidden="true">
     <defs>

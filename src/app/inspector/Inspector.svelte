@@ -10,6 +10,7 @@
   import { cardMeanings } from '../words/card-meanings.ts';
   import type { Words } from '../words/en.ts';
   import { words } from '../words/index.svelte.ts';
+  import { inspectorWords } from '../words/inspector.ts';
   import { world } from '../world.svelte.ts';
   import Card from './Card.svelte';
   import Chart from './Chart.svelte';
@@ -138,9 +139,9 @@
     </button>
   </div>
   {#if meaning !== ''}<p class="meaning">{meaning}</p>{/if}
-  {#if isGone}<p class="gone" role="status">{words.now.gone}</p>{/if}
+  {#if isGone}<p class="gone" role="status">{inspectorWords.now.gone}</p>{/if}
   {#if actions.length > 0 && !isGone}
-    <div class="actions" role="group" aria-label={words.now.actions}>
+    <div class="actions" role="group" aria-label={inspectorWords.now.actions}>
       {#each actions as action (action.id)}
         <button
           class="act"

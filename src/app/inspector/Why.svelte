@@ -5,6 +5,7 @@
   import { reasonText } from '../words/reason-text.ts';
   import { speaker } from '../words/speaker.ts';
   import { words } from '../words/index.svelte.ts';
+  import { inspectorWords } from '../words/inspector.ts';
   import { world } from '../world.svelte.ts';
   import { chainOf } from './chain.ts';
 
@@ -13,8 +14,8 @@
   const chain = $derived(chainOf(causes));
 
   const did = (verb: string): string => {
-    if (verb === 'create') return words.now.madeIt;
-    return verb === 'delete' ? words.now.deletedIt : words.now.changedIt;
+    if (verb === 'create') return inspectorWords.now.madeIt;
+    return verb === 'delete' ? inspectorWords.now.deletedIt : inspectorWords.now.changedIt;
   };
 </script>
 

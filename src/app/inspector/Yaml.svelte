@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The object as YAML, keys and values told apart; read only, to copy or to take to the editor. */
   import { words } from '../words/index.svelte.ts';
+  import { inspectorWords } from '../words/inspector.ts';
 
   let { yaml, onedit }: { yaml: string; onedit: () => void } = $props();
   let isCopied = $state(false);
@@ -35,7 +36,7 @@
   <button class="button" onclick={() => void copy()}
     >{isCopied ? words.now.copied : words.now.copy}</button
   >
-  <button class="button" onclick={onedit}>{words.now.openInEditor}</button>
+  <button class="button" onclick={onedit}>{inspectorWords.now.openInEditor}</button>
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <pre

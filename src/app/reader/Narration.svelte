@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * The narration below the cluster view: its newest sentence, or all of them on request. It takes no
-   * room until something has happened.
+   * The narration below the cluster view: its newest sentence, or all of them on request. In a lesson it
+   * takes no room until something has happened.
    */
   import Icon from '../Icon.svelte';
   import { isNarrow } from '../room.ts';
@@ -21,7 +21,7 @@
 </script>
 
 {#if isPresenting}<StoryLine />
-{:else if newest !== undefined || lesson.isInPast}
+{:else if newest !== undefined || lesson.isInPast || world.lessonId === undefined}
   {#if isNarrow()}<StoryLine />
   {:else}
     <div class="narration" class:open={isOpen}>

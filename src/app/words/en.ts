@@ -165,7 +165,6 @@ export const en = {
   // Editor
   file: 'File',
   apply: 'Apply',
-  editorFailed: 'The editor could not be loaded. You can use this plain text box instead.',
   // Inspector
   inspector: 'Inspector',
   summary: 'Summary',
@@ -175,19 +174,9 @@ export const en = {
   noWhy: 'No changes to this object are recorded.',
   /** Translates the title of a table in the inspector. */
   tables: (title: string) => title,
-  usedBy: 'Used by',
-  showValues: 'Show the values',
-  hideValues: 'Hide the values',
-  madeIt: 'created it',
-  changedIt: 'changed it',
-  deletedIt: 'deleted it',
-  gone: 'This object no longer exists.',
-  actions: 'Actions',
   by: 'by',
   copy: 'Copy',
   copied: 'Copied',
-  stateNow: 'now',
-  openInEditor: 'Open in the editor',
   // Actions
   deletePod: 'Delete Pod',
   killContainer: (name: string) => `Kill container ${name}`,
@@ -235,12 +224,6 @@ export const en = {
   availableWorlds: (names: readonly string[]) => ` Available versions: ${names.join(', ')}.`,
   sessionImported: 'Session opened. The previous one is in the Session menu.',
   dropHere: 'Drop a session file or a manifest',
-  crashTitle: 'The simulation stopped',
-  crashText:
-    'This is an error in Kubarium, not in your cluster. Your work is not lost: the session file contains all of it.',
-  crashDownload: 'Download the session',
-  crashGoOn: 'Continue from before the error',
-  crashGoBack: 'Undo the last action and continue',
   download: 'Download',
   dismiss: 'Dismiss',
 } as const;

@@ -1,0 +1,25 @@
+/** The text of the crash dialog; loaded with it. */
+import { words } from './index.svelte.ts';
+
+const en = {
+  crashTitle: 'The simulation stopped',
+  crashText:
+    'This is an error in Kubarium, not in your cluster. Your work is not lost: the session file contains all of it.',
+  crashDownload: 'Download the session',
+  crashGoOn: 'Continue from before the error',
+  crashGoBack: 'Undo the last action and continue',
+};
+
+const zh: typeof en = {
+  crashTitle: '模拟已停止',
+  crashText: '这是 Kubarium 的错误，与你的集群无关。你的操作没有丢失，都保存在会话文件里。',
+  crashDownload: '下载会话',
+  crashGoOn: '从出错前继续',
+  crashGoBack: '撤销最后一次操作并继续',
+};
+
+export const crashWords = {
+  get now(): typeof en {
+    return words.language === 'zh' ? zh : en;
+  },
+};
