@@ -314,7 +314,7 @@ quorum:
     definition: "More than half of the members of etcd. They must agree before a change is stored."
   zh:
     name: 法定人数
-    definition: etcd 成员中超过半数的部分；它们达成一致后，变更才会被保存。
+    definition: 保存一项变更所需的 etcd 成员数，必须超过全部成员的半数（正好一半不算）。
 swap:
   en:
     name: swap
@@ -335,7 +335,7 @@ mirror-pod:
     definition: "A read-only copy of a static Pod in the API server, so that kubectl can show it."
   zh:
     name: 镜像 Pod
-    definition: 静态 Pod 在 API 服务器中的只读记录，使 kubectl 能够显示它。
+    definition: 静态 Pod 在 API 服务器中的只读记录，使 kubectl 能够显示它。这里的“镜像”指镜子里的影像，与容器镜像无关。
 preflight-check:
   en:
     name: preflight check
@@ -362,10 +362,10 @@ leader:
 namespace:
   en:
     name: namespace
-    definition: "A named group of objects in a cluster. Names only have to be unique within it."
+    definition: "A group of objects in a cluster, like a folder. Objects in different namespaces can have the same name."
   zh:
     name: 命名空间
-    definition: 集群中一组对象的命名范围，对象名称只需在其中唯一。
+    definition: 像文件夹一样把对象分组；不同命名空间里的对象可以同名。
 configmap:
   en:
     name: ConfigMap

@@ -87,6 +87,8 @@ steps:
       - {id: read-the-output}
       - {id: move-a-pod}
       - {id: check-flannel}
+      - id: only-written
+        when: 'typed.exists(t, t.matches("(>|tee|vi).*/etc/sysctl")) && typed[size(typed) - 1].contains("join") && machines["worker-1"].isOn && !machines["worker-1"].isForwarding'
       - id: kubelet-is-down
         when: 'machines["worker-1"].units["kubelet"] == "activating" && "kubelet-start" in machines["worker-1"].kubeadm.done && !("containerd" in machines["worker-1"].daemons)'
       - id: ready-is-not-enough
@@ -134,6 +136,9 @@ rejects:
   ignored-the-warning:
     your-turn:
       run:
+        - 'ssh worker-1 "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf"'
+        - 'ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)'
+        - {wait: 3s}
         - 'ssh worker-1 sysctl -w net.ipv4.ip_forward=1'
         - 'ssh -t worker-1 $(ssh control-plane kubeadm token create --print-join-command)  # ^C after 15s'
       fails: [rejoined, checks-are-met, runtime-is-enabled, module-at-boot, runs-a-pod]

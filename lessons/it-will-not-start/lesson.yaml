@@ -34,6 +34,7 @@ steps:
     hints:
       - {id: its-settings}
       - {id: plain-settings}
+      - {id: vi-needs-t, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("^ssh +control-plane +.?(sudo +)?vim? ")'}
       - id: it-has-not-read-it
         when: 'box.hasCri && box.kubeadm.problem.contains("unknown service") && typed[size(typed) - 1].contains("kubeadm init")'
     wait: 10s
@@ -83,6 +84,7 @@ steps:
       - {id: kubelet-first}
       - {id: then-the-containers}
       - {id: edit-the-files}
+      - {id: editor-needs-t, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("^ssh +control-plane +.?(sudo +)?vim? ")'}
       - id: restart-is-no-fix
         when: 'typed.exists(t, t.matches("start kubelet|reboot")) && machines["control-plane"].files["/etc/default/kubelet"].contains("--max-pod=")'
       - {id: reset-deletes-data, when: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
@@ -127,6 +129,8 @@ rejects:
   no-restart:
     in-riddles:
       run:
+        - 'ssh control-plane vi /etc/containerd/config.toml'
+        - {wait: 3s}
         - 'ssh control-plane "containerd config default > /etc/containerd/config.toml"'
         - 'ssh control-plane kubeadm init phase preflight'
       fails: [checks-pass]
@@ -143,7 +147,7 @@ rejects:
       hint: half-a-cluster
   restarted-the-kubelet:
     your-turn:
-      run: ['ssh control-plane systemctl restart kubelet']
+      run: ['ssh control-plane vi /etc/default/kubelet', {wait: 3s}, 'ssh control-plane systemctl restart kubelet']
       fails: [kubelet-is-back, api-server-is-back, limit-is-set]
       hint: restart-is-no-fix
   reset-the-cluster:

@@ -57,6 +57,7 @@ steps:
       - {id: let-it-be-written}
       - id: on-the-laptop
         when: 'typed.exists(t, t.startsWith("kubeadm join")) && machines["worker-2"].kubeadm.command == ""'
+      - {id: token-on-a-worker, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("ssh +worker-[12] +(sudo +)?kubeadm +token")'}
       - {id: a-second-cluster, when: 'machines["worker-2"].kubeadm.command == "init"'}
     wait: 40s
   - id: tear-it-up
@@ -95,6 +96,7 @@ steps:
       - {id: list-the-tokens}
       - id: deleted-token
         when: 'typed.exists(t, t.matches("join.*harbor")) && !typed.exists(t, t.contains("token create"))'
+      - {id: tokens-are-elsewhere, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("ssh +worker-[12] +(sudo +)?kubeadm +token")'}
       - {id: skipped-verification, when: 'typed.exists(t, t.contains("unsafe-skip"))'}
     wait: 40s
 solutions:
@@ -136,7 +138,12 @@ rejects:
       hint: eyes-shut
   init-everywhere:
     and-a-third:
-      run: ['kubeadm join 192.168.56.10:6443', {wait: 3s}, 'ssh worker-2 kubeadm init  # ^C after 5s']
+      run:
+        - 'ssh worker-2 kubeadm token create --print-join-command'
+        - {wait: 3s}
+        - 'kubeadm join 192.168.56.10:6443'
+        - {wait: 3s}
+        - 'ssh worker-2 kubeadm init  # ^C after 5s'
       fails: [three-are-ready]
       hint: a-second-cluster
   with-the-deleted-token:
@@ -148,6 +155,8 @@ rejects:
   without-verification:
     your-turn:
       run:
+        - 'ssh worker-2 kubeadm token create --print-join-command'
+        - {wait: 3s}
         - 'ssh worker-2 kubeadm join 192.168.56.10:6443 --token $(ssh control-plane kubeadm token create) --discovery-token-unsafe-skip-ca-verification'
       fails: [no-token-left, verified]
       hint: skipped-verification

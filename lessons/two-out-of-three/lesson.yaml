@@ -92,6 +92,8 @@ steps:
       - {id: what-etcd-needs}
       - {id: where-is-the-file}
       - {id: reboot-is-no-fix, when: 'typed.exists(t, t.matches("reboot|power (cycle|reset)")) && !typed.exists(t, t.matches("enable|etcd.yaml")) && running < 2'}
+      - id: wrong-directory
+        when: '"/etc/kubernetes/etcd.yaml" in machines["control-plane-3"].files && !("/etc/kubernetes/manifests/etcd.yaml" in machines["control-plane-3"].files)'
       - {id: no-spare-member, when: 'running == 2 && deploy["web"].status.readyReplicas == 3'}
     wait: 60s
 solutions:
@@ -139,6 +141,10 @@ rejects:
       hint: reboot-is-no-fix
   only-the-quorum:
     your-turn:
-      run: ['ssh control-plane-2 systemctl start kubelet', {wait: 20s}, 'kubectl scale deployment web --replicas=3']
+      run:
+        - 'ssh control-plane-2 systemctl start kubelet'
+        - 'ssh control-plane-3 mv /root/etcd.yaml /etc/kubernetes/'
+        - {wait: 20s}
+        - 'kubectl scale deployment web --replicas=3'
       fails: [all-members-run, starts-at-boot]
       hint: no-spare-member
