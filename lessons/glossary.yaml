@@ -221,10 +221,10 @@ toleration:
 eviction:
   en:
     name: eviction
-    definition: "Ending a Pod so that it leaves its node."
+    definition: "Stopping and deleting a Pod to free its node. The Pod does not move, but its owner can create a replacement."
   zh:
     name: 驱逐
-    definition: 终止某个 Pod，使它离开所在的节点。
+    definition: 停止并删除节点上的某个 Pod。Pod 不会迁移，但它的属主可以创建新的来替换它。
 
 # a-new-coat-of-paint
 rolling-update:
