@@ -61,6 +61,9 @@ test('links, Escape, Back, Forward and reload move between cluster, catalogue an
   await expect(page.getByRole('region', { name: 'Continue here' })).toContainText(
     title.replace(' · Kubarium', ''),
   );
+  // The lesson panel's styles are loaded by now, and must not reach the catalogue's buttons.
+  const card = page.getByRole('region', { name: 'Continue here' });
+  expect(await card.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
   expect(heard).toEqual([]);
 });
 

@@ -37,7 +37,7 @@
 </script>
 
 <button
-  class="command action"
+  class="command lesson-button"
   class:typed={isTyped}
   class:waits={isWaiting}
   disabled={isOff}

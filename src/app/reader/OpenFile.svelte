@@ -9,7 +9,7 @@
 </script>
 
 <button
-  class="file action"
+  class="file lesson-button"
   onclick={() => onact({ id: 'lesson', text: path, editor: { path, takesFocus: true } })}
 >
   <code>{path}</code>

@@ -66,7 +66,7 @@
   // After the guess, back to the action that it was about.
   $effect(() => {
     if (wasAsking && !isAsking && !isSolved) {
-      reveal(task?.querySelector('.action, .fault') ?? task?.lastElementChild);
+      reveal(task?.querySelector('.lesson-button, .fault') ?? task?.lastElementChild);
     }
     wasAsking = isAsking;
   });

@@ -14,7 +14,7 @@
 </script>
 
 <button
-  class="visit action"
+  class="visit lesson-button"
   disabled={isOff}
   onclick={() => onact({ id: 'lesson', text: url, visit: url })}
 >
