@@ -1,6 +1,14 @@
 /** How a test uses the lesson panel, in any language and whatever the lesson says. */
+import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { parse } from 'yaml';
+import type { LessonView } from '../../src/worker/protocol.ts';
 import { advanceUntil } from './page.ts';
+
+/** What src/app/main.ts exposes to an automated browser. */
+declare const kubarium: { readonly world: { readonly lesson: LessonView } };
+
+const viewOf = (page: Page): Promise<LessonView> => page.evaluate(() => kubarium.world.lesson);
 
 export const inPanel = (page: Page, selector: string): Locator =>
   page.locator('.reader').locator(selector);
@@ -11,69 +19,57 @@ export async function atStep(page: Page, index: number): Promise<void> {
   await expect(inPanel(page, '.pager')).toBeVisible();
 }
 
-/** Turns the panel's pages until an element is in view, and returns it. */
-export async function turnTo(page: Page, element: Locator): Promise<Locator> {
-  await expect(element).toBeAttached();
-  for (const button of [inPanel(page, '.pages .on'), inPanel(page, '.pages .back')]) {
-    while (!(await element.isVisible()) && (await button.isVisible())) await button.click();
-  }
+/** Shows the panel's page with an element, which then stays in view, and returns the element. */
+export async function turnTo(element: Locator): Promise<Locator> {
+  await element.dispatchEvent('reveal');
+  await expect(element).toBeVisible();
   return element;
 }
 
 /** Clicks the first match in the panel, on whichever page it is. */
 export async function press(page: Page, selector: string): Promise<void> {
-  await (await turnTo(page, inPanel(page, selector).first())).click();
+  await (await turnTo(inPanel(page, selector).first())).click();
 }
 
 /** Asks for all hints. */
 export async function askForHints(page: Page): Promise<void> {
-  const hint = inPanel(page, '.foot').getByRole('button', { name: /hint/i });
-  while (await hint.isVisible()) await hint.click();
+  const button = inPanel(page, '.foot .help');
+  await expect(button).toBeVisible();
+  const { hints } = await viewOf(page);
+  for (let asked = 0; asked < hints.length; asked++) await button.click();
 }
 
-/** Chooses the first option of the step's prediction, if it has one. */
+/** Chooses the first option of the step's prediction. */
 export async function guess(page: Page): Promise<void> {
-  const option = inPanel(page, '.prediction .option').first();
-  if ((await option.count()) === 0) return;
-  await (await turnTo(page, option)).click();
-  await expect(option).toHaveCount(0);
+  await press(page, '.prediction .option');
+  await expect(inPanel(page, '.prediction .option')).toHaveCount(0);
 }
 
-/** Tries the options of the single-choice question on screen until one is right. */
-export async function answerQuestion(page: Page): Promise<void> {
-  const options = inPanel(page, '.ask .option');
-  await turnTo(page, options.first());
-  for (const option of await options.all()) {
-    await option.click();
-    await expect(option).toHaveAttribute('aria-pressed', 'true');
-    if ((await inPanel(page, '.option.right').count()) > 0) return;
-    // A wrong answer offers no Next.
-    await expect(inPanel(page, '.foot .big')).toHaveCount(0);
-  }
-  throw new Error('no option was right');
-}
-
-/** Answers all questions of a question-only step, which shows one at a time. */
+/** Answers each question of a question-only step, first wrongly and then correctly. */
 export async function answerQuestions(page: Page): Promise<void> {
-  const question = inPanel(page, '.ask');
-  while ((await question.count()) > 0) {
-    await expect(question).toHaveCount(1);
-    await answerQuestion(page);
-    await inPanel(page, '.foot .big').click();
+  const { id, step } = await viewOf(page);
+  const { steps } = parse(readFileSync(`lessons/${id}/lesson.yaml`, 'utf8'));
+  const options = inPanel(page, '.ask .option');
+  const next = inPanel(page, '.foot .big');
+  for (const question of steps.find((each: { id: string }) => each.id === step).questions) {
+    const right = question.options.indexOf(question.answer);
+    const wrong = options.nth(right === 0 ? 1 : 0);
+    await expect(inPanel(page, '.ask')).toHaveCount(1);
+    await (await turnTo(wrong)).click();
+    await expect(wrong).toHaveAttribute('aria-pressed', 'true');
+    await expect(next).toHaveCount(0);
+    await options.nth(right).click();
+    await next.click();
     await expect(inPanel(page, '.option.right')).toHaveCount(0);
   }
 }
 
-/** Lets time pass until the step is solved, then presses Next, and answers a quiz on the way. */
+/** Lets time pass until a step without a quiz is solved, then presses Next. */
 export async function finishStep(page: Page): Promise<void> {
   await advanceUntil(page, inPanel(page, '.outcome'));
   const step = await inPanel(page, '.pager').elementHandle();
   await inPanel(page, '.foot .big').click();
   await step?.waitForElementState('hidden');
-  const isQuiz = (await inPanel(page, '.flow:not(:has(.task)) .ask').count()) > 0;
-  if (!isQuiz) return;
-  await answerQuestion(page);
-  await inPanel(page, '.foot .big').click();
 }
 
 export const editorLines = (page: Page): Locator =>

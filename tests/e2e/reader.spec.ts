@@ -74,7 +74,7 @@ async function openWithButton(page: Page) {
   await page.goto('./?lang=en#lesson=what-is-kubernetes');
   await atStep(page, 0);
   await askForHints(page);
-  return turnTo(page, inPanel(page, '.hint .command'));
+  return turnTo(inPanel(page, '.hint .command'));
 }
 
 test('a clicked command waits for the prompt, and says why', async ({ page }) => {
@@ -85,7 +85,7 @@ test('a clicked command waits for the prompt, and says why', async ({ page }) =>
 
   await startCommand(page, 'kubectl edit namespace default');
   await advanceUntil(page, page.getByRole('button', { name: 'Close without saving' }));
-  await (await turnTo(page, button)).click();
+  await (await turnTo(button)).click();
   await expect(queue).toContainText('open in the editor');
   await expect(button).toContainText('Waiting');
   await queue.getByRole('button', { name: 'Cancel' }).click();
@@ -94,7 +94,7 @@ test('a clicked command waits for the prompt, and says why', async ({ page }) =>
 
   await startCommand(page, 'ssh worker-1');
   await advanceUntil(page, shows('@worker-1'));
-  await (await turnTo(page, button)).dblclick();
+  await (await turnTo(button)).dblclick();
   await expect(queue).toContainText('Leave it with exit');
   await expect(queue.getByRole('listitem')).toHaveText(['kubectl get nodes']);
   // What the learner is typing meanwhile is kept.
