@@ -367,10 +367,9 @@
   /* A phone, see room.ts: one thing at a time. The lesson is a sheet that can be pulled up. */
   @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
     .page {
-      grid-template: 'head' auto 'main' minmax(0, 1fr) 'column' auto 'tabs' minmax(
-          49px,
-          auto
-        ) / minmax(0, 1fr);
+      grid-template:
+        'head' auto 'main' minmax(0, 1fr) 'column' auto 'tabs' minmax(49px, auto)
+        / minmax(0, 1fr);
     }
     .page[data-tab='inspector'] {
       grid-template: 'head' auto 'main' auto 'side' minmax(0, 1fr) 'tabs' auto / minmax(0, 1fr);

@@ -80,7 +80,9 @@ async function faultsOf({ view, press: first, options, goals }: Screen): Promise
   while (first === 'hints' && lesson.hasMoreHints) await press(inPanel('.foot .help')[0]);
 
   const faults = new Set<string>();
-  const unseen = new Set(inPanel('.flow :is(p, li, .listing, .lesson-button, .fault, .option, .pair)'));
+  const unseen = new Set(
+    inPanel('.flow :is(p, li, .listing, .lesson-button, .fault, .option, .pair)'),
+  );
   if (unseen.size === 0) faults.add('there is no text');
   let mostOptions = 0;
   while (inPanel('.pages .back').length > 0) await press(inPanel('.pages .back')[0]);

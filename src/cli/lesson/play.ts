@@ -34,8 +34,11 @@ export function playLesson(
   // Nobody can make a mistake in what plays itself.
   const hasMutants = options.hasMutants && source.lesson.kind !== 'demo';
   const mutants = hasMutants ? mutantsOf(source) : [];
-  const ways = [...offeredWays(source).values(), ...mutants.map(({ way }) => way),
-...(options.isBuiltIn === true ? clickingWays(source) : [])];
+  const ways = [
+    ...offeredWays(source).values(),
+    ...mutants.map(({ way }) => way),
+    ...(options.isBuiltIn === true ? clickingWays(source) : []),
+  ];
   const cache = new PlayCache(source.lesson.id, isKept);
   // A broken cluster is a command or two: the lessons show better whether histories repeat.
   const least = hasMutants && source.lesson.kind !== 'challenge' ? 1 : 0;

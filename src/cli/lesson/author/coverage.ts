@@ -11,7 +11,9 @@ const titles = (sources: readonly LessonSource[]): string =>
 
 /** A page of Markdown. */
 export function coverageOf(folder: string, contents: Contents): string {
-  const all = inOrder(folder, contents).filter(({ lesson }) => lesson.teaches ?? lesson.curriculum ?? lesson.bullets);
+  const all = inOrder(folder, contents).filter(
+    ({ lesson }) => lesson.teaches ?? lesson.curriculum ?? lesson.bullets,
+  );
   const lessons = all.map(({ lesson: { teaches = [], requires = [] }, words }) =>
     row(words.en.title, teaches.join(', '), titles(requires.map((id) => sourceIn(folder, id)))),
   );

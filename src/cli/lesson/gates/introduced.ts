@@ -1,7 +1,12 @@
 /** Gate G14: each glossary term and kubectl command that a step needs has been introduced before. */
 import { isCode, sentencesIn, textOfSpan } from '../../../lesson/plain-text.ts';
 import { type Glossary, readGlossary } from '../../../lesson/read/glossary.ts';
-import { type LessonSource, type Place, type ReadFile, readLesson } from '../../../lesson/read/index.ts';
+import {
+  type LessonSource,
+  type Place,
+  type ReadFile,
+  readLesson,
+} from '../../../lesson/read/index.ts';
 import { wordsIn } from '../../../lesson/used-commands.ts';
 import type { Block, LessonWords, StepWords } from '../../../lesson/words.ts';
 import { CommandError } from '../../../shell/kubectl/errors.ts';
@@ -74,7 +79,10 @@ function termsUsedIn(step: StepWords, glossary: Glossary): Map<string, string> {
     ...Object.values(step.goals),
     ...asked.flatMap(({ question, options }) => [question, ...Object.values(options)]),
   ];
-  const texts = sentences.flat().filter((span) => !isCode(span)).map(textOfSpan);
+  const texts = sentences
+    .flat()
+    .filter((span) => !isCode(span))
+    .map(textOfSpan);
   // `{node}` is a name of the lesson.
   const matches = texts.flatMap((text) => glossary.find(text.replaceAll(/\{\w+\}/g, '')));
   return new Map(matches.map(({ id, text }) => [id, text]));
@@ -82,7 +90,9 @@ function termsUsedIn(step: StepWords, glossary: Glossary): Map<string, string> {
 
 function commandsShownIn(blocks: readonly Block[]): Set<string> {
   const code = [
-    ...blocks.flatMap((block) => ('command' in block ? block.command : 'listing' in block ? block.listing : [])),
+    ...blocks.flatMap((block) =>
+      'command' in block ? block.command : 'listing' in block ? block.listing : [],
+    ),
     ...sentencesIn(blocks).flat().filter(isCode).map(textOfSpan),
   ];
   return new Set(code.flatMap(kubectlCommandsIn));

@@ -46,7 +46,9 @@ function buttonsOfLastStep({ lesson, words, files }: LessonSource): Click[] {
   const at = (key: string): Place => files.en.places.get(key) as Place;
   return [
     ...clicksIn(task, at(id)),
-    ...Object.entries(hints).flatMap(([hint, blocks]) => clicksIn(blocks, at(`${id}/hint/${hint}`))),
+    ...Object.entries(hints).flatMap(([hint, blocks]) =>
+      clicksIn(blocks, at(`${id}/hint/${hint}`)),
+    ),
   ];
 }
 
