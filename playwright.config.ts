@@ -19,7 +19,7 @@ const address = `http://127.0.0.1:${PORT}`;
 export default defineConfig({
   testDir: 'tests/e2e',
   fullyParallel: true,
-  // `npm test` runs Vitest beside these.
+  // One for each core of the smallest machine: tests that advance simulated time seldom wait.
   workers: 2,
   // Nothing is timed: these only end what hangs, on the busiest computer.
   timeout: 300_000,

@@ -25,7 +25,6 @@ const browser = join(results, 'e2e.json');
 mkdirSync(results, { recursive: true });
 for (const report of [vitest, browser]) rmSync(report, { force: true });
 
-let browserTests;
 if (isAll) {
   const build = ['build', '--logLevel', 'warn'];
   const builds = [
@@ -36,12 +35,6 @@ if (isAll) {
   await import('./check.mjs');
   for (const isBuilt of builds) await isBuilt();
   process.env.BUILT ??= 'some';
-  process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = browser;
-  // Browser tests wait a lot: beside Vitest, no core is idle meanwhile.
-  browserTests = begin('the page in a browser', '@playwright/test/cli.js', [
-    'test',
-    '--reporter=list,json',
-  ]);
 }
 step('unit and browser tests', 'vitest/vitest.mjs', [
   'run',
@@ -50,7 +43,11 @@ step('unit and browser tests', 'vitest/vitest.mjs', [
   `--outputFile.json=${vitest}`,
   ...patterns,
 ]);
-await browserTests?.();
+// Not beside Vitest: an open page uses CPU time for as long as it is open, so slowing it down costs more.
+if (isAll) {
+  process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = browser;
+  step('the page in a browser', '@playwright/test/cli.js', ['test', '--reporter=list,json']);
+}
 
 const counts = existsSync(vitest) ? JSON.parse(readFileSync(vitest, 'utf8')) : {};
 const { stats = {} } = existsSync(browser) ? JSON.parse(readFileSync(browser, 'utf8')) : {};

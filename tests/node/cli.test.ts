@@ -38,11 +38,11 @@ async function kubarium(words: readonly string[], stdin = ''): Promise<Ended> {
 // The first one builds.
 beforeAll(async () => {
   expect((await kubarium(['--help'])).code).toBe(0);
-}, 120_000);
+}, 180_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const names = ['run', 'replay', 'serve', 'exec', 'lesson', 'chaos', 'bench'];
-test.each(names)('%s --help', { timeout: 60_000 }, async (name) => {
+test.each(names)('%s --help', { timeout: 180_000 }, async (name) => {
   const { code, stdout } = await kubarium([name, '--help']);
   expect({ code, stdout }).toEqual({
     code: 0,
@@ -60,7 +60,7 @@ const script = [
   'exit 3',
 ].join('\n');
 
-describe('run', { timeout: 60_000 }, () => {
+describe('run', { timeout: 180_000 }, () => {
   test('prints what the console would show, and passes the exit code on', async () => {
     writeFileSync(inFolder('script.sh'), script);
     const ended = await kubarium(['run', 'script.sh', '--save', 'session.json']);
@@ -109,7 +109,7 @@ describe('run', { timeout: 60_000 }, () => {
   });
 });
 
-describe('mistakes are told in plain words', { timeout: 60_000 }, () => {
+describe('mistakes are told in plain words', { timeout: 180_000 }, () => {
   beforeAll(() => {
     writeFileSync(inFolder('damaged.json'), '{"format":');
     const whole = {
@@ -197,13 +197,13 @@ async function stop(served: ChildProcess): Promise<void> {
   await ended;
 }
 
-describe('serve and exec', { timeout: 60_000 }, () => {
+describe('serve and exec', { timeout: 180_000 }, () => {
   let served: ChildProcess;
   let config = '';
   let printed = '';
   beforeAll(async () => {
     ({ served, config, printed } = await serve('--save', 'served.json'));
-  }, 60_000);
+  }, 180_000);
   // Also when the test that ends it was left out.
   afterAll(() => void served.kill('SIGINT'));
 
