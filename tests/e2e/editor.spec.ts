@@ -91,6 +91,11 @@ test('kubectl edit opens its file here, and goes on when it is saved', async ({ 
   await page.getByRole('button', { name: 'Save and close' }).click();
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/web edited');
   await expect(onStage(page, /^Deployment web, 2 of 2 ready/)).toBeAttached();
+
+  // A file that is not a manifest is plain text, and is not checked against the schema.
+  await startCommand(page, 'ssh -t worker-1 vi /etc/hosts');
+  await expect(lines).toContainText('localhost');
+  await expect(page.locator('.sheets [data-mode-id="plaintext"]')).toBeAttached();
   expect(heard).toEqual([]);
 });
 

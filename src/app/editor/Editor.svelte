@@ -133,7 +133,11 @@
   });
 
   $effect(() => {
-    if (isReady && text !== undefined) sheet?.open(key, text, files.isReadOnly);
+    // `vi` also opens files such as /etc/fstab.
+    const isManifest = files.edited === undefined || /\.(ya?ml|json)$/i.test(files.edited.path);
+    if (isReady && text !== undefined) {
+      sheet?.open(key, text, files.isReadOnly, isManifest ? 'yaml' : 'plaintext');
+    }
   });
 
   // After `kubectl edit`, typing goes into the file, as in a terminal's editor.

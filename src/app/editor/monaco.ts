@@ -62,8 +62,8 @@ export interface Slip {
 }
 
 export interface Sheet {
-  /** Shows a text. Each key has its own undo history. */
-  open(key: string, text: string, isReadOnly: boolean): void;
+  /** Shows a text. Each key has its own undo history. Only `yaml` is checked as a manifest. */
+  open(key: string, text: string, isReadOnly: boolean, language: 'yaml' | 'plaintext'): void;
   readonly text: string;
   compare(before: string, after: string): void;
   leaveComparison(): void;
@@ -131,9 +131,9 @@ export function createSheet(
   }
 
   return {
-    open(next, text, isReadOnly) {
+    open(next, text, isReadOnly, language) {
       const uri = monaco.Uri.from({ scheme: 'inmemory', path: `/${models.size}.yaml` });
-      const model = models.get(next) ?? monaco.editor.createModel(text, 'yaml', uri);
+      const model = models.get(next) ?? monaco.editor.createModel(text, language, uri);
       models.set(next, model);
       path = next;
       if (model.getValue() !== text) {
