@@ -10,7 +10,7 @@ import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';
 import { diffIn } from './queries/diff.ts';
 import { type Engine, InlineEngine } from './engine.ts';
 import { glimpseAt } from './playback/glimpse-at.ts';
-import { type Going, goOnTo } from './playback/going.ts';
+import { type AdvanceOptions, advanceInSlices } from './playback/advance-in-slices.ts';
 import { Handover, isHaste, isSteadyPace } from './shards/handover.ts';
 import { enterFaults } from './playback/scripted-faults.ts';
 import { Seek } from './playback/seek.ts';
@@ -233,7 +233,7 @@ export class SessionDirector extends Queries implements Director {
     const { inputs } = this.timeline.current;
     const standby = this.checkpoints.take(engine.now, inputs);
     const going = this.going(() => true);
-    await goOnTo(standby, engine.now, going);
+    await advanceInSlices(standby, engine.now, going);
     return diffIn(standby, inputs, manifest);
   }
 
@@ -266,7 +266,7 @@ export class SessionDirector extends Queries implements Director {
     if (this.engine === engine) await this.move({ do: 'begin', step: first.id });
   }
 
-  private going(isWanted: () => boolean, stopsAtInterest = false): Going {
+  private going(isWanted: () => boolean, stopsAtInterest = false): AdvanceOptions {
     const limits = () => this.limits(seekMs, stopsAtInterest);
     return { limits, yieldToEvents: () => this.environment.yieldToEvents(), isWanted };
   }

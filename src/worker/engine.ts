@@ -8,7 +8,7 @@ import type { Lesson } from '../lesson/lesson.ts';
 import { type Progress, progressIn } from '../lesson/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
 import { type Answer, World, type WorldDefinition } from '../world/bare.ts';
-import { Curtain } from './playback/curtain.ts';
+import { NarrationBuffer } from './playback/narration-buffer.ts';
 import { type Played, isMove, isSame } from './playback/played.ts';
 import { interestOf } from './playback/interest.ts';
 import { type MachineDetails, type MachineQuery, lookAt } from './queries/machine-query.ts';
@@ -79,7 +79,7 @@ export class HistoryRecorder {
   readonly observer: Observer;
   lesson: Progress | undefined;
   readonly outcomes = new CommandOutcomes();
-  readonly curtain = new Curtain();
+  readonly curtain = new NarrationBuffer();
   noticed: number | undefined;
   isHalted = false;
   onEntry: ((entry: TraceEntry) => void) | undefined;
@@ -98,18 +98,18 @@ export class HistoryRecorder {
   begin(stopsAtInterest: boolean): void {
     this.noticed = undefined;
     this.isHalted = false;
-    const [first, ...rest] = this.curtain.rise(stopsAtInterest);
+    const [first, ...rest] = this.curtain.flush(stopsAtInterest);
     if (first !== undefined) this.show(first);
     for (const entry of rest) this.take(entry);
   }
 
   isStopped(stopsAtInterest: boolean): boolean {
     const isNoticed = stopsAtInterest && this.noticed !== undefined;
-    return this.isHalted || isNoticed || this.curtain.isDown;
+    return this.isHalted || isNoticed || this.curtain.isHolding;
   }
 
   take(entry: TraceEntry): void {
-    if (!this.curtain.hides(entry, this.observer.story)) this.show(entry);
+    if (!this.curtain.hold(entry, this.observer.story)) this.show(entry);
   }
 
   private show(entry: TraceEntry): void {
@@ -190,7 +190,7 @@ export class InlineEngine implements Engine {
     return this.given.length;
   }
   get isBeforeNews(): boolean {
-    return this.recorder.curtain.isDown;
+    return this.recorder.curtain.isHolding;
   }
   get noticed(): number | undefined {
     return this.recorder.noticed;

@@ -6,7 +6,7 @@
   import { world } from '../world.svelte.ts';
   import { hostOf, shortAddress } from './address.ts';
   import Answer from './Answer.svelte';
-  import { openDoors } from './doors.ts';
+  import { nodePortLinks } from './node-port-links.ts';
   import Start from './Start.svelte';
   import View from './View.svelte';
   import Why from './Why.svelte';
@@ -25,7 +25,7 @@
   const isDoubtful = $derived(loading !== undefined && world.now - loading.since > DOUBT_MS);
   const doors = $derived.by(() => {
     void world.version;
-    return openDoors(world.model);
+    return nodePortLinks(world.model);
   });
   /** What is being typed, until one goes there. */
   let typed = $state<string | undefined>();

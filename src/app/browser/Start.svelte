@@ -1,9 +1,10 @@
 <script lang="ts">
   /** Before anything was opened: what can be. */
-  import type { Door } from './doors.ts';
+  import type { NodePortLink } from './node-port-links.ts';
   import { said } from './words/index.ts';
 
-  let { doors, onvisit }: { doors: readonly Door[]; onvisit: (url: string) => void } = $props();
+  let { doors, onvisit }: { doors: readonly NodePortLink[]; onvisit: (url: string) => void } =
+    $props();
 </script>
 
 <div class="start">

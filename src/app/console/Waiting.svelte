@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The clicked commands that wait for the prompt, why they wait, and the way out. */
-  import { said } from '../reader/words/index.ts';
+  import { messages } from '../reader/words/index.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
   import { shell } from './console.svelte.ts';
@@ -12,18 +12,18 @@
   const why = $derived((void heard, obstacle()));
   const [reason, way] = $derived(
     {
-      editor: [said.now.waitsForEditor],
-      paused: [said.now.waitsForClock, words.now.play],
-      shell: [said.now.waitsForExit, said.now.typeExit],
-      unfinished: [said.now.waitsForQuote, 'Ctrl+C'],
-      running: [said.now.waitsForCommand, 'Ctrl+C'],
+      editor: [messages.current.waitsForEditor],
+      paused: [messages.current.waitsForClock, words.now.play],
+      shell: [messages.current.waitsForExit, messages.current.typeExit],
+      unfinished: [messages.current.waitsForQuote, 'Ctrl+C'],
+      running: [messages.current.waitsForCommand, 'Ctrl+C'],
     }[why],
   );
 </script>
 
 <div class="queue" role="status">
   <div>
-    <p><b>{said.now.waitingCommands(shell.waiting.length)}</b> {reason}</p>
+    <p><b>{messages.current.waitingCommands(shell.waiting.length)}</b> {reason}</p>
     <ol>
       {#each shell.waiting.slice(0, 3) as job (job)}<li><code>{job.command}</code></li>{/each}
     </ol>

@@ -3,7 +3,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../Icon.svelte';
-  import { said } from '../reader/words/index.ts';
+  import { messages } from '../reader/words/index.ts';
   import { settings } from '../settings.svelte.ts';
   import { isOfInputMethod } from '../shortcuts.ts';
   import { words } from '../words/index.svelte.ts';
@@ -178,7 +178,7 @@
 
   async function save(): Promise<void> {
     await files.save();
-    message = said.now.saved;
+    message = messages.current.saved;
   }
 
   async function apply(): Promise<void> {
@@ -203,7 +203,7 @@
     answer = diff.error ? { text: diff.error, isError: true } : undefined;
     if (answer !== undefined) return;
     const changed = diff.objects.filter((each) => each.before !== each.after);
-    if (changed.length === 0) return void (message = said.now.diffNothing);
+    if (changed.length === 0) return void (message = messages.current.diffNothing);
     comparison = changed;
     showComparison(0);
   }
@@ -240,10 +240,10 @@
     <div class="row">
       <code class="path">{files.edited.path}</code>
       <button class="button" onclick={() => void files.closeEdited(false)}
-        >{said.now.closeUnsaved}</button
+        >{messages.current.closeUnsaved}</button
       >
       <button class="button strong" onclick={() => void files.closeEdited(true)}
-        >{said.now.saveAndClose}</button
+        >{messages.current.saveAndClose}</button
       >
     </div>
   {:else}
@@ -251,8 +251,8 @@
       {#if isNaming}
         <input
           value="my.yaml"
-          aria-label={said.now.newFileName}
-          title={said.now.newFileName}
+          aria-label={messages.current.newFileName}
+          title={messages.current.newFileName}
           spellcheck="false"
           autocapitalize="off"
           {@attach (field) => {
@@ -275,8 +275,8 @@
         </select>
         <button
           class="button"
-          aria-label={said.now.newFile}
-          title={said.now.newFile}
+          aria-label={messages.current.newFile}
+          title={messages.current.newFile}
           disabled={files.isReadOnly}
           onclick={() => (isNaming = true)}><Icon name="plus" /></button
         >
@@ -285,7 +285,7 @@
       {#if comparison}
         {#if comparison.length > 1}
           <select
-            aria-label={said.now.diff}
+            aria-label={messages.current.diff}
             value={String(compared)}
             onchange={(event) => showComparison(Number(event.currentTarget.value))}
           >
@@ -294,26 +294,26 @@
               >{/each}
           </select>
         {/if}
-        <button class="button" onclick={leaveComparison}>{said.now.backToEditing}</button>
+        <button class="button" onclick={leaveComparison}>{messages.current.backToEditing}</button>
       {:else}
-        <button class="button" title={said.now.diffHint} onclick={() => void compare()}
-          >{said.now.diff}</button
+        <button class="button" title={messages.current.diffHint} onclick={() => void compare()}
+          >{messages.current.diff}</button
         >
         <button class="button" disabled={files.isReadOnly} onclick={() => void save()}
-          >{said.now.save}</button
+          >{messages.current.save}</button
         >
       {/if}
       <button
         class="button strong apply"
-        title={said.now.applyHint}
+        title={messages.current.applyHint}
         disabled={files.isReadOnly || text === undefined}
         aria-busy={isApplying}
         onclick={() => void apply()}><Icon name="play" />{words.now.apply}</button
       >
       <button
         class="button resize"
-        aria-label={isLarge ? said.now.closeEditor : said.now.enlargeEditor}
-        title={isLarge ? said.now.closeEditor : said.now.enlargeEditor}
+        aria-label={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}
+        title={isLarge ? messages.current.closeEditor : messages.current.enlargeEditor}
         onclick={onresize}><Icon name={isLarge ? 'close' : 'fit'} /></button
       >
     </div>
@@ -327,7 +327,7 @@
         spellcheck="false"
         oninput={(event) => typed(key, event.currentTarget.value)}></textarea>
     {:else if sheet === undefined}<p class="opening" role="status">
-        {said.now.openingEditor}
+        {messages.current.openingEditor}
       </p>{/if}
     <div
       class="sheet"
@@ -337,17 +337,17 @@
     ></div>
     <div class="sheet" bind:this={compareHost} hidden={comparison === undefined}></div>
     {#if sheet && text === '' && !files.isReadOnly}
-      <p class="empty" aria-hidden="true">{said.now.emptyFile}</p>
+      <p class="empty" aria-hidden="true">{messages.current.emptyFile}</p>
     {/if}
   </div>
   <Status
     {files}
     {answer}
-    message={isApplying ? said.now.applying : message}
+    message={isApplying ? messages.current.applying : message}
     slip={comparison ? undefined : slip}
     ongo={(found) => sheet?.goTo(found)}
   />
-  <p class="unseen">{said.now.tabMoves}</p>
+  <p class="unseen">{messages.current.tabMoves}</p>
 </div>
 
 <style>

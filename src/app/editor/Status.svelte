@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Below the editor: kubectl's answer, the first schema error, and whether the file is saved. */
-  import { said } from '../reader/words/index.ts';
+  import { messages } from '../reader/words/index.ts';
   import type { ApplyAnswer } from './apply.ts';
   import type { EditorFiles } from './files.svelte.ts';
   import type { Slip } from './monaco.ts';
@@ -20,10 +20,10 @@
   } = $props();
 
   const state = $derived.by(() => {
-    if (files.edited !== undefined) return said.now.editWaits;
-    if (files.isReadOnly) return said.now.shownFile;
-    if (files.isOutdated) return said.now.fileChanged;
-    return message || (files.isUnsaved ? said.now.unsaved : '');
+    if (files.edited !== undefined) return messages.current.editWaits;
+    if (files.isReadOnly) return messages.current.shownFile;
+    if (files.isOutdated) return messages.current.fileChanged;
+    return message || (files.isUnsaved ? messages.current.unsaved : '');
   });
 </script>
 
@@ -37,14 +37,14 @@
   {#if slip && files.text?.trim()}
     {@const found = slip}
     <button class="slip" title={found.message} onclick={() => ongo(found)}
-      ><b>{said.now.line(found.line)}</b> {found.message}</button
+      ><b>{messages.current.line(found.line)}</b> {found.message}</button
     >
   {/if}
   <div class="state" class:outdated={files.isOutdated}>
     <span role="status">{state}</span>
     {#if files.isUnsaved && files.onLaptop !== undefined}
-      <button class="button" title={said.now.revertHint} onclick={() => files.discard()}
-        >{files.isOutdated ? said.now.loadFile : said.now.revert}</button
+      <button class="button" title={messages.current.revertHint} onclick={() => files.discard()}
+        >{files.isOutdated ? messages.current.loadFile : messages.current.revert}</button
       >
     {/if}
   </div>

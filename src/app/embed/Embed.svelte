@@ -46,19 +46,19 @@
     wasFinished = rest.isFinished;
   });
 
-  async function hear({ source, origin, data }: MessageEvent): Promise<void> {
+  async function onMessage({ source, origin, data }: MessageEvent): Promise<void> {
     if (source !== parent || parent === window) return;
     if (partner !== '*' && origin !== partner) return;
     const asked = askedIn(data);
     if (asked === undefined) return;
     const { id } = data as { readonly id?: unknown };
-    const why = 'why' in asked ? asked.why : await heed(asked);
+    const why = 'why' in asked ? asked.why : await handleCommand(asked);
     if (why === undefined) tell('done', { id });
     else tell('refused', { id, why });
   }
 
   /** @returns why not. */
-  async function heed(asked: Asked): Promise<string | undefined> {
+  async function handleCommand(asked: Asked): Promise<string | undefined> {
     await world.opened;
     switch (asked.do) {
       case 'open':
@@ -92,7 +92,7 @@
   });
 </script>
 
-<svelte:window onmessage={(event) => void hear(event)} />
+<svelte:window onmessage={(event) => void onMessage(event)} />
 
 <a class="button" href={whole} target="_blank" rel="noopener" title={ownWindow}
   ><Icon name="fit" /><span class="unseen">{ownWindow}</span></a

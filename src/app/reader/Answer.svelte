@@ -6,7 +6,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import { toldObject } from './told-object.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 
@@ -38,7 +38,7 @@
 </script>
 
 {#if goal.asks === 'object'}
-  <span class="pick" bind:this={place}>{said.now.pick}</span>
+  <span class="pick" bind:this={place}>{messages.current.pick}</span>
 {:else}
   <form onsubmit={tell} bind:this={place}>
     <input
@@ -50,7 +50,7 @@
       spellcheck="false"
       disabled={!isWaiting}
     />
-    <button class="button strong" disabled={!isWaiting}>{said.now.answer}</button>
+    <button class="button strong" disabled={!isWaiting}>{messages.current.answer}</button>
   </form>
 {/if}
 

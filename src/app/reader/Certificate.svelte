@@ -8,7 +8,7 @@
   import { handIn } from './hand-in.ts';
   import { lesson } from './lesson.svelte.ts';
   import { progress } from './progress.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { certificate, onclose }: { certificate: Certificate; onclose: () => void } = $props();
 
@@ -28,7 +28,9 @@
     const { goals = [] } = module.lesson.steps.find((step) => step.id === id) ?? {};
     const goal = goals.findLast(({ answer, history }) => !answer && !history) ?? goals[0];
     const spans = text.steps[id]?.goals[goal?.id ?? ''];
-    return spans === undefined ? said.now.questionsAnswered : lesson.filled(plainText(spans));
+    return spans === undefined
+      ? messages.current.questionsAnswered
+      : lesson.filled(plainText(spans));
   }
 
   onMount(() => {
@@ -42,15 +44,17 @@
   <div class="tools">
     {#if isOwn}
       <input
-        aria-label={said.now.yourName}
-        placeholder={said.now.yourName}
+        aria-label={messages.current.yourName}
+        placeholder={messages.current.yourName}
         autocomplete="name"
         maxlength="80"
         bind:value={progress.name}
       />
-      <button class="button" onclick={() => void handIn(progress.name)}>{said.now.saveFile}</button>
+      <button class="button" onclick={() => void handIn(progress.name)}
+        >{messages.current.saveFile}</button
+      >
     {/if}
-    <button class="button strong" onclick={() => print()}>{said.now.print}</button>
+    <button class="button strong" onclick={() => print()}>{messages.current.print}</button>
     <button class="button" aria-label={words.now.close} onclick={() => dialog.close()}
       ><Icon name="close" /></button
     >
@@ -65,10 +69,12 @@
         <rect x="6" y="7.5" width="12" height="6" rx="3" />
       </svg>{words.now.appName}
     </p>
-    <h2 id="certificate-title">{said.now.certificate}</h2>
+    <h2 id="certificate-title">{messages.current.certificate}</h2>
     <p class="name">{name}</p>
     <p class="quiet">
-      {reached.length === steps.length ? said.now.hasCompleted : said.now.hasWorkedOn}
+      {reached.length === steps.length
+        ? messages.current.hasCompleted
+        : messages.current.hasWorkedOn}
     </p>
     <p class="title">{text.title}</p>
     <ol>
@@ -77,10 +83,12 @@
       {/each}
     </ol>
     <footer>
-      <span>{said.now.stepsOf(reached.length, steps.length)}</span><span>{day}</span>
+      <span>{messages.current.stepsOf(reached.length, steps.length)}</span><span>{day}</span>
     </footer>
   </article>
-  <p class="about">{isOwn ? said.now.certificateAbout : said.now.certificateReplayed}</p>
+  <p class="about">
+    {isOwn ? messages.current.certificateAbout : messages.current.certificateReplayed}
+  </p>
 </dialog>
 
 <style>

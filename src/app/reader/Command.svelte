@@ -7,7 +7,7 @@
   import type { Look } from './Blocks.svelte';
   import CommandText from './CommandText.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { command, look, onact }: { command: string; look: Look; onact: (action: Action) => void } =
     $props();
@@ -23,9 +23,9 @@
   let isClicked = $state(false);
   const isTyped = $derived(isClicked && shell.typed.has(filled));
   const label = $derived.by(() => {
-    if (needsGuess) return said.now.guessFirst;
-    if (isWaiting) return said.now.waits;
-    return isTyped ? said.now.typeAgain : said.now.typeIt;
+    if (needsGuess) return messages.current.guessFirst;
+    if (isWaiting) return messages.current.waits;
+    return isTyped ? messages.current.typeAgain : messages.current.typeIt;
   });
 
   function type({ detail }: MouseEvent): void {

@@ -3,7 +3,7 @@
   import type { StepWords } from '../../worker/protocol.ts';
   import { isButton } from './is-button.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { words }: { words: StepWords } = $props();
 
@@ -12,7 +12,11 @@
 </script>
 
 {#if lesson.par > 0 && actions > 0 && !isGuided}
-  <p>{actions > lesson.par ? said.now.cost(actions, lesson.par) : said.now.costLeast(actions)}</p>
+  <p>
+    {actions > lesson.par
+      ? messages.current.cost(actions, lesson.par)
+      : messages.current.costLeast(actions)}
+  </p>
 {/if}
 
 <style>

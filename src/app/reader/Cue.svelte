@@ -11,7 +11,7 @@
   import { reveal } from './reveal.ts';
   import Said from './Said.svelte';
   import { keyOf } from './told-object.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let {
     cue,
@@ -52,8 +52,8 @@
   <p role="status"><Said spans={words[cue.id] ?? []} /></p>
   {#if pausedAt !== undefined && !world.playback.isPlaying}
     <p class="still">
-      {said.now.standsStill}
-      <button class="button strong" onclick={() => world.play()}>{said.now.goOn}</button>
+      {messages.current.standsStill}
+      <button class="button strong" onclick={() => world.play()}>{messages.current.goOn}</button>
     </p>
   {/if}
 </div>

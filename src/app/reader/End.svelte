@@ -8,7 +8,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from './place.svelte.ts';
   import { resetLesson } from './resets.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
   let heading: HTMLElement;
@@ -27,36 +27,37 @@
       <path d="m15.5 24.8 5.8 5.8 11.4-12.4" />
     </svg>
     <div>
-      <h3 tabindex="-1" bind:this={heading}>{said.now.ended}</h3>
-      <span>{said.now.stepsSolved(lesson.steps.length)}</span>
+      <h3 tabindex="-1" bind:this={heading}>{messages.current.ended}</h3>
+      <span>{messages.current.stepsSolved(lesson.steps.length)}</span>
     </div>
     <div class="ways">
-      <button class="button" onclick={showOwnCertificate}>{said.now.viewCertificate}</button>
-      <a class="button" href="#cheat-sheet">{said.now.cheatSheet}</a>
+      <button class="button" onclick={showOwnCertificate}>{messages.current.viewCertificate}</button
+      >
+      <a class="button" href="#cheat-sheet">{messages.current.cheatSheet}</a>
     </div>
   </div>
   <Blocks blocks={lesson.words?.end ?? []} {onact} />
   {#if recap}
-    <h3>{said.now.recap}</h3>
+    <h3>{messages.current.recap}</h3>
     <Blocks blocks={recap.blocks} {onact} />
   {/if}
   {#if lesson.isLast}<BrokenEntry />{/if}
   <div class="others">
-    <button class="button" onclick={() => goToLesson(undefined)}>{said.now.sandbox}</button>
-    <button class="button" onclick={() => void resetLesson()}>{said.now.anew}</button>
+    <button class="button" onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</button>
+    <button class="button" onclick={() => void resetLesson()}>{messages.current.anew}</button>
   </div>
 </div>
 <div class="foot">
   {#if next}
     <button class="big next" onclick={() => goToLesson(next.id)}>
       <small
-        >{lesson.isLast ? said.now.nextCourse : said.now.nextLesson} · {said.now.minutes(
+        >{lesson.isLast ? messages.current.nextCourse : messages.current.nextLesson} · {messages.current.minutes(
           next.minutes,
         )}</small
       >
       <b>{next.title[words.language]}</b>
     </button>
-  {:else}<a class="big" href="#lessons">{said.now.allLessons}</a>{/if}
+  {:else}<a class="big" href="#lessons">{messages.current.allLessons}</a>{/if}
 </div>
 
 <style>

@@ -12,7 +12,7 @@
   import type { Suggestion } from './suggestions.ts';
   import { suggestionFor } from './suggestions.ts';
   import Command from './Command.svelte';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -32,8 +32,8 @@
       // To have been there for a moment is to know the way.
       hasLookedBack ||= isInPast;
       suggestion = isInPast
-        ? { text: world.playback.isServed ? words.now.servedPast : said.now.tryPast }
-        : suggestionFor(world.model, { ...words.now, ...said.now }, hasLookedBack);
+        ? { text: world.playback.isServed ? words.now.servedPast : messages.current.tryPast }
+        : suggestionFor(world.model, { ...words.now, ...messages.current }, hasLookedBack);
     });
   });
   $effect(() => () => clearTimeout(timer));
@@ -44,12 +44,12 @@
   const shown = $derived(
     stuck.now === undefined || isInPast || isWayOut
       ? suggestion
-      : suggestionForStuck(stuck.now, said.now),
+      : suggestionForStuck(stuck.now, messages.current),
   );
 </script>
 
 <header class="head">
-  <h2>{said.now.sandbox}</h2>
+  <h2>{messages.current.sandbox}</h2>
 </header>
 <div class="body try" class:short={hasColumn()}>
   {#if shown}
@@ -58,7 +58,7 @@
       {#key shown.command}<Command command={shown.command} look="ready" {onact} />{/key}
     {:else if shown.again !== undefined}
       {@const { again } = shown}
-      <button class="big" onclick={() => world.replay(again)}>{said.now.tryAgain}</button>
+      <button class="big" onclick={() => world.replay(again)}>{messages.current.tryAgain}</button>
     {:else if shown.fault}
       {@const { fault, faultText = '' } = shown}
       <button class="big" onclick={() => onact({ id: 'try', text: faultText, fault })}
@@ -66,15 +66,15 @@
       >
     {:else if isInPast}
       <button class="big" onclick={() => world.replay(world.playback.until)}
-        >{said.now.toNow}</button
+        >{messages.current.toNow}</button
       >
     {/if}
-  {:else if world.version > 0}<p>{said.now.tryWatch}</p>
+  {:else if world.version > 0}<p>{messages.current.tryWatch}</p>
   {/if}
 </div>
 <Below />
 <div class="foot">
-  <button class="button" onclick={() => showCatalogue()}>{said.now.lessons}</button>
+  <button class="button" onclick={() => showCatalogue()}>{messages.current.lessons}</button>
 </div>
 
 <style>

@@ -7,7 +7,7 @@
   import { lesson } from './lesson.svelte.ts';
   import Said from './Said.svelte';
   import { whyNot } from './why.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let {
     goal,
@@ -23,7 +23,7 @@
   const isMet = $derived(goal.isMet);
   const brokenAt = $derived(goal.brokenAt);
   const isWaiting = $derived(goal.why?.is === 'waiting');
-  const why = $derived(isMet || !isExplained ? undefined : whyNot(goal, words, said.now));
+  const why = $derived(isMet || !isExplained ? undefined : whyNot(goal, words, messages.current));
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
   const isThere = $derived(lesson.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>
@@ -36,17 +36,19 @@
   </svg>
   <div>
     <span id={uid}><Said spans={words.goals[goal.id] ?? [goal.id]} /></span>
-    {#if isMet}<span class="unseen">({said.now.met})</span>{/if}
+    {#if isMet}<span class="unseen">({messages.current.met})</span>{/if}
     {#if brokenAt !== undefined}
       <small>
-        {said.now.broken(clock(brokenAt))}
+        {messages.current.broken(clock(brokenAt))}
         {#if why}<Said spans={why} />{/if}
         {#if !isThere && world.lesson?.isShown !== true}
-          <button class="there" onclick={() => world.seek(brokenAt)}>{said.now.goThere}</button>
+          <button class="there" onclick={() => world.seek(brokenAt)}
+            >{messages.current.goThere}</button
+          >
         {/if}
       </small>
     {:else if goal.heldUntil !== undefined && secondsLeft > 0}
-      <small aria-live="off">{said.now.held(secondsLeft)}</small>
+      <small aria-live="off">{messages.current.held(secondsLeft)}</small>
     {:else if why}<small><Said spans={why} /></small>{/if}
     {#if goal.asks && !isMet && !isWaiting}<Answer {goal} labelledby={uid} />{/if}
   </div>

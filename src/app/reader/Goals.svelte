@@ -4,7 +4,7 @@
   import { world } from '../world.svelte.ts';
   import Goal from './Goal.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { words }: { words: Pick<StepWords, 'goals' | 'fails'> } = $props();
 
@@ -25,7 +25,7 @@
 </script>
 
 <h3>
-  {said.now.goals}
+  {messages.current.goals}
   {#if lesson.goals.length > 1}
     <span class="number" aria-hidden="true"
       >{lesson.goals.filter(({ isMet }) => isMet).length}/{lesson.goals.length}</span

@@ -3,7 +3,7 @@
   import type { PredictionView, StepWords } from '../../worker/protocol.ts';
   import { lesson } from './lesson.svelte.ts';
   import Said from './Said.svelte';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let {
     words,
@@ -21,18 +21,22 @@
     {#if hasQuestion}<p class="question"><Said spans={words.question} /></p>{/if}
     {#if !isRight && (answer !== undefined || isOpen)}
       <p>
-        <span>{answer === undefined ? said.now.notGuessed : said.now.youGuessed}</span>
+        <span
+          >{answer === undefined ? messages.current.notGuessed : messages.current.youGuessed}</span
+        >
         {#if answer !== undefined}<Said spans={words.options[answer] ?? [answer]} />{/if}
         {#if isOpen && !lesson.isInPast}
           <button onclick={() => lesson.guessAgain()}
-            >{answer === undefined ? said.now.guessNow : said.now.changeGuess}</button
+            >{answer === undefined
+              ? messages.current.guessNow
+              : messages.current.changeGuess}</button
           >
         {/if}
       </p>
     {/if}
     {#if outcome !== undefined}
       <p class="true">
-        <span>{isRight ? said.now.guessedRight : said.now.itWas}</span>
+        <span>{isRight ? messages.current.guessedRight : messages.current.itWas}</span>
         <Said spans={words.options[outcome] ?? [outcome]} />
       </p>
     {/if}

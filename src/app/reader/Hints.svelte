@@ -9,7 +9,7 @@
   import { reveal } from './reveal.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';
   import { suggestionForStuck } from './stuck.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { words, onact }: { words: StepWords['hints']; onact: (action: Action) => void } = $props();
 
@@ -23,19 +23,19 @@
 <div class="spread hints" aria-live="polite">
   {#each lesson.hints as hint, index (hint)}
     <div class="spread together hint">
-      <h4 class="numbered" {@attach reveal}>{said.now.hintOf(index + 1, count)}</h4>
+      <h4 class="numbered" {@attach reveal}>{messages.current.hintOf(index + 1, count)}</h4>
       <Blocks blocks={words[hint] ?? []} {onact} />
     </div>
   {/each}
   {#if advice !== undefined}
     {#key advice}
       <div class="advice" {@attach reveal}>
-        <h4>{said.now.advice}</h4>
+        <h4>{messages.current.advice}</h4>
         <Blocks blocks={words[advice] ?? []} {onact} />
       </div>
     {/key}
   {:else if stuck.now !== undefined && !isRiddle}
-    {@const { text, command = '' } = suggestionForStuck(stuck.now, said.now)}
+    {@const { text, command = '' } = suggestionForStuck(stuck.now, messages.current)}
     <div class="stuck" {@attach reveal}>
       <p>{text}</p>
       {#key command}<Command {command} look="over" {onact} />{/key}

@@ -17,7 +17,7 @@
   import Show from './Show.svelte';
   import Step from './Step.svelte';
   import Steps from './Steps.svelte';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -57,11 +57,14 @@
 <header class="head">
   <div class="place">
     <button class="course" onclick={() => showCatalogue(lesson.isBroken ? 'challenges' : 'lessons')}
-      ><Icon name="left" /><span>{lesson.isBroken ? broken.now.broken : said.now.lessons}</span
+      ><Icon name="left" /><span
+        >{lesson.isBroken ? broken.now.broken : messages.current.lessons}</span
       ></button
     >
     {#if isLoaded && lesson.course}
-      <span class="number">{said.now.lessonOf(lesson.number, lesson.course.lessons.length)}</span>
+      <span class="number"
+        >{messages.current.lessonOf(lesson.number, lesson.course.lessons.length)}</span
+      >
     {/if}
   </div>
   <h2>{(isLoaded && lesson.words?.title) || '…'}</h2>
@@ -70,8 +73,8 @@
 
 {#if lesson.hasFailed}
   <div class="body">
-    <p role="alert">{said.now.fetchFailed}</p>
-    <button class="big" onclick={() => void lesson.fetch(id)}>{said.now.fetchAgain}</button>
+    <p role="alert">{messages.current.fetchFailed}</p>
+    <button class="big" onclick={() => void lesson.fetch(id)}>{messages.current.fetchAgain}</button>
   </div>
 {:else if lesson.isAtEnd}<End {onact} />
 {:else if isLoaded && step === undefined}
@@ -79,7 +82,7 @@
   {#if lesson.isInPast}<Past />{/if}
   <div class="body">
     <p>{lesson.words?.about}</p>
-    {#if !lesson.isInPast}<p class="quiet" role="status">{said.now.preparing}</p>{/if}
+    {#if !lesson.isInPast}<p class="quiet" role="status">{messages.current.preparing}</p>{/if}
   </div>
 {:else if step && world.lesson?.isShown}<Show words={step} {onact} />
 {:else if step}

@@ -11,13 +11,13 @@
   import { toldStory } from './story-told.ts';
   import StoryWait from './StoryWait.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { isPresenting }: { isPresenting: boolean } = $props();
 
   let isOpen = $state(false);
   const newest = $derived((void world.version, toldStory().at(-1)));
-  const label = $derived(isOpen ? said.now.narrationLess : said.now.narrationMore);
+  const label = $derived(isOpen ? messages.current.narrationLess : messages.current.narrationMore);
 </script>
 
 {#if isPresenting}<StoryLine />

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Tells a learner who finished an earlier edition that the lesson has gained steps. */
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   const count = $derived(lesson.newSteps.length);
 </script>
 
-{#if count > 0}<p class="new">{said.now.newSteps(count)}</p>{/if}
+{#if count > 0}<p class="new">{messages.current.newSteps(count)}</p>{/if}
 
 <style>
   .new {

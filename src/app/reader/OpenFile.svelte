@@ -3,7 +3,7 @@
   import './action.css';
   import type { Action } from '../actions.ts';
   import { world } from '../world.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { path, onact }: { path: string; onact: (action: Action) => void } = $props();
 </script>
@@ -13,5 +13,7 @@
   onclick={() => onact({ id: 'lesson', text: path, editor: { path, takesFocus: true } })}
 >
   <code>{path}</code>
-  <span class="do">{world.lesson?.isShown ? said.now.visit : said.now.editFile}</span>
+  <span class="do"
+    >{world.lesson?.isShown ? messages.current.visit : messages.current.editFile}</span
+  >
 </button>

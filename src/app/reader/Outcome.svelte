@@ -9,7 +9,7 @@
   import { lesson } from './lesson.svelte.ts';
   import NewSteps from './NewSteps.svelte';
   import { reveal } from './reveal.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 </script>
@@ -19,7 +19,9 @@
     <h3>
       <svg viewBox="0 0 18 18" aria-hidden="true"
         ><circle cx="9" cy="9" r="9" /><path d="m5.2 9.3 2.6 2.6 5-5.4" /></svg
-      >{lesson.isBroken ? `${said.now.fixed} · ${broken.now.cause}` : said.now.stepDone}
+      >{lesson.isBroken
+        ? `${messages.current.fixed} · ${broken.now.cause}`
+        : messages.current.stepDone}
     </h3>
     {#if step.predict && lesson.prediction?.outcome !== undefined}
       <Guess words={step.predict} hasQuestion />

@@ -9,7 +9,7 @@
   import { hasLessonColumn } from '../room.ts';
   import { settings } from '../settings.svelte.ts';
   import { paginate } from './paginate.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { children }: { children: Snippet } = $props();
 
@@ -107,13 +107,13 @@
     <div class="pages" style:height="{BUTTONS}px">
       {#if page > 0}
         <button class="button back" onclick={() => turn(page - 1)}
-          ><Icon name="left" />{said.now.pageBack}</button
+          ><Icon name="left" />{messages.current.pageBack}</button
         >
       {/if}
-      <span class="number" role="status">{said.now.pageOf(page + 1, count)}</span>
+      <span class="number" role="status">{messages.current.pageOf(page + 1, count)}</span>
       {#if page < count - 1}
         <button class="button on" onclick={() => turn(page + 1)}
-          >{said.now.pageOn}<Icon name="left" /></button
+          >{messages.current.pageOn}<Icon name="left" /></button
         >
       {/if}
     </div>

@@ -2,7 +2,7 @@
   /** One looks back: how to return; and where a goal broke, how to take back what broke it. */
   import { world } from '../world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   /** What was done last before this moment, if a goal broke right now. */
   const cause = $derived.by(() => {
@@ -22,15 +22,18 @@
 
 <div class="past" role="status">
   <div>
-    {#if cause !== undefined}{said.now.brokeHere} <code>{cause}</code>{:else}{said.now.inPast}{/if}
+    {#if cause !== undefined}{messages.current.brokeHere} <code>{cause}</code>{:else}{messages
+        .current.inPast}{/if}
   </div>
   {#if cause !== undefined}
-    <button class="button strong" onclick={() => void takeBack()}>{said.now.takeBack}</button>
+    <button class="button strong" onclick={() => void takeBack()}
+      >{messages.current.takeBack}</button
+    >
   {/if}
   <button
     class="button"
     class:strong={cause === undefined}
-    onclick={() => world.replay(world.playback.until)}>{said.now.toNow}</button
+    onclick={() => world.replay(world.playback.until)}>{messages.current.toNow}</button
   >
 </div>
 

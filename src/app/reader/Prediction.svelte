@@ -5,7 +5,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import Said from './Said.svelte';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { question }: { question: NonNullable<StepWords['predict']> } = $props();
 
@@ -19,8 +19,8 @@
 
 <div class="ask prediction roomy" role="group" aria-labelledby={uid} bind:this={card}>
   <header>
-    {said.now.guess}
-    <button class="skip" onclick={() => lesson.skip()}>{said.now.skip}</button>
+    {messages.current.guess}
+    <button class="skip" onclick={() => lesson.skip()}>{messages.current.skip}</button>
   </header>
   <p class="question" id={uid}><Said spans={question.question} /></p>
   {#each lesson.prediction?.options ?? [] as option (option)}

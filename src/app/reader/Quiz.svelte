@@ -7,7 +7,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import Said from './Said.svelte';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let {
     quiz,
@@ -100,13 +100,13 @@
           <span><Said spans={textOf(option)} isInControl /></span>
           <button
             class="button"
-            aria-label={said.now.earlier(plain(option))}
+            aria-label={messages.current.earlier(plain(option))}
             disabled={isOver || index === 0}
             onclick={() => shift(index, -1)}>↑</button
           >
           <button
             class="button"
-            aria-label={said.now.later(plain(option))}
+            aria-label={messages.current.later(plain(option))}
             disabled={isOver || index === draft.length - 1}
             onclick={() => shift(index, 1)}>↓</button
           >
@@ -128,13 +128,13 @@
   {/if}
   {#if quiz.type !== 'single' && !isOver}
     <button class="button strong" disabled={!isWhole} onclick={() => answer(draft)}
-      >{said.now.answer}</button
+      >{messages.current.answer}</button
     >
   {/if}
   <div class="verdict" role="status">
     {#if quiz.answer !== undefined}
       <p class="word" class:good={quiz.isRight}>
-        {quiz.isRight ? said.now.quizRight : said.now.quizWrong}
+        {quiz.isRight ? messages.current.quizRight : messages.current.quizWrong}
       </p>
       {#each heard as option (option)}<p><Said spans={words.feedback[option] ?? []} /></p>{/each}
     {/if}

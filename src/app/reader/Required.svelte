@@ -3,14 +3,14 @@
   import { words } from '../words/index.svelte.ts';
   import { isFinished } from './finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   const missed = $derived(lesson.required.find(({ id }) => !isFinished(id)));
 </script>
 
 {#if missed}
   <p>
-    {said.now.buildsOn}<a href="#lesson={missed.id}">{missed.title[words.language]}</a>
+    {messages.current.buildsOn}<a href="#lesson={missed.id}">{missed.title[words.language]}</a>
   </p>
 {/if}
 

@@ -10,7 +10,7 @@
   import OpenFile from './OpenFile.svelte';
   import Said from './Said.svelte';
   import { show } from './show.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
 
@@ -21,8 +21,8 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="body" tabindex="0">
   <div>
-    <p><strong>{said.now.showing}</strong></p>
-    <p class="about">{said.now.showAbout}</p>
+    <p><strong>{messages.current.showing}</strong></p>
+    <p class="about">{messages.current.showAbout}</p>
   </div>
   <ol aria-live="polite">
     {#each show.actions as action, index (index)}
@@ -33,9 +33,10 @@
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
         {:else if 'fault' in action}<Fault fault={action.fault} look="over" {onact} />
         {:else if 'write' in action}
-          <p class="what">{said.now.showWrites}</p>
+          <p class="what">{messages.current.showWrites}</p>
           <OpenFile path={action.write} {onact} />
-        {:else if 'visit' in action}{said.now.showVisits} <code>{lesson.filled(action.visit)}</code>
+        {:else if 'visit' in action}{messages.current.showVisits}
+          <code>{lesson.filled(action.visit)}</code>
         {:else if 'quiz' in action}
           {@const asked = words.questions?.[action.quiz]}
           <p class="what"><Said spans={asked?.question ?? []} /></p>
@@ -44,23 +45,27 @@
           {/each}
         {:else if 'tell' in action}
           {#if typeof action.answer === 'string'}
-            {said.now.showAnswers} <code>{lesson.filled(action.answer)}</code>
-          {:else}{said.now.showClicks} <code>{lesson.filled(action.answer.name)}</code>{/if}
-        {:else}{said.now.showWaits}{/if}
+            {messages.current.showAnswers} <code>{lesson.filled(action.answer)}</code>
+          {:else}{messages.current.showClicks} <code>{lesson.filled(action.answer.name)}</code>{/if}
+        {:else}{messages.current.showWaits}{/if}
       </li>
     {/each}
-    {#if show.isDone && !lesson.isOver}<li class="now">{said.now.showWaits}</li>{/if}
+    {#if show.isDone && !lesson.isOver}<li class="now">{messages.current.showWaits}</li>{/if}
   </ol>
 </div>
 {#if lesson.goals.length > 0}<div class="pinned"><Goals {words} /></div>{/if}
 <div class="foot">
   {#if isOver}
     {#if show.hasAnother}
-      <button class="button" onclick={() => void show.begin(onact)}>{said.now.showAnother}</button>
+      <button class="button" onclick={() => void show.begin(onact)}
+        >{messages.current.showAnother}</button
+      >
     {/if}
-    <Onward text={said.now.yourTurn} onclick={() => void show.end()} />
+    <Onward text={messages.current.yourTurn} onclick={() => void show.end()} />
   {:else}
-    <button class="button enough" onclick={() => void show.end()}>{said.now.showEnough}</button>
+    <button class="button enough" onclick={() => void show.end()}
+      >{messages.current.showEnough}</button
+    >
   {/if}
 </div>
 

@@ -24,7 +24,7 @@
   import { reveal } from './reveal.ts';
   import { show } from './show.svelte.ts';
   import Trouble from './Trouble.svelte';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 
@@ -51,8 +51,8 @@
   const isQuizNext = $derived(quiz !== undefined && quiz.isRight !== true && !isInQuiz);
   const onward = $derived.by(() => {
     if (lesson.isBroken) return broken.now.more;
-    if (lesson.isNextStepNew) return said.now.tryNewStep;
-    return lesson.at + 1 < lesson.steps.length ? said.now.next : said.now.finish;
+    if (lesson.isNextStepNew) return messages.current.tryNewStep;
+    return lesson.at + 1 < lesson.steps.length ? messages.current.next : messages.current.finish;
   });
 
   function passQuestion(): void {
@@ -82,7 +82,7 @@
 {/snippet}
 
 {#if isInQuiz && quiz && step.quiz}
-  <Pager><Quiz {quiz} words={step.quiz} label={said.now.quiz} /></Pager>
+  <Pager><Quiz {quiz} words={step.quiz} label={messages.current.quiz} /></Pager>
 {:else}
   <Pager>
     {#if lesson.at === 0 && !isSolved}<Required /><NewSteps />{/if}
@@ -100,7 +100,7 @@
           <Quiz
             quiz={question}
             {words}
-            label={said.now.questionOf(questionAt + 1, questions.length)}
+            label={messages.current.questionOf(questionAt + 1, questions.length)}
             isRevealed={questionAt > 0}
           />
         {/if}
@@ -119,34 +119,37 @@
 
 <div class="foot">
   {#if lesson.isPreparing}
-    <p class="busy" role="status">{said.now.preparingStep}</p>
+    <p class="busy" role="status">{messages.current.preparingStep}</p>
   {:else if lesson.isSandbox}
-    <button class="button" onclick={() => void resetLesson()}>{said.now.sandboxAnew}</button>
+    <button class="button" onclick={() => void resetLesson()}>{messages.current.sandboxAnew}</button
+    >
   {:else if question?.isRight && !lesson.isInPast}
-    {#key question.id}<Onward text={said.now.next} onclick={passQuestion} />{/key}
+    {#key question.id}<Onward text={messages.current.next} onclick={passQuestion} />{/key}
   {:else if isInQuiz && quiz?.isRight !== true}
-    <button class="button" onclick={() => (wantsQuiz = false)}>{said.now.pageBack}</button>
+    <button class="button" onclick={() => (wantsQuiz = false)}>{messages.current.pageBack}</button>
     <span class="space"></span>
     <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.goOn()}
-      >{said.now.skip}</button
+      >{messages.current.skip}</button
     >
   {:else if hasOutcome && !lesson.isInPast}
-    {#if isQuizNext}<Onward text={said.now.next} onclick={() => (wantsQuiz = true)} />
+    {#if isQuizNext}<Onward text={messages.current.next} onclick={() => (wantsQuiz = true)} />
     {:else}<Onward text={onward} onclick={() => void lesson.goOn()} />{/if}
   {:else if !isSolved}
     {#if lesson.hasMoreHints}
       <button class="button help" onclick={() => lesson.askForHint()}
-        >{lesson.hints.length === 0 ? said.now.hint : said.now.nextHint}</button
+        >{lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint}</button
       >
     {:else}
-      <button class="button help" onclick={() => void show.begin(onact)}>{said.now.showMe}</button>
+      <button class="button help" onclick={() => void show.begin(onact)}
+        >{messages.current.showMe}</button
+      >
     {/if}
     <span class="space"></span>
     <button class="button" disabled={lesson.isInPast} onclick={() => void resetStep()}
-      >{said.now.again}</button
+      >{messages.current.again}</button
     >
   {:else if !lesson.isInPast}
-    <p class="busy" role="status">{said.now.watch}</p>
+    <p class="busy" role="status">{messages.current.watch}</p>
   {/if}
 </div>
 

@@ -2,7 +2,7 @@
   /** How far one has come: a stroke for each step. */
   import { world } from '../world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 </script>
 
 <ol>
@@ -11,8 +11,8 @@
     {@const isSolved = solvedAt !== undefined && !(isHere && world.lesson?.isShown)}
     <li class:solved={isSolved} class:here={isHere} aria-current={isHere ? 'step' : undefined}>
       <span class="unseen"
-        >{said.now.stepOf(index + 1, lesson.steps.length)}{isSolved
-          ? `, ${said.now.solved}`
+        >{messages.current.stepOf(index + 1, lesson.steps.length)}{isSolved
+          ? `, ${messages.current.solved}`
           : ''}</span
       >
     </li>

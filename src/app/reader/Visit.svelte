@@ -4,7 +4,7 @@
   import './action.css';
   import type { Look } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { said } from './words/index.ts';
+  import { messages } from './words/index.ts';
 
   let { address, look, onact }: { address: string; look: Look; onact: (action: Action) => void } =
     $props();
@@ -19,5 +19,5 @@
   onclick={() => onact({ id: 'lesson', text: url, visit: url })}
 >
   <code>{url}</code>
-  <span class="do">{said.now.visit}</span>
+  <span class="do">{messages.current.visit}</span>
 </button>

@@ -12,7 +12,7 @@ import type { Certificate } from './certificate-data.ts';
 import { fetchLesson } from './fetch-lesson.ts';
 import { lesson } from './lesson.svelte.ts';
 import { until } from './perform.ts';
-import { said } from './words/index.ts';
+import { messages } from './words/index.ts';
 
 async function showCertificate(certificate: Certificate): Promise<void> {
   const { default: Dialog } = await import('./Certificate.svelte');
@@ -42,19 +42,20 @@ export async function verify(session: SessionFile): Promise<void> {
   const replayed = reachedIn(view);
   const reached = replayed.filter((step) => steps.includes(step));
   if (replayed.length + result.reached.length === 0) {
-    return world.say(said.now.certificateEmpty, 'bad');
+    return world.say(messages.current.certificateEmpty, 'bad');
   }
   const name = result.name.slice(0, 80);
-  const counts = [name || said.now.somebody, reached.length, steps.length] as const;
+  const counts = [name || messages.current.somebody, reached.length, steps.length] as const;
   if (!result.reached.every((step) => replayed.includes(step))) {
-    return world.say(said.now.certificateFalse(...counts), 'bad');
+    return world.say(messages.current.certificateFalse(...counts), 'bad');
   }
   const gained = module.lesson.steps.length - steps.length;
   const go = (): void =>
     void showCertificate({ module, steps, reached, date: new Date(result.at), name });
   world.say(
-    said.now.certificateTrue(...counts) + (gained > 0 ? said.now.certificateOlder(gained) : ''),
+    messages.current.certificateTrue(...counts) +
+      (gained > 0 ? messages.current.certificateOlder(gained) : ''),
     'good',
-    reached.length > 0 ? { text: said.now.viewCertificate, go } : undefined,
+    reached.length > 0 ? { text: messages.current.viewCertificate, go } : undefined,
   );
 }

@@ -7,7 +7,7 @@ import { words } from '../words/index.svelte.ts';
 import { world } from '../world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 import { progress } from './progress.svelte.ts';
-import { said } from './words/index.ts';
+import { messages } from './words/index.ts';
 
 function sayWithUndo(text: string, back: () => Promise<void>): void {
   const way = { text: words.now.undo, go: () => void back() };
@@ -18,7 +18,7 @@ export async function resetStep(): Promise<void> {
   const { branch, until, isPlaying } = world.playback;
   const at = until - world.now > 50 ? world.now : undefined;
   await world.beginStepAgain();
-  sayWithUndo(said.now.stepReset, async () => {
+  sayWithUndo(messages.current.stepReset, async () => {
     await world.switchBranch(branch, at);
     if (isPlaying) world.play();
   });
@@ -30,7 +30,7 @@ export async function resetLesson(): Promise<void> {
   lesson.forget();
   await world.openLesson(id, true);
   const back = progress.resetLesson(id);
-  sayWithUndo(said.now.lessonReset, async () => {
+  sayWithUndo(messages.current.lessonReset, async () => {
     back();
     await world.openLesson(id, false, session);
   });
@@ -44,7 +44,7 @@ export async function resetAll(): Promise<void> {
   const back = progress.reset();
   lesson.forget();
   if (lessonId !== undefined) await world.openLesson(lessonId, true);
-  sayWithUndo(said.now.allReset, async () => {
+  sayWithUndo(messages.current.allReset, async () => {
     back();
     for (const [tab, kept] of removed) {
       if (tab !== LESSON + lessonId) await saveSession(tab, kept.session).catch(() => undefined);

@@ -1,5 +1,5 @@
 /** A look at another moment: a spare world goes there, and what is shown stays where it is. */
-import { type Going, goOnTo } from './going.ts';
+import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
 import { glimpseOf } from '../observer/glimpse.ts';
 import type { Played } from './played.ts';
 import type { Glimpse } from '../protocol.ts';
@@ -10,13 +10,13 @@ export async function glimpseAt(
   checkpoints: ReplayCheckpoints,
   at: number,
   inputs: readonly Played[],
-  going: Going,
+  going: AdvanceOptions,
 ): Promise<Glimpse | undefined> {
   const moment = Math.max(0, at);
   const standby = checkpoints.take(moment, inputs);
   // A mistake in the world is met when it is played; here it only costs the look.
   try {
-    await goOnTo(standby, moment, going);
+    await advanceInSlices(standby, moment, going);
   } catch {
     return undefined;
   }

@@ -2,7 +2,7 @@
 import { type Ms, minute } from '../../kernel/index.ts';
 import { setupRun } from '../../lesson/progress.ts';
 import type { Engine } from '../engine.ts';
-import { type Going, goOnTo } from './going.ts';
+import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
 import { isMove, merge, momentAfter, type Played } from './played.ts';
 import { type Lesson, type LessonMove, type Setup, type TimedInput, faultOf } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
@@ -57,11 +57,11 @@ export const hasBegun = (inputs: readonly Played[], { steps }: Lesson): boolean 
   });
 
 /** Plays on until everything is there that the first step needs. */
-export async function setUp(engine: Engine, going: Going): Promise<void> {
+export async function setUp(engine: Engine, going: AdvanceOptions): Promise<void> {
   const end = engine.now + longest;
   while (engine.lesson?.isReady === false) {
     if (engine.now >= end) throw new Error('the lesson does not get to its beginning');
-    if (!(await goOnTo(engine, engine.now + stride, going))) return;
+    if (!(await advanceInSlices(engine, engine.now + stride, going))) return;
   }
 }
 
@@ -70,12 +70,12 @@ export async function playMove(
   engine: Engine,
   timeline: Timeline,
   move: LessonMove,
-  going: Going,
+  going: AdvanceOptions,
 ): Promise<void> {
   if (move.do === 'begin' && !(await setUpStep(engine, timeline, move.step, going))) return;
   const moved = timeline.record(engine.reached, (at) => ({ at, move }));
   engine.follow(timeline.current.inputs);
-  await goOnTo(engine, moved, going);
+  await advanceInSlices(engine, moved, going);
 }
 
 /** Returns whether the step can begin. An interrupted setup continues with the next `begin`. */
@@ -83,7 +83,7 @@ async function setUpStep(
   engine: Engine,
   timeline: Timeline,
   step: string,
-  going: Going,
+  going: AdvanceOptions,
 ): Promise<boolean> {
   const setup = timeline.lesson?.steps.find(({ id }) => id === step)?.setup;
   const { lesson } = engine;
@@ -99,7 +99,7 @@ async function setUpStep(
   }
   const end = engine.now + stepSetupLimit;
   do {
-    const hasArrived = await goOnTo(engine, engine.now + stride, going);
+    const hasArrived = await advanceInSlices(engine, engine.now + stride, going);
     if (!hasArrived) return false;
     timeline.reach(engine.now);
   } while (!lesson.isPrepared && engine.now < end);

@@ -1,19 +1,19 @@
 /** Goes from sentence to sentence of the story. */
 import type { Engine } from '../engine.ts';
-import type { Going } from './going.ts';
+import type { AdvanceOptions } from './advance-in-slices.ts';
 import { togetherMs } from '../observer/story.ts';
 
 /** How far the next sentence is looked for, in simulated ms. */
 const farthest = 600_000;
 
 /** To where the next sentence begins, and on until all of it is said. */
-export async function toNextSentence(engine: Engine, way: Going): Promise<void> {
+export async function toNextSentence(engine: Engine, way: AdvanceOptions): Promise<void> {
   if (!engine.isBeforeNews && !(await toNews(engine, engine.now + farthest, way))) return;
   await toNews(engine, engine.now + togetherMs, way);
 }
 
 /** Gives whether something new begins before that moment. */
-async function toNews(engine: Engine, until: number, way: Going): Promise<boolean> {
+async function toNews(engine: Engine, until: number, way: AdvanceOptions): Promise<boolean> {
   for (let isThere = false; !isThere && way.isWanted();) {
     isThere = await engine.advance(until, way.limits());
     if (engine.isBeforeNews) return true;

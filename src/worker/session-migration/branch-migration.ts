@@ -1,6 +1,6 @@
 /** Migrates a saved branch to this program before it is shown, and knows what differs. */
 import type { RecordedChoices, Ms } from '../../kernel/index.ts';
-import type { Going } from '../playback/going.ts';
+import type { AdvanceOptions } from '../playback/advance-in-slices.ts';
 import type { Seek } from '../playback/seek.ts';
 import type { DeferredCode } from '../deferred/deferred-code.ts';
 import type { Difference } from '../protocol.ts';
@@ -28,7 +28,7 @@ export class BranchMigration {
   async migrate(
     { timeline, checkpoints, deferredCode, seeking }: MigrationContext,
     until: Ms,
-    going: Going,
+    going: AdvanceOptions,
   ): Promise<Ms | undefined> {
     const { current } = timeline;
     this.follow(current.book, checkpoints);

@@ -1,7 +1,7 @@
 /** Migrates a saved branch to this program: the first time that it is shown. */
 import { type Ms, minute } from '../../kernel/index.ts';
 import type { InlineEngine, Limits, Past } from '../engine.ts';
-import { type Going, goOnTo } from '../playback/going.ts';
+import { type AdvanceOptions, advanceInSlices } from '../playback/advance-in-slices.ts';
 import { inputsOf, momentAfter } from '../playback/played.ts';
 import type { Difference, ReplayProgress } from '../protocol.ts';
 import type { BranchState } from '../playback/timeline.ts';
@@ -27,7 +27,7 @@ export interface MigratedBranch {
 export async function migrateBranch(
   branch: BranchState,
   past: Past,
-  going: Going,
+  going: AdvanceOptions,
   passed: (way: ReplayProgress) => void,
 ): Promise<MigratedBranch | undefined> {
   const { record, inputs } = branch;
@@ -63,7 +63,7 @@ export async function migrateBranch(
   const at = momentAfter(engine.now);
   inputs.push(...again.map((input) => ({ at, input })));
   engine.follow(inputs);
-  const isRestored = await goOnTo(engine, at + longest, going);
+  const isRestored = await advanceInSlices(engine, at + longest, going);
   if (!isRestored) return undefined;
   branch.until = Math.max(branch.until, engine.now);
   const left = differencesFrom(record, engine, inputsOf(inputs.slice(0, -again.length)));

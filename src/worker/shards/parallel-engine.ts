@@ -96,7 +96,7 @@ export class ParallelEngine implements Engine {
     return Math.max(this.now, this.coordinator.reached);
   }
   get isBeforeNews(): boolean {
-    return this.recorder.curtain.isDown;
+    return this.recorder.curtain.isHolding;
   }
   get noticed(): number | undefined {
     return this.recorder.noticed;

@@ -1,10 +1,10 @@
-/** The reader's words in the language of the page. */
+/** The messages of the lesson panel, in the page's language. */
 import { words } from '../../words/index.svelte.ts';
 import { en, type ReaderWords } from './en.ts';
 import { zh } from './zh.ts';
 
-export const said = {
-  get now(): ReaderWords {
+export const messages = {
+  get current(): ReaderWords {
     return words.language === 'zh' ? zh : en;
   },
 };

@@ -2,7 +2,7 @@
 import type { SceneModel } from '../../scene/model.ts';
 import { isForCluster } from '../../worker/protocol.ts';
 
-export interface Door {
+export interface NodePortLink {
   readonly name: string;
   readonly address: string;
 }
@@ -10,7 +10,7 @@ export interface Door {
 const DOORS_MAX = 12;
 
 /** Each port that a Service has opened on the nodes, by the first worker's address. */
-export function openDoors({ machines, services }: SceneModel): Door[] {
+export function nodePortLinks({ machines, services }: SceneModel): NodePortLink[] {
   const nodes = [...machines.values()].filter(isForCluster);
   const node = nodes.find(({ role, isOn }) => role === 'worker' && isOn) ?? nodes[0];
   const doors = [...services.values()].flatMap(({ name, ports }) =>

@@ -1,20 +1,20 @@
-/** Going on to a moment that may be far: in pieces, between which other things have their turn. */
+/** Advances a world to a distant time in slices, and lets other events run between them. */
 import type { Ms } from '../../kernel/index.ts';
 import type { Engine, Limits } from '../engine.ts';
 
-export interface Going {
-  /** Of one piece of the way. */
+export interface AdvanceOptions {
+  /** The limits of one slice. */
   readonly limits: () => Limits;
   readonly yieldToEvents: () => Promise<void>;
-  /** Asked after each piece: nobody may want to go there any more. */
+  /** Called after each slice. Returning false cancels the advance. */
   readonly isWanted: () => boolean;
 }
 
-/** Gives whether it got there. */
-export async function goOnTo(
+/** Advances the engine to `until`. Returns false if it was cancelled. */
+export async function advanceInSlices(
   engine: Pick<Engine, 'advance'>,
   until: Ms,
-  { limits, yieldToEvents, isWanted }: Going,
+  { limits, yieldToEvents, isWanted }: AdvanceOptions,
 ): Promise<boolean> {
   while (!(await engine.advance(until, limits()))) {
     await yieldToEvents();
