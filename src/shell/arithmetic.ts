@@ -1,36 +1,39 @@
 /**
- * `$((…))`, `((…))` and `let`: whole numbers of 64 bits, variables, C's operators and precedence.
- * Follows POSIX.1-2017, 2.6.4, and bash where it goes further.
+ * Arithmetic for `$((…))`, `((…))` and `let`: 64-bit integers, variables, and C's operators and
+ * precedence. Follows POSIX.1-2017, 2.6.4, with bash's extensions.
  */
 
-/** The variables that an expression reads and changes; `index` is one of an array's. */
-export interface Variables {
+/** The variables that an expression reads and assigns. `index` is an array subscript. */
+export interface ArithmeticVariables {
   get(name: string, index?: bigint): string | undefined;
   set(name: string, value: string, index?: bigint): void;
 }
 
-/** Throws an Error whose message is bash's, without the shell's name. */
-export function arithmetic(text: string, variables: Variables): bigint {
+/** Evaluates an expression. Throws an Error with bash's message, without the shell's name. */
+export function evaluateArithmetic(text: string, variables: ArithmeticVariables): bigint {
   return evaluate(text, variables, 0);
 }
 
-/** Variables may hold expressions, and those other variables: bash goes deeper, an engine's stack may not. */
-const deepest = 64;
+/**
+ * A variable may hold an expression that names other variables. bash allows deeper recursion, but
+ * the JavaScript stack may not.
+ */
+const maxDepth = 64;
 
-function evaluate(text: string, variables: Variables, depth: number): bigint {
-  if (depth > deepest) throw new Error(`${text}: expression recursion level exceeded`);
-  const tokens = tokensOf(text);
+function evaluate(text: string, variables: ArithmeticVariables, depth: number): bigint {
+  if (depth > maxDepth) throw new Error(`${text}: expression recursion level exceeded`);
+  const tokens = tokenize(text);
   if (tokens.length === 0) return 0n;
-  const reader = new Reader(text, tokens, variables, depth);
+  const reader = new Evaluator(text, tokens, variables, depth);
   const value = reader.comma();
-  if (!reader.isAtEnd) reader.complain('syntax error in expression');
+  if (!reader.isAtEnd) reader.fail('syntax error in expression');
   return value;
 }
 
 const token =
   /\s*(0[xX][\da-fA-F]+|\d+#[\w@]+|\d+|[A-Za-z_]\w*|<<=|>>=|\*\*|\+\+|--|[-+*/%&|^]=|<=|>=|==|!=|&&|\|\||<<|>>|[-+*/%()<>!~&|^?:=,[\]])/y;
 
-function tokensOf(text: string): readonly string[] {
+function tokenize(text: string): readonly string[] {
   const tokens: string[] = [];
   token.lastIndex = 0;
   let at = 0;
@@ -45,9 +48,9 @@ function tokensOf(text: string): readonly string[] {
 }
 
 type Operator = (a: bigint, b: bigint) => bigint;
-const truth = (isSo: boolean): bigint => (isSo ? 1n : 0n);
+const fromBoolean = (value: boolean): bigint => (value ? 1n : 0n);
 
-const sums: Readonly<Record<string, Operator>> = {
+const binaryOperators: Readonly<Record<string, Operator>> = {
   '|': (a, b) => a | b,
   '^': (a, b) => a ^ b,
   '&': (a, b) => a & b,
@@ -60,17 +63,17 @@ const sums: Readonly<Record<string, Operator>> = {
   '%': (a, b) => a % b,
 };
 
-/** Those that bind least come first. */
-const levels: readonly Readonly<Record<string, Operator>>[] = [
+/** Binary operators by precedence, lowest first. */
+const precedenceLevels: readonly Readonly<Record<string, Operator>>[] = [
   only('|'),
   only('^'),
   only('&'),
-  { '==': (a, b) => truth(a === b), '!=': (a, b) => truth(a !== b) },
+  { '==': (a, b) => fromBoolean(a === b), '!=': (a, b) => fromBoolean(a !== b) },
   {
-    '<': (a, b) => truth(a < b),
-    '>': (a, b) => truth(a > b),
-    '<=': (a, b) => truth(a <= b),
-    '>=': (a, b) => truth(a >= b),
+    '<': (a, b) => fromBoolean(a < b),
+    '>': (a, b) => fromBoolean(a > b),
+    '<=': (a, b) => fromBoolean(a <= b),
+    '>=': (a, b) => fromBoolean(a >= b),
   },
   only('<<', '>>'),
   only('+', '-'),
@@ -78,19 +81,24 @@ const levels: readonly Readonly<Record<string, Operator>>[] = [
 ];
 
 function only(...names: readonly string[]): Readonly<Record<string, Operator>> {
-  return Object.fromEntries(names.map((name) => [name, sums[name] as Operator]));
+  return Object.fromEntries(names.map((name) => [name, binaryOperators[name] as Operator]));
 }
 
-class Reader {
+class Evaluator {
   private at = 0;
-  /** What `&&`, `||` and `?:` pass over changes nothing, and may divide by 0. */
+  /** True in an operand that `&&`, `||` or `?:` skips: it assigns nothing and may divide by 0. */
   private isSkipping = false;
   private readonly text: string;
   private readonly tokens: readonly string[];
-  private readonly variables: Variables;
+  private readonly variables: ArithmeticVariables;
   private readonly depth: number;
 
-  constructor(text: string, tokens: readonly string[], variables: Variables, depth: number) {
+  constructor(
+    text: string,
+    tokens: readonly string[],
+    variables: ArithmeticVariables,
+    depth: number,
+  ) {
     this.text = text;
     this.tokens = tokens;
     this.variables = variables;
@@ -101,59 +109,61 @@ class Reader {
     return this.at >= this.tokens.length;
   }
 
-  complain(what: string): never {
+  fail(what: string): never {
     const rest = this.tokens.slice(this.at).join(' ');
     throw new Error(`${this.text}: ${what} (error token is "${rest}")`);
   }
 
   comma(): bigint {
     let value = this.assignment();
-    while (this.takes(',')) value = this.assignment();
+    while (this.accept(',')) value = this.assignment();
     return value;
   }
 
   private assignment(): bigint {
     const { at: from } = this;
-    const place = this.place();
-    const operator = /^(<<|>>|[-+*/%&|^]?)=$/.exec(place === undefined ? '' : this.next)?.[1];
-    if (place === undefined || operator === undefined) {
+    const target = this.lvalue();
+    const operator = /^(<<|>>|[-+*/%&|^]?)=$/.exec(target === undefined ? '' : this.next)?.[1];
+    if (target === undefined || operator === undefined) {
       this.at = from;
       return this.ternary();
     }
     this.at += 1;
     const value = this.assignment();
-    return place.set(operator === '' ? value : this.apply(sums, operator, place.get(), value));
+    return target.set(
+      operator === '' ? value : this.apply(binaryOperators, operator, target.get(), value),
+    );
   }
 
   private ternary(): bigint {
     const test = this.or();
-    if (!this.takes('?')) return test;
-    const yes = this.unless(test === 0n, () => this.comma());
-    if (!this.takes(':')) this.complain("`:' expected for conditional expression");
-    const no = this.unless(test !== 0n, () => this.assignment());
+    if (!this.accept('?')) return test;
+    const yes = this.skipIf(test === 0n, () => this.comma());
+    if (!this.accept(':')) this.fail("`:' expected for conditional expression");
+    const no = this.skipIf(test !== 0n, () => this.assignment());
     return test === 0n ? no : yes;
   }
 
   private or(): bigint {
     let left = this.and();
-    while (this.takes('||')) {
-      const right = this.unless(left !== 0n, () => this.and());
-      left = truth(left !== 0n || right !== 0n);
+    while (this.accept('||')) {
+      const right = this.skipIf(left !== 0n, () => this.and());
+      left = fromBoolean(left !== 0n || right !== 0n);
     }
     return left;
   }
 
   private and(): bigint {
     let left = this.binary(0);
-    while (this.takes('&&')) {
-      const right = this.unless(left === 0n, () => this.binary(0));
-      left = truth(left !== 0n && right !== 0n);
+    while (this.accept('&&')) {
+      const right = this.skipIf(left === 0n, () => this.binary(0));
+      left = fromBoolean(left !== 0n && right !== 0n);
     }
     return left;
   }
 
   private binary(level: number): bigint {
-    const operators = levels[level];
+    const operators = precedenceLevels[level];
     if (operators === undefined) return this.power();
     let left = this.binary(level + 1);
     while (Object.hasOwn(operators, this.next)) {
@@ -173,16 +183,16 @@ class Reader {
     if (right === 0n && /^[/%]$/.test(operator)) {
       if (this.isSkipping) return 0n;
       this.at -= 1;
-      this.complain('division by 0');
+      this.fail('division by 0');
     }
     return BigInt.asIntN(64, (operators[operator] as Operator)(left, right));
   }
 
   private power(): bigint {
     const base = this.unary();
-    if (!this.takes('**')) return base;
+    if (!this.accept('**')) return base;
     const exponent = this.power();
-    if (exponent < 0n) this.complain('exponent less than 0');
+    if (exponent < 0n) this.fail('exponent less than 0');
     let value = 1n;
     for (let bit = exponent, square = base; bit > 0n; bit >>= 1n) {
       if (bit & 1n) value = BigInt.asIntN(64, value * square);
@@ -192,42 +202,42 @@ class Reader {
   }
 
   private unary(): bigint {
-    const step = this.takes('++') ? 1n : this.takes('--') ? -1n : 0n;
+    const step = this.accept('++') ? 1n : this.accept('--') ? -1n : 0n;
     if (step !== 0n) {
-      const place = this.place();
+      const target = this.lvalue();
       // `--5` is 5 with two signs.
-      return place === undefined ? this.unary() : place.set(place.get() + step);
+      return target === undefined ? this.unary() : target.set(target.get() + step);
     }
-    if (this.takes('-')) return -this.unary();
-    if (this.takes('+')) return this.unary();
-    if (this.takes('!')) return truth(this.unary() === 0n);
-    if (this.takes('~')) return ~this.unary();
-    if (this.takes('(')) {
+    if (this.accept('-')) return -this.unary();
+    if (this.accept('+')) return this.unary();
+    if (this.accept('!')) return fromBoolean(this.unary() === 0n);
+    if (this.accept('~')) return ~this.unary();
+    if (this.accept('(')) {
       const value = this.comma();
-      if (!this.takes(')')) this.complain("missing `)'");
+      if (!this.accept(')')) this.fail("missing `)'");
       return value;
     }
-    const place = this.place();
-    if (place !== undefined) {
-      const value = place.get();
-      if (this.takes('++')) place.set(value + 1n);
-      else if (this.takes('--')) place.set(value - 1n);
+    const target = this.lvalue();
+    if (target !== undefined) {
+      const value = target.get();
+      if (this.accept('++')) target.set(value + 1n);
+      else if (this.accept('--')) target.set(value - 1n);
       return value;
     }
-    if (!/^\d/.test(this.next)) this.complain('syntax error: operand expected');
+    if (!/^\d/.test(this.next)) this.fail('syntax error: operand expected');
     this.at += 1;
     return this.number(this.tokens[this.at - 1] as string);
   }
 
-  /** A variable, or an element of an array; undefined where none stands. */
-  private place(): { get: () => bigint; set: (value: bigint) => bigint } | undefined {
+  /** Parses a variable or an array element. Returns undefined if the next token is not a name. */
+  private lvalue(): { get: () => bigint; set: (value: bigint) => bigint } | undefined {
     const name = this.next;
     if (!/^[A-Za-z_]/.test(name)) return undefined;
     this.at += 1;
     let index: bigint | undefined;
-    if (this.takes('[')) {
+    if (this.accept('[')) {
       index = this.comma();
-      if (!this.takes(']')) this.complain('bad array subscript');
+      if (!this.accept(']')) this.fail('bad array subscript');
     }
     const { variables } = this;
     return {
@@ -243,13 +253,13 @@ class Reader {
     if (/^0x/i.test(digits)) return BigInt(digits);
     const [base, own] = digits.includes('#') ? digits.split('#') : [undefined, digits];
     const radix = base === undefined ? (/^0\d/.test(digits) ? 8 : 10) : Number(base);
-    if (radix < 2 || radix > 64) this.complain('invalid arithmetic base');
+    if (radix < 2 || radix > 64) this.fail('invalid arithmetic base');
     let value = 0n;
     for (const digit of own ?? '') {
       const of = digitsOf64.indexOf(radix <= 36 ? digit.toLowerCase() : digit);
       if (of < 0 || of >= radix) {
         this.at -= 1;
-        this.complain('value too great for base');
+        this.fail('value too great for base');
       }
       value = value * BigInt(radix) + BigInt(of);
     }
@@ -260,13 +270,13 @@ class Reader {
     return this.tokens[this.at] ?? '';
   }
 
-  private takes(word: string): boolean {
+  private accept(word: string): boolean {
     if (this.next !== word) return false;
     this.at += 1;
     return true;
   }
 
-  private unless(isSkipped: boolean, read: () => bigint): bigint {
+  private skipIf(isSkipped: boolean, read: () => bigint): bigint {
     const before = this.isSkipping;
     this.isSkipping ||= isSkipped;
     const value = read();

@@ -1,24 +1,23 @@
-/** The shell's arrays: elements by number, or by name where `declare -A` has said so. */
-export class Arrays {
+/** The shell's indexed arrays and associative arrays (`declare -A`). */
+export class ShellArrays {
   private readonly lists = new Map<string, Map<string, string>>();
-  /** Behind the last element of a list, as far as known. */
+  /** A cache of the index after each array's last element. */
   private readonly ends = new WeakMap<object, number>();
-  private readonly named = new Set<string>();
+  private readonly associative = new Set<string>();
 
   has(name: string): boolean {
     return this.lists.has(name);
   }
 
-  /** Whether its elements have names instead of numbers. */
-  isNamed(name: string): boolean {
-    return this.named.has(name);
+  isAssociative(name: string): boolean {
+    return this.associative.has(name);
   }
 
-  /** An array without elements. */
-  make(name: string, isNamed: boolean): void {
+  /** Creates an empty array. */
+  create(name: string, isAssociative: boolean): void {
     this.lists.set(name, new Map());
-    if (isNamed) this.named.add(name);
-    else this.named.delete(name);
+    if (isAssociative) this.associative.add(name);
+    else this.associative.delete(name);
   }
 
   get(name: string, key: string): string | undefined {
@@ -26,10 +25,10 @@ export class Arrays {
   }
 
   set(name: string, key: string, value: string): void {
-    if (!this.lists.has(name)) this.make(name, false);
+    if (!this.lists.has(name)) this.create(name, false);
     const list = this.lists.get(name) as Map<string, string>;
-    const end = this.isNamed(name) ? 0 : this.nextIndex(name);
-    const isLast = list.has(key) || this.isNamed(name) || Number(key) >= end;
+    const end = this.isAssociative(name) ? 0 : this.nextIndex(name);
+    const isLast = list.has(key) || this.isAssociative(name) || Number(key) >= end;
     list.set(key, value);
     this.ends.set(list, Math.max(end, Number(key) + 1));
     if (isLast) return;
@@ -37,7 +36,7 @@ export class Arrays {
     this.lists.set(name, new Map(sorted));
   }
 
-  /** Behind the last element. */
+  /** Returns the index after the last element. */
   nextIndex(name: string): number {
     const list = this.lists.get(name);
     if (list === undefined) return 0;
@@ -52,32 +51,32 @@ export class Arrays {
     return [...(this.lists.get(name)?.values() ?? [])];
   }
 
-  /** One element, or all of it. */
+  /** Deletes one element, or the whole array if there is no key. */
   delete(name: string, key?: string): void {
     const list = this.lists.get(name);
     if (list !== undefined) this.ends.delete(list);
     if (key !== undefined) list?.delete(key);
     else {
       this.lists.delete(name);
-      this.named.delete(name);
+      this.associative.delete(name);
     }
   }
 
-  /** Takes over another's, as a subshell does. */
-  copyFrom(other: Arrays): void {
+  /** Copies all arrays of another shell, for a subshell. */
+  copyFrom(other: ShellArrays): void {
     other.lists.forEach((list, name) => this.lists.set(name, new Map(list)));
-    other.named.forEach((name) => this.named.add(name));
+    other.associative.forEach((name) => this.associative.add(name));
   }
 
-  /** What `local` puts aside, to bring it back. */
-  take(name: string): (() => void) | undefined {
+  /** Removes an array, for `local`. Returns a function that restores it. */
+  shadow(name: string): (() => void) | undefined {
     const list = this.lists.get(name);
-    const isNamed = this.isNamed(name);
+    const isAssociative = this.isAssociative(name);
     this.delete(name);
     if (list === undefined) return undefined;
     return () => {
       this.lists.set(name, list);
-      if (isNamed) this.named.add(name);
+      if (isAssociative) this.associative.add(name);
     };
   }
 }

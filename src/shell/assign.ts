@@ -1,10 +1,10 @@
-/** Assignments: to variables, elements and whole arrays. */
+/** Performs assignments to variables, array elements and whole arrays. */
 import type { Coroutine } from '../kernel/index.ts';
 import { calculate, expandText, expandWords, type Expansion, subscript } from './expand.ts';
 import { ExpansionProblem } from './expansion-problem.ts';
 import type { Assignment } from './syntax.ts';
 
-/** @param declaration the words of the `declare` or `local` that it stands behind. */
+/** @param declaration the words of the `declare` or `local` command that has the assignment. */
 export function* assign(
   expansion: Expansion,
   { name: written, index, isAdded = false, value, elements }: Assignment,
@@ -22,23 +22,23 @@ export function* assign(
   if (state.readonly.has(name) && !isDeclared)
     throw new ExpansionProblem(`${name}: readonly variable`);
   if (elements !== undefined) {
-    // All are expanded first: `a=("${a[@]}" x)` reads what it replaces.
-    const made: (readonly [string, string])[] = [];
+    // Expand all elements first: `a=("${a[@]}" x)` reads the array that it replaces.
+    const entries: (readonly [string, string])[] = [];
     let next = isAdded
       ? Math.max(state.arrays.nextIndex(name), Number(state.variables.has(name)))
       : 0;
     for (const element of elements) {
       if (element.index !== undefined) {
         const key = yield* subscript(name, element.index, expansion);
-        made.push([key, yield* expandText(element.value, expansion)]);
+        entries.push([key, yield* expandText(element.value, expansion)]);
         next = Number(key) + 1;
         continue;
       }
       for (const word of yield* expandWords([element.value], expansion))
-        made.push([String(next++), word]);
+        entries.push([String(next++), word]);
     }
     if (!isAdded) state.setArray(name, []);
-    for (const [key, word] of made) state.set(name, word, key);
+    for (const [key, word] of entries) state.set(name, word, key);
     return;
   }
   const text = yield* expandText(value, expansion);

@@ -1,14 +1,14 @@
-/** Brace expansion, as bash does it: `a{1..3}b`, `{x,"$y"}`. Only braces without quotes count. */
+/** Brace expansion as in bash: `a{1..3}b`, `{x,"$y"}`. Only unquoted braces expand. */
 import type { Part, Word } from './syntax.ts';
 
-/** More words than this have no room in a command's line. */
-export const mostWords = 200_000;
+/** The maximum number of words in a command line. */
+export const maxWords = 200_000;
 
 const plain = (text: string): Part => ({ type: 'text', text, isQuoted: false });
 const textOf = (part: Part | undefined): string =>
   part?.type === 'text' && !part.isQuoted ? part.text : '';
 
-/** The words that one stands for; undefined when they are too many. */
+/** Returns the words that a word expands to, or undefined if there are too many. */
 export function expandBraces(word: Word): Word[] | undefined {
   if (!word.some((part) => textOf(part).includes('{'))) return [word];
   // Each brace and comma becomes a part of its own.
@@ -22,7 +22,7 @@ export function expandBraces(word: Word): Word[] | undefined {
   );
   const words: Word[] = [];
   expand(parts, words);
-  return words.length > mostWords ? undefined : words;
+  return words.length > maxWords ? undefined : words;
 }
 
 function expand(word: Word, words: Word[]): void {
@@ -30,7 +30,7 @@ function expand(word: Word, words: Word[]): void {
     const group = textOf(part) === '{' ? groupAt(word, from) : undefined;
     if (group === undefined) continue;
     for (const middle of group.alternatives) {
-      if (words.length <= mostWords)
+      if (words.length <= maxWords)
         expand([...word.slice(0, from), ...middle, ...word.slice(group.to + 1)], words);
     }
     return;
@@ -38,14 +38,16 @@ function expand(word: Word, words: Word[]): void {
   words.push(word);
 }
 
-/** What stands between a brace and its partner, if it is a list or a range. */
+/**
+ * Parses the brace group that opens at `from`. Returns undefined unless it is a list or a sequence.
+ */
 function groupAt(word: Word, from: number): { alternatives: Word[]; to: number } | undefined {
   const alternatives: Part[][] = [[]];
   for (let to = from + 1, depth = 0; to < word.length; to++) {
     const text = textOf(word[to]);
     if (text === '}' && depth === 0) {
       if (alternatives.length > 1) return { alternatives, to };
-      const range = to === from + 2 ? rangeOf(textOf(word[from + 1])) : undefined;
+      const range = to === from + 2 ? expandSequence(textOf(word[from + 1])) : undefined;
       return range && { alternatives: range.map((one) => [plain(one)]), to };
     }
     depth += Number(text === '{') - Number(text === '}');
@@ -55,8 +57,8 @@ function groupAt(word: Word, from: number): { alternatives: Word[]; to: number }
   return undefined;
 }
 
-/** `1..10..3`, `01..10`, `a..e`. */
-function rangeOf(text: string): string[] | undefined {
+/** Expands a sequence expression: `1..10..3`, `01..10`, `a..e`. */
+function expandSequence(text: string): string[] | undefined {
   if (!/^(-?\d+\.\.-?\d+|[A-Za-z]\.\.[A-Za-z])(\.\.-?\d+)?$/.test(text)) return undefined;
   const [first = '', last = '', by] = text.split('..');
   const isLetter = /^[A-Za-z]$/.test(first);
@@ -64,7 +66,7 @@ function rangeOf(text: string): string[] | undefined {
     ? [first.charCodeAt(0), last.charCodeAt(0)]
     : [Number(first), Number(last)];
   const step = Math.abs(Number(by ?? 1)) || 1;
-  const count = Math.min(Math.floor(Math.abs(to - from) / step) + 1, mostWords + 1);
+  const count = Math.min(Math.floor(Math.abs(to - from) / step) + 1, maxWords + 1);
   const width = [first, last].some((text) => /^-?0\d/.test(text))
     ? Math.max(first.length, last.length)
     : 0;

@@ -1,10 +1,10 @@
-/** What the shell does itself, because a child process could not: cd, export, read, test… */
+/** Builtins, the commands that run in the shell's own process: cd, export, read, test… */
 import { type Signal, normal, signalNamed, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { compgen } from './compgen.ts';
 import { moreBuiltins } from './directory-stack.ts';
-import { parseWords } from './command.ts';
-import { external } from './children.ts';
+import { parseArgs } from './command.ts';
+import { runExternal } from './children.ts';
 import { fieldsOf } from './fields.ts';
 import { findProgram } from './find-program.ts';
 import { helpText } from './help.ts';
@@ -48,7 +48,7 @@ function* cd(words: readonly string[], shell: Interpreter): Coroutine<number> {
 const byName = ([a]: [string, string], [b]: [string, string]) => (a < b ? -1 : 1);
 
 function* read(args: readonly string[], shell: Interpreter): Coroutine<number> {
-  const options = parseWords(args, { valued: 'padntNu' });
+  const options = parseArgs(args, { valued: 'padntNu' });
   const { state, streams, process } = shell;
   const prompt = options.value('p');
   if (prompt !== undefined && process.tty !== undefined) streams.stderr.write(prompt);
@@ -59,7 +59,7 @@ function* read(args: readonly string[], shell: Interpreter): Coroutine<number> {
     number(options.value('n') ?? options.value('N'), Infinity),
     secondsIn(options.value('t') ?? ''),
   );
-  // Without -r a backslash takes the meaning of what follows it.
+  // Without -r, a backslash escapes the next character.
   const line = options.has('r') ? given : given.replaceAll(/\\(.)/g, '$1');
   const ifs = state.variables.get('IFS');
   const list = options.value('a');
@@ -111,7 +111,7 @@ function* source(args: readonly string[], shell: Interpreter): Coroutine<number>
     return 2;
   }
   const text = shell.process.files.read(normal(path, shell.process.cwd));
-  // `source <(kubectl completion bash)`: the completion here is the console's own.
+  // `source <(kubectl completion bash)` changes nothing: the console has its own completion.
   if (text === undefined) {
     shell.complain(`${path}: No such file or directory`);
     return 1;
@@ -123,9 +123,9 @@ function* source(args: readonly string[], shell: Interpreter): Coroutine<number>
   if (args.length > 2) state.parameters = [parameters[0] ?? 'sh', ...args.slice(2)];
   try {
     return yield* shell.source(text, 1);
-  } catch (left) {
-    if (left instanceof Jump && left.kind === 'return') return left.count;
-    throw left;
+  } catch (thrown) {
+    if (thrown instanceof Jump && thrown.kind === 'return') return thrown.count;
+    throw thrown;
   } finally {
     if (args.length > 2) state.parameters = parameters;
     if (outer === undefined) state.unset('BASH_SOURCE');
@@ -137,8 +137,8 @@ function* source(args: readonly string[], shell: Interpreter): Coroutine<number>
 const keywords =
   /^(if|then|elif|else|fi|for|select|while|until|do|done|case|in|esac|function|time|[!{}]|\[\[|\]\])$/;
 
-/** What a name is: as `type -t`, `command -v` and `type` say it. */
-function meaningOf(
+/** Describes a command name in the three forms of `type -t`, `command -v` and `type`. */
+function describeCommand(
   name: string,
   { process, state }: Interpreter,
 ): readonly [kind: string, short: string, long: string] | undefined {
@@ -146,17 +146,17 @@ function meaningOf(
   if (text !== undefined) return ['alias', `alias ${name}='${text}'`, `aliased to \`${text}'`];
   if (state.functions.has(name)) return ['function', name, 'a function'];
   if (keywords.test(name)) return ['keyword', name, 'a shell keyword'];
-  if (builtinNamed(name) !== undefined) return ['builtin', name, 'a shell builtin'];
+  if (findBuiltin(name) !== undefined) return ['builtin', name, 'a shell builtin'];
   const found = findProgram(process, state, name);
   return typeof found === 'string' ? undefined : ['file', found.path, found.path];
 }
 
 function* type(args: readonly string[], shell: Interpreter): Coroutine<number> {
-  const { operands, has } = parseWords(args, {});
+  const { operands, has } = parseArgs(args, {});
   const isShort = has('v') || has('p') || has('P');
   let status = 0;
   for (const name of operands) {
-    const [kind, short, long] = meaningOf(name, shell) ?? [];
+    const [kind, short, long] = describeCommand(name, shell) ?? [];
     if (kind === undefined) {
       if (!isShort && !has('t')) shell.complain(`${args[0]}: ${name}: not found`);
       status = 1;
@@ -172,11 +172,11 @@ function* command(args: readonly string[], shell: Interpreter): Coroutine<number
   if (name === '-v' || name === '-V') return yield* type(args, shell);
   const words = args.slice(1);
   return yield* (
-    builtinNamed(name)?.(words, shell) ?? external(shell, { words, streams: shell.streams })
+    findBuiltin(name)?.(words, shell) ?? runExternal(shell, { words, streams: shell.streams })
   );
 }
 
-/** `kill -l`: all signals, or the name for a number and the number for a name. */
+/** `kill -l`: lists all signals, or converts between signal names and numbers. */
 function listSignals(words: readonly string[], { streams: { stdout } }: Interpreter): number {
   if (words.length === 0)
     for (const [name, code] of Object.entries(signalNumbers))
@@ -198,7 +198,7 @@ function* kill(args: readonly string[], shell: Interpreter): Coroutine<number> {
     return 2;
   }
   if (words[0] === '-l') return listSignals(words.slice(1), shell);
-  // The signal 0 is none: it asks whether the process is there.
+  // Signal 0 is not sent: it only tests whether the process exists.
   let signal: Signal | undefined = 'SIGTERM';
   // `-s TERM` is `-TERM`.
   if (/^-[sn]$/.test(words[0] ?? '')) words.splice(0, 2, `-${words[1] ?? ''}`);
@@ -213,7 +213,7 @@ function* kill(args: readonly string[], shell: Interpreter): Coroutine<number> {
   }
   let status = 0;
   for (const word of words) {
-    const problem = send(word, signal, shell);
+    const problem = sendSignal(word, signal, shell);
     if (problem === undefined) continue;
     shell.complain(`kill: ${problem}`);
     status = 1;
@@ -221,8 +221,8 @@ function* kill(args: readonly string[], shell: Interpreter): Coroutine<number> {
   return status;
 }
 
-/** A signal to a job or a process; what is wrong with its name otherwise. */
-function send(
+/** Sends a signal to a job or a process. Returns an error message if there is no such target. */
+function sendSignal(
   word: string,
   signal: Signal | undefined,
   { process, state }: Interpreter,
@@ -255,7 +255,7 @@ function* exec(args: readonly string[], shell: Interpreter): Coroutine<number> {
   if (args.length === 1) return 0;
   throw new Jump(
     'exit',
-    yield* external(shell, { words: args.slice(1), streams: shell.streams }, true),
+    yield* runExternal(shell, { words: args.slice(1), streams: shell.streams }, true),
   );
 }
 
@@ -272,16 +272,16 @@ const jump = (kind: Jump['kind']): Builtin =>
     throw new Jump(kind, isLoop ? number(args[1], 1) : number(args[1], state.status) & 0xff);
   };
 
-/** With `-v` into a variable; without it, it is the program. */
+/** `printf -v` assigns to a variable. Without `-v`, the printf program runs. */
 function* printf(args: readonly string[], shell: Interpreter): Coroutine<number> {
   const [, flag, name = '', format = '', ...values] = args;
-  if (flag !== '-v') return yield* external(shell, { words: args, streams: shell.streams });
+  if (flag !== '-v') return yield* runExternal(shell, { words: args, streams: shell.streams });
   shell.state.set(name, formatted(format, values, shell.process.site.clock));
   return 0;
 }
 
-/** The builtin of a name, if there is one. */
-export const builtinNamed = (name: string): Builtin | undefined =>
+/** Returns the builtin with this name, if any. */
+export const findBuiltin = (name: string): Builtin | undefined =>
   Object.hasOwn(builtins, name) ? builtins[name] : undefined;
 
 export const builtins: Readonly<Record<string, Builtin>> = {
@@ -303,7 +303,7 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   compgen: function* (args, shell) {
     return compgen(args, shell, Object.keys(builtins));
   },
-  // The console completes by itself, kubectl's words too.
+  // Does nothing: the console has its own completion, also for kubectl.
   complete: function* () {
     return 0;
   },

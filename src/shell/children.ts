@@ -1,6 +1,6 @@
 /**
- * The processes that a shell starts: programs, subshells, pipelines, jobs; and how it waits for them.
- * Follows POSIX.1-2017, 2.9.1–2.9.3 and 2.12.
+ * Starts and waits for a shell's child processes: programs, subshells, pipelines and jobs. Follows
+ * POSIX.1-2017, 2.9.1–2.9.3 and 2.12.
  */
 import { type Process, type Program, type Tty, take } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
@@ -17,18 +17,21 @@ import type { AndOr, Command, Script } from './syntax.ts';
 import { passedTo } from './trap.ts';
 
 /** `… &`: starts a job and does not wait for it. */
-export function* inBackground(shell: Interpreter, item: AndOr): Coroutine {
+export function* runInBackground(shell: Interpreter, item: AndOr): Coroutine {
   const { commands } = item.first;
   const [only] = commands;
   const streams = { ...shell.streams, stdin: inboxOf('') };
   let processes: readonly Process[] | undefined;
   if (item.rest.length === 0 && commands.length > 1) {
-    processes = yield* startPiped(shell, commands, streams);
+    processes = yield* startPipeline(shell, commands, streams);
   } else if (item.rest.length === 0 && only?.type === 'simple') {
-    const process = yield* direct(shell, only, { ...streams, stdout: shared(streams.stdout) });
+    const process = yield* startDirectly(shell, only, {
+      ...streams,
+      stdout: shared(streams.stdout),
+    });
     if (process !== undefined) processes = [process];
   }
-  processes ??= [subshell(shell, [{ ...item, isBackground: false }], streams)];
+  processes ??= [startSubshell(shell, [{ ...item, isBackground: false }], streams)];
   const job = shell.state.jobs.add(processes, item.text ?? '');
   const { pid } = processes.at(-1) as Process;
   shell.state.lastBackground = pid;
@@ -36,13 +39,16 @@ export function* inBackground(shell: Interpreter, item: AndOr): Coroutine {
   shell.state.status = 0;
 }
 
-/** Runs a pipeline of several commands; gives the status of each. */
-export function* piped(shell: Interpreter, commands: readonly Command[]): Coroutine<number[]> {
-  return yield* waitFor(shell, yield* startPiped(shell, commands, shell.streams));
+/** Runs a pipeline of several commands. Returns the exit status of each. */
+export function* runPipeline(
+  shell: Interpreter,
+  commands: readonly Command[],
+): Coroutine<number[]> {
+  return yield* waitForForeground(shell, yield* startPipeline(shell, commands, shell.streams));
 }
 
-/** Starts the commands of a pipeline: programs as they are, all else in subshells. */
-function* startPiped(
+/** Starts the commands of a pipeline: programs directly, everything else in subshells. */
+function* startPipeline(
   shell: Interpreter,
   commands: readonly Command[],
   streams: Streams,
@@ -57,10 +63,10 @@ function* startPiped(
     const own = { ...streams, stdin, stdout };
     const first = { isNegated: false, commands: [command] };
     const process =
-      (command.type === 'simple' ? yield* direct(shell, command, own) : undefined) ??
-      subshell(shell, [{ first, rest: [], isBackground: false }], own);
+      (command.type === 'simple' ? yield* startDirectly(shell, command, own) : undefined) ??
+      startSubshell(shell, [{ first, rest: [], isBackground: false }], own);
     const source = previous;
-    // The writer before it learns that nobody reads any more.
+    // When the reader exits, the previous command gets a broken pipe.
     if (source !== undefined) process.onExit(() => source.breakOff());
     processes.push(process);
     previous = pipe;
@@ -69,8 +75,8 @@ function* startPiped(
   return processes;
 }
 
-/** A program of a job, without a shell around it; undefined where it takes one. */
-function* direct(
+/** Starts a job's program without a subshell. Returns undefined if the command needs one. */
+function* startDirectly(
   shell: Interpreter,
   command: Command & { type: 'simple' },
   streams: Streams,
@@ -92,15 +98,18 @@ function* direct(
     return launch(shell, found, { words, assignments, streams, tty: process.tty });
   } catch (problem) {
     if (!(problem instanceof ExpansionProblem)) throw problem;
-    // bash expands in the child: that one fails, and the rest of the job runs.
+    // bash expands words in the child, so only that child fails and the rest of the job runs.
     shell.complain(problem.message);
-    return subshell(shell, parse('exit 1'), streams);
+    return startSubshell(shell, parse('exit 1'), streams);
   }
 }
 
-/** Waits for a job that has the terminal; gives each process' exit code. */
-export function* waitFor(shell: Interpreter, processes: readonly Process[]): Coroutine<number[]> {
-  // Only who hands the terminal out may: a script's commands are in the script's own group.
+/** Waits for a foreground job. Returns the exit code of each process. */
+export function* waitForForeground(
+  shell: Interpreter,
+  processes: readonly Process[],
+): Coroutine<number[]> {
+  // Only a shell with job control sets the foreground group. A script's commands stay in its group.
   const tty = shell.hasJobControl ? shell.process.tty : undefined;
   const before = tty?.foreground ?? [];
   if (tty !== undefined) tty.foreground = processes;
@@ -108,14 +117,14 @@ export function* waitFor(shell: Interpreter, processes: readonly Process[]): Cor
   for (const process of processes) codes.push((yield* take(process.exit)) ?? process.exitCode ?? 0);
   if (tty !== undefined) {
     tty.foreground = before;
-    // What Ctrl-C ends, it ends with the loop around it.
+    // Ctrl-C also ends any loop around the interrupted command.
     if (processes.some(({ endedBy }) => endedBy === 'SIGINT')) throw new Jump('interrupt', 130);
   }
   return codes;
 }
 
-/** A copy of the shell that runs a script as a process of its own. */
-export function subshell(
+/** Starts a subshell: a copy of the shell that runs a script in a new process. */
+export function startSubshell(
   shell: Interpreter,
   script: Script,
   streams: Streams,
@@ -130,10 +139,10 @@ export function subshell(
   return spawn(shell, { program, args: shell.process.args }, streams, shell.process.tty);
 }
 
-/** Starts a program and waits for it; gives its exit code, or the shell's own for one not found. */
-export function* external(
+/** Runs a program and waits for it. Returns its exit code, or 126 or 127 if it cannot run. */
+export function* runExternal(
   shell: Interpreter,
-  { words, assignments = {}, streams }: Pick<Call, 'words' | 'streams'> & Partial<Call>,
+  { words, assignments = {}, streams }: Pick<Invocation, 'words' | 'streams'> & Partial<Invocation>,
   isLast = false,
 ): Coroutine<number> {
   const name = words[0] as string;
@@ -154,30 +163,30 @@ export function* external(
     tty: streams.stdout === stdout ? tty : undefined,
   });
   if (isLast) shell.process.trap = passedTo(child, shell.process.isInit);
-  const [code] = yield* waitFor(shell, [child]);
+  const [code] = yield* waitForForeground(shell, [child]);
   if (child.endedBy === 'SIGKILL') streams.stderr.write('Killed\n');
   return code ?? 0;
 }
 
-/** How a program is called. */
-interface Call {
+/** The arguments, environment and streams with which a program starts. */
+interface Invocation {
   readonly words: readonly string[];
-  /** Variables for this program alone. */
+  /** Environment variables for this program only. */
   readonly assignments: Readonly<Record<string, string>>;
   readonly streams: Streams;
   readonly tty: Tty | undefined;
 }
 
-function launch(shell: Interpreter, found: Found, call: Call): Process {
-  const { words, assignments, streams, tty } = call;
+function launch(shell: Interpreter, found: Found, invocation: Invocation): Process {
+  const { words, assignments, streams, tty } = invocation;
   const args = argsOf(found, words);
   return spawn(shell, { program: found.program, args, assignments }, streams, tty);
 }
 
-/** As `ulimit -u`: a function that forks itself twice ends here, and not with the browser's memory. */
-const processesMax = 2_048;
+/** Like `ulimit -u`: stops a fork bomb before it uses up the browser's memory. */
+const maxProcesses = 2_048;
 
-const unforked: Program = {
+const forkFailure: Program = {
   name: 'bash',
   // oxlint-disable-next-line require-yield -- a program that waits for nothing
   *main(process) {
@@ -188,13 +197,13 @@ const unforked: Program = {
 
 function spawn(
   { process, state }: Interpreter,
-  what: { program: Program; args: readonly string[]; assignments?: Call['assignments'] },
+  what: { program: Program; args: readonly string[]; assignments?: Invocation['assignments'] },
   { stdin, stdout, stderr }: Streams,
   tty: Tty | undefined,
 ): Process {
   if (state.exportedFunctions.size > 0) exporters.set(process, state);
   return process.machine.spawn({
-    program: process.machine.processes.size < processesMax ? what.program : unforked,
+    program: process.machine.processes.size < maxProcesses ? what.program : forkFailure,
     args: what.args,
     env: { ...state.environment, ...what.assignments },
     cwd: process.cwd,
@@ -206,20 +215,20 @@ function spawn(
   });
 }
 
-/** Shells that have said `export -f`. */
+/** The shells that have run `export -f`. */
 const exporters = new WeakMap<Process, ShellState>();
 
-/** Gives a new shell the functions that the nearest one above it exports. */
+/** Copies the exported functions of the nearest ancestor shell into a new shell. */
 export function inheritFunctions({ parent }: Process, state: ShellState): void {
   if (parent === undefined) return;
-  const above = exporters.get(parent);
-  if (above === undefined) return inheritFunctions(parent, state);
-  for (const [name, body] of above.functions)
-    if (above.exportedFunctions.has(name)) state.functions.set(name, body);
+  const ancestor = exporters.get(parent);
+  if (ancestor === undefined) return inheritFunctions(parent, state);
+  for (const [name, body] of ancestor.functions)
+    if (ancestor.exportedFunctions.has(name)) state.functions.set(name, body);
 }
 
-/** `$(<file)` is `$(cat <file)`. */
-function withReader(script: Script): Script {
+/** Rewrites `$(<file)` as `$(cat <file)`. */
+function rewriteFileRead(script: Script): Script {
   const [item] = script;
   const only = item?.first.commands[0];
   if (item === undefined || script.length > 1 || only?.type !== 'simple' || only.words.length > 0)
@@ -229,18 +238,18 @@ function withReader(script: Script): Script {
   return [{ ...item, first: { ...item.first, commands: [reader] } }];
 }
 
-/** What a script prints: `$(…)`. */
-export function* substitute(shell: Interpreter, script: Script): Coroutine<string> {
+/** Command substitution, `$(…)`: runs a script and returns its output. */
+export function* substituteCommand(shell: Interpreter, script: Script): Coroutine<string> {
   const collector = new Collector();
   const state = shell.state.copy();
   if (state.isBash && !state.options.has('inherit_errexit')) state.options.delete('errexit');
-  const process = subshell(
+  const process = startSubshell(
     shell,
-    withReader(script),
+    rewriteFileRead(script),
     { ...shell.streams, stdout: collector },
     state,
   );
-  const [code] = yield* waitFor(shell, [process]);
+  const [code] = yield* waitForForeground(shell, [process]);
   shell.state.status = code ?? 0;
   return collector.text;
 }

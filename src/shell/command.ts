@@ -1,4 +1,4 @@
-/** How small commands are written: parsed short options, lines in, text out. */
+/** Helpers for writing commands: option parsing, error reporting and line-by-line input. */
 import {
   isAllowed,
   type Process,
@@ -16,42 +16,42 @@ import { Endless, isSpent, rest } from './effort.ts';
 import { BadWord, badNumber, longestMs, secondsIn, sizeIn } from './numbers.ts';
 import { fileProblem } from './streams.ts';
 
-/** Options and operands of a small command. */
-export interface Words {
+/** The parsed options and operands of a command. */
+export interface ParsedArgs {
   readonly operands: readonly string[];
-  /** Letters, and long names that stand for none. */
+  /** The options that were passed: letters, and long names that have no letter. */
   readonly given: readonly string[];
   has(option: string): boolean;
-  /** The value of an option that takes one; the last one given. */
+  /** Returns the value of an option. If the option is repeated, the last value wins. */
   value(option: string): string | undefined;
 }
 
-/** What a small command's options look like: letters that take a value, and long names. */
-export interface Options {
-  /** Letters whose value follows: `n` for `-n 5` and `-n5`. */
+/** The options that a command accepts. */
+export interface OptionSpec {
+  /** Letters that take a value: `n` for `-n 5` and `-n5`. */
   readonly valued?: string;
-  /** All its other letters: where they are given, an option that it does not have is refused. */
+  /** Letters that take no value. If this is set, unknown options are rejected. */
   readonly flags?: string;
-  /** Letters that the real command has and this one has not: they are refused as such. */
-  readonly lacks?: string;
-  /** The exit code after a wrong option, where it is not 1. */
-  readonly misuse?: number;
+  /** Letters that the real command has, and that are rejected here as not simulated. */
+  readonly unsupported?: string;
+  /** The exit code for an invalid option. Defaults to 1. */
+  readonly usageStatus?: number;
   /** Long option → letter. */
   readonly long?: Readonly<Record<string, string>>;
-  /** Letters whose value has to be a whole number, and those whose value is a time in seconds. */
+  /** Letters whose value must be an integer (`counts`) or a time in seconds (`seconds`). */
   readonly counts?: string;
   readonly seconds?: string;
-  /** `-5` stands for `-n 5`. */
+  /** The letter that a bare number sets: with `n`, `-5` means `-n 5`. */
   readonly number?: string;
-  /** What follows the first operand is another command's: `xargs kubectl run --rm …`. */
-  readonly isPrefix?: boolean;
+  /** Whether option parsing stops at the first operand, as in `xargs kubectl run --rm …`. */
+  readonly stopsAtOperand?: boolean;
 }
 
 /** Parses options as getopt does; stops at `--`. */
-export function parseWords(
+export function parseArgs(
   args: readonly string[],
-  { valued = '', long = {}, number, isPrefix = false }: Options,
-): Words {
+  { valued = '', long = {}, number, stopsAtOperand: isPrefix = false }: OptionSpec,
+): ParsedArgs {
   const values = new Map<string, string>();
   const operands: string[] = [];
   for (let i = 1; i < args.length; i++) {
@@ -88,17 +88,17 @@ export function parseWords(
   };
 }
 
-/** A command: its name, its options, and what it does. */
+/** Defines a command from its name, its options and its main function. */
 export function command(
   name: string,
-  options: Options,
-  run: (process: Process, words: Words) => Coroutine<number>,
+  options: OptionSpec,
+  run: (process: Process, words: ParsedArgs) => Coroutine<number>,
 ): Program {
   return {
     name,
     *main(process) {
       try {
-        const words = parseWords(process.args, options);
+        const words = parseArgs(process.args, options);
         if (options.flags !== undefined && words.has('help')) {
           process.print(usageOf(name, options));
           return 0;
@@ -107,24 +107,24 @@ export function command(
         checkNumbers(process, words, options);
         return yield* run(process, words);
       } catch (problem) {
-        // An expression that is none is the user's mistake, not the world's.
+        // An invalid regular expression is a user error, not a bug in the simulation.
         if (problem instanceof SyntaxError)
-          return complain(process, 'Invalid regular expression', 2);
-        return told(process, problem);
+          return failWith(process, 'Invalid regular expression', 2);
+        return reportError(process, problem);
       }
     },
   };
 }
 
-/** What `--help` says: the options that there are here. */
-function usageOf(name: string, { flags = '', valued = '', long = {} }: Options): string {
+/** Returns the `--help` text, which lists the simulated options. */
+function usageOf(name: string, { flags = '', valued = '', long = {} }: OptionSpec): string {
   const letters = (flags + valued).replaceAll(/\W/g, '');
   const names = Object.keys(long).map((option) => `  --${option}\n`);
   return `Usage: ${name} ${letters === '' ? '' : `[-${letters}] `}FILE...\n${names.join('')}`;
 }
 
-/** A mistake in how a command was called; GNU's say where to read on. */
-export const misuse = (process: Process, message: string, status = 1): BadWord =>
+/** Creates a usage error. GNU commands add a pointer to `--help`. */
+export const usageError = (process: Process, message: string, status = 1): BadWord =>
   new BadWord(
     isGnu(process)
       ? `${message}\nTry '${process.program.name} --help' for more information.`
@@ -132,25 +132,31 @@ export const misuse = (process: Process, message: string, status = 1): BadWord =
     status,
   );
 
-/** Throws of an option that would be passed over in silence. */
-export function checkOptions(process: Process, { given }: Words, options: Options): void {
-  const { flags, valued = '', lacks = '', long = {}, misuse: status = 1 } = options;
+/** Throws if an option is unknown or not simulated, so that it is not silently ignored. */
+export function checkOptions(process: Process, { given }: ParsedArgs, options: OptionSpec): void {
+  const {
+    flags,
+    valued = '',
+    unsupported: lacks = '',
+    long = {},
+    usageStatus: status = 1,
+  } = options;
   if (flags === undefined) return;
   for (const option of given) {
     if (Object.values(long).includes(option)) continue;
     if (option === 'version') throw new BadWord('--version is not simulated in Kubarium', status);
-    if (option.length > 1) throw misuse(process, `unrecognized option '--${option}'`, status);
+    if (option.length > 1) throw usageError(process, `unrecognized option '--${option}'`, status);
     if (lacks.includes(option))
       throw new BadWord(`-${option} is not simulated in Kubarium`, status);
     if (!(flags + valued).includes(option))
-      throw misuse(process, `invalid option -- '${option}'`, status);
+      throw usageError(process, `invalid option -- '${option}'`, status);
   }
 }
 
 function checkNumbers(
   process: Process,
-  words: Words,
-  { counts = '', seconds = '' }: Options,
+  words: ParsedArgs,
+  { counts = '', seconds = '' }: OptionSpec,
 ): void {
   for (const letter of counts + seconds) {
     const value = words.value(letter);
@@ -160,15 +166,15 @@ function checkNumbers(
   }
 }
 
-/** Says what was wrong with a command's words, or that it would have no end; throws all else. */
-export function told(process: Process, problem: unknown): number {
-  if (problem instanceof BadWord) return complain(process, problem.message, problem.status);
-  if (problem instanceof Endless) return complain(process, problem.message, 137);
+/** Prints a usage error or a step limit error and returns the exit code. Rethrows other errors. */
+export function reportError(process: Process, problem: unknown): number {
+  if (problem instanceof BadWord) return failWith(process, problem.message, problem.status);
+  if (problem instanceof Endless) return failWith(process, problem.message, 137);
   throw problem;
 }
 
-/** A program that is written without `command`, with the same care for its words. */
-export const careful = (program: Program): Program => {
+/** Adds the error reporting of `command` to a program that is defined without it. */
+export const withErrorReporting = (program: Program): Program => {
   const { main } = program;
   if (main === undefined) return program;
   return {
@@ -177,19 +183,19 @@ export const careful = (program: Program): Program => {
       try {
         return yield* main(process);
       } catch (problem) {
-        return told(process, problem);
+        return reportError(process, problem);
       }
     },
   };
 };
 
-/** Complains in the command's name; gives 1. */
-export function complain(process: Process, message: string, status = 1): number {
+/** Prints an error message prefixed with the command's name. Returns `status`. */
+export function failWith(process: Process, message: string, status = 1): number {
   process.printError(`${process.args[0]?.replace(/^.*\//, '')}: ${message}\n`);
   return status;
 }
 
-/** All of standard input. */
+/** Reads all of standard input. */
 export function* readInput(process: Process): Coroutine<string> {
   let text = '';
   for (;;) {
@@ -199,38 +205,41 @@ export function* readInput(process: Process): Coroutine<string> {
   }
 }
 
-/** A file's text, or undefined after a complaint. `-` is standard input. */
+/** Reads a file, or standard input for `-`. On failure, prints an error and returns undefined. */
 export function* readOperand(process: Process, path: string): Coroutine<string | undefined> {
   if (path === '-') return yield* readInput(process);
   if (path === '/dev/null') return '';
   if (path === '/dev/stdin') return yield* readInput(process);
-  // It is read for ever.
+  // Reading an endless device never finishes.
   if (endlessText(process, path) !== undefined) yield* sleep(longestMs);
   const at = normal(path, process.cwd);
   const entry = process.files.stat(at);
   if (entry !== undefined && !isAllowed(entry, process.identity, readBit)) {
-    complain(process, `${path}: ${fileProblem('EACCES')}`);
+    failWith(process, `${path}: ${fileProblem('EACCES')}`);
     return undefined;
   }
   if (entry?.type === 'file') return entry.text;
   const problem = fileProblem(entry === undefined ? 'ENOENT' : 'EISDIR');
-  complain(process, `${entry === undefined ? unopened(process, path) : path}: ${problem}`);
+  failWith(process, `${entry === undefined ? openErrorPrefix(process, path) : path}: ${problem}`);
   return undefined;
 }
 
-/** Some commands have more words for a file that is not there. */
-function unopened(process: Process, path: string): string {
+/** Returns the prefix of the error for a missing file, which differs between commands. */
+function openErrorPrefix(process: Process, path: string): string {
   const { name } = process.program;
   if (!isGnu(process)) return /^(cat|tail)$/.test(name) ? `can't open '${path}'` : path;
   if (/^(head|tail)$/.test(name)) return `cannot open '${path}' for reading`;
   return { sed: `can't read ${path}`, sort: `cannot read: ${path}` }[name] ?? path;
 }
 
-/** What a filter does with one line, beside what a shell does for one command. */
-export const stepsOfLine = 0.1;
+/** The cost of filtering one line, where one shell command costs 1 step. */
+export const stepsPerLine = 0.1;
 
-/** Reads line by line, as the lines come: for filters in endless pipes. */
-export function* eachLine(process: Process, visit: (line: string) => boolean | void): Coroutine {
+/** Visits the lines of standard input as they arrive, so filters work in endless pipelines. */
+export function* forEachInputLine(
+  process: Process,
+  visit: (line: string) => boolean | void,
+): Coroutine {
   let pending = '';
   for (;;) {
     const chunk = yield* take(process.stdin);
@@ -238,21 +247,21 @@ export function* eachLine(process: Process, visit: (line: string) => boolean | v
     const lines = (pending + chunk).split('\n');
     pending = lines.pop() ?? '';
     for (const line of lines) {
-      if (isSpent(process, stepsOfLine)) yield* rest(process);
+      if (isSpent(process, stepsPerLine)) yield* rest(process);
       if (visit(line) === false) return;
     }
   }
   if (pending !== '') visit(pending);
 }
 
-/** Lines of files, or of standard input as they come; gives 1 when a file could not be read. */
-export function* eachLineOf(
+/** Visits the lines of the files, or of standard input. Returns 1 if a file could not be read. */
+export function* forEachLine(
   process: Process,
   paths: readonly string[],
   visit: (line: string, path: string) => boolean | void,
 ): Coroutine<number> {
   if (paths.length === 0) {
-    yield* eachLine(process, (line) => visit(line, '-'));
+    yield* forEachInputLine(process, (line) => visit(line, '-'));
     return 0;
   }
   let status = 0;
@@ -262,22 +271,22 @@ export function* eachLineOf(
       status = 1;
       continue;
     }
-    for (const line of linesOf(text)) {
-      if (isSpent(process, stepsOfLine)) yield* rest(process);
+    for (const line of splitLines(text)) {
+      if (isSpent(process, stepsPerLine)) yield* rest(process);
       if (visit(line, path) === false) break;
     }
   }
   return status;
 }
 
-export const linesOf = (text: string, end = '\n'): string[] => {
+export const splitLines = (text: string, end = '\n'): string[] => {
   const lines = text.split(end);
   if (lines.at(-1) === '') lines.pop();
   return lines;
 };
 
-/** `10`, `0.5s`, `2m` in milliseconds; undefined when it is no duration. */
-export function durationMs(text: string): number | undefined {
+/** Parses `10`, `0.5s` or `2m` into milliseconds. Returns undefined for an invalid duration. */
+export function parseDurationMs(text: string): number | undefined {
   const found = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text);
   if (found === null) return undefined;
   const unit =

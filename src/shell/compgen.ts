@@ -1,6 +1,6 @@
 /** bash's `compgen`: the names of a kind that begin with a word. */
 import { normal, Process, type Sink } from '../host/index.ts';
-import { parseWords } from './command.ts';
+import { parseArgs } from './command.ts';
 import { ShellState } from './state.ts';
 
 /** What it needs of the shell. */
@@ -25,7 +25,7 @@ export function compgen(
     operands: [start = ''],
     given,
     value,
-  } = parseWords(args, { valued: 'APSW' });
+  } = parseArgs(args, { valued: 'APSW' });
   const folder = start.replace(/[^/]*$/, '');
   const paths = () => (files.list(normal(folder || '.', cwd)) ?? []).map((name) => folder + name);
   const programs = () =>

@@ -1,6 +1,6 @@
 /** Commands that hold others: groups, `if`, loops and `case`. Follows POSIX.1-2017, 2.9.4. */
 import type { Coroutine } from '../kernel/index.ts';
-import { subshell, waitFor } from './children.ts';
+import { startSubshell, waitForForeground } from './children.ts';
 import { Condition } from './conditional.ts';
 import { calculate, expandPattern, expandText, expandWords } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
@@ -20,7 +20,7 @@ export function* compound(
       return yield* shell.run(command.body);
     case 'subshell': {
       const streams = { ...shell.streams, stdout: shared(shell.streams.stdout) };
-      const [code] = yield* waitFor(shell, [subshell(shell, command.body, streams)]);
+      const [code] = yield* waitForForeground(shell, [startSubshell(shell, command.body, streams)]);
       return code ?? 0;
     }
     case 'if':

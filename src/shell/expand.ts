@@ -6,8 +6,8 @@ import type { Process } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { pushAll } from '../kernel/lists.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
-import { arithmetic } from './arithmetic.ts';
-import { expandBraces, mostWords } from './braces.ts';
+import { evaluateArithmetic } from './arithmetic.ts';
+import { expandBraces, maxWords } from './braces.ts';
 import { piecesOf } from './fields.ts';
 import { matchPaths } from './paths.ts';
 import { patternToRegExp, quotePattern, unquotePattern } from './pattern.ts';
@@ -44,7 +44,7 @@ export function* expandWords(words: readonly Word[], expansion: Expansion): Coro
     const all = expandBraces(word);
     if (all === undefined) {
       throw new ExpansionProblem(
-        `brace expansion: failed to allocate memory for more than ${mostWords} elements`,
+        `brace expansion: failed to allocate memory for more than ${maxWords} elements`,
       );
     }
     for (const braced of all) {
@@ -162,14 +162,16 @@ export function calculate(text: string, { state, process }: Expansion): bigint {
   // The keys of an associative array are texts: each gets a number to stand for it.
   const keys: string[] = [];
   const numbered = text.replaceAll(/\b(\w+)\[([^\]]*)\]/g, (all, name: string, key: string) =>
-    state.arrays.isNamed(name)
+    state.arrays.isAssociative(name)
       ? `${name}[${keys.push(key.replace(/^(["'])(.*)\1$/s, '$2')) - 1}]`
       : all,
   );
   const keyOf = (name: string, index: bigint): string =>
-    state.arrays.isNamed(name) ? (keys[Number(index)] ?? '') : state.keyOf(name, String(index));
+    state.arrays.isAssociative(name)
+      ? (keys[Number(index)] ?? '')
+      : state.keyOf(name, String(index));
   try {
-    return arithmetic(numbered, {
+    return evaluateArithmetic(numbered, {
       get: (name, index) =>
         index === undefined ? state.get(name, process) : state.element(name, keyOf(name, index)),
       set: (name, value, index) =>
@@ -185,7 +187,7 @@ const numberOf = (text: string, expansion: Expansion): number => Number(calculat
 /** The key that a subscript names: a name as it stands, or a number. */
 export function* subscript(name: string, index: Word, expansion: Expansion): Coroutine<string> {
   const text = yield* expandText(index, expansion);
-  return expansion.state.arrays.isNamed(name) || /^[@*]$/.test(text)
+  return expansion.state.arrays.isAssociative(name) || /^[@*]$/.test(text)
     ? text
     : String(calculate(text, expansion));
 }

@@ -1,8 +1,15 @@
 /** Runs the shell's syntax tree. Follows POSIX.1-2017, 2.9; names and messages as bash and ash. */
 import type { Process } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { type Builtin, builtinNamed } from './builtins.ts';
-import { external, inBackground, piped, substitute, subshell, waitFor } from './children.ts';
+import { type Builtin, findBuiltin } from './builtins.ts';
+import {
+  runExternal,
+  runInBackground,
+  runPipeline,
+  substituteCommand,
+  startSubshell,
+  waitForForeground,
+} from './children.ts';
 import { assign } from './assign.ts';
 import { type Expansion, expandText, expandWords, singleQuoted } from './expand.ts';
 import { ExpansionProblem, MissingParameter } from './expansion-problem.ts';
@@ -64,7 +71,7 @@ export class Interpreter {
   /** Whether a name is the shell's own matter: no program need be looked for. */
   isOwn(name: string): boolean {
     const { functions, aliases } = this.state;
-    return builtinNamed(name) !== undefined || functions.has(name) || aliases.has(name);
+    return findBuiltin(name) !== undefined || functions.has(name) || aliases.has(name);
   }
 
   /** The same shell in another process: a subshell. */
@@ -136,7 +143,7 @@ export class Interpreter {
   }
 
   private *andOr(item: AndOr): Coroutine {
-    if (item.isBackground) return yield* inBackground(this, item);
+    if (item.isBackground) return yield* runInBackground(this, item);
     yield* this.pipeline(item.first, item.rest.length > 0);
     for (const [index, { operator, pipeline }] of item.rest.entries()) {
       if ((this.state.status === 0) !== (operator === '&&')) continue;
@@ -169,7 +176,7 @@ export class Interpreter {
     const [only] = commands;
     return commands.length === 1 && only !== undefined
       ? [yield* this.command(only)]
-      : yield* piped(this, commands);
+      : yield* runPipeline(this, commands);
   }
 
   /** Runs to the end of the script or to `exit`. */
@@ -188,7 +195,7 @@ export class Interpreter {
       if (this.streams !== streams) pipeFiles.keepFrom(count);
       readers = pipeFiles.closeFrom(count);
     }
-    if (readers.length > 0) yield* waitFor(this, readers);
+    if (readers.length > 0) yield* waitForForeground(this, readers);
     return status;
   }
 
@@ -290,13 +297,13 @@ export class Interpreter {
     this.trace(words);
     this.state.remember(words);
     const body = this.state.functions.get(name)?.body;
-    const builtin = body === undefined ? builtinNamed(name) : undefined;
+    const builtin = body === undefined ? findBuiltin(name) : undefined;
     if (body === undefined && builtin === undefined) {
       const assignments: Record<string, string> = {};
       for (const assignment of command.assignments) {
         assignments[assignment.name] = yield* expandText(assignment.value, this.expansion);
       }
-      return yield* external(this, { words, assignments, streams });
+      return yield* runExternal(this, { words, assignments, streams });
     }
     // What stands before a function or a builtin is so for that one: `IFS=, read a b`.
     const { variables, exported } = this.state;
@@ -364,16 +371,20 @@ export class Interpreter {
     return {
       process: this.process,
       state: this.state,
-      substitute: (script) => substitute(this, script),
+      substitute: (script) => substituteCommand(this, script),
       fileOf: (script) => this.fileOf(script),
       pipeTo: (script) =>
         this.pipeFiles.leadingTo((stdin) =>
-          subshell(this, script, { ...this.streams, stdin, stdout: shared(this.streams.stdout) }),
+          startSubshell(this, script, {
+            ...this.streams,
+            stdin,
+            stdout: shared(this.streams.stdout),
+          }),
         ),
     };
   }
 
   private *fileOf(script: Script): Coroutine<string> {
-    return this.pipeFiles.holding(yield* substitute(this, script));
+    return this.pipeFiles.holding(yield* substituteCommand(this, script));
   }
 }

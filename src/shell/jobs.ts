@@ -4,7 +4,7 @@
  */
 import { type Signal, groupOf, select, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { waitFor } from './children.ts';
+import { waitForForeground } from './children.ts';
 import type { Interpreter } from './interpreter.ts';
 import { type Job, isRunning, lastOf } from './job-table.ts';
 
@@ -33,7 +33,7 @@ export function* fg(args: readonly string[], shell: Interpreter): Coroutine<numb
   if (job === undefined) return 1;
   shell.streams.stdout.write(`${job.text}\n`);
   shell.state.jobs.remove(job);
-  const codes = yield* waitFor(shell, job.processes);
+  const codes = yield* waitForForeground(shell, job.processes);
   return codes.at(-1) ?? 0;
 }
 

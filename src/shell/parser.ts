@@ -1,5 +1,5 @@
 /** The shell's grammar: POSIX sh and what people use of bash. Follows POSIX.1-2017, chapter 2. */
-import { assignmentOf, declares, elementOf } from './assignment-words.ts';
+import { parseAssignment, isDeclarationCommand, parseArrayElement } from './assignment-words.ts';
 import { conditionItems } from './condition-items.ts';
 import { Scanner } from './scanner.ts';
 import {
@@ -326,8 +326,8 @@ class Parser {
       }
       const word = this.scanner.word();
       if (word === undefined) break;
-      const isDeclaration = declares(words[0]);
-      const assignment = words.length === 0 || isDeclaration ? assignmentOf(word) : undefined;
+      const isDeclaration = isDeclarationCommand(words[0]);
+      const assignment = words.length === 0 || isDeclaration ? parseAssignment(word) : undefined;
       if (assignment === undefined) words.push(word);
       else if (!isDeclaration) assignments.push(this.withElements(assignment));
       else {
@@ -354,7 +354,7 @@ class Parser {
       }
       const word = scanner.word();
       if (word === undefined) break;
-      const { index, value = word } = elementOf(word) ?? {};
+      const { index, value = word } = parseArrayElement(word) ?? {};
       elements.push({ value, ...(index === undefined ? {} : { index }) });
     }
     if (scanner.text[scanner.at] !== ')') this.unexpected();

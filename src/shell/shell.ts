@@ -5,7 +5,7 @@
  */
 import { type Process, type Program, normal } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { onlyProgram } from './becoming.ts';
+import { directExecArgs } from './exec-optimization.ts';
 import { inheritFunctions } from './children.ts';
 import { readLine } from './read-line.ts';
 import { expandHistory } from './history.ts';
@@ -21,7 +21,7 @@ import { actOnExit, toExit } from './trap.ts';
 export const shell = (name: 'sh' | 'bash'): Program => ({
   name,
   main: (process) => run(process),
-  becomes: onlyProgram,
+  becomes: directExecArgs,
 });
 
 function* run(process: Process): Coroutine<number> {

@@ -1,6 +1,6 @@
 import type { Process } from '../host/index.ts';
 import type { FunctionDefinition } from './syntax.ts';
-import { Arrays } from './arrays.ts';
+import { ShellArrays } from './arrays.ts';
 import { Jobs } from './job-table.ts';
 import { Traps } from './trap-table.ts';
 import { changing, preset } from './special-variables.ts';
@@ -10,7 +10,7 @@ import { optionLetters } from './option-names.ts';
 export class ShellState {
   readonly variables: Map<string, string>;
   /** Those of the variables that are arrays; what has no index is the element 0. */
-  readonly arrays = new Arrays();
+  readonly arrays = new ShellArrays();
   readonly readonly = new Set<string>();
   /** For each function that runs: how its local variables become again what they were. */
   readonly locals: Map<string, () => void>[] = [];
@@ -121,7 +121,7 @@ export class ShellState {
 
   /** Makes a whole array out of elements with their keys. */
   setArray(name: string, elements: Iterable<readonly [string, string]>): void {
-    this.arrays.make(name, this.arrays.isNamed(name));
+    this.arrays.create(name, this.arrays.isAssociative(name));
     this.variables.delete(name);
     for (const [key, value] of elements) this.set(name, value, key);
   }
@@ -141,7 +141,7 @@ export class ShellState {
     const frame = this.locals.at(-1);
     if (frame === undefined || frame.has(name)) return;
     const value = this.variables.get(name);
-    const bringBack = this.arrays.take(name);
+    const bringBack = this.arrays.shadow(name);
     this.variables.delete(name);
     const attributes = [this.integers, this.lowers, this.uppers];
     const outer = attributes.filter((attribute) => attribute.delete(name));
@@ -178,7 +178,7 @@ export class ShellState {
 
   /** The key that a subscript means. */
   keyOf(name: string, subscript: string): string {
-    if (this.arrays.isNamed(name) || !subscript.startsWith('-')) return subscript;
+    if (this.arrays.isAssociative(name) || !subscript.startsWith('-')) return subscript;
     return String(this.arrays.nextIndex(name) + Number(subscript));
   }
 

@@ -5,7 +5,7 @@ import { calculate, type Expansion } from './expand.ts';
 import { ExpansionProblem } from './expansion-problem.ts';
 import { readUntil } from './read-line.ts';
 import type { ShellState } from './state.ts';
-import { parseWords } from './command.ts';
+import { parseArgs } from './command.ts';
 
 /** What they need of the shell. */
 interface Shell {
@@ -37,7 +37,8 @@ function* declare(args: readonly string[], shell: Shell): Coroutine<number> {
     if (isShown) continue;
     const isLocal = state.locals.length > 0 && command !== 'export' && command !== 'readonly';
     if (isLocal && !flags.includes('g')) state.makeLocal(name);
-    if (/[aA]/.test(flags) && !state.arrays.has(name)) state.arrays.make(name, flags.includes('A'));
+    if (/[aA]/.test(flags) && !state.arrays.has(name))
+      state.arrays.create(name, flags.includes('A'));
     if (flags.includes('i')) state.integers.add(name);
     if (flags.includes('l')) state.lowers.add(name);
     if (flags.includes('u')) state.uppers.add(name);
@@ -73,7 +74,7 @@ function functions(names: readonly string[], flags: string, { state, streams }: 
 /** `declare -x PATH="/usr/bin"`: a line that makes the variable again. */
 function declaration(name: string, { state }: Shell): string {
   const { arrays, exported, readonly } = state;
-  const kind = arrays.has(name) ? (arrays.isNamed(name) ? 'A' : 'a') : '';
+  const kind = arrays.has(name) ? (arrays.isAssociative(name) ? 'A' : 'a') : '';
   const flags =
     `${kind}${state.integers.has(name) ? 'i' : ''}${readonly.has(name) ? 'r' : ''}${exported.has(name) ? 'x' : ''}` ||
     '-';
@@ -97,7 +98,7 @@ function* letBe(args: readonly string[], shell: Shell): Coroutine<number> {
 
 /** Lines into an array. */
 function* mapfile(args: readonly string[], shell: Shell): Coroutine<number> {
-  const { operands, has, value } = parseWords(args, { valued: 'dns' });
+  const { operands, has, value } = parseArgs(args, { valued: 'dns' });
   const name = operands[0] ?? 'MAPFILE';
   const delimiter = (value('d') ?? '\n')[0] ?? '\0';
   const skipped = Number(value('s') ?? 0);

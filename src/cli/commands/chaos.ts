@@ -1,6 +1,6 @@
 /** `kubarium chaos`: people at work on a cluster in which things break, held to its invariants. */
 import { writeFile } from 'node:fs/promises';
-import { durationMs } from '../../shell/command.ts';
+import { parseDurationMs } from '../../shell/command.ts';
 import { type ChaosOptions, runChaos } from '../../world/chaos/chaos.ts';
 import type { Input } from '../../world/index.ts';
 import { breachText } from '../../world/invariants/index.ts';
@@ -11,7 +11,7 @@ import { usualEpoch, worldOf } from '../open-world.ts';
 export async function run(words: Words): Promise<number> {
   if (words.positional.length > 0) throw new Mistake(`usage: kubarium ${usages.chaos.usage}`);
   const asked = textFlag(words, 'for') ?? '10m';
-  const forMs = durationMs(asked);
+  const forMs = parseDurationMs(asked);
   if (forMs === undefined) throw new Mistake(`--for must be a duration, not "${asked}"`);
   const { definition, seed } = worldOf(words);
   const withFaults = words.flags['calm'] !== true;

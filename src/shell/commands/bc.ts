@@ -1,6 +1,6 @@
 /** bc: numbers of any length. Follows POSIX.1-2017, bc. Simplified: no functions, no loops, base ten. */
 import { type Program, normal } from '../../host/index.ts';
-import { command, eachLine, linesOf } from '../command.ts';
+import { command, forEachInputLine, splitLines } from '../command.ts';
 import { BadWord } from '../numbers.ts';
 
 /** `digits` with so many of them behind the point. */
@@ -221,7 +221,7 @@ export const bc: Program = command('bc', { long: { mathlib: 'l' } }, function* (
     return !isOver;
   };
   for (const path of words.operands)
-    for (const line of linesOf(process.files.read(normal(path, process.cwd)) ?? '')) run(line);
-  if (!isOver) yield* eachLine(process, run);
+    for (const line of splitLines(process.files.read(normal(path, process.cwd)) ?? '')) run(line);
+  if (!isOver) yield* forEachInputLine(process, run);
   return 0;
 });

@@ -1,6 +1,6 @@
 /** `cp`, `mv` and `ln`. Simplified: `-i` does not ask; a hard link is a copy. */
 import { type Process, type Program, normal, parentOf } from '../../host/index.ts';
-import { command, misuse, type Words } from '../command.ts';
+import { command, usageError, type ParsedArgs } from '../command.ts';
 import { BadWord } from '../numbers.ts';
 import { fileProblem } from '../streams.ts';
 import { baseName, cannot, eachPath, within } from './file-words.ts';
@@ -32,15 +32,15 @@ interface Pair {
 /** Visits each source with its destination; `visit` gives the complaint. */
 function eachPair(
   process: Process,
-  { operands, has, value }: Words,
+  { operands, has, value }: ParsedArgs,
   visit: (pair: Pair) => string | undefined,
 ): number {
   const { files, cwd } = process;
   const sources = [...operands];
   const last = value('t') ?? sources.pop();
-  if (last === undefined) throw misuse(process, 'missing file operand');
+  if (last === undefined) throw usageError(process, 'missing file operand');
   if (sources.length === 0)
-    throw misuse(process, `missing destination file operand after '${last}'`);
+    throw usageError(process, `missing destination file operand after '${last}'`);
   const entry = files.stat(normal(last, cwd));
   const isInto = entry?.type === 'directory' && !has('T');
   if (!isInto && sources.length > 1)

@@ -1,7 +1,7 @@
 /** `date`: what time it is, or how another time is written. Clocks of machines are not set here. */
 import { isCapable, normal, type Process } from '../../host/index.ts';
 import { formatTime, parseTime } from '../../kernel/calendar.ts';
-import { checkOptions, command, complain, parseWords, type Words } from '../command.ts';
+import { checkOptions, command, failWith, parseArgs, type ParsedArgs } from '../command.ts';
 import { formatDate } from './date-format.ts';
 import { quoted, said } from './gnu.ts';
 import { utc, zoneOf } from './time-zones.ts';
@@ -24,7 +24,7 @@ const options = {
 
 export const date = command('date', {}, function* (process) {
   // What follows `-I` is its value, if anything does.
-  const words = parseWords(
+  const words = parseArgs(
     process.args.map((word) => word.replace(/^-u?I/, '--iso-8601=')),
     options,
   );
@@ -33,24 +33,24 @@ export const date = command('date', {}, function* (process) {
   const file = words.value('r');
   const path = normal(file ?? '/', process.cwd);
   if (process.files.stat(path) === undefined)
-    return complain(process, `${file}: No such file or directory`);
+    return failWith(process, `${file}: No such file or directory`);
   const asked = words.value('s') ?? words.value('d');
   const base = file === undefined ? now : process.files.writtenAt(path);
   const at = asked === undefined ? base : timeOf(asked, now);
-  if (at === undefined) return complain(process, `invalid date ${quoted(process, asked ?? '')}`);
+  if (at === undefined) return failWith(process, `invalid date ${quoted(process, asked ?? '')}`);
   const [first] = words.operands;
   if (first !== undefined && !first.startsWith('+')) {
     const isTime = /^(\d{8}|\d{10}|\d{12})(\.\d\d)?$/.test(first);
     return isTime
       ? refuseToSet(process)
-      : complain(process, `invalid date ${quoted(process, first)}`);
+      : failWith(process, `invalid date ${quoted(process, first)}`);
   }
   const status = words.has('s') ? refuseToSet(process) : 0;
   process.print(`${formatDate(at, formatOf(words), words.has('u') ? utc : zoneOf(process))}\n`);
   return status;
 });
 
-function formatOf({ has, value, operands: [first] }: Words): string {
+function formatOf({ has, value, operands: [first] }: ParsedArgs): string {
   if (has('I')) return value('I')?.startsWith('s') === true ? '%FT%T%:z' : '%F';
   if (has('rfc-3339'))
     return `%F${{ seconds: ' %T%:z', ns: ' %T.%N%:z' }[value('rfc-3339') ?? ''] ?? ''}`;
@@ -64,7 +64,7 @@ function refuseToSet(process: Process): number {
     );
     return 0;
   }
-  return complain(process, `${said(process, 'cannot', "can't")} set date: Operation not permitted`);
+  return failWith(process, `${said(process, 'cannot', "can't")} set date: Operation not permitted`);
 }
 
 /** `19 apr 2012` as `2012-04-19`. */

@@ -5,7 +5,7 @@
 import { type Process, type Program, normal, sleep } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { complain, readInput } from '../command.ts';
+import { failWith, readInput } from '../command.ts';
 import { fileProblem, fileSink } from '../streams.ts';
 import { isGnu, quoted } from './gnu.ts';
 
@@ -35,24 +35,24 @@ function* copy(process: Process): Coroutine<number> {
   for (const word of process.args.slice(1)) {
     const [name = '', value] = word.split(/=(.*)/s);
     if (value === undefined || !known.has(name)) {
-      return complain(process, `unrecognized operand ${quoted(process, word)}`);
+      return failWith(process, `unrecognized operand ${quoted(process, word)}`);
     }
     options.set(name, value);
   }
   const size = sizeOf(options.get('bs') ?? options.get('ibs') ?? '512');
   const count = options.has('count') ? sizeOf(options.get('count') ?? '') : Infinity;
-  if (!(size > 0) || Number.isNaN(count)) return complain(process, 'invalid number');
+  if (!(size > 0) || Number.isNaN(count)) return failWith(process, 'invalid number');
   const skipped = size * sizeOf(options.get('skip') ?? '0');
   const source = yield* sourceOf(process, options.get('if'));
-  if (typeof source === 'string') return complain(process, source);
+  if (typeof source === 'string') return failWith(process, source);
   const target = options.get('of');
   const sink = target === undefined ? process.stdout : fileSink(process, target, false);
   if (typeof sink === 'string') {
-    return complain(process, `failed to open ${quoted(process, target ?? '')}: ${sink}`);
+    return failWith(process, `failed to open ${quoted(process, target ?? '')}: ${sink}`);
   }
   const length = Math.min(size * count, Math.max(0, source.length - skipped));
   if (length > bytesMost) {
-    return complain(
+    return failWith(
       process,
       `error writing ${quoted(process, target ?? 'standard output')}: No space left on device`,
     );

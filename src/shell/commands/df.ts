@@ -1,7 +1,7 @@
 /** df, as coreutils 9.1 and busybox print it. */
 import { type Process, normal } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
-import { command, complain } from '../command.ts';
+import { command, failWith } from '../command.ts';
 import { fileProblem } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { blocksOf } from './looking.ts';
@@ -54,7 +54,7 @@ export const df = command(
       if (space !== undefined) asked.push(space);
       else {
         const problem = isNew ? fileProblem('ENOENT') : "can't find mount point";
-        status = complain(process, `${path}: ${problem}`);
+        status = failWith(process, `${path}: ${problem}`);
       }
     }
     if (operands.length > 0 && asked.length === 0) return status;

@@ -5,7 +5,7 @@
 import { type Process, normal } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { command, complain, readInput, type Words } from '../command.ts';
+import { command, failWith, readInput, type ParsedArgs } from '../command.ts';
 import { editScript, linesOf } from '../edit-script.ts';
 import { hunksOf, hunkText } from '../kubectl/unified-diff.ts';
 import { fileProblem } from '../streams.ts';
@@ -55,7 +55,7 @@ export const diff = command('diff', options, function* (process, words) {
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-function* folders(process: Process, words: Words, a: string, b: string): Coroutine<number> {
+function* folders(process: Process, words: ParsedArgs, a: string, b: string): Coroutine<number> {
   const list = (path: string) => process.files.list(normal(path, process.cwd)) ?? [];
   const [left, right] = [list(a), list(b)];
   let status = 0;
@@ -78,13 +78,19 @@ function* folders(process: Process, words: Words, a: string, b: string): Corouti
 }
 
 /** What was typed stands above each pair of files that differ. */
-function* inFolder(process: Process, words: Words, a: string, b: string): Coroutine<number> {
+function* inFolder(process: Process, words: ParsedArgs, a: string, b: string): Coroutine<number> {
   const typed = process.args.slice(1).filter((word) => word.startsWith('-'));
   return yield* pair(process, words, a, b, `${['diff', ...typed, a, b].join(' ')}\n`);
 }
 
 // oxlint-disable-next-line max-params -- two files, how, and what stands above
-function* pair(process: Process, words: Words, a: string, b: string, head = ''): Coroutine<number> {
+function* pair(
+  process: Process,
+  words: ParsedArgs,
+  a: string,
+  b: string,
+  head = '',
+): Coroutine<number> {
   const before = yield* textOf(process, a);
   const after = yield* textOf(process, b);
   if (before === undefined || after === undefined) return 2;
@@ -107,7 +113,7 @@ function* pair(process: Process, words: Words, a: string, b: string, head = ''):
 }
 
 /** A line without what the options say to ignore. */
-function compared(line: string, { has }: Words): string {
+function compared(line: string, { has }: ParsedArgs): string {
   const text = has('i') ? line.toLowerCase() : line;
   if (has('w')) return text.replaceAll(/\s/g, '');
   if (has('b')) return text.trimEnd().replaceAll(/\s+/g, ' ');
@@ -118,7 +124,7 @@ function* textOf(process: Process, path: string): Coroutine<string | undefined> 
   if (path === '-') return yield* readInput(process);
   const entry = process.files.stat(normal(path, process.cwd));
   if (entry?.type === 'file') return entry.text;
-  complain(process, `${path}: ${fileProblem('ENOENT')}`);
+  failWith(process, `${path}: ${fileProblem('ENOENT')}`);
   return undefined;
 }
 

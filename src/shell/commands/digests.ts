@@ -4,7 +4,7 @@ import { md5, sha1 } from '../../api/digests.ts';
 import { hexDigest } from '../../api/sha256.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { command, linesOf, readOperand } from '../command.ts';
+import { command, splitLines, readOperand } from '../command.ts';
 import { isGnu } from './gnu.ts';
 
 type Digest = (bytes: ArrayLike<number>) => string;
@@ -19,7 +19,7 @@ function* check(
   let wrong = 0;
   let count = 0;
   for (const list of paths.length === 0 ? ['-'] : paths) {
-    for (const line of linesOf((yield* readOperand(process, list)) ?? '')) {
+    for (const line of splitLines((yield* readOperand(process, list)) ?? '')) {
       const [, expected = '', path] = /^([0-9a-f]{32,64}) [ *](.+)$/.exec(line) ?? [];
       if (path === undefined) continue;
       const text = yield* readOperand(process, path);
@@ -62,19 +62,23 @@ function checksum(bytes: Uint8Array): number {
   return ~crc >>> 0;
 }
 
-const cksum = command('cksum', { flags: '', lacks: 'aclwz' }, function* (process, { operands }) {
-  let status = 0;
-  for (const path of operands.length === 0 ? ['-'] : operands) {
-    const text = yield* readOperand(process, path);
-    const bytes = bytesOf(text ?? '');
-    if (text === undefined) status = 1;
-    else
-      process.print(
-        `${checksum(bytes)} ${bytes.length}${operands.length === 0 ? '' : ` ${path}`}\n`,
-      );
-  }
-  return status;
-});
+const cksum = command(
+  'cksum',
+  { flags: '', unsupported: 'aclwz' },
+  function* (process, { operands }) {
+    let status = 0;
+    for (const path of operands.length === 0 ? ['-'] : operands) {
+      const text = yield* readOperand(process, path);
+      const bytes = bytesOf(text ?? '');
+      if (text === undefined) status = 1;
+      else
+        process.print(
+          `${checksum(bytes)} ${bytes.length}${operands.length === 0 ? '' : ` ${path}`}\n`,
+        );
+    }
+    return status;
+  },
+);
 
 export const digests: readonly Program[] = [
   cksum,

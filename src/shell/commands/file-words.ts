@@ -1,6 +1,6 @@
 /** What commands over files have in common: how they go through their operands, and how they complain. */
 import type { Process } from '../../host/index.ts';
-import { complain, misuse } from '../command.ts';
+import { failWith, usageError } from '../command.ts';
 import { fileProblem } from '../streams.ts';
 import { said } from './gnu.ts';
 
@@ -10,11 +10,11 @@ export function eachPath(
   paths: readonly string[],
   visit: (path: string) => string | undefined,
 ): number {
-  if (paths.length === 0) throw misuse(process, 'missing operand');
+  if (paths.length === 0) throw usageError(process, 'missing operand');
   let status = 0;
   for (const path of paths) {
     const problem = visit(path);
-    if (problem !== undefined) status = complain(process, problem);
+    if (problem !== undefined) status = failWith(process, problem);
   }
   return status;
 }

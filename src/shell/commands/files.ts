@@ -1,7 +1,7 @@
 /** Commands that make and remove files and directories, and those about their names. */
 import { type Process, type Program, normal, parentOf } from '../../host/index.ts';
 import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
-import { command, complain, readOperand } from '../command.ts';
+import { command, failWith, readOperand } from '../command.ts';
 import { fileProblem } from '../streams.ts';
 import { copying } from './copying.ts';
 import { find } from './find.ts';
@@ -131,7 +131,7 @@ const touch = command(
     const time =
       other === undefined ? timeOf(date ?? 'now', site.clock) : files.writtenAt(at(process, other));
     if (time === undefined)
-      return complain(process, `invalid date format ${quoted(process, date ?? '')}`);
+      return failWith(process, `invalid date format ${quoted(process, date ?? '')}`);
     return eachPath(process, operands, (path) => {
       const to = at(process, path);
       const entry = files.stat(to);
@@ -161,7 +161,7 @@ const base64 = command('base64', base64Options, function* (process, { operands, 
     return 0;
   }
   const decoded = decodeBase64(text.replaceAll(/\s/g, ''));
-  if (decoded === undefined) return complain(process, 'invalid input');
+  if (decoded === undefined) return failWith(process, 'invalid input');
   process.print(decoded);
   return 0;
 });
@@ -175,7 +175,7 @@ function wrapped(text: string, width: number): string {
 
 const basename = command(
   'basename',
-  { flags: 'a', lacks: 'z', valued: 's' },
+  { flags: 'a', unsupported: 'z', valued: 's' },
   function* (process, { operands, has, value }) {
     const isMany = has('a') || has('s');
     const suffix = (isMany ? value('s') : operands[1]) ?? '';
@@ -187,9 +187,13 @@ const basename = command(
   },
 );
 
-const dirname = command('dirname', { flags: '', lacks: 'z' }, function* (process, { operands }) {
-  return eachPath(process, operands, (path) => void process.print(`${dirName(path)}\n`));
-});
+const dirname = command(
+  'dirname',
+  { flags: '', unsupported: 'z' },
+  function* (process, { operands }) {
+    return eachPath(process, operands, (path) => void process.print(`${dirName(path)}\n`));
+  },
+);
 
 export const files: readonly Program[] = [
   ls,

@@ -3,11 +3,11 @@ import { type Entry, type Process, type Program, normal } from '../../host/index
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { complain } from '../command.ts';
+import { failWith } from '../command.ts';
 import { BadWord } from '../numbers.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { fileProblem } from '../streams.ts';
-import { idOf, nameOf } from './accounts.ts';
+import { accountId, accountName } from './accounts.ts';
 import { baseName, cannot, within } from './file-words.ts';
 import { quoted, said } from './gnu.ts';
 import { runCommand } from './running.ts';
@@ -72,7 +72,7 @@ class Search {
     const at = normal(path, process.cwd);
     const entry = path.endsWith('/') ? process.files.stat(at) : process.files.entry(at);
     if (entry === undefined) {
-      this.status = complain(
+      this.status = failWith(
         process,
         `${said(process, quoted(process, path), path)}: ${fileProblem('ENOENT')}`,
       );
@@ -160,7 +160,7 @@ class Search {
           const isFull = entry.type === 'directory' && process.files.list(at)?.length !== 0;
           const error = isFull ? 'ENOTEMPTY' : process.files.remove(at);
           if (error !== undefined)
-            this.status = complain(
+            this.status = failWith(
               process,
               cannot(process, `delete ${quoted(process, path)}`, error),
             );
@@ -233,7 +233,7 @@ class Search {
         return ({ at }) => files.writtenAt(at) > since;
       }
       case '-user': {
-        const id = idOf(files, '/etc/passwd', this.argument(name));
+        const id = accountId(files, '/etc/passwd', this.argument(name));
         return ({ entry }) => entry.type !== 'link' && (entry.owner ?? 0) === id;
       }
       case '-perm': {
@@ -264,7 +264,7 @@ function described({ files }: Process, { path, entry, depth }: Visit, format: st
     l: entry.type === 'link' ? entry.target : '',
     s: entry.type === 'file' ? byteLength(entry.text) : 4096,
     m: (mode & 0o7777).toString(8),
-    u: nameOf(files, '/etc/passwd', owner) ?? owner,
+    u: accountName(files, '/etc/passwd', owner) ?? owner,
   };
   return format.replaceAll(
     /%(-?)(\d{0,3})(.)/g,

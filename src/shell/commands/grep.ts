@@ -2,7 +2,7 @@
 import type { Files, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { command, complain, eachLineOf, readOperand, type Words } from '../command.ts';
+import { command, failWith, forEachLine, readOperand, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { posixSource } from '../posix-expression.ts';
 
@@ -42,7 +42,7 @@ const long = {
 };
 
 /** Any line of the pattern will do. Throws a SyntaxError. */
-function expressionOf(words: Words, pattern: string): RegExp {
+function expressionOf(words: ParsedArgs, pattern: string): RegExp {
   const source = (text: string) => {
     if (words.has('F')) return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
     return words.has('P') ? text.replace(/^(.*)\\K/, '(?<=$1)') : posixSource(text, words.has('E'));
@@ -73,7 +73,7 @@ function below(
 function pathsOf(
   files: Files,
   cwd: string,
-  words: Words,
+  words: ParsedArgs,
   operands: readonly string[],
 ): readonly string[] {
   if (!words.has('r') && !words.has('R')) return operands;
@@ -99,8 +99,8 @@ export const grep: Program = command(
   {
     valued: 'efABCm<>/',
     flags: 'aGIRU',
-    lacks: 'bdDTVzZ',
-    misuse: 2,
+    unsupported: 'bdDTVzZ',
+    usageStatus: 2,
     counts: 'ABCm',
     long,
     number: 'C',
@@ -121,7 +121,7 @@ export const grep: Program = command(
         ? given.join('\n')
         : (words.value('e') ?? operands.shift());
     if (pattern === undefined)
-      return complain(process, 'usage: grep [OPTION]... PATTERN [FILE]...', 2);
+      return failWith(process, 'usage: grep [OPTION]... PATTERN [FILE]...', 2);
     // Lists of whole lines may be long: they are looked up.
     const isList =
       file !== undefined &&
@@ -149,7 +149,7 @@ export const grep: Program = command(
         last = at;
         hasPrinted = true;
       };
-      const problem = yield* eachLineOf(process, path === '-' ? [] : [path], (line) => {
+      const problem = yield* forEachLine(process, path === '-' ? [] : [path], (line) => {
         number += 1;
         matches.lastIndex = 0;
         if ((list?.has(line) ?? matches.test(line)) !== words.has('v')) {

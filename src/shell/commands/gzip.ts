@@ -6,7 +6,7 @@ import { gunzipSync, gzipSync } from 'fflate';
 import { type Process, type Program, normal } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { complain, parseWords, readInput, type Words } from '../command.ts';
+import { failWith, parseArgs, readInput, type ParsedArgs } from '../command.ts';
 import { fileProblem } from '../streams.ts';
 
 const suffix = '.gz';
@@ -15,7 +15,7 @@ const options = {
   long: { stdout: 'c', 'to-stdout': 'c', decompress: 'd', uncompress: 'd', keep: 'k', force: 'f' },
 };
 
-function* run(process: Process, words: Words, isPacking: boolean): Coroutine<number> {
+function* run(process: Process, words: ParsedArgs, isPacking: boolean): Coroutine<number> {
   const { operands } = words;
   let status = 0;
   for (const name of operands.length === 0 ? ['-'] : operands) {
@@ -25,20 +25,25 @@ function* run(process: Process, words: Words, isPacking: boolean): Coroutine<num
 }
 
 // oxlint-disable-next-line max-params -- who, how, what, and in which direction
-function* one(process: Process, words: Words, name: string, isPacking: boolean): Coroutine<number> {
+function* one(
+  process: Process,
+  words: ParsedArgs,
+  name: string,
+  isPacking: boolean,
+): Coroutine<number> {
   const path = normal(name, process.cwd);
   const isStdin = name === '-';
   const text = isStdin ? yield* readInput(process) : process.files.read(path);
   if (text === undefined) {
     const problem = process.files.stat(path) === undefined ? 'ENOENT' : 'EISDIR';
-    return complain(process, `${name}: ${fileProblem(problem)}`);
+    return failWith(process, `${name}: ${fileProblem(problem)}`);
   }
   const isToOutput = isStdin || words.has('c');
   if (!isToOutput && !isPacking && !name.endsWith(suffix)) {
-    return complain(process, `${name}: unknown suffix - ignored`);
+    return failWith(process, `${name}: unknown suffix - ignored`);
   }
   const changed = isPacking ? packed(text) : unpacked(text);
-  if (changed === undefined) return complain(process, 'invalid magic');
+  if (changed === undefined) return failWith(process, 'invalid magic');
   if (isToOutput) {
     process.print(changed);
     return 0;
@@ -49,18 +54,18 @@ function* one(process: Process, words: Words, name: string, isPacking: boolean):
 // oxlint-disable-next-line max-params -- who, how, what, and what becomes of it
 function replace(
   process: Process,
-  words: Words,
+  words: ParsedArgs,
   path: string,
   isPacking: boolean,
   text: string,
 ): number {
   const made = isPacking ? `${path}${suffix}` : path.slice(0, -suffix.length);
   if (process.files.stat(made) !== undefined && !words.has('f')) {
-    return complain(process, `can't open '${made}': File exists`);
+    return failWith(process, `can't open '${made}': File exists`);
   }
   const problem = process.files.write(made, text);
   if (problem !== undefined)
-    return complain(process, `can't open '${made}': ${fileProblem(problem)}`);
+    return failWith(process, `can't open '${made}': ${fileProblem(problem)}`);
   if (!words.has('k')) process.files.remove(path);
   return 0;
 }
@@ -79,7 +84,7 @@ function unpacked(text: string): string | undefined {
 const program = (name: string, isPacking: boolean, isToOutput: boolean): Program => ({
   name,
   *main(process) {
-    const given = parseWords(process.args, options);
+    const given = parseArgs(process.args, options);
     const words = isToOutput ? { ...given, has: (o: string) => o === 'c' || given.has(o) } : given;
     return yield* run(process, words, isPacking && !given.has('d'));
   },

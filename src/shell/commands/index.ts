@@ -1,6 +1,6 @@
 /** Every ordinary command of the console and of images; kubectl and the network's are their own. */
 import type { Program } from '../../host/index.ts';
-import { careful } from '../command.ts';
+import { withErrorReporting } from '../command.ts';
 import { bc } from './bc.ts';
 import { dd } from './dd.ts';
 import { df } from './df.ts';
@@ -49,4 +49,4 @@ export const commands: readonly Program[] = [
   ...roots,
   ...terminal,
   ...aptPrograms,
-].map(careful);
+].map(withErrorReporting);

@@ -4,7 +4,7 @@
  */
 import { type Files, type Process, type Program, normal } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
-import { command, complain, parseWords, readInput } from '../command.ts';
+import { command, failWith, parseArgs, readInput } from '../command.ts';
 import { fileProblem } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { readable, shortened } from './readable.ts';
@@ -38,7 +38,7 @@ const pager = (name: 'less' | 'more'): Program =>
           name === 'less' ? `${path} is a directory\n` : `\n*** ${path}: directory ***\n\n`,
         );
       } else if (name === 'less') process.printError(`${path}: ${fileProblem('ENOENT')}\n`);
-      else complain(process, `cannot open ${path}: ${fileProblem('ENOENT')}`);
+      else failWith(process, `cannot open ${path}: ${fileProblem('ENOENT')}`);
     }
     return status;
   });
@@ -51,7 +51,7 @@ export const isTerminal = ({ tty, stdin }: Process): boolean =>
 const man: Program = {
   name: 'man',
   *main(process) {
-    const words = parseWords(process.args, {}).operands.filter((word) => !/^\d$/.test(word));
+    const words = parseArgs(process.args, {}).operands.filter((word) => !/^\d$/.test(word));
     if (words.length === 0) {
       process.print("What manual page do you want?\nFor example, try 'man man'.\n");
       return 1;
@@ -115,7 +115,7 @@ const du = command(
     let total = 0;
     for (const path of operands.length === 0 ? ['.'] : operands) {
       if (files.stat(normal(path, process.cwd)) !== undefined) total += visit(path, 0);
-      else status = complain(process, `cannot access '${path}': ${fileProblem('ENOENT')}`);
+      else status = failWith(process, `cannot access '${path}': ${fileProblem('ENOENT')}`);
     }
     if (has('c')) process.print(`${shown(total)}\ttotal\n`);
     return status;

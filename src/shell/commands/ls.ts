@@ -2,10 +2,10 @@
 import { type Entry, type Files, normal, type Process } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { largest } from '../../kernel/lists.ts';
-import { command, complain, type Words } from '../command.ts';
+import { command, failWith, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { fileProblem } from '../streams.ts';
-import { nameOf } from './accounts.ts';
+import { accountName } from './accounts.ts';
 import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
 
@@ -75,9 +75,9 @@ const humanSize = (bytes: number): string => {
   return `${count < 10 ? (Math.ceil(count * 10) / 10).toFixed(1) : Math.ceil(count)}${'KMG'[level - 1]}`;
 };
 
-function longLines(process: Process, rows: readonly Row[], has: Words['has']): string {
+function longLines(process: Process, rows: readonly Row[], has: ParsedArgs['has']): string {
   const named = (list: string, id: number) =>
-    (has('n') ? undefined : nameOf(process.files, list, id)) ?? String(id);
+    (has('n') ? undefined : accountName(process.files, list, id)) ?? String(id);
   const { files, site } = process;
   const cells = rows.map((row) => {
     const { owner = 0, group = 0 } = row.entry.type === 'link' ? {} : row.entry;
@@ -134,8 +134,8 @@ export const ls = command(
   {
     flags: '1aACdFhklLmnNpQrRStU',
     valued: 'I',
-    lacks: 'bBcDfgGHioqsTuvwxXZ',
-    misuse: 2,
+    unsupported: 'bBcDfgGHioqsTuvwxXZ',
+    usageStatus: 2,
     long: {
       all: 'a',
       'almost-all': 'A',
@@ -204,7 +204,7 @@ export const ls = command(
       const entry = (isFollowed ? files.stat(at) : undefined) ?? files.entry(at);
       if (entry === undefined) {
         const problem = fileProblem('ENOENT');
-        complain(
+        failWith(
           process,
           isGnu(process) ? `cannot access '${path}': ${problem}` : `${path}: ${problem}`,
         );

@@ -3,7 +3,7 @@ import { isCapable, type Entry, type Process, type Program, normal } from '../..
 import { command } from '../command.ts';
 import { BadWord } from '../numbers.ts';
 import { fileProblem } from '../streams.ts';
-import { idOf } from './accounts.ts';
+import { accountId } from './accounts.ts';
 import { eachPath, within } from './file-words.ts';
 import { quoted, said } from './gnu.ts';
 
@@ -89,7 +89,7 @@ const owning = (name: 'chown' | 'chgrp'): Program =>
     const { files, identity, container } = process;
     const [user = '', group = ''] = name === 'chgrp' ? ['', whom] : whom.split(':');
     const id = (kind: string, file: string, word: string): number => {
-      const found = idOf(files, file, word);
+      const found = accountId(files, file, word);
       if (found !== undefined) return found;
       throw new BadWord(
         said(process, `invalid ${kind}: ${quoted(process, whom)}`, `unknown ${kind} ${word}`),

@@ -1,7 +1,7 @@
 /** Commands about processes. */
 import { type Process, type Program, type Signal, signalNamed } from '../../host/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { command, complain } from '../command.ts';
+import { command, failWith } from '../command.ts';
 import { commandLine, ps, shortName, visible } from './ps.ts';
 
 /** Those that a pattern finds, as pgrep and pkill look for them. */
@@ -58,7 +58,7 @@ const killall: Program = {
     const words = process.args.slice(1);
     const name = words.findLast((word) => !word.startsWith('-')) ?? '';
     const found = visible(process).filter(isNamed(name));
-    if (found.length === 0) return complain(process, `${name}: no process found`);
+    if (found.length === 0) return failWith(process, `${name}: no process found`);
     for (const other of found) other.kill(signalOf(words), process);
     return 0;
   },
@@ -72,10 +72,10 @@ const kill: Program = {
     const signal = signalOf(words[0] === '-s' ? [`-${words[1] ?? ''}`] : words.slice(0, 1));
     if (words[0] === '-s') words = words.slice(1);
     if (words[0]?.startsWith('-') || process.args[1] === '-s') words = words.slice(1);
-    let status = words.length === 0 ? complain(process, 'you need to specify whom to kill') : 0;
+    let status = words.length === 0 ? failWith(process, 'you need to specify whom to kill') : 0;
     for (const word of words) {
       const target = process.machine.processByPid(Number(word), process);
-      if (target === undefined) status = complain(process, `(${word}): No such process`);
+      if (target === undefined) status = failWith(process, `(${word}): No such process`);
       else target.kill(signal, process);
     }
     return status;

@@ -1,7 +1,7 @@
 /** `ps`, of procps and of busybox. What each process takes is kept by container only: no sizes here. */
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { command, type Words } from '../command.ts';
+import { command, type ParsedArgs } from '../command.ts';
 import { BadWord } from '../numbers.ts';
 import { isGnu } from './gnu.ts';
 
@@ -55,7 +55,7 @@ function columnsOf(viewer: Process): ReadonlyMap<string, Column> {
 }
 
 /** The columns that its options stand for. */
-function formatOf(process: Process, { has, operands: [bsd = ''] }: Words): string {
+function formatOf(process: Process, { has, operands: [bsd = ''] }: ParsedArgs): string {
   const given = process.args.filter((_, at) => /^-?[a-z]*o$/i.test(process.args[at - 1] ?? ''));
   if (given.length > 0) return given.join(',');
   if (!isGnu(process)) return 'pid,user,time,args';
@@ -64,7 +64,7 @@ function formatOf(process: Process, { has, operands: [bsd = ''] }: Words): strin
   return has('f') ? 'user=UID,pid,ppid,c,stime,tty,time,cmd' : 'pid,tty,time,comm=CMD';
 }
 
-function chosen(process: Process, { has, value, operands: [bsd = ''] }: Words): Process[] {
+function chosen(process: Process, { has, value, operands: [bsd = ''] }: ParsedArgs): Process[] {
   const [pids, names] = ['p', 'C'].map((letter) => value(letter)?.split(/[, ]/));
   const isAll = !isGnu(process) || has('e') || has('A') || has('a') || /[ax]/.test(bsd);
   return visible(process).filter(

@@ -1,7 +1,7 @@
 /** What is mounted where, and a shell that takes another directory for its root. */
 import { isCapable, Files, type Process, type Program, normal, take } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
-import { command, complain } from '../command.ts';
+import { command, failWith } from '../command.ts';
 import { argsOf, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { shared } from '../streams.ts';
@@ -10,12 +10,12 @@ import { isGnu } from './gnu.ts';
 /** Lists what is mounted; mounts nothing. */
 const mount = command('mount', { valued: 'ot' }, function* (process, { operands }) {
   if (operands.length > 0 && !isCapable(process.identity, 'SYS_ADMIN')) {
-    if (!isGnu(process)) return complain(process, 'permission denied (are you root?)');
+    if (!isGnu(process)) return failWith(process, 'permission denied (are you root?)');
     const why = process.identity.uid === 0 ? 'permission denied' : 'must be superuser to use mount';
     const more = 'dmesg(1) may have more information after failed mount system call.';
-    return complain(process, `${operands.at(-1)}: ${why}.\n       ${more}`, 32);
+    return failWith(process, `${operands.at(-1)}: ${why}.\n       ${more}`, 32);
   }
-  if (operands.length > 0) return complain(process, 'kubarium mounts volumes of Pods only', 1);
+  if (operands.length > 0) return failWith(process, 'kubarium mounts volumes of Pods only', 1);
   for (const { device, at, type, options } of mountsOf(process)) {
     process.print(`${device} on ${at} type ${type} (${options})\n`);
   }
@@ -34,7 +34,7 @@ const chroot: Program = {
   name: 'chroot',
   *main(process) {
     const [operand, ...rest] = process.args.slice(1);
-    if (operand === undefined) return complain(process, 'missing operand', 125);
+    if (operand === undefined) return failWith(process, 'missing operand', 125);
     const at = normal(operand, process.cwd);
     const { files, identity } = process;
     const problem =
@@ -44,7 +44,7 @@ const chroot: Program = {
           ? undefined
           : 'Operation not permitted';
     if (problem !== undefined) {
-      return complain(process, `cannot change root directory to '${operand}': ${problem}`, 125);
+      return failWith(process, `cannot change root directory to '${operand}': ${problem}`, 125);
     }
     const root = new Files();
     root.mount('/', files, at);
@@ -66,7 +66,7 @@ const chroot: Program = {
       name,
     );
     if (typeof found === 'string') {
-      return complain(process, `failed to run command '${name}': No such file or directory`, 127);
+      return failWith(process, `failed to run command '${name}': No such file or directory`, 127);
     }
     const child = process.machine.spawn({
       ...spawn,

@@ -11,13 +11,20 @@ import {
 } from '../../host/index.ts';
 import { loginEnvironment } from '../../host/login.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { command, complain, durationMs, linesOf, parseWords, readOperand } from '../command.ts';
+import {
+  command,
+  failWith,
+  parseDurationMs,
+  splitLines,
+  parseArgs,
+  readOperand,
+} from '../command.ts';
 import { argsOf, findProgram } from '../find-program.ts';
 import { adviceWithout } from '../missing-programs.ts';
 import { badNumber } from '../numbers.ts';
 import { ShellState } from '../state.ts';
 import { Collector, shared } from '../streams.ts';
-import { accountOf, maySudo } from './accounts.ts';
+import { lookupAccount, maySudo } from './accounts.ts';
 import { quoted } from './gnu.ts';
 
 function printEnvironment(process: Process): number {
@@ -43,16 +50,20 @@ const env: Program = {
   },
 };
 
-const printenv = command('printenv', { flags: '', lacks: '0' }, function* (process, { operands }) {
-  if (operands.length === 0) return printEnvironment(process);
-  let status = 0;
-  for (const name of operands) {
-    const value = process.env[name];
-    if (value === undefined) status = 1;
-    else process.print(`${value}\n`);
-  }
-  return status;
-});
+const printenv = command(
+  'printenv',
+  { flags: '', unsupported: '0' },
+  function* (process, { operands }) {
+    if (operands.length === 0) return printEnvironment(process);
+    let status = 0;
+    for (const name of operands) {
+      const value = process.env[name];
+      if (value === undefined) status = 1;
+      else process.print(`${value}\n`);
+    }
+    return status;
+  },
+);
 
 /** Runs another command with the same streams; gives its exit code. */
 export function* runCommand(
@@ -74,7 +85,7 @@ export function* runCommand(
   if (typeof found === 'string') {
     const isSudo = process.args[0] === 'sudo';
     const problem = `failed to run command ${quoted(process, name)}: No such file or directory`;
-    complain(process, isSudo ? `${name}: command not found` : problem);
+    failWith(process, isSudo ? `${name}: command not found` : problem);
     const advice = adviceWithout(process, name);
     if (advice !== undefined) process.printError(`${advice}\n`);
     return isSudo ? 1 : 127;
@@ -115,7 +126,7 @@ function asUser(process: Process, user: string, given: Process['env'] = {}) {
   if (container !== undefined || machine.description.role === 'workstation') {
     return { user, env: { ...env, ...own } };
   }
-  const { home = '/root', identity = identityOf(user) } = accountOf(machine.files, user) ?? {};
+  const { home = '/root', identity = identityOf(user) } = lookupAccount(machine.files, user) ?? {};
   const login = loginEnvironment(user, home);
   return { user, identity, files: machine.files, env: { ...login, ...own } };
 }
@@ -126,11 +137,11 @@ const timeout: Program = {
     const { s: asked = 'TERM', k: patience, rest: words } = leadingOptions(process.args, 'sk');
     const signal = signalNamed(asked);
     if (signal === undefined)
-      return complain(process, `${quoted(process, asked)}: invalid signal`, 125);
+      return failWith(process, `${quoted(process, asked)}: invalid signal`, 125);
     const [limit, ...args] = words;
-    if (limit === undefined || args.length === 0) return complain(process, 'missing operand', 125);
-    const timeoutMs = durationMs(limit);
-    const killMs = patience === undefined ? undefined : durationMs(patience);
+    if (limit === undefined || args.length === 0) return failWith(process, 'missing operand', 125);
+    const timeoutMs = parseDurationMs(limit);
+    const killMs = patience === undefined ? undefined : parseDurationMs(patience);
     if (timeoutMs === undefined || (patience !== undefined && killMs === undefined))
       throw badNumber(
         process,
@@ -168,8 +179,8 @@ function leadingOptions(
 const stdbuf: Program = {
   name: 'stdbuf',
   *main(process) {
-    const { operands } = parseWords(process.args, { valued: 'ioe', isPrefix: true });
-    if (operands.length === 0) return complain(process, 'missing operand', 125);
+    const { operands } = parseArgs(process.args, { valued: 'ioe', stopsAtOperand: true });
+    if (operands.length === 0) return failWith(process, 'missing operand', 125);
     const code = yield* runCommand(process, operands);
     return code === 'timeout' ? 1 : code;
   },
@@ -204,9 +215,9 @@ const watch: Program = {
       }
       words = words.slice(1);
     }
-    if (words.length === 0) return complain(process, 'missing command');
+    if (words.length === 0) return failWith(process, 'missing command');
     const args = words.length === 1 ? ['sh', '-c', words[0] as string] : words;
-    if (!(seconds >= 0)) return complain(process, 'failed to parse argument: interval');
+    if (!(seconds >= 0)) return failWith(process, 'failed to parse argument: interval');
     seconds = Math.min(Math.max(seconds, 0.1), 4_294_967);
     for (;;) {
       const collector = new Collector();
@@ -223,9 +234,9 @@ const xargs = command(
   {
     valued: 'nILPda',
     counts: 'nLP',
-    isPrefix: true,
+    stopsAtOperand: true,
     flags: 'i',
-    lacks: 'eElopsx',
+    unsupported: 'eElopsx',
     long: {
       null: '0',
       'no-run-if-empty': 'r',
@@ -246,7 +257,7 @@ const xargs = command(
         ? input.replace(new RegExp(`${separator}$`), '').split(separator)
         : replace === undefined && !words.has('L')
           ? unquotedWords(input)
-          : linesOf(input);
+          : splitLines(input);
     if (items.length === 0 && (words.has('r') || replace !== undefined)) return 0;
     const size =
       replace === undefined
@@ -306,7 +317,7 @@ const sudo: Program = {
       process.printError(sudoUsage);
       return 1;
     }
-    if (!isUser(process, user)) return complain(process, `unknown user ${user}`);
+    if (!isUser(process, user)) return failWith(process, `unknown user ${user}`);
     if (!process.container && !maySudo(process.machine.files, process.user, process.identity)) {
       process.printError(`${process.user} is not in the sudoers file.\n`);
       return 1;
@@ -327,17 +338,17 @@ const su = command(
   function* (process, { operands, has, value }) {
     const user = operands.find((word) => word !== '-') ?? 'root';
     if (!isUser(process, user)) {
-      return complain(
+      return failWith(
         process,
         `user ${user} does not exist or the user entry does not contain all the required fields`,
       );
     }
-    if (process.identity.uid !== 0) return complain(process, 'Authentication failure');
+    if (process.identity.uid !== 0) return failWith(process, 'Authentication failure');
     if (has('l') || operands.includes('-')) {
-      const { home = '/root' } = accountOf(process.files, user) ?? {};
+      const { home = '/root' } = lookupAccount(process.files, user) ?? {};
       if (user === 'root' || process.files.stat(home)) process.cwd = home;
       else
-        complain(process, `warning: cannot change directory to ${home}: No such file or directory`);
+        failWith(process, `warning: cannot change directory to ${home}: No such file or directory`);
     }
     return Number(
       yield* runCommand(process, has('c') ? ['bash', '-c', value('c') ?? ''] : ['bash'], { user }),

@@ -3,10 +3,10 @@ import { type Entry, type Process, type Program, normal } from '../../host/index
 import { mountsOf } from '../../host/runtime/index.ts';
 import { byteLength, bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { command, complain, linesOf, readOperand } from '../command.ts';
+import { command, failWith, splitLines, readOperand } from '../command.ts';
 import { countOf } from '../numbers.ts';
 import { fileProblem } from '../streams.ts';
-import { nameOf } from './accounts.ts';
+import { accountName } from './accounts.ts';
 import { isGnu, quoted, said } from './gnu.ts';
 import { modeOf } from './ls.ts';
 
@@ -19,8 +19,8 @@ const fallocate = command(
   function* (process, words) {
     const [path] = words.operands;
     const length = words.value('l');
-    if (length === undefined) return complain(process, 'no length argument specified');
-    if (path === undefined) return complain(process, 'no filename specified');
+    if (length === undefined) return failWith(process, 'no length argument specified');
+    if (path === undefined) return failWith(process, 'no filename specified');
     const size = countOf(process, length, 'invalid length value specified', { least: 1 });
     const { container, machine, files, cwd } = process;
     if (size > bytesMost && container === undefined && size < machine.description.diskBytes / 2) {
@@ -28,23 +28,23 @@ const fallocate = command(
       const error = files.write(normal(path, cwd), `room for ${size} bytes\n`);
       return error === undefined
         ? 0
-        : complain(process, `cannot open ${path}: ${fileProblem(error)}`);
+        : failWith(process, `cannot open ${path}: ${fileProblem(error)}`);
     }
-    if (size > bytesMost) return complain(process, 'fallocate failed: No space left on device');
+    if (size > bytesMost) return failWith(process, 'fallocate failed: No space left on device');
     return resize(process, path, (old) => Math.max(old, size));
   },
 );
 
 const truncate = command(
   'truncate',
-  { flags: '', lacks: 'o', valued: 'sr', long: { size: 's', 'no-create': 'c' } },
+  { flags: '', unsupported: 'o', valued: 'sr', long: { size: 's', 'no-create': 'c' } },
   function* (process, words) {
     const given = words.value('s');
     if (given === undefined)
-      return complain(process, 'you must specify either ‘--size’ or ‘--reference’');
+      return failWith(process, 'you must specify either ‘--size’ or ‘--reference’');
     const [, sign = '', digits = ''] = /^([-+<>]?)(.*)$/s.exec(given) ?? [];
     const size = countOf(process, digits, 'Invalid number');
-    if (words.operands.length === 0) return complain(process, 'missing file operand');
+    if (words.operands.length === 0) return failWith(process, 'missing file operand');
     let status = 0;
     for (const path of words.operands) {
       const sizeFor = (old: number) =>
@@ -55,7 +55,7 @@ const truncate = command(
           '>': Math.max(old, size),
         })[sign] ?? size;
       if (sizeFor(0) > bytesMost)
-        return complain(
+        return failWith(
           process,
           `failed to truncate ${quoted(process, path)} at ${size} bytes: File too large`,
         );
@@ -76,7 +76,7 @@ function resize(process: Process, path: string, sizeFor: (old: number) => number
       : textOf(old) + '\0'.repeat(size - old.length);
   const error = process.files.write(at, text);
   if (error === undefined) return 0;
-  return complain(
+  return failWith(
     process,
     `cannot open ${quoted(process, path)} for writing: ${fileProblem(error)}`,
   );
@@ -90,7 +90,7 @@ const split = command(
   'split',
   {
     flags: '',
-    lacks: 'Cetux',
+    unsupported: 'Cetux',
     valued: 'lbna',
     number: 'l',
     long: { lines: 'l', bytes: 'b', 'numeric-suffixes': 'd' },
@@ -110,16 +110,16 @@ const split = command(
               all.length / countOf(process, chunks ?? '', 'invalid number of chunks', { least: 1 }),
             ) || 1
           : countOf(process, bytes, 'invalid number of bytes', { least: 1 });
-      if (all.length / size > partsMost) return complain(process, 'output file suffixes exhausted');
+      if (all.length / size > partsMost) return failWith(process, 'output file suffixes exhausted');
       for (let from = 0; from < all.length; from += size)
         pieces.push(textOf(all.subarray(from, from + size)));
     } else {
       const size = countOf(process, words.value('l') ?? '1000', 'invalid number of lines', {
         least: 1,
       });
-      const lines = linesOf(text);
+      const lines = splitLines(text);
       if (lines.length / size > partsMost)
-        return complain(process, 'output file suffixes exhausted');
+        return failWith(process, 'output file suffixes exhausted');
       for (let from = 0; from < lines.length; from += size)
         pieces.push(
           lines
@@ -134,7 +134,7 @@ const split = command(
         : `${alphabet[Math.floor(at / 26)]}${alphabet[at % 26]}`;
       const error = process.files.write(normal(prefix + suffix, process.cwd), piece);
       if (error !== undefined)
-        return complain(process, `${prefix}${suffix}: ${fileProblem(error)}`);
+        return failWith(process, `${prefix}${suffix}: ${fileProblem(error)}`);
     }
     return 0;
   },
@@ -178,8 +178,8 @@ function factsOf(process: Process, path: string, entry: Entry): Readonly<Record<
     F: type,
     u: String(owner),
     g: String(group),
-    U: nameOf(files, '/etc/passwd', owner) ?? 'UNKNOWN',
-    G: nameOf(files, '/etc/group', group) ?? 'UNKNOWN',
+    U: accountName(files, '/etc/passwd', owner) ?? 'UNKNOWN',
+    G: accountName(files, '/etc/group', group) ?? 'UNKNOWN',
     h: entry.type === 'directory' ? '2' : '1',
     i: String(100_000 + inode),
     d: '2049',
@@ -211,15 +211,20 @@ const described = (process: Process, fact: Readonly<Record<string, string>>): st
 
 const stat = command(
   'stat',
-  { flags: 'f', lacks: 't', valued: 'c', long: { format: 'c', printf: 'c', dereference: 'L' } },
+  {
+    flags: 'f',
+    unsupported: 't',
+    valued: 'c',
+    long: { format: 'c', printf: 'c', dereference: 'L' },
+  },
   function* (process, { operands, has, value }) {
-    if (operands.length === 0) return complain(process, 'missing operand');
+    if (operands.length === 0) return failWith(process, 'missing operand');
     let status = 0;
     for (const path of operands) {
       const at = normal(path, process.cwd);
       const entry = has('L') ? process.files.stat(at) : process.files.entry(at);
       if (entry === undefined) {
-        status = complain(
+        status = failWith(
           process,
           `${said(process, 'cannot statx', "can't stat")} '${path}': ${fileProblem('ENOENT')}`,
         );

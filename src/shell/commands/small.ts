@@ -2,7 +2,7 @@
 import { type Process, type Program, normal, parentOf, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { command, complain, eachLineOf, linesOf, readInput, readOperand } from '../command.ts';
+import { command, failWith, forEachLine, splitLines, readInput, readOperand } from '../command.ts';
 import { argsOf, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { fileProblem, fileSink, shared } from '../streams.ts';
@@ -115,7 +115,7 @@ const expr: Program = {
       return isNothing(value) ? 1 : 0;
     } catch (problem) {
       if (!(problem instanceof SyntaxError)) throw problem;
-      return complain(process, problem.message, 2);
+      return failWith(process, problem.message, 2);
     }
   },
 };
@@ -133,13 +133,13 @@ function real(process: Process, path: string): string | undefined {
 
 const realpath = command(
   'realpath',
-  { flags: 'emqP', lacks: 'Lsz' },
+  { flags: 'emqP', unsupported: 'Lsz' },
   function* (process, { operands }) {
     let status = 0;
     for (const path of operands) {
       const found = real(process, path);
       if (found !== undefined) process.print(`${found}\n`);
-      else status = complain(process, `${path}: ${fileProblem('ENOENT')}`);
+      else status = failWith(process, `${path}: ${fileProblem('ENOENT')}`);
     }
     return status;
   },
@@ -177,7 +177,7 @@ const mktemp = command('mktemp', mktempOptions, function* (process, { operands, 
       ? files.makeDirectory(path)
       : files.write(path, '', 0o600);
   if (error !== undefined)
-    return complain(
+    return failWith(
       process,
       `failed to create file via template ‘${template}’: ${fileProblem(error)}`,
     );
@@ -197,20 +197,20 @@ function* allOf(process: Process, operands: readonly string[]): Coroutine<string
   return all;
 }
 
-const tac = command('tac', { flags: '', lacks: 'brs' }, function* (process, { operands }) {
+const tac = command('tac', { flags: '', unsupported: 'brs' }, function* (process, { operands }) {
   const text = yield* allOf(process, operands);
   if (text === undefined) return 1;
-  for (const line of linesOf(text).reverse()) process.print(`${line}\n`);
+  for (const line of splitLines(text).reverse()) process.print(`${line}\n`);
   return 0;
 });
 
 const nl = command(
   'nl',
-  { valued: 'bsvw', counts: 'vw', flags: '', lacks: 'dfhilnp' },
+  { valued: 'bsvw', counts: 'vw', flags: '', unsupported: 'dfhilnp' },
   function* (process, { operands, value }) {
     let number = Number(value('v') ?? 1);
     const [width, gap] = [Number(value('w') ?? 6), value('s') ?? '\t'];
-    return yield* eachLineOf(process, operands, (line) => {
+    return yield* forEachLine(process, operands, (line) => {
       if (line === '' && value('b') !== 'a') process.print(`${' '.repeat(width + gap.length)}\n`);
       else process.print(`${String(number++).padStart(width)}${gap}${line}\n`);
     });
@@ -219,12 +219,12 @@ const nl = command(
 
 const column = command(
   'column',
-  { flags: 't', lacks: 'cdeEHJnNoRTWx', valued: 's' },
+  { flags: 't', unsupported: 'cdeEHJnNoRTWx', valued: 's' },
   function* (process, { operands, has, value }) {
     const text = yield* allOf(process, operands);
     if (text === undefined) return 1;
     const separator = value('s');
-    const rows = linesOf(text)
+    const rows = splitLines(text)
       .filter((line) => line.trim() !== '')
       .map((line) => (separator === undefined ? line.trim().split(/\s+/) : line.split(separator)));
     if (!has('t')) {
@@ -265,10 +265,10 @@ const nohup: Program = {
   name: 'nohup',
   *main(process) {
     const [name, ...rest] = process.args.slice(1);
-    if (name === undefined) return complain(process, 'missing operand', 125);
+    if (name === undefined) return failWith(process, 'missing operand', 125);
     const found = findProgram(process, new ShellState(process.env, []), name);
     if (typeof found === 'string') {
-      return complain(process, `failed to run command '${name}': ${fileProblem('ENOENT')}`, 127);
+      return failWith(process, `failed to run command '${name}': ${fileProblem('ENOENT')}`, 127);
     }
     const file = process.tty === undefined ? undefined : fileSink(process, 'nohup.out', true);
     const isKept = typeof file === 'object';
@@ -299,15 +299,15 @@ const install = command('install', { valued: 'mogt' }, function* (process, words
   const folder = words.value('t');
   const sources = folder === undefined ? words.operands.slice(0, -1) : words.operands;
   const to = folder ?? words.operands.at(-1);
-  if (to === undefined) return complain(process, 'missing file operand');
+  if (to === undefined) return failWith(process, 'missing file operand');
   if (sources.length === 0) {
-    return complain(process, `missing destination file operand after '${to}'`);
+    return failWith(process, `missing destination file operand after '${to}'`);
   }
   const at = normal(to, cwd);
   if (words.has('D')) files.makeDirectory(folder === undefined ? parentOf(at) : at);
   const isFolder = files.stat(at)?.type === 'directory';
   if (!isFolder && (sources.length > 1 || folder !== undefined)) {
-    return complain(process, `target '${to}': No such file or directory`);
+    return failWith(process, `target '${to}': No such file or directory`);
   }
   for (const from of sources) {
     const text = yield* readOperand(process, from);
@@ -315,7 +315,7 @@ const install = command('install', { valued: 'mogt' }, function* (process, words
     const target = isFolder ? `${at}/${from.split('/').pop()}` : at;
     const error = files.write(target, text, parseInt(words.value('m') ?? '755', 8));
     if (error !== undefined) {
-      return complain(process, `cannot create regular file '${to}': ${fileProblem(error)}`);
+      return failWith(process, `cannot create regular file '${to}': ${fileProblem(error)}`);
     }
   }
   return 0;

@@ -2,9 +2,9 @@
 import { isCapable, type Process, type Program, sleep as pass } from '../../host/index.ts';
 import { kernelRelease } from '../../host/kernel-facts/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { accountOf, nameOf } from './accounts.ts';
+import { lookupAccount, accountName } from './accounts.ts';
 import { date } from './date.ts';
-import { command, complain, durationMs } from '../command.ts';
+import { command, failWith, parseDurationMs } from '../command.ts';
 import { formatted, unescaped } from '../printf.ts';
 import { isSpent, rest } from '../effort.ts';
 import { isGnu, quoted, said } from './gnu.ts';
@@ -41,7 +41,7 @@ const printf: Program = {
     const words = process.args.slice(1);
     const [format, ...values] = words[0] === '--' ? words.slice(1) : words;
     if (format === undefined) {
-      return complain(process, 'usage: printf [-v var] format [arguments]', 2);
+      return failWith(process, 'usage: printf [-v var] format [arguments]', 2);
     }
     process.print(formatted(format, values, process.site.clock));
     return 0;
@@ -56,12 +56,12 @@ const sleep = command('sleep', {}, function* (process, { operands }) {
     );
   if (negative !== undefined) throw new BadWord(`unrecognized option: ${negative[1]}`);
   const [first] = operands;
-  if (first === undefined) return complain(process, 'missing operand');
+  if (first === undefined) return failWith(process, 'missing operand');
   let total = 0;
   for (const word of operands) {
     const isForEver = /^inf(inity)?$/i.test(word);
     if (isForEver) total = Infinity;
-    const ms = durationMs(word);
+    const ms = parseDurationMs(word);
     if (ms === undefined && !isForEver) throw badNumber(process, word, 'invalid time interval ');
     total += ms ?? 0;
   }
@@ -78,7 +78,7 @@ const hostname: Program = {
     }
     if (/^\w/.test(process.args[1] ?? '')) {
       const isRoot = isCapable(process.identity, 'SYS_ADMIN');
-      return complain(
+      return failWith(
         process,
         isRoot
           ? 'kubarium: give a machine its name with hostnamectl set-hostname'
@@ -115,8 +115,8 @@ const whoami: Program = {
   *main(process) {
     const { uid } = process.identity;
     const name = process.container === undefined ? process.user : undefined;
-    const known = name ?? nameOf(process.files, '/etc/passwd', uid);
-    if (known === undefined) return complain(process, `unknown uid ${uid}`);
+    const known = name ?? accountName(process.files, '/etc/passwd', uid);
+    if (known === undefined) return failWith(process, `unknown uid ${uid}`);
     process.print(`${known}\n`);
     return 0;
   },
@@ -124,14 +124,15 @@ const whoami: Program = {
 
 /** `1000(learner)`, or the number alone where the file knows no name for it. */
 const named = ({ files }: Process, file: string, id: number): string => {
-  const name = nameOf(files, file, id);
+  const name = accountName(files, file, id);
   return name === undefined ? String(id) : `${id}(${name})`;
 };
 
 const id = command('id', {}, function* (process, { has, operands: [user] }) {
-  const identity = user === undefined ? process.identity : accountOf(process.files, user)?.identity;
+  const identity =
+    user === undefined ? process.identity : lookupAccount(process.files, user)?.identity;
   if (identity === undefined)
-    return complain(process, `${quoted(process, user ?? '')}: no such user`);
+    return failWith(process, `${quoted(process, user ?? '')}: no such user`);
   const { uid, gid, groups } = identity;
   const all = [...new Set([gid, ...groups])];
   const group = (one: number) => named(process, '/etc/group', one);
@@ -139,7 +140,8 @@ const id = command('id', {}, function* (process, { has, operands: [user] }) {
     const [file, wanted] = has('u')
       ? ['/etc/passwd', [uid]]
       : ['/etc/group', has('g') ? [gid] : all];
-    const shown = (one: number) => (has('n') ? nameOf(process.files, file, one) : undefined) ?? one;
+    const shown = (one: number) =>
+      (has('n') ? accountName(process.files, file, one) : undefined) ?? one;
     process.print(`${wanted.map(shown).join(' ')}\n`);
     return 0;
   }
@@ -196,9 +198,9 @@ const seq = command('seq', seqOptions, function* (process, words) {
     .slice(1)
     .filter((word) => /^-\.?\d/.test(word) || words.operands.includes(word));
   const usage = "missing operand\nTry 'seq --help' for more information.";
-  if (operands.length === 0) return complain(process, usage);
+  if (operands.length === 0) return failWith(process, usage);
   if (operands.length > 3)
-    return complain(process, `extra operand ${quoted(process, operands[3] ?? '')}`);
+    return failWith(process, `extra operand ${quoted(process, operands[3] ?? '')}`);
   for (const word of operands) {
     if (!/^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(word))
       throw badNumber(process, word, 'invalid floating point argument');

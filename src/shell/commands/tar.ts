@@ -4,7 +4,7 @@ import { type Process, type Program, normal, parentOf } from '../../host/index.t
 import { ByteDecoder, bytesOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { complain, readInput } from '../command.ts';
+import { failWith, readInput } from '../command.ts';
 import { isGnu } from './gnu.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { fileProblem } from '../streams.ts';
@@ -160,7 +160,7 @@ const busybox: Says = {
 };
 
 const fail = (process: Process, message: string, status: number): number =>
-  complain(process, message, status);
+  failWith(process, message, status);
 
 // oxlint-disable-next-line max-params -- who, what, where, and in which words
 function create(process: Process, words: TarWords, base: string, says: Says): number {
@@ -174,7 +174,7 @@ function create(process: Process, words: TarWords, base: string, says: Says): nu
     }
     const name = operand.replace(/\/+$/, '') || '/';
     const isAbsolute = name.startsWith('/') && !words.letters.has('P');
-    if (isAbsolute && !hasWarned) complain(process, says.leading);
+    if (isAbsolute && !hasWarned) failWith(process, says.leading);
     hasWarned ||= isAbsolute;
     gather(process, base, name, found);
   }

@@ -1,7 +1,7 @@
 /** `test` as an executable, for those who run it without a shell; `cmp`; and what stty and tty say. */
 import type { Program } from '../../host/index.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
-import { command, complain, readOperand } from '../command.ts';
+import { command, failWith, readOperand } from '../command.ts';
 import { evaluateTest } from '../test-expression.ts';
 import { said } from './gnu.ts';
 import { isTerminal } from './looking.ts';
@@ -10,7 +10,7 @@ const test: Program = {
   name: 'test',
   *main(process) {
     const result = evaluateTest(process.args.slice(1), process, false);
-    if (typeof result === 'string') return complain(process, result, 2);
+    if (typeof result === 'string') return failWith(process, result, 2);
     return result ? 0 : 1;
   },
 };
@@ -39,7 +39,7 @@ const tty = command('tty', {}, function* (process, { has }) {
 
 /** Lines and columns of the terminal. */
 const stty = command('stty', {}, function* (process, { operands, has }) {
-  if (process.tty === undefined) return complain(process, 'standard input: Not a tty');
+  if (process.tty === undefined) return failWith(process, 'standard input: Not a tty');
   const { columns, rows = 24 } = process.tty;
   if (operands[0] === 'size') process.print(`${rows} ${columns}\n`);
   else {

@@ -3,7 +3,7 @@ import { awk } from './awk/index.ts';
 import { egrep, fgrep, grep } from './grep.ts';
 import { sed } from './sed/index.ts';
 import { type Program, sleep, take } from '../../host/index.ts';
-import { command, complain, eachLineOf, linesOf, readOperand } from '../command.ts';
+import { command, failWith, forEachLine, splitLines, readOperand } from '../command.ts';
 import { endlessText } from '../devices.ts';
 import { fileSink } from '../streams.ts';
 import { cut, expand, fold, paste, wc } from './text/columns.ts';
@@ -50,7 +50,7 @@ const cat = command('cat', catOptions, function* (process, { operands, has }) {
   };
   if (operands.length === 0) {
     if (isByLine)
-      return yield* eachLineOf(process, [], (line) => {
+      return yield* forEachLine(process, [], (line) => {
         const shown = numbered(line);
         if (shown !== '') process.print(shown);
       });
@@ -70,7 +70,7 @@ const cat = command('cat', catOptions, function* (process, { operands, has }) {
     }
     const text = yield* readOperand(process, path);
     if (text === undefined) status = 1;
-    else process.print(isByLine ? linesOf(text).map(numbered).join('') : madeVisible(text, has));
+    else process.print(isByLine ? splitLines(text).map(numbered).join('') : madeVisible(text, has));
   }
   return status;
 });
@@ -83,7 +83,7 @@ const tee = command(
     const sinks = operands.flatMap((path) => {
       const sink = fileSink(process, path, has('a'));
       if (typeof sink !== 'string') return [sink];
-      status = complain(process, `${path}: ${sink}`);
+      status = failWith(process, `${path}: ${sink}`);
       return [];
     });
     for (;;) {
@@ -96,7 +96,7 @@ const tee = command(
 );
 
 const rev = command('rev', { flags: '' }, function* (process, { operands }) {
-  return yield* eachLineOf(process, operands, (line) =>
+  return yield* forEachLine(process, operands, (line) =>
     process.print(`${[...line].toReversed().join('')}\n`),
   );
 });

@@ -1,13 +1,13 @@
 /**
- * awk, as POSIX has it. Simplified: commands run at the end, and the program learns nothing of them;
- * in BEGIN, `getline` reads named files only.
+ * POSIX awk. Simplified: in awk, commands from `system()` and pipes run after the program ends, so
+ * it cannot use their results. In BEGIN, `getline` reads only named files.
  */
 import { type Process, type Program, normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { complain, eachLineOf, readOperand } from '../../command.ts';
-import { AwkMachine } from './run.ts';
-import type { Script } from './program.ts';
-import { parseAwk } from './syntax.ts';
+import { failWith, forEachLine, readOperand } from '../../command.ts';
+import { AwkInterpreter } from './interpreter.ts';
+import type { Script } from './ast.ts';
+import { parseAwk } from './parser.ts';
 import { AwkSyntaxError } from './tokens.ts';
 
 const usage = 'usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]\n';
@@ -16,15 +16,19 @@ const unescaped = (text: string) => text.replaceAll('\\t', '\t').replaceAll('\\n
 export const awk: Program = {
   name: 'awk',
   *main(process) {
-    const given: (readonly [string, string])[] = [];
+    const assignments: (readonly [string, string])[] = [];
     const programs: string[] = [];
     const rest = process.args.slice(1);
     while (/^-[Fvf]/.test(rest[0] ?? '')) {
       const word = rest.shift() ?? '';
       const value = word.slice(2) || (rest.shift() ?? '');
-      if (word[1] === 'F') given.push(['FS', value === 't' ? '\t' : unescaped(value)]);
+      if (word[1] === 'F') assignments.push(['FS', value === 't' ? '\t' : unescaped(value)]);
       else if (word[1] === 'f') programs.push(process.files.read(normal(value, process.cwd)) ?? '');
-      else given.push([value.split('=')[0] ?? '', unescaped(value.slice(value.indexOf('=') + 1))]);
+      else
+        assignments.push([
+          value.split('=')[0] ?? '',
+          unescaped(value.slice(value.indexOf('=') + 1)),
+        ]);
     }
     if (rest[0] === '--') rest.shift();
     if (programs.length === 0) {
@@ -40,25 +44,25 @@ export const awk: Program = {
       script = parseAwk(programs.join('\n'));
     } catch (problem) {
       if (!(problem instanceof AwkSyntaxError || problem instanceof SyntaxError)) throw problem;
-      return complain(process, `line 1: ${problem.message}`, 2);
+      return failWith(process, `line 1: ${problem.message}`, 2);
     }
-    const machine = new AwkMachine(process, script);
-    for (const [name, value] of given) machine.set(name, { given: value });
+    const machine = new AwkInterpreter(process, script);
+    for (const [name, value] of assignments) machine.set(name, { given: value });
     try {
       machine.run('BEGIN');
       let status = 0;
       const readsLines = script.rules.some(({ when }) => when !== 'BEGIN');
-      if (readsLines && !machine.isOver) {
+      if (readsLines && !machine.hasExited) {
         const needsAll = /\b(getline|RS)\b|-vRS/.test([...programs, ...process.args].join(' '));
         const read = (paths: readonly string[]) => feed(process, machine, paths, needsAll);
-        // An operand may be a variable's value, from there on.
+        // An operand `name=value` assigns a variable for the files that follow it.
         const isFile = (word: string) => !/^[A-Za-z_]\w*=/.test(word);
         for (const word of rest) {
           if (!isFile(word))
             machine.set(word.split('=')[0] ?? '', {
               given: unescaped(word.slice(word.indexOf('=') + 1)),
             });
-          else if (!machine.isOver) status = (yield* read([word])) || status;
+          else if (!machine.hasExited) status = (yield* read([word])) || status;
         }
         if (!rest.some(isFile)) status = yield* read([]);
       }
@@ -67,22 +71,22 @@ export const awk: Program = {
       return status === 0 ? machine.status : 2;
     } catch (problem) {
       if (!(problem instanceof SyntaxError)) throw problem;
-      return complain(process, problem.message, 2);
+      return failWith(process, problem.message, 2);
     }
   },
 };
 
-/** Line by line as they come, unless the program reads ahead or has other records than lines. */
+/** Feeds input line by line, or all at once if the program uses `getline` or RS. */
 function* feed(
   process: Process,
-  machine: AwkMachine,
+  machine: AwkInterpreter,
   paths: readonly string[],
   needsAll: boolean,
 ): Coroutine<number> {
   if (!needsAll) {
-    return yield* eachLineOf(process, paths, (line, path) => {
+    return yield* forEachLine(process, paths, (line, path) => {
       machine.feed(line, path);
-      return !machine.isOver;
+      return !machine.hasExited;
     });
   }
   const [path = '-'] = paths;

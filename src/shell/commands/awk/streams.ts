@@ -1,4 +1,4 @@
-/** What an awk program reads and writes: records, files, and commands, which run when the program has ended. */
+/** Input and output of an awk program: records, files, and commands, which run after it ends. */
 import { normal, type Process, type Sink } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
@@ -6,8 +6,8 @@ import { posixSource } from '../../posix-expression.ts';
 import { fileSink, inboxOf } from '../../streams.ts';
 import { runCommand } from '../running.ts';
 
-/** A text's records, by RS: without one they are paragraphs. */
-export function recordsOf(text: string, separator: string): string[] {
+/** Splits a text into records by RS. An empty RS splits it into paragraphs. */
+export function splitRecords(text: string, separator: string): string[] {
   const records =
     separator === ''
       ? text.replaceAll(/^\n+|\n+$/g, '').split(/\n\n+/)
@@ -20,9 +20,9 @@ export class AwkStreams {
   private readonly process: Process;
   private readonly read = new Map<string, Iterator<string, undefined>>();
   private readonly written = new Map<string, Sink>();
-  /** What each command has been given so far. */
+  /** The text piped to each command so far. */
   private readonly pipes = new Map<string, string>();
-  /** Commands, and what is printed behind the first of them. */
+  /** The commands to run, and the output printed after the first of them. */
   private readonly queue: (string | { command: string; input: string })[] = [];
 
   constructor(process: Process) {
@@ -44,12 +44,12 @@ export class AwkStreams {
     sink.write(text);
   }
 
-  /** Where `getline < name` reads on; undefined for what is no file. */
+  /** Returns the records for `getline < name`, or undefined if there is no such file. */
   open(name: string, separator: string): Iterator<string, undefined> | undefined {
     const text = this.read.has(name)
       ? undefined
       : this.process.files.read(normal(name, this.process.cwd));
-    if (text !== undefined) this.read.set(name, recordsOf(text, separator).values());
+    if (text !== undefined) this.read.set(name, splitRecords(text, separator).values());
     return this.read.get(name);
   }
 

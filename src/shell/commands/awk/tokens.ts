@@ -1,6 +1,5 @@
-/** awk's words. A `/` begins an expression where an operand is due, else it divides. */
+/** The awk tokenizer. A `/` starts a regular expression where an operand is expected. */
 
-/** A program that is none. */
 export class AwkSyntaxError extends Error {}
 
 export interface Token {
@@ -8,7 +7,7 @@ export interface Token {
   readonly text: string;
 }
 
-export const words = new Set(
+export const keywords = new Set(
   'BEGIN END function if else while for do in delete next exit break continue return print printf'.split(
     ' ',
   ),
@@ -22,7 +21,7 @@ const escapes: Readonly<Record<string, string>> = {
   f: '\f',
   v: '\v',
 };
-const shapes: readonly (readonly [Token['type'], RegExp])[] = [
+const tokenPatterns: readonly (readonly [Token['type'], RegExp])[] = [
   ['number', /(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y],
   ['text', /"(?:[^"\\\n]|\\[\s\S])*"/y],
   ['call', /[A-Za-z_]\w*(?=\()/y],
@@ -30,7 +29,7 @@ const shapes: readonly (readonly [Token['type'], RegExp])[] = [
   ['mark', /\*\*=?|\+\+|--|&&|\|\||[-+*/%^!<>=]=|>>|!~|[-+*/%^!<>=~?:,;(){}[\]$|]/y],
 ];
 
-export function tokensOf(text: string): readonly Token[] {
+export function tokenize(text: string): readonly Token[] {
   const tokens: Token[] = [];
   for (let at = 0; at < text.length;) {
     const rest = text.slice(at);
@@ -46,28 +45,31 @@ export function tokensOf(text: string): readonly Token[] {
       tokens.push({ type: 'pattern', text: found[1] ?? '' });
       at += found[0].length;
     } else {
-      const shape = shapes.find(([, pattern]) => {
+      const shape = tokenPatterns.find(([, pattern]) => {
         pattern.lastIndex = at;
         return pattern.test(text);
       });
       if (shape === undefined) throw new AwkSyntaxError(`unexpected character '${rest[0]}'`);
       const word = text.slice(at, shape[1].lastIndex);
       at = shape[1].lastIndex;
-      tokens.push({ type: shape[0] === 'call' && words.has(word) ? 'name' : shape[0], text: word });
+      tokens.push({
+        type: shape[0] === 'call' && keywords.has(word) ? 'name' : shape[0],
+        text: word,
+      });
     }
   }
   return tokens;
 }
 
-/** Whether a `/` begins an expression here, or divides. */
+/** Whether a `/` here starts a regular expression rather than a division. */
 const isOperandNext = (before: Token | undefined): boolean =>
   before === undefined ||
   before.type === 'line' ||
   (before.type === 'mark' && !/^([)\]$]|\+\+|--)$/.test(before.text)) ||
-  (before.type === 'name' && words.has(before.text));
+  (before.type === 'name' && keywords.has(before.text));
 
-/** What a text in quotes stands for. */
-export const unescaped = (text: string): string =>
+/** Returns the value of a string literal. */
+export const parseStringLiteral = (text: string): string =>
   text
     .slice(1, -1)
     .replaceAll(/\\([0-7]{1,3}|[\s\S])/g, (_, c: string) =>

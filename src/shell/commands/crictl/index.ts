@@ -10,7 +10,7 @@ import {
   unavailable,
 } from '../../../host/runtime/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { parseWords, type Words } from '../../command.ts';
+import { parseArgs, type ParsedArgs } from '../../command.ts';
 import { configure } from './config.ts';
 import { exec, showLogs } from './inside.ts';
 import { inspectContainers, inspectPods } from './inspect.ts';
@@ -25,11 +25,15 @@ import {
   stopPods,
 } from './removing.ts';
 
-type CrictlCommand = (process: Process, runtime: ContainerRuntime, words: Words) => Coroutine<void>;
+type CrictlCommand = (
+  process: Process,
+  runtime: ContainerRuntime,
+  words: ParsedArgs,
+) => Coroutine<void>;
 
 /** Lists, and all that only prints. */
 const shown = (
-  text: (runtime: ContainerRuntime, words: Words, now: number) => string,
+  text: (runtime: ContainerRuntime, words: ParsedArgs, now: number) => string,
 ): CrictlCommand =>
   function* (process, runtime, words) {
     process.print(text(runtime, words, process.site.clock));
@@ -124,6 +128,6 @@ function* run(process: Process, runtime: ContainerRuntime): Coroutine<number> {
     return 3;
   }
   const letters = verb === 'stop' ? `${valued}t` : valued;
-  yield* command(process, runtime, parseWords([verb, ...args], { valued: letters, long }));
+  yield* command(process, runtime, parseArgs([verb, ...args], { valued: letters, long }));
   return 0;
 }

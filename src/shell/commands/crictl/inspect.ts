@@ -7,7 +7,7 @@ import {
   type Sandbox,
 } from '../../../host/runtime/index.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { Words } from '../../command.ts';
+import type { ParsedArgs } from '../../command.ts';
 import { chosenContainers } from './lists.ts';
 import { find, notFound, Refusal } from './refusal.ts';
 
@@ -19,7 +19,7 @@ const asText = (all: readonly object[]): string =>
   all.length === 0 ? '' : `${JSON.stringify(all.length === 1 ? all[0] : all, undefined, 2)}\n`;
 
 /** By id, or by what `ps` understands. */
-export function inspectContainers(runtime: ContainerRuntime, words: Words): string {
+export function inspectContainers(runtime: ContainerRuntime, words: ParsedArgs): string {
   const named = words.operands.map((id) => {
     const found = find(runtime.containers, id);
     if (found === undefined) {
@@ -79,7 +79,7 @@ function containerFacts({
 }
 
 /** By id. */
-export function inspectPods(runtime: ContainerRuntime, { operands }: Words): string {
+export function inspectPods(runtime: ContainerRuntime, { operands }: ParsedArgs): string {
   return asText(
     operands.map((id) => {
       const found = find(runtime.sandboxes, id);

@@ -7,7 +7,7 @@ import {
   type Sandbox,
 } from '../../../host/runtime/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import type { Words } from '../../command.ts';
+import type { ParsedArgs } from '../../command.ts';
 import { Refusal } from './refusal.ts';
 
 /** `13 characters`, as crictl cuts ids. */
@@ -54,19 +54,22 @@ function matches(pattern: string | undefined, text: string): boolean {
   }
 }
 
-function hasLabel(words: Words, labels: Readonly<Record<string, string>>): boolean {
+function hasLabel(words: ParsedArgs, labels: Readonly<Record<string, string>>): boolean {
   const [key = '', value] = (words.value('L') ?? '').split('=');
   return key === '' || labels[key] === value;
 }
 
 /** Newest first, and no more than `--last` or `--latest` ask for. */
-function newest<T>(all: readonly T[], words: Words): readonly T[] {
+function newest<T>(all: readonly T[], words: ParsedArgs): readonly T[] {
   const most = words.has('l') ? 1 : Number(words.value('n') ?? 0);
   return all.toReversed().slice(0, most > 0 ? most : undefined);
 }
 
 /** The containers that a command's words choose. */
-export function chosenContainers(runtime: ContainerRuntime, words: Words): readonly Container[] {
+export function chosenContainers(
+  runtime: ContainerRuntime,
+  words: ParsedArgs,
+): readonly Container[] {
   const wanted = words.value('s')?.toLowerCase();
   if (wanted !== undefined && !['created', 'running', 'exited', 'unknown'].includes(wanted)) {
     throw new Refusal('--state should be one of created, running, exited or unknown');
@@ -86,7 +89,7 @@ export function chosenContainers(runtime: ContainerRuntime, words: Words): reado
 }
 
 /** `crictl ps`. */
-export function showContainers(runtime: ContainerRuntime, words: Words, now: number): string {
+export function showContainers(runtime: ContainerRuntime, words: ParsedArgs, now: number): string {
   const shown = chosenContainers(runtime, words);
   if (words.has('q')) return shown.map(({ id }) => `${id}\n`).join('');
   const cut = words.has('T') ? (id: string) => id : short;
@@ -106,7 +109,7 @@ export function showContainers(runtime: ContainerRuntime, words: Words, now: num
 }
 
 /** `crictl pods`. */
-export function showPods(runtime: ContainerRuntime, words: Words, now: number): string {
+export function showPods(runtime: ContainerRuntime, words: ParsedArgs, now: number): string {
   const wanted = words.value('s')?.toLowerCase();
   if (wanted !== undefined && wanted !== 'ready' && wanted !== 'notready') {
     throw new Refusal('--state should be ready or notready');
@@ -143,7 +146,7 @@ function sizeText(bytes: number): string {
 }
 
 /** `crictl images`. */
-export function showImages(runtime: ContainerRuntime, words: Words): string {
+export function showImages(runtime: ContainerRuntime, words: ParsedArgs): string {
   const [wanted] = words.operands;
   const shown = [...runtime.localImages]
     .filter((image) => wanted === undefined || runtime.findImage(wanted) === image)

@@ -9,7 +9,7 @@ import {
   type Sandbox,
 } from '../../../host/runtime/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { Words } from '../../command.ts';
+import type { ParsedArgs } from '../../command.ts';
 import { find, notFound, Refusal } from './refusal.ts';
 
 /** Waits for what the runtime was asked to do. */
@@ -22,7 +22,7 @@ function* outcomeOf<T>(ask: (done: (outcome: Outcome<T>) => void) => void): Coro
 /** Those that are named, or all of them with `--all`. */
 function chosen<T extends Container | Sandbox>(
   all: ReadonlyMap<string, T>,
-  { operands, has }: Words,
+  { operands, has }: ParsedArgs,
   what: 'container' | 'sandbox',
 ): readonly (readonly [name: string, one: T])[] {
   if (has('a')) return [...all].map(([id, one]) => [id, one] as const);
@@ -44,7 +44,7 @@ function* stop(runtime: ContainerRuntime, { id }: Container, graceMs: number): C
 export function* stopContainers(
   process: Process,
   runtime: ContainerRuntime,
-  words: Words,
+  words: ParsedArgs,
 ): Coroutine<void> {
   const graceMs = Number(words.value('t') ?? 0) * 1000;
   for (const [name, container] of chosen(runtime.containers, words, 'container')) {
@@ -57,7 +57,7 @@ export function* stopContainers(
 export function* removeContainers(
   process: Process,
   runtime: ContainerRuntime,
-  words: Words,
+  words: ParsedArgs,
 ): Coroutine<void> {
   for (const [name, container] of chosen(runtime.containers, words, 'container')) {
     if (container.state === 'running') {
@@ -88,7 +88,7 @@ function* stopPod(
 export function* stopPods(
   process: Process,
   runtime: ContainerRuntime,
-  words: Words,
+  words: ParsedArgs,
 ): Coroutine<void> {
   for (const [name, sandbox] of chosen(runtime.sandboxes, words, 'sandbox')) {
     yield* stopPod(process, runtime, name, sandbox);
@@ -99,7 +99,7 @@ export function* stopPods(
 export function* removePods(
   process: Process,
   runtime: ContainerRuntime,
-  words: Words,
+  words: ParsedArgs,
 ): Coroutine<void> {
   for (const [name, sandbox] of chosen(runtime.sandboxes, words, 'sandbox')) {
     if (sandbox.isReady) {
@@ -117,7 +117,7 @@ export function* removePods(
 export function* removeImages(
   process: Process,
   runtime: ContainerRuntime,
-  words: Words,
+  words: ParsedArgs,
 ): Coroutine<void> {
   const used = new Set([...runtime.containers.values()].map(({ image }) => image));
   const isPruning = words.has('P') || words.has('q');
@@ -140,7 +140,11 @@ export function* removeImages(
 }
 
 /** `crictl pull NAME`. */
-export function* pull(process: Process, runtime: ContainerRuntime, words: Words): Coroutine<void> {
+export function* pull(
+  process: Process,
+  runtime: ContainerRuntime,
+  words: ParsedArgs,
+): Coroutine<void> {
   const [name = ''] = words.operands;
   const outcome = yield* outcomeOf<{ readonly image: { readonly digest: string } }>((done) =>
     runtime.pullImage(name, done),

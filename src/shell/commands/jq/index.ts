@@ -1,7 +1,7 @@
 /** jq 1.6: its command line. Simplified: no modules, no streaming, no colours. */
 import type { Json } from '../../../api/object.ts';
 import { type Process, type Program, normal } from '../../../host/index.ts';
-import { linesOf, readInput, readOperand } from '../../command.ts';
+import { splitLines, readInput, readOperand } from '../../command.ts';
 import { isSpent, rest } from '../../effort.ts';
 import { Runner, UnknownFunction } from './run.ts';
 import type { Scope } from './scope.ts';
@@ -167,7 +167,7 @@ export const jq: Program = {
     }
     let inputs: Json[];
     try {
-      inputs = flags.has('R') ? (flags.has('s') ? [text] : linesOf(text)) : [...documents(text)];
+      inputs = flags.has('R') ? (flags.has('s') ? [text] : splitLines(text)) : [...documents(text)];
       if (flags.has('s') && !flags.has('R')) inputs = [inputs];
     } catch {
       const column = (/^\s*\S*/.exec(text)?.[0].length ?? 0) + 1;
@@ -188,7 +188,7 @@ export const jq: Program = {
       } catch (problem) {
         if (!(problem instanceof JqError)) throw problem;
         status = fail(
-          `error (at ${paths.at(-1) ?? '<stdin>'}:${(lines ??= linesOf(text).length)}): ${problem.message}`,
+          `error (at ${paths.at(-1) ?? '<stdin>'}:${(lines ??= splitLines(text).length)}): ${problem.message}`,
           5,
         );
       }

@@ -6,22 +6,22 @@ import {
   profilesIn,
   setProfile,
 } from '../../../host/kernel-facts/apparmor.ts';
-import { command, complain, readOperand } from '../../command.ts';
+import { command, failWith, readOperand } from '../../command.ts';
 
 const options = { long: { replace: 'r', remove: 'R' } };
 
 const parser = command('apparmor_parser', options, function* (process, { operands, has }) {
   const { files } = process;
   if (process.user !== 'root')
-    return complain(process, 'Sorry. You need root privileges to run this program.');
+    return failWith(process, 'Sorry. You need root privileges to run this program.');
   for (const path of operands.length === 0 ? ['-'] : operands) {
     const file = yield* readOperand(process, path);
     if (file === undefined) return 1;
     const profiles = profilesIn(file);
-    if (profiles.size === 0) return complain(process, 'kubarium reads `profile NAME { … }` only');
+    if (profiles.size === 0) return failWith(process, 'kubarium reads `profile NAME { … }` only');
     for (const [name, text] of profiles) {
       if (!has('r') && !has('R') && loadedProfiles(files).includes(name))
-        return complain(process, `Unable to add "${name}".  Profile already exists`);
+        return failWith(process, `Unable to add "${name}".  Profile already exists`);
       setProfile(files, name, has('R') ? undefined : text);
     }
   }

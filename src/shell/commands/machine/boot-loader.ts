@@ -2,7 +2,7 @@
 import type { Process } from '../../../host/index.ts';
 import { bootEntryOf, bootFiles } from '../../../host/kernel-facts/index.ts';
 import { readEnvironmentFile } from '../../../host/unit-file.ts';
-import { command, complain } from '../../command.ts';
+import { command, failWith } from '../../command.ts';
 
 function writeEntry({ files }: Process, words: readonly (string | undefined)[]): void {
   const table = bootFiles(bootEntryOf(files).release, words.filter(Boolean).join(' '));
@@ -32,14 +32,14 @@ export const grubby = command(
   function* (process, { has, value }) {
     const { release, words } = bootEntryOf(process.files);
     if (process.identity.uid !== 0)
-      return complain(process, '/boot/loader/entries: Permission denied');
+      return failWith(process, '/boot/loader/entries: Permission denied');
     if (has('I')) {
       process.print(
         `index=0\nkernel="/boot/vmlinuz-${release}"\nargs="${words.slice(1).join(' ')}"\n`,
       );
       return 0;
     }
-    if (!has('U')) return complain(process, 'no action specified');
+    if (!has('U')) return failWith(process, 'no action specified');
     const added = value('A')?.split(/\s+/) ?? [];
     const nameOf = (word: string) => word.split('=')[0];
     const gone = [...added, ...(value('R')?.split(/\s+/) ?? [])].map(nameOf);

@@ -1,7 +1,7 @@
 /** Who and where a machine is: `hostnamectl` and `timedatectl` (systemd 255), `lsb_release`. */
 import type { Process, Program } from '../../../host/index.ts';
 import { kernelRelease } from '../../../host/kernel-facts/index.ts';
-import { command, complain } from '../../command.ts';
+import { command, failWith } from '../../command.ts';
 import { formatDate } from '../date-format.ts';
 
 const valueIn = ({ files }: Process, path: string, name: string): string | undefined =>
@@ -79,7 +79,7 @@ const lsbRelease = command(
   'lsb_release',
   { long: { codename: 'c', short: 's', id: 'i', release: 'r', description: 'd', all: 'a' } },
   function* (process, { has, operands }) {
-    if (operands.length > 0) return complain(process, 'error: No arguments are permitted', 2);
+    if (operands.length > 0) return failWith(process, 'error: No arguments are permitted', 2);
     const rows = [
       ['i', 'Distributor ID', ofRelease(process, 'NAME')],
       ['d', 'Description', ofRelease(process, 'PRETTY_NAME')],

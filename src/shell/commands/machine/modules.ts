@@ -7,7 +7,7 @@ import {
   unloadModule,
 } from '../../../host/kernel-facts/index.ts';
 import type { Program } from '../../../host/index.ts';
-import { command, complain } from '../../command.ts';
+import { command, failWith } from '../../command.ts';
 
 const modprobe = command(
   'modprobe',
@@ -15,21 +15,21 @@ const modprobe = command(
   function* (process, { operands, has }) {
     const { machine, identity } = process;
     const [first] = operands;
-    if (first === undefined) return complain(process, 'ERROR: missing parameters. See -h.');
+    if (first === undefined) return failWith(process, 'ERROR: missing parameters. See -h.');
     for (const name of has('a') || has('r') ? operands : [first]) {
       if (has('r')) {
         if (identity.uid !== 0)
-          return complain(process, `ERROR: could not remove '${name}': Operation not permitted`);
+          return failWith(process, `ERROR: could not remove '${name}': Operation not permitted`);
         const problem = unloadModule(machine.files, name);
         if (problem === undefined) continue;
         process.printError(`${problem}\n`);
         return 1;
       }
       if (identity.uid !== 0 && !loadedModules(machine.files).includes(name)) {
-        return complain(process, `ERROR: could not insert '${name}': Operation not permitted`);
+        return failWith(process, `ERROR: could not insert '${name}': Operation not permitted`);
       }
       if (loadModule(machine.files, name)) continue;
-      return complain(
+      return failWith(
         process,
         `FATAL: Module ${name} not found in directory /lib/modules/${kernelRelease(machine.files)}`,
       );
@@ -41,13 +41,13 @@ const modprobe = command(
 const rmmod = command('rmmod', {}, function* (process, { operands }) {
   for (const name of operands) {
     if (!loadedModules(process.machine.files).includes(name)) {
-      return complain(process, `ERROR: Module ${name} is not currently loaded`);
+      return failWith(process, `ERROR: Module ${name} is not currently loaded`);
     }
     if (process.identity.uid !== 0)
-      return complain(process, `ERROR: could not remove module ${name}: Operation not permitted`);
+      return failWith(process, `ERROR: could not remove module ${name}: Operation not permitted`);
     const problem = unloadModule(process.machine.files, name);
     if (problem !== undefined) {
-      return complain(process, problem.replace('modprobe: FATAL', 'ERROR'));
+      return failWith(process, problem.replace('modprobe: FATAL', 'ERROR'));
     }
   }
   return 0;

@@ -4,7 +4,7 @@
  */
 import type { Files, Program } from '../../../host/index.ts';
 import { configuredSelinux, enforcePath } from '../../../host/kernel-facts/index.ts';
-import { command, complain } from '../../command.ts';
+import { command, failWith } from '../../command.ts';
 
 function modeOf(files: Files): string {
   const text = files.read(enforcePath)?.trim();
@@ -17,13 +17,13 @@ const getenforce = command('getenforce', {}, function* (process) {
 });
 
 const setenforce = command('setenforce', {}, function* (process, { operands: [mode = ''] }) {
-  if (modeOf(process.files) === 'Disabled') return complain(process, 'SELinux is disabled');
+  if (modeOf(process.files) === 'Disabled') return failWith(process, 'SELinux is disabled');
   if (!/^(0|1|enforcing|permissive)$/i.test(mode)) {
     process.printError('usage:  setenforce [ Enforcing | Permissive | 1 | 0 ]\n');
     return 1;
   }
   if (process.identity.uid !== 0) {
-    return complain(process, ' security_setenforce() failed:  Permission denied', 2);
+    return failWith(process, ' security_setenforce() failed:  Permission denied', 2);
   }
   process.files.write(enforcePath, /^[1e]/i.test(mode) ? '1' : '0');
   return 0;

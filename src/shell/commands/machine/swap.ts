@@ -9,20 +9,20 @@ import {
 import { normal, type Process } from '../../../host/index.ts';
 import { hex, uuidFrom } from '../../../host/machine-id.ts';
 import { memoryOf } from '../../../host/runtime/index.ts';
-import { command, complain } from '../../command.ts';
+import { command, failWith } from '../../command.ts';
 import { fileProblem } from '../../streams.ts';
 
 const notRoot = 'Not superuser.';
 
 const swapoff = command('swapoff', { long: { all: 'a' } }, function* (process, { operands, has }) {
   const { machine, identity } = process;
-  if (!has('a') && operands.length === 0) return complain(process, 'bad usage', 1);
-  if (identity.uid !== 0) return complain(process, notRoot, 1);
+  if (!has('a') && operands.length === 0) return failWith(process, 'bad usage', 1);
+  if (identity.uid !== 0) return failWith(process, notRoot, 1);
   const swaps = swapsOf(machine.files);
   const unknown = operands.filter((path) => !swaps.some((swap) => swap.path === path));
   for (const path of unknown) {
     const isThere = process.files.stat(path) !== undefined;
-    complain(
+    failWith(
       process,
       `${path}: swapoff failed: ${isThere ? 'Invalid argument' : 'No such file or directory'}`,
     );
@@ -41,15 +41,15 @@ const swapon = command(
       return 0;
     }
     if (has('show') || (!has('a') && operands.length === 0)) return show(process);
-    if (process.identity.uid !== 0) return complain(process, notRoot, 1);
+    if (process.identity.uid !== 0) return failWith(process, notRoot, 1);
     const known = swapsInFstab(files);
     for (const path of has('a') ? known : operands) {
       if (files.stat(path) === undefined) {
-        complain(process, `cannot open ${path}: No such file or directory`);
+        failWith(process, `cannot open ${path}: No such file or directory`);
         return 255;
       }
       if (!/^(swap area of |$)/.test(files.read(path) ?? '-')) {
-        return complain(process, `${path}: read swap header failed`, 255);
+        return failWith(process, `${path}: read swap header failed`, 255);
       }
       addSwap(files, path);
     }
@@ -60,17 +60,17 @@ const swapon = command(
 const pageBytes = 4_096;
 
 const mkswap = command('mkswap', {}, function* (process, { operands: [path] }) {
-  if (path === undefined) return complain(process, 'error: Nowhere to set up swap on?');
+  if (path === undefined) return failWith(process, 'error: Nowhere to set up swap on?');
   const at = normal(path, process.cwd);
   const text = process.files.read(at);
   if (text === undefined)
-    return complain(process, `cannot open ${path}: No such file or directory`);
+    return failWith(process, `cannot open ${path}: No such file or directory`);
   const bytes = Number(/^[a-z ]+ (\d+) bytes/.exec(text)?.[1] ?? text.length) - pageBytes;
   if (bytes < 9 * pageBytes)
-    return complain(process, 'error: swap area needs to be at least 40 KiB');
+    return failWith(process, 'error: swap area needs to be at least 40 KiB');
   const problem = process.files.write(at, `swap area of ${bytes} bytes\n`);
   if (problem !== undefined)
-    return complain(process, `cannot open ${path}: ${fileProblem(problem)}`);
+    return failWith(process, `cannot open ${path}: ${fileProblem(problem)}`);
   process.print(
     `Setting up swapspace version 1, size = ${short(bytes).replace(/(\.0)?(\wi)$/, ' $2B')} (${bytes} bytes)\n` +
       `no label, UUID=${uuidFrom(hex(process.machine.name + at))}\n`,
@@ -80,7 +80,7 @@ const mkswap = command('mkswap', {}, function* (process, { operands: [path] }) {
 
 /** kubeadm looks for it. There are no loop devices to list. */
 const losetup = command('losetup', {}, function* (process, { operands }) {
-  return operands.length === 0 ? 0 : complain(process, 'kubarium has no loop devices');
+  return operands.length === 0 ? 0 : failWith(process, 'kubarium has no loop devices');
 });
 
 function show(process: Process): number {

@@ -3,8 +3,8 @@
  * password, every shell is bash, and whom sudo's files name may do everything.
  */
 import type { Files, Process, Program } from '../../../host/index.ts';
-import { command, complain, type Words } from '../../command.ts';
-import { accountOf, nameOf, rowsOf } from '../accounts.ts';
+import { command, failWith, type ParsedArgs } from '../../command.ts';
+import { lookupAccount, accountName, readAccountRows } from '../accounts.ts';
 
 type Row = string[];
 
@@ -80,7 +80,7 @@ function enrol(tables: Tables, user: string, groups: string, isAdded = false): v
   }
 }
 
-type Edit = (tables: Tables, name: string, words: Words, files: Files) => void;
+type Edit = (tables: Tables, name: string, words: ParsedArgs, files: Files) => void;
 
 const useradd: Edit = (tables, name, { has, value }, files) => {
   checkNew(tables, 'user', name);
@@ -150,7 +150,7 @@ const groupdel: Edit = (tables, name) => {
 };
 
 /** Both files are written, or neither. */
-function apply(process: Process, tool: string, edit: Edit, words: Words): number {
+function apply(process: Process, tool: string, edit: Edit, words: ParsedArgs): number {
   const { files, machine } = process;
   const [name, more] = words.operands;
   const isOfUser = tool.startsWith('user');
@@ -159,8 +159,8 @@ function apply(process: Process, tool: string, edit: Edit, words: Words): number
     return 2;
   }
   if (process.identity.uid !== 0) {
-    complain(process, 'Permission denied.');
-    return complain(
+    failWith(process, 'Permission denied.');
+    return failWith(
       process,
       `cannot lock /etc/${isOfUser ? 'passwd' : 'group'}; try again later.`,
       isOfUser ? 1 : 10,
@@ -170,13 +170,16 @@ function apply(process: Process, tool: string, edit: Edit, words: Words): number
     edit === userdel &&
     !words.has('f') &&
     [...machine.processes.values()].find(({ user, container }) => user === name && !container);
-  if (busy) return complain(process, `user ${name} is currently used by process ${busy.pid}`, 8);
-  const tables = { user: rowsOf(files, '/etc/passwd'), group: rowsOf(files, '/etc/group') };
+  if (busy) return failWith(process, `user ${name} is currently used by process ${busy.pid}`, 8);
+  const tables = {
+    user: readAccountRows(files, '/etc/passwd'),
+    group: readAccountRows(files, '/etc/group'),
+  };
   try {
     edit(tables, name, words, files);
   } catch (problem) {
     if (!(problem instanceof Refusal)) throw problem;
-    return complain(process, problem.message, problem.code);
+    return failWith(process, problem.message, problem.code);
   }
   const text = (rows: readonly Row[]) => rows.map((row) => `${row.join(':')}\n`).join('');
   files.write('/etc/passwd', text(tables.user));
@@ -206,9 +209,11 @@ const editor = (name: string, flags: string, valued: string, edit: Edit): Progra
 
 const groups = command('groups', {}, function* (process, { operands: [user] }) {
   const { files } = process;
-  const identity = user === undefined ? process.identity : accountOf(files, user)?.identity;
-  if (identity === undefined) return complain(process, `‘${user}’: no such user`);
-  const names = [...new Set(identity.groups)].map((id) => nameOf(files, '/etc/group', id) ?? id);
+  const identity = user === undefined ? process.identity : lookupAccount(files, user)?.identity;
+  if (identity === undefined) return failWith(process, `‘${user}’: no such user`);
+  const names = [...new Set(identity.groups)].map(
+    (id) => accountName(files, '/etc/group', id) ?? id,
+  );
   process.print(`${user === undefined ? '' : `${user} : `}${names.join(' ')}\n`);
   return 0;
 });

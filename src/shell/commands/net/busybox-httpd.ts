@@ -2,17 +2,17 @@
 import { normal, type Process, type Program } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse, reasons } from '../../../host/net/http.ts';
 import { serveHttp } from '../../../host/net/serve-http.ts';
-import { complain, parseWords } from '../../command.ts';
+import { failWith, parseArgs } from '../../command.ts';
 import { isPort } from './nc.ts';
 
 export const busyboxHttpd: Program = {
   name: 'httpd',
   start: (process) => {
-    const { has, value } = parseWords(process.args, { valued: 'chpru' });
+    const { has, value } = parseArgs(process.args, { valued: 'chpru' });
     const home = normal(value('h') ?? '.', process.cwd);
     const port = Number(value('p')?.replace(/^.*:/, '') ?? 80);
     const refuse = (problem: string) => {
-      process.end(complain(process, problem));
+      process.end(failWith(process, problem));
       return {};
     };
     if (process.files.stat(home)?.type !== 'directory')

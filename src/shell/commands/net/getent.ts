@@ -1,16 +1,16 @@
 /** getent: what the system's libraries find in /etc/passwd, /etc/group, /etc/hosts and by DNS. */
 import type { Program } from '../../../host/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
-import { command, complain, linesOf } from '../../command.ts';
+import { command, failWith, splitLines } from '../../command.ts';
 
 const tables = new Set(['passwd', 'group', 'hosts', 'services', 'protocols', 'networks']);
 
 export const getent: Program = command('getent', {}, function* (process, { operands }) {
   const [table, ...keys] = operands;
-  if (table === undefined) return complain(process, 'wrong number of arguments');
+  if (table === undefined) return failWith(process, 'wrong number of arguments');
   const isHosts = table === 'hosts' || /^ahosts(v4)?$/.test(table);
-  if (!isHosts && !tables.has(table)) return complain(process, `Unknown database: ${table}`);
-  const lines = linesOf(process.files.read(`/etc/${isHosts ? 'hosts' : table}`) ?? '');
+  if (!isHosts && !tables.has(table)) return failWith(process, `Unknown database: ${table}`);
+  const lines = splitLines(process.files.read(`/etc/${isHosts ? 'hosts' : table}`) ?? '');
   if (keys.length === 0) {
     for (const line of lines)
       process.print(

@@ -4,7 +4,7 @@ import { exchange } from '../../../host/net/exchange.ts';
 import { type HttpResponse } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { Words } from '../../command.ts';
+import type { ParsedArgs } from '../../command.ts';
 import { formatDate } from '../date-format.ts';
 import { givenHeaders } from './given-headers.ts';
 import { parseUrl, type WebAddress } from './url.ts';
@@ -21,7 +21,7 @@ const reasons: Readonly<Record<string, string>> = {
 const stamp = ({ site }: Process): string => formatDate(site.clock, '%F %T');
 
 /** 4: the network failed; 8: the server said no. */
-export function* gnuWget(process: Process, url: string, words: Words): Coroutine<number> {
+export function* gnuWget(process: Process, url: string, words: ParsedArgs): Coroutine<number> {
   const say = (text: string) => {
     if (!words.has('q')) process.printError(text);
   };
@@ -57,7 +57,7 @@ type Say = (text: string) => void;
 function* ask(
   process: Process,
   address: WebAddress,
-  words: Words,
+  words: ParsedArgs,
   say: Say,
 ): Coroutine<HttpResponse | undefined> {
   const { host, port, path, authority } = address;
@@ -107,7 +107,7 @@ function* ask(
 function save(
   process: Process,
   address: WebAddress,
-  words: Words,
+  words: ParsedArgs,
   response: HttpResponse,
   say: Say,
 ): number {

@@ -1,6 +1,6 @@
 /** Commands that use the network, or look at it. */
 import type { Program } from '../../../host/index.ts';
-import { careful } from '../../command.ts';
+import { withErrorReporting } from '../../command.ts';
 import { curl } from './curl.ts';
 import { arp, bridge, ip } from './ip.ts';
 import { getent } from './getent.ts';
@@ -42,4 +42,4 @@ export const network: readonly Program[] = [
   telnet,
   traceroute,
   wget,
-].map(careful);
+].map(withErrorReporting);

@@ -4,7 +4,7 @@ import { broadcastOf, parseCidr } from '../../../host/net/address.ts';
 import type { Device, Neighbour, Route } from '../../../host/net/device.ts';
 import { Namespace } from '../../../host/net/namespace.ts';
 import { stackOf } from '../../../host/net/stack.ts';
-import { complain } from '../../command.ts';
+import { failWith } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
 
 export const ip: Program = {
@@ -20,7 +20,7 @@ export const ip: Program = {
       options.find((option) => /^-j(s|so|son)?$/.test(option)) ??
       /^(netns|rule|monitor|tunnel|maddr)$/.exec(object)?.[0];
     if (lacking !== undefined)
-      return complain(process, `${lacking} is not simulated in Kubarium`, 255);
+      return failWith(process, `${lacking} is not simulated in Kubarium`, 255);
     const isChange = /^(add|del|delete|set|change|replace|flush)$/.test(verb);
     if (isChange && process.container !== undefined && !isCapable(process.identity, 'NET_ADMIN')) {
       process.printError(
@@ -32,7 +32,7 @@ export const ip: Program = {
     if (isPrefix(object, 'link', 'l') && verb.startsWith('del'))
       return deleteLink(process, net, rest);
     if (!['show', 'list', 'ls', 'get', 's', 'sh', 'l'].includes(verb)) {
-      return complain(process, `"${verb}" is not simulated, only show`, 255);
+      return failWith(process, `"${verb}" is not simulated, only show`, 255);
     }
     const name = rest.filter((word) => word !== 'dev')[0];
     const devices = [...net.devices.values()].filter((d) => name === undefined || d.name === name);
@@ -57,7 +57,7 @@ export const ip: Program = {
       for (const neighbour of net.neighbours.values()) process.print(neighbourText(neighbour));
       return 0;
     }
-    return complain(process, `Object "${object}" is unknown, try "ip help".`, 1);
+    return failWith(process, `Object "${object}" is unknown, try "ip help".`, 1);
   },
 };
 
@@ -80,9 +80,9 @@ function abridged(text: string, options: readonly string[], isLink: boolean): st
 /** `ip link set [dev] eth0 up|down`. A card that is down is as one without its cable. */
 function setLink(process: Process, net: Namespace, words: readonly string[]): number {
   const [name = '', state] = words.filter((word) => word !== 'dev');
-  if (!net.devices.has(name)) return complain(process, `Cannot find device "${name}"`, 1);
+  if (!net.devices.has(name)) return failWith(process, `Cannot find device "${name}"`, 1);
   if (name !== 'eth0' || !net.isHost || (state !== 'up' && state !== 'down')) {
-    return complain(process, 'only "link set eth0 up" and "down" of a machine are simulated', 255);
+    return failWith(process, 'only "link set eth0 up" and "down" of a machine are simulated', 255);
   }
   stackOf(process).nic.setDown(state === 'down');
   return 0;
@@ -92,7 +92,7 @@ function setLink(process: Process, net: Namespace, words: readonly string[]): nu
 function deleteLink(process: Process, net: Namespace, words: readonly string[]): number {
   const [name = ''] = words.filter((word) => word !== 'dev');
   const device = net.devices.get(name);
-  if (device === undefined) return complain(process, `Cannot find device "${name}"`, 1);
+  if (device === undefined) return failWith(process, `Cannot find device "${name}"`, 1);
   if (device.kind !== 'bridge' && device.kind !== 'vxlan') {
     process.printError('RTNETLINK answers: Operation not supported\n');
     return 2;

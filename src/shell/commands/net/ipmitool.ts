@@ -5,7 +5,7 @@
 import { Inbox, type Process, type Program, select } from '../../../host/index.ts';
 import { type PowerAnswer, type PowerVerb, stackOf } from '../../../host/net/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
-import { parseWords } from '../../command.ts';
+import { parseArgs } from '../../command.ts';
 
 /** What ipmitool says of each, once it is done. */
 const done: Readonly<Record<Exclude<PowerVerb, 'status'>, string>> = {
@@ -22,7 +22,7 @@ const patienceMs = 20_000;
 export const ipmitool: Program = {
   name: 'ipmitool',
   *main(process) {
-    const { operands, value } = parseWords(process.args, { valued: 'HIULPpEC' });
+    const { operands, value } = parseArgs(process.args, { valued: 'HIULPpEC' });
     const [group, verb = ''] = operands[0] === 'chassis' ? operands.slice(1) : operands;
     if (group !== 'power') return failed(process, `Invalid command: ${operands.join(' ')}\n`);
     if (verb !== 'status' && !(verb in done)) return failed(process, verbs);

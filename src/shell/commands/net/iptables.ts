@@ -12,7 +12,7 @@ import type {
   Target,
 } from '../../../host/net/index.ts';
 import { stackOf } from '../../../host/net/stack.ts';
-import { parseWords } from '../../command.ts';
+import { parseArgs } from '../../command.ts';
 
 /** A mistake of whoever typed the rule. */
 class RuleProblem extends Error {}
@@ -123,7 +123,7 @@ function parseRule(words: readonly string[]): Rule {
     return word === '!' || (word.startsWith('-') && !known.has(name) && !(name in long));
   });
   if (foreign !== undefined) throw new RuleProblem(`unknown option "${foreign}"`);
-  const { value } = parseWords(['', ...words], { valued: 'psdijomPSCR', long });
+  const { value } = parseArgs(['', ...words], { valued: 'psdijomPSCR', long });
   const port = value('P');
   const protocol = value('p') as Protocol | undefined;
   if (port !== undefined && (protocol === undefined || !/^\d+$/.test(port))) {

@@ -12,7 +12,7 @@ import { RequestReader, ResponseReader, textOfPayload } from '../../../host/net/
 import { type HttpResponse, isHttpRequest, isHttpResponse } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { command, complain, type Words } from '../../command.ts';
+import { command, failWith, type ParsedArgs } from '../../command.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   refused: 'Connection refused',
@@ -34,7 +34,7 @@ export const nc: Program = command(
   { valued: 'pws', counts: 'p', seconds: 'w' },
   function* (process, words) {
     if (words.has('u'))
-      return complain(process, '-u is not simulated in Kubarium; for DNS there is nslookup');
+      return failWith(process, '-u is not simulated in Kubarium; for DNS there is nslookup');
     if (words.has('l')) return yield* listen(process, words);
     const [host, portText] = words.operands;
     const [port = 0, last = port] = (portText ?? '').split('-').map(Number);
@@ -43,7 +43,7 @@ export const nc: Program = command(
       return 1;
     }
     const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
-    if (ip === undefined) return complain(process, `bad address '${host}'`);
+    if (ip === undefined) return failWith(process, `bad address '${host}'`);
     let status = 1;
     for (let each = port; each <= last; each += 1)
       status &= yield* dial(process, words, `${host} (${ip}:${each})`, { ip, port: each });
@@ -53,7 +53,7 @@ export const nc: Program = command(
 
 function* dial(
   process: Process,
-  words: Words,
+  words: ParsedArgs,
   shown: string,
   remote: { ip: string; port: number },
 ): Coroutine<number> {
@@ -64,7 +64,7 @@ function* dial(
     seconds === undefined ? undefined : Number(seconds) * 1000,
   );
   if (typeof line === 'string') {
-    if (words.has('v') || !words.has('z')) complain(process, `${shown}: ${line}`);
+    if (words.has('v') || !words.has('z')) failWith(process, `${shown}: ${line}`);
     return 1;
   }
   if (words.has('v')) process.printError(`${shown} open\n`);
@@ -102,7 +102,7 @@ export function* connected(
 }
 
 /** It talks with who connects first, and then hears no others. */
-function* listen(process: Process, words: Words): Coroutine<number> {
+function* listen(process: Process, words: ParsedArgs): Coroutine<number> {
   const port = Number(words.value('p') ?? words.operands.at(-1) ?? 0);
   const inbox = new Inbox<Happening>();
   let peer: Connection | undefined;
@@ -115,7 +115,7 @@ function* listen(process: Process, words: Words): Coroutine<number> {
       closed: (reason) => inbox.push({ type: 'closed', reason }),
     };
   });
-  if (listener === undefined) return complain(process, 'bind: Address already in use');
+  if (listener === undefined) return failWith(process, 'bind: Address already in use');
   yield* select([inbox]);
   if (peer === undefined) return 1;
   yield* pump(process, inbox, new Answerer(peer));

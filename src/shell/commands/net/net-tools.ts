@@ -7,7 +7,7 @@ import { broadcastOf, parseCidr } from '../../../host/net/address.ts';
 import type { Device } from '../../../host/net/device.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import { stackOf } from '../../../host/net/stack.ts';
-import { command, complain } from '../../command.ts';
+import { command, failWith } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
 import { namespaceOf } from './ip.ts';
 import { connected, isPort } from './nc.ts';
@@ -167,8 +167,8 @@ export const telnet: Program = command('telnet', {}, function* (process, words) 
   const [host, portText = '23'] = words.operands;
   const port = Number(portText);
   const isNew = isGnu(process);
-  if (host === undefined) return complain(process, 'give a host, and a port');
-  if (!isPort(port)) return complain(process, `bad port '${portText}'`);
+  if (host === undefined) return failWith(process, 'give a host, and a port');
+  if (!isPort(port)) return failWith(process, `bad port '${portText}'`);
   const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
   if (ip === undefined) {
     process.printError(

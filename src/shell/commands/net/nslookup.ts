@@ -13,7 +13,7 @@ import {
 } from '../../../host/net/dns.ts';
 import { resolve, resolverConfig } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { complain } from '../../command.ts';
+import { failWith } from '../../command.ts';
 
 const timeoutMs = 5_000;
 const tries = 2;
@@ -44,10 +44,10 @@ export const nslookup: Program = {
     }
     const asked = words.flatMap((word) => /^-(?:q|query)?(?:t|type)=(.+)$/.exec(word)?.[1] ?? []);
     const unknown = asked.find((type) => !types.includes(type.toUpperCase() as RecordType));
-    if (unknown !== undefined) return complain(process, `invalid query type "${unknown}"`);
+    if (unknown !== undefined) return failWith(process, `invalid query type "${unknown}"`);
     const config = resolverConfig(process);
     const server = given === undefined ? config.servers[0] : yield* resolve(process, given);
-    if (server === undefined) return complain(process, `bad address '${given ?? ''}'`);
+    if (server === undefined) return failWith(process, `bad address '${given ?? ''}'`);
     const questions = questionsFor(
       process,
       host,

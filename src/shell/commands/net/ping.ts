@@ -13,7 +13,7 @@ import {
 import { Namespace, type ProbeAnswer } from '../../../host/net/namespace.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { command, complain, type Words } from '../../command.ts';
+import { command, failWith, type ParsedArgs } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
 
 export const ping: Program = command(
@@ -23,12 +23,12 @@ export const ping: Program = command(
     const [host] = words.operands;
     const isBusybox = !isGnu(process);
     if (host === undefined)
-      return complain(process, 'usage error: Destination address required', 2);
+      return failWith(process, 'usage error: Destination address required', 2);
     const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
     if (ip === undefined) {
       return isBusybox
-        ? complain(process, `bad address '${host}'`)
-        : complain(process, `${host}: Name or service not known`, 2);
+        ? failWith(process, `bad address '${host}'`)
+        : failWith(process, `${host}: Name or service not known`, 2);
     }
     const run = new PingRun(process, host, ip, isBusybox);
     process.print(
@@ -42,7 +42,7 @@ export const ping: Program = command(
       process.container !== undefined &&
       process.files.stat('/etc/alpine-release') === undefined;
     if (isRaw && !isCapable(process.identity, 'NET_RAW'))
-      return complain(process, 'permission denied (are you root?)');
+      return failWith(process, 'permission denied (are you root?)');
     process.daemon = { signal: (signal) => signal === 'SIGINT' && run.stop() };
     return yield* run.go(words);
   },
@@ -72,7 +72,7 @@ class PingRun {
     this.lastSentAt = this.begun;
   }
 
-  *go(words: Words): Coroutine<number> {
+  *go(words: ParsedArgs): Coroutine<number> {
     const { site } = this.process;
     const count = Number(words.value('c') ?? Infinity);
     const interval = Math.max(leastIntervalMs, Number(words.value('i') ?? 1) * 1000);

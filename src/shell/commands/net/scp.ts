@@ -1,7 +1,7 @@
 /** `scp`: files to and from another machine, over `ssh`. Simplified: no folders. */
 import { type Process, type Program, normal, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { parseWords } from '../../command.ts';
+import { parseArgs } from '../../command.ts';
 import { Collector, fileProblem, inboxOf } from '../../streams.ts';
 import { ssh } from './ssh.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
@@ -100,7 +100,7 @@ function progress(process: Process, name: string, text: string): void {
 export const scp: Program = {
   name: 'scp',
   *main(process) {
-    const { operands } = parseWords(process.args, { valued: 'iloFJPcDSX' });
+    const { operands } = parseArgs(process.args, { valued: 'iloFJPcDSX' });
     const target = operands.at(-1) ?? '';
     if (operands.length < 2) {
       process.printError(usage);

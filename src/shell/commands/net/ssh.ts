@@ -12,7 +12,7 @@ import {
 } from '../../../host/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { parseWords } from '../../command.ts';
+import { parseArgs } from '../../command.ts';
 import { type SshMessage, sshPort } from './sshd.ts';
 
 const reasons: Readonly<Record<CloseReason, string>> = {
@@ -35,7 +35,7 @@ export const ssh: Program = {
   *main(process) {
     // What follows the destination is the other side's, options and all.
     const at = destinationAt(process.args);
-    const words = parseWords(process.args.slice(0, at), { valued: 'lpioFJ' });
+    const words = parseArgs(process.args.slice(0, at), { valued: 'lpioFJ' });
     const destination = process.args[at];
     if (destination === undefined) return failed(process, usage);
     const [, login, host = ''] = /^(?:(.*)@)?(.*)$/.exec(destination) ?? [];

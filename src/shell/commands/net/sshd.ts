@@ -14,7 +14,7 @@ import {
   take,
   loginEnvironment,
 } from '../../../host/index.ts';
-import { accountOf } from '../accounts.ts';
+import { lookupAccount } from '../accounts.ts';
 
 /** What a client and its server say. `code` is an exit code. */
 export type SshMessage =
@@ -84,7 +84,7 @@ class Session {
 
   private open({ user, key, command, columns }: SshMessage & { type: 'open' }): void {
     const { server } = this;
-    const account = accountOf(server.files, user);
+    const account = lookupAccount(server.files, user);
     const keys = account && server.files.read(`${account.home}/.ssh/authorized_keys`);
     const program = server.machine.programs.get('bash');
     const isKnown = key !== '' && keys?.split('\n').includes(key) === true;

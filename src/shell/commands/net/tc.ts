@@ -4,7 +4,7 @@
  */
 import type { Process, Program } from '../../../host/index.ts';
 import { type Nic, stackOf } from '../../../host/net/index.ts';
-import { complain } from '../../command.ts';
+import { failWith } from '../../command.ts';
 import { namespaceOf } from './ip.ts';
 
 export const tc: Program = {
@@ -14,7 +14,7 @@ export const tc: Program = {
     const net = namespaceOf(process);
     const device = rest[rest.indexOf('dev') + 1];
     if (object !== 'qdisc' && object !== 'q') {
-      return complain(process, `only "qdisc" is simulated, not "${object}"`);
+      return failWith(process, `only "qdisc" is simulated, not "${object}"`);
     }
     const { nic } = stackOf(process);
     if (['show', 'list', 'ls'].includes(verb)) {
@@ -42,7 +42,7 @@ const isPlain = ({ loss, extraDelayMs, jitterMs }: Nic): boolean =>
 
 function worsen(process: Process, nic: Nic, words: readonly string[]): number {
   const from = words.indexOf('netem');
-  if (from < 0) return complain(process, 'only "netem" is simulated');
+  if (from < 0) return failWith(process, 'only "netem" is simulated');
   const given = words.slice(from + 1);
   const after = (name: string, place = 1) =>
     given.includes(name) ? (given[given.indexOf(name) + place] ?? '') : undefined;

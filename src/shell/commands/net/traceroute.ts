@@ -3,7 +3,7 @@ import { Inbox, type Process, type Program, select } from '../../../host/index.t
 import { Namespace, type ProbeAnswer } from '../../../host/net/namespace.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { command, complain } from '../../command.ts';
+import { command, failWith } from '../../command.ts';
 
 const firstPort = 33_434;
 
@@ -12,9 +12,9 @@ export const traceroute: Program = command(
   { valued: 'mqwpfis', counts: 'mqpfs', seconds: 'w' },
   function* (process, words) {
     const [host] = words.operands;
-    if (host === undefined) return complain(process, 'usage: traceroute HOST');
+    if (host === undefined) return failWith(process, 'usage: traceroute HOST');
     const ip = yield* resolve(process, host);
-    if (ip === undefined) return complain(process, `bad address '${host}'`);
+    if (ip === undefined) return failWith(process, `bad address '${host}'`);
     const hopsMax = Number(words.value('m') ?? 30);
     const probes = Number(words.value('q') ?? 3);
     const waitMs = Number(words.value('w') ?? 5) * 1000;

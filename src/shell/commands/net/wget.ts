@@ -4,7 +4,7 @@ import { exchange } from '../../../host/net/exchange.ts';
 import { type HttpResponse } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { command, complain, type Words } from '../../command.ts';
+import { command, failWith, type ParsedArgs } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
 import { gnuWget } from './gnu-wget.ts';
 import { givenHeaders } from './given-headers.ts';
@@ -50,7 +50,7 @@ export const wget: Program = command(
     let address = parseUrl(url);
     for (let hops = 0; hops <= redirectsMax; hops++) {
       if (address === undefined || !['http', 'https'].includes(address.scheme)) {
-        return complain(process, `not an http or ftp url: ${url}`);
+        return failWith(process, `not an http or ftp url: ${url}`);
       }
       const response: HttpResponse | number = yield* ask(process, address, words);
       if (typeof response === 'number') return response;
@@ -61,22 +61,22 @@ export const wget: Program = command(
         continue;
       }
       if (status < 200 || status > 299) {
-        return complain(process, `server returned error: HTTP/1.1 ${status} ${reason}`);
+        return failWith(process, `server returned error: HTTP/1.1 ${status} ${reason}`);
       }
       return save(process, address, words, response);
     }
-    return complain(process, 'too many redirections');
+    return failWith(process, 'too many redirections');
   },
 );
 
 function* ask(
   process: Process,
   address: WebAddress,
-  words: Words,
+  words: ParsedArgs,
 ): Coroutine<HttpResponse | number> {
   const { host, port, path, authority } = address;
   const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
-  if (ip === undefined) return complain(process, `bad address '${host}'`);
+  if (ip === undefined) return failWith(process, `bad address '${host}'`);
   if (!words.has('q')) process.printError(`Connecting to ${host} (${ip}:${port})\n`);
   const seconds = words.value('T');
   const data = words.value('D');
@@ -94,18 +94,18 @@ function* ask(
   });
   if (result.type === 'failure') {
     const { phase, reason } = result;
-    if (reason === 'late') return complain(process, 'download timed out');
+    if (reason === 'late') return failWith(process, 'download timed out');
     if (phase === 'answer') {
-      return complain(
+      return failWith(
         process,
         `error getting response: ${reason === 'reset' ? 'Connection reset by peer' : 'Success'}`,
       );
     }
-    return complain(process, `can't connect to remote host (${ip}): ${reasons[reason] ?? reason}`);
+    return failWith(process, `can't connect to remote host (${ip}): ${reasons[reason] ?? reason}`);
   }
   const response = responseOf(result.payload);
   if (response === undefined || isPlainAnswer(address, result.payload))
-    return complain(process, 'error getting response');
+    return failWith(process, 'error getting response');
   if (words.has('S')) {
     const { status, reason, headers: given } = response;
     const lines = Object.entries(given).map(([name, value]) => `  ${name}: ${value}\n`);
@@ -114,7 +114,12 @@ function* ask(
   return response;
 }
 
-function save(process: Process, address: WebAddress, words: Words, response: HttpResponse): number {
+function save(
+  process: Process,
+  address: WebAddress,
+  words: ParsedArgs,
+  response: HttpResponse,
+): number {
   const isQuiet = words.has('q');
   if (words.has('s')) {
     if (!isQuiet) process.printError('remote file exists\n');
@@ -129,7 +134,7 @@ function save(process: Process, address: WebAddress, words: Words, response: Htt
     words.value('O') === undefined &&
     process.files.stat(normal(name, process.cwd)) !== undefined
   ) {
-    return complain(process, `can't open '${name}': File exists`);
+    return failWith(process, `can't open '${name}': File exists`);
   } else if (name !== '/dev/null') process.files.write(normal(name, process.cwd), response.body);
   if (isQuiet) return 0;
   const shown = (isOut ? '-' : name).slice(0, 20).padEnd(20);

@@ -1,7 +1,7 @@
 /** Runs a script of sed's over lines: the pattern space, the hold space, and what goes out. */
 import { type Process, normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { stepsOfLine } from '../../command.ts';
+import { stepsPerLine } from '../../command.ts';
 import { isSpent, rest } from '../../effort.ts';
 import type { Lines } from './lines.ts';
 import type { Address, Command } from './script.ts';
@@ -57,7 +57,7 @@ export class Editor {
     for (let at = 0; at < this.commands.length; at++) {
       const command = this.commands[at] as Command;
       // A loop in the script may have no end.
-      const steps = stepsOfLine + this.space.length / 10_000;
+      const steps = stepsPerLine + this.space.length / 10_000;
       if (isSpent(this.process, steps)) yield* rest(this.process);
       if ((yield* this.isMeant(command)) === command.isNot) {
         if (command.name === '{') at = command.end;

@@ -1,7 +1,7 @@
 /** sed, as GNU's 4.9 edits streams. Simplified: no `e`, no scripts with `#!`. */
 import { type Process, type Program, normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { checkOptions, complain, parseWords } from '../../command.ts';
+import { checkOptions, failWith, parseArgs } from '../../command.ts';
 import { fileProblem } from '../../streams.ts';
 import { isGnu, said } from '../gnu.ts';
 import { Editor } from './editor.ts';
@@ -46,7 +46,7 @@ export const sed: Program = {
       } else rest.push(arg);
     }
     const options = { valued: 'f', flags: 'r', lacks: 'l', long };
-    const words = parseWords(rest, options);
+    const words = parseArgs(rest, options);
     checkOptions(process, words, options);
     const end = words.has('z') ? '\0' : '\n';
     const operands = [...words.operands];
@@ -64,7 +64,7 @@ export const sed: Program = {
     try {
       commands = parseScript(scripts.join('\n'), words.has('E') || words.has('r'));
     } catch (problem) {
-      if (problem instanceof ScriptError) return complain(process, problem.message);
+      if (problem instanceof ScriptError) return failWith(process, problem.message);
       throw problem;
     }
     const isQuiet = words.has('n');
@@ -81,7 +81,7 @@ export const sed: Program = {
       }
       return status;
     }
-    if (operands.length === 0) return complain(process, 'no input files');
+    if (operands.length === 0) return failWith(process, 'no input files');
     let status = 0;
     for (const path of operands) {
       let text = '';
@@ -109,7 +109,7 @@ function replace(process: Process, path: string, text: string, suffix: string): 
   const letters = (Math.imul(pid, 0x9e3779b1) >>> 0).toString(36).padEnd(6, 'X').slice(0, 6);
   const temporary = said(process, `${path.replace(/[^/]*$/, '') || './'}sed`, path) + letters;
   const refuse = (gnu: string, busybox: string, error: string) =>
-    complain(
+    failWith(
       process,
       `${said(process, gnu, busybox)}: ${fileProblem(error)}`,
       isGnu(process) ? 4 : 1,

@@ -1,6 +1,6 @@
 import { type Process, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { linesOf, readOperand, stepsOfLine } from '../../command.ts';
+import { splitLines, readOperand, stepsPerLine } from '../../command.ts';
 import { isSpent, rest } from '../../effort.ts';
 
 /** The lines of files or of standard input, one by one, with a look ahead where it is asked for. */
@@ -29,7 +29,7 @@ export class Lines {
   }
 
   *next(): Coroutine<string | undefined> {
-    if (isSpent(this.process, stepsOfLine)) yield* rest(this.process);
+    if (isSpent(this.process, stepsPerLine)) yield* rest(this.process);
     yield* this.fill();
     return this.ready[this.given++];
   }
@@ -48,7 +48,7 @@ export class Lines {
   /** Those of a text that is at hand. */
   static of(process: Process, text: string): Lines {
     const lines = new Lines(process, []);
-    lines.ready = linesOf(text);
+    lines.ready = splitLines(text);
     lines.isAtEnd = true;
     return lines;
   }
@@ -70,7 +70,7 @@ export class Lines {
     }
     const text = yield* readOperand(this.process, path);
     if (text === undefined) this.hasFailed = true;
-    else this.ready = linesOf(text, this.end);
+    else this.ready = splitLines(text, this.end);
     this.endsOpen = text !== undefined && text !== '' && !text.endsWith(this.end);
   }
 

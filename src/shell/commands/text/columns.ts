@@ -1,7 +1,7 @@
 /** cut, paste, expand, fold and wc: parts of lines, and how many. */
 import type { Process } from '../../../host/index.ts';
 import { byteLength, bytesOf, textOf } from '../../../kernel/bytes.ts';
-import { command, complain, eachLineOf, linesOf, readOperand } from '../../command.ts';
+import { command, failWith, forEachLine, splitLines, readOperand } from '../../command.ts';
 import { BadWord, countOf } from '../../numbers.ts';
 import { isGnu, quoted } from '../gnu.ts';
 
@@ -51,15 +51,15 @@ export const cut = command('cut', cutOptions, function* (process, words) {
   const fields = words.value('f');
   const list = fields ?? words.value('c') ?? words.value('b');
   if (list === undefined)
-    return complain(process, 'you must specify a list of bytes, characters, or fields');
+    return failWith(process, 'you must specify a list of bytes, characters, or fields');
   const spans = spansOf(process, list, fields !== undefined);
   const isWanted = (at: number) =>
     spans.some(([from, to]) => at >= from && at < to) !== words.has('v');
   const separator = fields === undefined ? '' : (words.value('d') ?? '\t');
   if (fields !== undefined && separator.length !== 1)
-    return complain(process, 'the delimiter must be a single character');
+    return failWith(process, 'the delimiter must be a single character');
   const between = words.value('O') ?? separator;
-  return yield* eachLineOf(process, words.operands, (line) => {
+  return yield* forEachLine(process, words.operands, (line) => {
     if (separator !== '' && !line.includes(separator)) {
       if (!words.has('s')) process.print(`${line}\n`);
       return;
@@ -76,7 +76,7 @@ export const cut = command('cut', cutOptions, function* (process, words) {
 /** Lines of several files side by side; with `-s`, those of each in one line. */
 export const paste = command(
   'paste',
-  { flags: '', lacks: 'z', valued: 'd', long: { delimiters: 'd', serial: 's' } },
+  { flags: '', unsupported: 'z', valued: 'd', long: { delimiters: 'd', serial: 's' } },
   function* (process, words) {
     const given = (words.value('d') ?? '\t').replaceAll('\\t', '\t').replaceAll('\\n', '\n');
     const between = (at: number) => (given === '' ? '' : (given[at % given.length] ?? ''));
@@ -90,7 +90,7 @@ export const paste = command(
     let turn = 0;
     for (const path of paths) {
       if (path === '-' && shared > 1) {
-        dealt ??= linesOf((yield* readOperand(process, '-')) ?? '');
+        dealt ??= splitLines((yield* readOperand(process, '-')) ?? '');
         const mine = turn;
         columns.push(dealt.filter((_, at) => at % shared === mine));
         turn += 1;
@@ -98,7 +98,7 @@ export const paste = command(
       }
       const text = yield* readOperand(process, path);
       if (text === undefined) return 1;
-      columns.push(linesOf(text));
+      columns.push(splitLines(text));
     }
     if (words.has('s')) process.print(columns.map(row).join(''));
     else {
@@ -114,11 +114,11 @@ export const paste = command(
 
 export const expand = command(
   'expand',
-  { flags: '', lacks: 'i', valued: 't', number: 't', long: { tabs: 't' } },
+  { flags: '', unsupported: 'i', valued: 't', number: 't', long: { tabs: 't' } },
   function* (process, words) {
     const width = countOf(process, words.value('t') ?? '8', 'tab size', { least: 1 });
     if (width > 4_096) throw new BadWord('tab size is too large');
-    return yield* eachLineOf(process, words.operands, (line) => {
+    return yield* forEachLine(process, words.operands, (line) => {
       const filled = line
         .split('\t')
         .reduce((text, cell) => text + ' '.repeat(width - (text.length % width)) + cell);
@@ -134,7 +134,7 @@ export const fold = command(
     const width = countOf(process, words.value('w') ?? '80', 'invalid number of columns', {
       least: 1,
     });
-    return yield* eachLineOf(process, words.operands, (line) => {
+    return yield* forEachLine(process, words.operands, (line) => {
       let rest = line;
       while (rest.length > width) {
         const space = words.has('s') ? rest.slice(0, width).lastIndexOf(' ') + 1 : 0;
@@ -152,7 +152,7 @@ const counts: readonly (readonly [string, (text: string) => number])[] = [
   ['w', (text) => text.match(/\S+/g)?.length ?? 0],
   ['m', (text) => [...text].length],
   ['c', byteLength],
-  ['L', (text) => linesOf(text).reduce((most, line) => Math.max(most, line.length), 0)],
+  ['L', (text) => splitLines(text).reduce((most, line) => Math.max(most, line.length), 0)],
 ];
 
 function newlinesIn(text: string): number {

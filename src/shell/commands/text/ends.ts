@@ -3,7 +3,14 @@ import { type Process, normal, sleep, take } from '../../../host/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { command, complain, eachLineOf, linesOf, readOperand, type Words } from '../../command.ts';
+import {
+  command,
+  failWith,
+  forEachLine,
+  splitLines,
+  readOperand,
+  type ParsedArgs,
+} from '../../command.ts';
 import { endlessText } from '../../devices.ts';
 import { countOf } from '../../numbers.ts';
 import { said } from '../gnu.ts';
@@ -18,7 +25,7 @@ interface Amount {
   readonly count: number;
 }
 
-function amountOf(process: Process, words: Words): Amount {
+function amountOf(process: Process, words: ParsedArgs): Amount {
   const bytes = words.value('c');
   const unit = bytes === undefined ? 'lines' : 'bytes';
   const [, sign = '', digits = ''] = /^([-+]?)(.*)$/s.exec(bytes ?? words.value('n') ?? '10') ?? [];
@@ -26,7 +33,7 @@ function amountOf(process: Process, words: Words): Amount {
 }
 
 /** `==> name <==` before each of several files. */
-function titled(words: Words): (process: Process, path: string, at: number) => void {
+function titled(words: ParsedArgs): (process: Process, path: string, at: number) => void {
   const isTitled = (words.operands.length > 1 || words.has('v')) && !words.has('q');
   return (process, path, at) => {
     const name = path === '-' ? 'standard input' : path;
@@ -51,7 +58,7 @@ export const head = command('head', options, function* (process, words) {
       let printed = 0;
       title(process, path, at);
       if (count === 0) continue;
-      const problem = yield* eachLineOf(process, path === '-' ? [] : [path], (line) => {
+      const problem = yield* forEachLine(process, path === '-' ? [] : [path], (line) => {
         process.print(`${line}\n`);
         printed += 1;
         return printed < count;
@@ -63,7 +70,7 @@ export const head = command('head', options, function* (process, words) {
     if (text === undefined) status = 1;
     else {
       title(process, path, at);
-      const lines = unit === 'lines' ? linesOf(text).slice(0, -count || undefined) : [];
+      const lines = unit === 'lines' ? splitLines(text).slice(0, -count || undefined) : [];
       if (unit === 'lines') process.print(lines.map((line) => `${line}\n`).join(''));
       else
         process.print(textOf(bytesOf(text).slice(0, sign === '-' ? -count || undefined : count)));
@@ -112,7 +119,7 @@ export const tail = command('tail', options, function* (process, words) {
       const bytes = bytesOf(text);
       process.print(textOf(part(bytes, bytes.length)));
     } else {
-      const lines = linesOf(text);
+      const lines = splitLines(text);
       const kept = part(lines, lines.length);
       // The last line may have no end.
       const end = text.endsWith('\n') || kept.length === 0 ? '' : '\n';
@@ -148,7 +155,7 @@ function* follow(
   let seen = read();
   if (seen === undefined) {
     const problem = 'No such file or directory';
-    complain(
+    failWith(
       process,
       said(
         process,
@@ -156,10 +163,10 @@ function* follow(
         `can't open '${path}': ${problem}`,
       ),
     );
-    if (!isNamed) return complain(process, said(process, 'no files remaining', 'no files'));
+    if (!isNamed) return failWith(process, said(process, 'no files remaining', 'no files'));
   } else if (last > 0) {
     process.print(
-      linesOf(seen)
+      splitLines(seen)
         .slice(-last)
         .map((line) => `${line}\n`)
         .join(''),

@@ -1,5 +1,5 @@
 /** numfmt: sizes as people write them, and back. */
-import { command, eachLineOf } from '../../command.ts';
+import { command, forEachLine } from '../../command.ts';
 import { BadWord } from '../../numbers.ts';
 
 const letters = 'KMGTPE';
@@ -36,7 +36,7 @@ export const numfmt = command(
   'numfmt',
   {
     flags: '',
-    lacks: 'dz',
+    unsupported: 'dz',
     valued: 'FTNS',
     counts: 'N',
     long: { from: 'F', to: 'T', field: 'N', suffix: 'S' },
@@ -55,6 +55,6 @@ export const numfmt = command(
       process.print(`${converted}\n`);
     };
     operands.forEach(convert);
-    return operands.length > 0 ? 0 : yield* eachLineOf(process, [], convert);
+    return operands.length > 0 ? 0 : yield* forEachLine(process, [], convert);
   },
 );

@@ -1,19 +1,19 @@
 /** sort, uniq, comm, join and shuf: lines in an order, and what lines have in common. */
 import { type Process, normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { command, complain, linesOf, readInput, readOperand } from '../../command.ts';
+import { command, failWith, splitLines, readInput, readOperand } from '../../command.ts';
 import { BadWord, badNumber, countOf, sizeIn } from '../../numbers.ts';
 import { fileProblem } from '../../streams.ts';
 import { isGnu, quoted } from '../gnu.ts';
 
 /** All lines of the operands, or of standard input; undefined when one could not be read. */
 function* allLines(process: Process, paths: readonly string[]): Coroutine<string[] | undefined> {
-  if (paths.length === 0) return linesOf(yield* readInput(process));
+  if (paths.length === 0) return splitLines(yield* readInput(process));
   const lines: string[] = [];
   for (const path of paths) {
     const text = yield* readOperand(process, path);
     if (text === undefined) return undefined;
-    for (const line of linesOf(text)) lines.push(line);
+    for (const line of splitLines(text)) lines.push(line);
   }
   return lines;
 }
@@ -175,7 +175,7 @@ export const sort = command('sort', sortOptions, function* (process, words) {
     const at = rows.findIndex((row, i) => i > 0 && compare(rows[i - 1] as Row, row) > 0);
     return at < 0
       ? 0
-      : complain(process, `${words.operands[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
+      : failWith(process, `${words.operands[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
   }
   rows.sort(compare);
   const kept = words.has('u')
@@ -233,10 +233,10 @@ export const uniq = command('uniq', uniqOptions, function* (process, words) {
 /** What two sorted files have alone, and what both have, in three columns. */
 export const comm = command(
   'comm',
-  { flags: '123', lacks: 'z' },
+  { flags: '123', unsupported: 'z' },
   function* (process, { operands, has }) {
     const [first, second] = operands;
-    if (first === undefined || second === undefined) return complain(process, 'missing operand');
+    if (first === undefined || second === undefined) return failWith(process, 'missing operand');
     const left = yield* allLines(process, [first]);
     const right = yield* allLines(process, [second]);
     if (left === undefined || right === undefined) return 1;
@@ -268,10 +268,10 @@ export const comm = command(
 /** Lines of two files that have the first field in common. Simplified: no `-o`, no `-a`. */
 export const join = command(
   'join',
-  { flags: '', lacks: 'aeiovz', valued: 't12j' },
+  { flags: '', unsupported: 'aeiovz', valued: 't12j' },
   function* (process, words) {
     const [first, second] = words.operands;
-    if (first === undefined || second === undefined) return complain(process, 'missing operand');
+    if (first === undefined || second === undefined) return failWith(process, 'missing operand');
     const left = yield* allLines(process, [first]);
     const right = yield* allLines(process, [second]);
     if (left === undefined || right === undefined) return 1;
@@ -309,7 +309,7 @@ export const shuf = command(
   'shuf',
   {
     flags: '',
-    lacks: 'z',
+    unsupported: 'z',
     valued: 'nio',
     long: { 'head-count': 'n', 'input-range': 'i', echo: 'e', repeat: 'r' },
   },
@@ -351,7 +351,7 @@ export const shuf = command(
         normal(to, process.cwd),
         drawn.map((line) => `${line}\n`).join(''),
       );
-      if (error !== undefined) return complain(process, `${to}: ${fileProblem(error)}`);
+      if (error !== undefined) return failWith(process, `${to}: ${fileProblem(error)}`);
     }
     return 0;
   },

@@ -1,6 +1,6 @@
 /** tr. Follows POSIX.1-2017, tr. */
 import { take } from '../../../host/index.ts';
-import { command, complain } from '../../command.ts';
+import { command, failWith } from '../../command.ts';
 import { isSpent, rest } from '../../effort.ts';
 import { BadWord } from '../../numbers.ts';
 import { quoted } from '../gnu.ts';
@@ -77,20 +77,20 @@ export const tr = command(
   'tr',
   {
     flags: 'C',
-    isPrefix: true,
+    stopsAtOperand: true,
     long: { complement: 'c', delete: 'd', 'squeeze-repeats': 's', 'truncate-set1': 't' },
   },
   function* (process, { operands, has }) {
     const [first, second] = operands;
-    if (first === undefined) return complain(process, 'missing operand');
+    if (first === undefined) return failWith(process, 'missing operand');
     const deletes = has('d');
     const squeezes = has('s');
     if (second === undefined && !deletes && !squeezes)
-      return complain(process, `missing operand after ${quoted(process, first)}`);
+      return failWith(process, `missing operand after ${quoted(process, first)}`);
     const from = lettersOf(first);
     const to = second === undefined ? [] : lettersOf(second, from.length);
     if (second === '' && !deletes)
-      return complain(process, 'when not truncating set1, string2 must be non-empty');
+      return failWith(process, 'when not truncating set1, string2 must be non-empty');
     const isOther = has('c') || has('C');
     const place = new Map(from.map((letter, at) => [letter, at] as const).toReversed());
     const squeezed = new Set(second === undefined ? from : to);

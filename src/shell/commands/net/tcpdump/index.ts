@@ -11,7 +11,7 @@ import { stackOf } from '../../../../host/net/stack.ts';
 import type { Sighting } from '../../../../host/net/tap.ts';
 import { formatTime } from '../../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { command, complain, type Words } from '../../../command.ts';
+import { command, failWith, type ParsedArgs } from '../../../command.ts';
 import { type Filter, filterOf, type Header, namesIn, tokensOf } from './filter.ts';
 import { headOf, lineOf, textOf } from './line.ts';
 
@@ -33,14 +33,14 @@ export const tcpdump = command('tcpdump', options, function* (process, words) {
   const device = words.value('i') ?? 'eth0';
   if (!isCapable(process.identity, 'NET_RAW')) {
     const refusal = "You don't have permission to perform this capture on that device";
-    return complain(process, `${device}: ${refusal}\n(socket: Operation not permitted)`);
+    return failWith(process, `${device}: ${refusal}\n(socket: Operation not permitted)`);
   }
   if (device !== 'any' && !devices.has(device))
-    return complain(process, `${device}: No such device exists\n(No such device exists)`);
+    return failWith(process, `${device}: No such device exists\n(No such device exists)`);
   let tokens = tokensOf(words.operands.join(' '));
   for (const name of namesIn(tokens)) {
     const ip = yield* resolve(process, name);
-    if (ip === undefined) return complain(process, `unknown host '${name}'`);
+    if (ip === undefined) return failWith(process, `unknown host '${name}'`);
     tokens = tokens.map((token) => (token === name ? ip : token));
   }
   return yield* capture(process, words, device, filterOf(tokens));
@@ -48,7 +48,7 @@ export const tcpdump = command('tcpdump', options, function* (process, words) {
 
 function* capture(
   process: Process,
-  words: Words,
+  words: ParsedArgs,
   device: string,
   filter: Filter,
 ): Coroutine<number> {
@@ -99,7 +99,7 @@ const outermost = ({ packet, tunnel }: Sighting): Header =>
         dport: vxlanPort,
       };
 
-function shown({ site }: Process, sighting: Sighting, { has, value }: Words): string {
+function shown({ site }: Process, sighting: Sighting, { has, value }: ParsedArgs): string {
   const { packet, device, direction, tunnel } = sighting;
   const micros = Math.floor(((site.clock % 1000) + (site.now % 1)) * 1000);
   const time = `${formatTime(site.clock).slice(11, 19)}.${String(micros).padStart(6, '0')} `;

@@ -1,7 +1,7 @@
 /** How apt tells what it is going to do, and how dpkg tells that it does it. */
 import { type Process, sleep } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import type { Words } from '../../../command.ts';
+import type { ParsedArgs } from '../../../command.ts';
 import { listed, readAnswer, size } from '../archive.ts';
 import { archiveOf, notSimulated } from './lists.ts';
 import { type Catalogue, type Change, sizesOf, type Transaction, upgradesIn } from './resolver.ts';
@@ -10,7 +10,7 @@ import { download, startUnits, takeAway, unpack } from './unpack.ts';
 /** One run of apt. */
 export interface AptJob extends Catalogue {
   readonly process: Process;
-  readonly words: Words;
+  readonly words: ParsedArgs;
 }
 
 const namesOf = (changes: readonly Change[], kind: Change['kind']): readonly string[] =>

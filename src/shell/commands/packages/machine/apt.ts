@@ -1,7 +1,7 @@
 /** `apt` and `apt-get` (2.8) on a machine: what they install comes out of repositories and stays. */
 import type { Process } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { parseWords } from '../../../command.ts';
+import { parseArgs } from '../../../command.ts';
 import { listed } from '../archive.ts';
 import { queries } from './apt-queries.ts';
 import { type AptJob, carryOut } from './apt-transaction.ts';
@@ -98,7 +98,7 @@ const lock = '/var/lib/dpkg/lock-frontend';
 /** @param name `apt`, `apt-get` or `apt-cache`. */
 export function* aptOnMachine(process: Process, name: string): Coroutine<number> {
   const long = { yes: 'y', 'assume-yes': 'y', simulate: 's', 'dry-run': 's', 'all-versions': 'a' };
-  const words = parseWords(process.args, { valued: 'ot', long });
+  const words = parseArgs(process.args, { valued: 'ot', long });
   const [verb = '', ...names] = words.operands;
   const fail = (text: string) => {
     process.printError(text);

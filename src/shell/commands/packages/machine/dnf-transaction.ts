@@ -1,7 +1,7 @@
 /** How dnf tells what it is going to do, checks who has signed the packages, and does it. */
 import { type Process, sleep } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import type { Words } from '../../../command.ts';
+import type { ParsedArgs } from '../../../command.ts';
 import { readAnswer } from '../archive.ts';
 import { byName } from './database.ts';
 import { fetchProblem, type Repo } from './dnf-repos.ts';
@@ -15,7 +15,7 @@ import { download, takeAway, unpack } from './unpack.ts';
 /** One run of dnf. */
 export interface DnfJob extends Catalogue {
   readonly process: Process;
-  readonly words: Words;
+  readonly words: ParsedArgs;
   readonly repos: readonly Repo[];
   /** What `exclude` hides. */
   readonly excluded: readonly Offer[];

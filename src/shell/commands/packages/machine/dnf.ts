@@ -1,7 +1,7 @@
 /** `dnf` (4.14), which `yum` is another name of. Simplified: no groups, modules, search or history. */
 import type { Process, Program } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { command, type Words } from '../../../command.ts';
+import { command, type ParsedArgs } from '../../../command.ts';
 import { byName, installedOn } from './database.ts';
 import { cacheFolder, fetchProblem, loadOffers, reposFolder, reposOf } from './dnf-repos.ts';
 import { DnfError, fullName, plainName, spread } from './dnf-text.ts';
@@ -137,7 +137,11 @@ function verbOf({ identity, program }: Process, word: string): string {
   );
 }
 
-function* run(process: Process, words: Words, [word = '', ...rest]: readonly string[]): Coroutine {
+function* run(
+  process: Process,
+  words: ParsedArgs,
+  [word = '', ...rest]: readonly string[],
+): Coroutine {
   const { files } = process.machine;
   const verb = verbOf(process, word);
   if (verb === 'config-manager') return addRepo(process, words.value('A'));

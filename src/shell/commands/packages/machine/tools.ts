@@ -1,6 +1,6 @@
 /** What stands beside apt: `apt-mark`, `apt-cache`, `apt-key`, `add-apt-repository`, `dpkg`, `gpg`. */
 import { normal, type Process, type Program, take } from '../../../../host/index.ts';
-import { complain, readInput, readOperand } from '../../../command.ts';
+import { failWith, readInput, readOperand } from '../../../command.ts';
 import { aptOnMachine } from './apt.ts';
 import { installedOn, register } from './database.ts';
 import { dpkg } from './dpkg.ts';
@@ -159,7 +159,7 @@ const gpg: Program = {
     process.printError(
       `gpg: can't create '${output}': ${why}\ngpg: no valid OpenPGP data found.\n`,
     );
-    return complain(process, `dearmoring failed: ${why}`, 2);
+    return failWith(process, `dearmoring failed: ${why}`, 2);
   },
 };
 

@@ -1,4 +1,4 @@
-/** awk's programs as trees. */
+/** The syntax tree of an awk program. */
 
 export type Expression =
   | {
@@ -61,8 +61,8 @@ export type Statement =
       readonly is?: Expression;
       readonly step?: Statement;
       readonly body: Statement;
-      /** `do … while`: once in any case. */
-      readonly isLate?: boolean;
+      /** True for `do … while`, whose body runs at least once. */
+      readonly isDoWhile?: boolean;
     }
   | { readonly type: 'each'; readonly name: string; readonly of: string; readonly body: Statement }
   | { readonly type: 'delete'; readonly name: string; readonly keys?: readonly Expression[] }
@@ -73,9 +73,9 @@ export type Statement =
     };
 
 export interface Rule {
-  /** BEGIN, END, one expression, a range of two, or none: every line. */
+  /** The pattern: BEGIN, END, one expression, a range of two, or none to match every line. */
   readonly when: 'BEGIN' | 'END' | readonly Expression[];
-  /** Absent: the line is printed. */
+  /** The action. Without one, the line is printed. */
   readonly body?: Statement;
 }
 

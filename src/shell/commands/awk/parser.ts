@@ -1,8 +1,8 @@
-/** From a text to a program. Follows the grammar of POSIX. */
+/** The awk parser. Follows the POSIX grammar. */
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixSource } from '../../posix-expression.ts';
-import type { AwkFunction, Expression, Rule, Script, Statement } from './program.ts';
-import { AwkSyntaxError, type Token, tokensOf, unescaped, words } from './tokens.ts';
+import type { AwkFunction, Expression, Rule, Script, Statement } from './ast.ts';
+import { AwkSyntaxError, type Token, tokenize, parseStringLiteral, keywords } from './tokens.ts';
 
 const levels: readonly (readonly string[])[] = [
   ['||'],
@@ -17,11 +17,11 @@ const levels: readonly (readonly string[])[] = [
 class Parser {
   private at = 0;
   private readonly tokens: readonly Token[];
-  /** In `print a > "f"` a `>` leads to a file. */
+  /** In `print a > "f"`, `>` is a redirection and not a comparison. */
   private isPrinting = false;
 
   constructor(text: string) {
-    this.tokens = tokensOf(text);
+    this.tokens = tokenize(text);
   }
 
   private get token(): Token {
@@ -46,13 +46,13 @@ class Parser {
     return true;
   }
 
-  private need(text: string): void {
+  private expect(text: string): void {
     if (!this.take(text)) throw this.fail();
   }
 
   private name(): string {
     const { type, text } = this.token;
-    if ((type !== 'name' && type !== 'call') || words.has(text)) throw this.fail();
+    if ((type !== 'name' && type !== 'call') || keywords.has(text)) throw this.fail();
     this.at += 1;
     return text;
   }
@@ -68,7 +68,7 @@ class Parser {
       if (this.take('function')) {
         const name = this.name();
         const params: string[] = [];
-        this.need('(');
+        this.expect('(');
         while (!this.take(')')) {
           params.push(this.name());
           this.take(',');
@@ -95,13 +95,13 @@ class Parser {
   }
 
   private block(): Statement {
-    this.need('{');
+    this.expect('{');
     const body: Statement[] = [];
     for (this.skipLines(); !this.take('}'); this.skipLines()) body.push(this.statement());
     return { type: 'block', body };
   }
 
-  /** One after `if (…)` and its like, perhaps on the next line. */
+  /** Parses the body of `if`, `while` or `for`, which may start on the next line. */
   private inner(): Statement {
     while (this.token.type === 'line') this.at += 1;
     if (this.take(';')) return { type: 'block', body: [] };
@@ -118,8 +118,8 @@ class Parser {
     if (this.take('do')) {
       const body = this.inner();
       this.skipLines();
-      this.need('while');
-      return this.ended({ type: 'loop', body, is: this.bracketed(), isLate: true });
+      this.expect('while');
+      return this.ended({ type: 'loop', body, is: this.bracketed(), isDoWhile: true });
     }
     if (this.take('for')) return this.loop();
     return this.ended(this.simple());
@@ -131,9 +131,9 @@ class Parser {
   }
 
   private bracketed(): Expression {
-    this.need('(');
+    this.expect('(');
     const is = this.expression();
-    this.need(')');
+    this.expect(')');
     return is;
   }
 
@@ -148,20 +148,20 @@ class Parser {
   }
 
   private loop(): Statement {
-    this.need('(');
+    this.expect('(');
     if (this.tokens[this.at + 1]?.text === 'in' && this.tokens[this.at + 3]?.text === ')') {
       const name = this.name();
-      this.need('in');
+      this.expect('in');
       const of = this.name();
-      this.need(')');
+      this.expect(')');
       return { type: 'each', name, of, body: this.inner() };
     }
     const first = this.is(';') ? undefined : this.simple();
-    this.need(';');
+    this.expect(';');
     const is = this.is(';') ? undefined : this.expression();
-    this.need(';');
+    this.expect(';');
     const step = this.is(')') ? undefined : this.simple();
-    this.need(')');
+    this.expect(')');
     return {
       type: 'loop',
       body: this.inner(),
@@ -210,7 +210,7 @@ class Parser {
     return { type, items, to: { operator, path: this.operation(4) } };
   }
 
-  /** `print (a, b)`: whether the bracket that opens here closes at the end of the statement. */
+  /** `print (a, b)`: whether the parenthesis that opens here closes at the end of the statement. */
   private isWholeList(): boolean {
     let depth = 0;
     for (let at = this.at; at < this.tokens.length; at++) {
@@ -232,7 +232,7 @@ class Parser {
     const items: Expression[] = [];
     while (!this.take(end)) {
       items.push(this.expression());
-      if (!this.is(end)) this.need(',');
+      if (!this.is(end)) this.expect(',');
     }
     return items;
   }
@@ -249,7 +249,7 @@ class Parser {
     const is = this.operation(0);
     if (!this.take('?')) return is;
     const yes = this.expression();
-    this.need(':');
+    this.expect(':');
     return { type: 'choice', is, yes, no: this.expression() };
   }
 
@@ -273,10 +273,10 @@ class Parser {
     }
   }
 
-  /** Whether what follows can be joined to what stands before. */
+  /** Whether the next token starts an operand to concatenate. */
   private isOperand(): boolean {
     const { type, text } = this.token;
-    if (type === 'name') return !words.has(text);
+    if (type === 'name') return !keywords.has(text);
     return (
       ['number', 'text', 'pattern', 'call'].includes(type) ||
       (this.is('$', '!', '(', '-', '+', '++', '--') && !this.is('+', '-'))
@@ -312,7 +312,7 @@ class Parser {
     const { type, text } = this.token;
     this.at += 1;
     if (type === 'number') return { type, value: Number(text) };
-    if (type === 'text') return { type, value: unescaped(text) };
+    if (type === 'text') return { type, value: parseStringLiteral(text) };
     if (type === 'pattern') return { type, pattern: linearRegExp(posixSource(text, true)) };
     if (type === 'mark' && text === '$') return { type: 'field', of: this.dollar() };
     if (type === 'mark' && text === '(') return this.group();
@@ -323,10 +323,10 @@ class Parser {
       return { type: 'getline', to, file: this.take('<') ? this.term() : undefined };
     }
     if (type === 'call') {
-      this.need('(');
+      this.expect('(');
       return { type, name: text, args: this.list(')') };
     }
-    if (type !== 'name' || words.has(text)) {
+    if (type !== 'name' || keywords.has(text)) {
       this.at -= 1;
       throw this.fail();
     }
@@ -334,7 +334,7 @@ class Parser {
     return text === 'length' ? { type: 'call', name: text, args: [] } : { type, name: text };
   }
 
-  /** `$i++` is a field's, `$-1` a mistake that is made at run time. */
+  /** Parses the operand of `$`. `$i++` increments the field; `$-1` is an error at run time. */
   private dollar(): Expression {
     if (this.is('++', '--')) return this.postfix();
     if (this.is('-')) return this.unary();
@@ -347,17 +347,17 @@ class Parser {
     const items = this.list(')');
     this.isPrinting = isPrinting;
     if (items.length > 1) {
-      this.need('in');
+      this.expect('in');
       return { type: 'in', keys: items, name: this.name() };
     }
     const [only] = items;
     if (only === undefined) throw this.fail();
-    // Brackets keep a field from being stepped or assigned: they are an expression of their own.
+    // A value in parentheses cannot be incremented or assigned, so wrap it in an expression.
     return only.type === 'field' || only.type === 'name' || only.type === 'item'
       ? { type: 'choice', is: { type: 'number', value: 1 }, yes: only, no: only }
       : only;
   }
 }
 
-/** Throws an AwkSyntaxError. */
+/** Parses an awk program. Throws an AwkSyntaxError. */
 export const parseAwk = (text: string): Script => new Parser(text).script();

@@ -1,10 +1,10 @@
-/** Runs an awk program: its variables, its fields, its rules. */
+/** The awk interpreter: variables, fields and rules. */
 import type { Process } from '../../../host/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixSource } from '../../posix-expression.ts';
 import { Effort } from '../../effort.ts';
-import type { AwkFunction, Expression, Rule, Script, Statement } from './program.ts';
-import { AwkStreams, recordsOf } from './streams.ts';
+import type { AwkFunction, Expression, Rule, Script, Statement } from './ast.ts';
+import { AwkStreams, splitRecords } from './streams.ts';
 import {
   type Value,
   calculate,
@@ -17,8 +17,8 @@ import {
   textOf,
 } from './values.ts';
 
-/** How a statement ended what it stands in. */
-class Leave {
+/** The result of `next`, `exit`, `break`, `continue` or `return`. */
+class Jump {
   readonly how: string;
   readonly value: Value;
   constructor(how: string, value?: Value) {
@@ -27,17 +27,17 @@ class Leave {
   }
 }
 
-/** What takes more in one go is a loop without an end. */
-const mostStatements = 5_000_000;
-/** Output takes as long as so many of them. */
+/** The statement limit. A program that exceeds it is treated as an endless loop. */
+const maxStatements = 5_000_000;
+/** The cost of a print statement, counted in statements. */
 const printCost = 8;
 
 type Table = Map<string, Value>;
 type Frame = Map<string, Value | Table>;
 
-export class AwkMachine {
+export class AwkInterpreter {
   status = 0;
-  isOver = false;
+  hasExited = false;
   readonly streams: AwkStreams;
   private readonly process: Process;
   private readonly script: Script;
@@ -58,10 +58,10 @@ export class AwkMachine {
   private line = '';
   private fields: string[] = [];
   private readonly ranges = new Set<Rule>();
-  /** What `getline` reads on in. */
+  /** The remaining input records, for `getline`. */
   private records: Iterator<string, undefined> = [].values();
-  /** For BEGIN, END, or one line. */
-  private effort = new Effort(mostStatements);
+  /** The statement budget for BEGIN, END or one line. */
+  private effort = new Effort(maxStatements);
 
   constructor(process: Process, script: Script) {
     this.process = process;
@@ -75,26 +75,26 @@ export class AwkMachine {
     this.globals.set(name, value);
   }
 
-  /** BEGIN or END. */
+  /** Runs the BEGIN or END rules. */
   run(when: 'BEGIN' | 'END'): void {
-    this.effort = new Effort(mostStatements);
+    this.effort = new Effort(maxStatements);
     for (const rule of this.script.rules) {
-      if (rule.when === when && rule.body !== undefined && this.act(rule.body)) return;
+      if (rule.when === when && rule.body !== undefined && this.runAction(rule.body)) return;
     }
   }
 
-  /** All records of a text through all rules. */
+  /** Runs the rules on every record of a text. */
   feedAll(text: string, path: string): void {
-    const records = recordsOf(text, textOf(this.get('RS'))).values();
+    const records = splitRecords(text, textOf(this.get('RS'))).values();
     this.records = records;
-    for (const record of records) if (!this.isOver) this.feed(record, path);
+    for (const record of records) if (!this.hasExited) this.feed(record, path);
   }
 
   private getline({ to, file }: Expression & { type: 'getline' }): number {
     const records =
       file === undefined
         ? this.records
-        : this.streams.open(textOf(this.value(file)), textOf(this.get('RS')));
+        : this.streams.open(textOf(this.evaluate(file)), textOf(this.get('RS')));
     const given = records?.next().value;
     if (given === undefined) return records === undefined ? -1 : 0;
     if (file === undefined)
@@ -104,36 +104,36 @@ export class AwkMachine {
     return 1;
   }
 
-  /** One line through all rules. */
+  /** Runs the rules on one line. */
   feed(line: string, path: string): void {
-    if (this.effort.isUsed) this.effort = new Effort(mostStatements);
+    if (this.effort.isUsed) this.effort = new Effort(maxStatements);
     this.read(line);
     this.set('NR', numberOf(this.get('NR')) + 1);
     this.set('FNR', this.get('FILENAME') === path ? numberOf(this.get('FNR')) + 1 : 1);
     this.set('FILENAME', path);
     for (const rule of this.script.rules) {
-      if (typeof rule.when === 'string' || !this.isMeant(rule)) continue;
+      if (typeof rule.when === 'string' || !this.matches(rule)) continue;
       if (rule.body === undefined) this.streams.print(`${this.line}${textOf(this.get('ORS'))}`);
-      else if (this.act(rule.body)) return;
+      else if (this.runAction(rule.body)) return;
     }
   }
 
-  /** True when the rest of the rules is not for this line. */
-  private act(body: Statement): boolean {
-    const leave = this.do(body);
-    if (leave?.how !== 'exit') return leave?.how === 'next';
-    this.isOver = true;
-    if (leave.value !== undefined) this.status = numberOf(leave.value);
+  /** Runs an action. Returns true if the remaining rules must be skipped for this line. */
+  private runAction(body: Statement): boolean {
+    const jump = this.execute(body);
+    if (jump?.how !== 'exit') return jump?.how === 'next';
+    this.hasExited = true;
+    if (jump.value !== undefined) this.status = numberOf(jump.value);
     return true;
   }
 
-  private isMeant(rule: Rule): boolean {
+  private matches(rule: Rule): boolean {
     const [from, to] = rule.when as readonly Expression[];
     if (from === undefined) return true;
-    if (to === undefined) return this.is(from);
-    const isWithin = this.ranges.has(rule) || this.is(from);
+    if (to === undefined) return this.test(from);
+    const isWithin = this.ranges.has(rule) || this.test(from);
     if (!isWithin) return false;
-    if (this.is(to)) this.ranges.delete(rule);
+    if (this.test(to)) this.ranges.delete(rule);
     else this.ranges.add(rule);
     return true;
   }
@@ -151,8 +151,8 @@ export class AwkMachine {
     return text.split(linearRegExp(posixSource(separator, true)));
   }
 
-  private is(value: Expression): boolean {
-    return isTrue(this.value(value));
+  private test(value: Expression): boolean {
+    return isTrue(this.evaluate(value));
   }
 
   private get(name: string): Value {
@@ -170,7 +170,7 @@ export class AwkMachine {
   }
 
   private keyOf(keys: readonly Expression[]): string {
-    return keys.map((key) => textOf(this.value(key))).join(textOf(this.get('SUBSEP')));
+    return keys.map((key) => textOf(this.evaluate(key))).join(textOf(this.get('SUBSEP')));
   }
 
   private field(at: number): Value {
@@ -180,7 +180,7 @@ export class AwkMachine {
 
   private assign(to: Expression, value: Value): void {
     if (to.type === 'item') this.table(to.name).set(this.keyOf(to.keys), value);
-    else if (to.type === 'field') this.setField(numberOf(this.value(to.of)), textOf(value));
+    else if (to.type === 'field') this.setField(numberOf(this.evaluate(to.of)), textOf(value));
     else if (to.type === 'name') {
       (this.frame?.has(to.name) ? this.frame : this.globals).set(to.name, value);
       if (to.name === 'NF') {
@@ -198,87 +198,87 @@ export class AwkMachine {
     this.line = this.fields.join(textOf(this.get('OFS')));
   }
 
-  private value(one: Expression): Value {
-    switch (one.type) {
+  private evaluate(node: Expression): Value {
+    switch (node.type) {
       case 'number':
       case 'text':
-        return one.value;
+        return node.value;
       case 'pattern':
-        return one.pattern.test(this.line) ? 1 : 0;
+        return node.pattern.test(this.line) ? 1 : 0;
       case 'name':
-        return this.get(one.name);
+        return this.get(node.name);
       case 'field':
-        return this.field(numberOf(this.value(one.of)));
+        return this.field(numberOf(this.evaluate(node.of)));
       case 'item': {
-        const table = this.table(one.name);
-        const key = this.keyOf(one.keys);
+        const table = this.table(node.name);
+        const key = this.keyOf(node.keys);
         if (!table.has(key)) table.set(key, undefined);
         return table.get(key);
       }
       case 'in':
-        return this.table(one.name).has(this.keyOf(one.keys)) ? 1 : 0;
+        return this.table(node.name).has(this.keyOf(node.keys)) ? 1 : 0;
       case 'getline':
-        return this.getline(one);
+        return this.getline(node);
       case 'call':
-        return this.call(one.name, one.args);
+        return this.call(node.name, node.args);
       case 'unary': {
-        const inner = this.value(one.of);
-        return one.operator === '!'
+        const inner = this.evaluate(node.of);
+        return node.operator === '!'
           ? isTrue(inner)
             ? 0
             : 1
-          : one.operator === '-'
+          : node.operator === '-'
             ? -numberOf(inner)
             : numberOf(inner);
       }
       case 'step': {
-        const before = numberOf(this.value(one.of));
-        this.assign(one.of, before + one.by);
-        return one.isAfter ? before : before + one.by;
+        const before = numberOf(this.evaluate(node.of));
+        this.assign(node.of, before + node.by);
+        return node.isAfter ? before : before + node.by;
       }
       case 'assign': {
-        const given = this.value(one.value);
+        const given = this.evaluate(node.value);
         const next =
-          one.operator === ''
+          node.operator === ''
             ? given
-            : calculate(one.operator, numberOf(this.value(one.to)), numberOf(given));
-        this.assign(one.to, next);
+            : calculate(node.operator, numberOf(this.evaluate(node.to)), numberOf(given));
+        this.assign(node.to, next);
         return next;
       }
       case 'choice':
-        return this.value(this.is(one.is) ? one.yes : one.no);
+        return this.evaluate(this.test(node.is) ? node.yes : node.no);
       case 'binary':
-        return this.binary(one);
+        return this.binary(node);
     }
   }
 
   private binary({ operator, left, right }: Expression & { type: 'binary' }): Value {
-    if (operator === '&&') return this.is(left) && this.is(right) ? 1 : 0;
-    if (operator === '||') return this.is(left) || this.is(right) ? 1 : 0;
+    if (operator === '&&') return this.test(left) && this.test(right) ? 1 : 0;
+    if (operator === '||') return this.test(left) || this.test(right) ? 1 : 0;
     if (operator === '~' || operator === '!~') {
-      const isMatch = this.pattern(right).test(textOf(this.value(left)));
+      const isMatch = this.pattern(right).test(textOf(this.evaluate(left)));
       return isMatch === (operator === '~') ? 1 : 0;
     }
-    const a = this.value(left);
-    const b = this.value(right);
+    const a = this.evaluate(left);
+    const b = this.evaluate(right);
     if (operator === ' ') return textOf(a) + textOf(b);
     const isSo = comparisons[operator]?.(compare(a, b));
     return isSo === undefined ? calculate(operator, numberOf(a), numberOf(b)) : isSo ? 1 : 0;
   }
 
-  private pattern(one: Expression, flags = ''): RegExp {
-    if (one.type === 'pattern') return linearRegExp(one.pattern.source, flags);
-    return linearRegExp(posixSource(textOf(this.value(one)), true), flags);
+  private pattern(node: Expression, flags = ''): RegExp {
+    if (node.type === 'pattern') return linearRegExp(node.pattern.source, flags);
+    return linearRegExp(posixSource(textOf(this.evaluate(node)), true), flags);
   }
 
   private call(name: string, args: readonly Expression[]): Value {
     const own = this.script.functions.get(name);
     if (own !== undefined) return this.invoke(own, args);
     const [first, second, third] = args;
-    const text = (one: Expression | undefined) =>
-      one === undefined ? this.line : textOf(this.value(one));
-    const number = (one: Expression | undefined) =>
-      one === undefined ? 0 : numberOf(this.value(one));
+    const text = (node: Expression | undefined) =>
+      node === undefined ? this.line : textOf(this.evaluate(node));
+    const number = (node: Expression | undefined) =>
+      node === undefined ? 0 : numberOf(this.evaluate(node));
     switch (name) {
       case 'length': {
         if (first?.type === 'name') {
@@ -301,7 +301,7 @@ export class AwkMachine {
       case 'sprintf':
         return format(
           text(first),
-          args.slice(1).map((one) => this.value(one)),
+          args.slice(1).map((node) => this.evaluate(node)),
         );
       case 'split': {
         const separator =
@@ -346,8 +346,8 @@ export class AwkMachine {
   private substitute(isGlobal: boolean, [pattern, by, target]: readonly Expression[]): number {
     let count = 0;
     const to: Expression = target ?? { type: 'field', of: { type: 'number', value: 0 } };
-    const template = textOf(this.value(by as Expression));
-    const next = textOf(this.value(to)).replace(
+    const template = textOf(this.evaluate(by as Expression));
+    const next = textOf(this.evaluate(to)).replace(
       this.pattern(pattern as Expression, isGlobal ? 'g' : ''),
       (found) => {
         count += 1;
@@ -370,29 +370,29 @@ export class AwkMachine {
           : undefined;
       frame.set(
         param,
-        known instanceof Map ? known : arg === undefined ? undefined : this.value(arg),
+        known instanceof Map ? known : arg === undefined ? undefined : this.evaluate(arg),
       );
     });
     const before = this.frame;
     this.frame = frame;
-    const leave = this.do(body);
+    const jump = this.execute(body);
     this.frame = before;
-    return leave?.value;
+    return jump?.value;
   }
 
-  private do(statement: Statement): Leave | undefined {
+  private execute(statement: Statement): Jump | undefined {
     this.effort.spend();
     switch (statement.type) {
       case 'system':
-        this.streams.start(textOf(this.value(statement.command)));
+        this.streams.start(textOf(this.evaluate(statement.command)));
         return undefined;
       case 'do':
-        this.value(statement.value);
+        this.evaluate(statement.value);
         return undefined;
       case 'block':
-        for (const one of statement.body) {
-          const leave = this.do(one);
-          if (leave !== undefined) return leave;
+        for (const node of statement.body) {
+          const jump = this.execute(node);
+          if (jump !== undefined) return jump;
         }
         return undefined;
       case 'print':
@@ -400,17 +400,17 @@ export class AwkMachine {
         this.effort.spend(printCost);
         return this.print(statement);
       case 'if': {
-        const branch = this.is(statement.is) ? statement.yes : statement.no;
-        return branch === undefined ? undefined : this.do(branch);
+        const branch = this.test(statement.is) ? statement.yes : statement.no;
+        return branch === undefined ? undefined : this.execute(branch);
       }
       case 'loop':
         return this.loop(statement);
       case 'each':
         for (const key of [...this.table(statement.of).keys()]) {
           this.assign({ type: 'name', name: statement.name }, { given: key });
-          const leave = this.do(statement.body);
-          if (leave?.how === 'break') break;
-          if (leave !== undefined && leave.how !== 'continue') return leave;
+          const jump = this.execute(statement.body);
+          if (jump?.how === 'break') break;
+          if (jump !== undefined && jump.how !== 'continue') return jump;
         }
         return undefined;
       case 'delete':
@@ -418,36 +418,42 @@ export class AwkMachine {
         else this.table(statement.name).delete(this.keyOf(statement.keys));
         return undefined;
       case 'leave':
-        return new Leave(
+        return new Jump(
           statement.how,
-          statement.value === undefined ? undefined : this.value(statement.value),
+          statement.value === undefined ? undefined : this.evaluate(statement.value),
         );
     }
   }
 
-  private loop({ first, is, step, body, isLate }: Statement & { type: 'loop' }): Leave | undefined {
-    if (first !== undefined) this.do(first);
+  private loop({
+    first,
+    is,
+    step,
+    body,
+    isDoWhile: isLate,
+  }: Statement & { type: 'loop' }): Jump | undefined {
+    if (first !== undefined) this.execute(first);
     for (
       let isFirst = isLate === true;
-      isFirst || is === undefined || this.is(is);
+      isFirst || is === undefined || this.test(is);
       isFirst = false
     ) {
-      const leave = this.do(body);
-      if (leave?.how === 'break') return undefined;
-      if (leave !== undefined && leave.how !== 'continue') return leave;
-      if (step !== undefined) this.do(step);
+      const jump = this.execute(body);
+      if (jump?.how === 'break') return undefined;
+      if (jump !== undefined && jump.how !== 'continue') return jump;
+      if (step !== undefined) this.execute(step);
     }
     return undefined;
   }
 
   private print({ type, items, to }: Statement & { type: 'print' | 'printf' }): undefined {
-    const values = items.map((item) => this.value(item));
+    const values = items.map((item) => this.evaluate(item));
     const text =
       type === 'printf'
         ? format(textOf(values[0]), values.slice(1))
         : (items.length === 0 ? this.line : values.map(textOf).join(textOf(this.get('OFS')))) +
           textOf(this.get('ORS'));
     if (to === undefined) this.streams.print(text);
-    else this.streams.write(to.operator, textOf(this.value(to.path)), text);
+    else this.streams.write(to.operator, textOf(this.evaluate(to.path)), text);
   }
 }
