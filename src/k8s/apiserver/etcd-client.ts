@@ -12,12 +12,12 @@ import type {
 } from '../../host/index.ts';
 import { Actor, assert } from '../../kernel/index.ts';
 import {
-  type Ask,
+  type EtcdRequestBody,
   type EtcdAnswer,
   etcdErrors,
   type EtcdMessage,
   type EtcdRequest,
-  helloTo,
+  clientHelloFor,
   type StoreEvent,
   type TlsFiles,
 } from '../etcd/index.ts';
@@ -86,7 +86,7 @@ export class EtcdClient implements ConnectionHandler {
   }
 
   /** Asks; returns a number by which `forget` calls it off. */
-  ask(ask: Ask, answered: Answered): number {
+  ask(ask: EtcdRequestBody, answered: Answered): number {
     const id = (this.lastId += 1);
     const outstanding = { request: { ...ask, id } as EtcdRequest, answered };
     if (this.isConnected) this.send(outstanding);
@@ -182,7 +182,7 @@ export class EtcdClient implements ConnectionHandler {
     const { request } = outstanding;
     const hello = this.hasSaidHello
       ? undefined
-      : helloTo(this.process, this.endpoint.url, this.endpoint.tls);
+      : clientHelloFor(this.process, this.endpoint.url, this.endpoint.tls);
     this.hasSaidHello = true;
     this.underWay.set(request.id, outstanding);
     this.connection?.send(hello ? { ...request, hello } : request, request.type);

@@ -9,7 +9,14 @@ import { type Status, StatusError, badRequest, internalError } from '../../api/s
 import type { Process } from '../../host/index.ts';
 import type { Request, Site, Coroutine } from '../../kernel/index.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../client/wire.ts';
-import type { Ask, EtcdAnswer, RangeQuery, RangeResult, Txn, TxnResult } from '../etcd/index.ts';
+import type {
+  EtcdRequestBody,
+  EtcdAnswer,
+  RangeQuery,
+  RangeResult,
+  Txn,
+  TxnResult,
+} from '../etcd/index.ts';
 import type { EtcdClient } from './etcd-client.ts';
 import type { ServerOptions } from './options.ts';
 import { type Route, first } from './paths.ts';
@@ -97,7 +104,8 @@ export type Handler = (context: RequestContext) => Coroutine<ApiResponse | undef
 
 /** What a request's coroutine asks for. */
 export type ServerRequest =
-  { readonly op: 'etcd'; readonly ask: Ask } | { readonly op: 'sleep'; readonly ms: number };
+  | { readonly op: 'etcd'; readonly ask: EtcdRequestBody }
+  | { readonly op: 'sleep'; readonly ms: number };
 
 export interface EtcdReply {
   readonly answer: EtcdAnswer;
@@ -106,7 +114,7 @@ export interface EtcdReply {
 
 const asked = (request: ServerRequest): Request => request;
 
-export function* ask(ask: Ask): Coroutine<EtcdReply> {
+export function* ask(ask: EtcdRequestBody): Coroutine<EtcdReply> {
   const reply = (yield asked({ op: 'etcd', ask })) as EtcdReply;
   if (reply.answer.type === 'error')
     throw new EtcdError(reply.answer.message, reply.answer.compactRevision);

@@ -12,7 +12,7 @@ import { inClusterConfig } from '../client/in-cluster.ts';
 import { ClusterCache } from './cluster-cache.ts';
 import { parseCorefile, type ServerBlock } from './corefile.ts';
 import { corednsChart, type corednsMachine } from './coredns-chart.ts';
-import { DnsServer, noteOf } from './server.ts';
+import { DnsServer, describeAnswer } from './server.ts';
 import { parseGoDuration } from '../../api/go/duration.ts';
 
 export const coredns: Program = {
@@ -129,7 +129,7 @@ class Coredns implements Daemon {
     for (const port of new Set(blocks.map((block) => block.port))) {
       const socket = this.process.net.openUdp(this.process, port, (datagram) =>
         this.serverFor(port, datagram)?.receive(datagram, (to, answer) =>
-          socket?.send(to, answer, noteOf(answer)),
+          socket?.send(to, answer, describeAnswer(answer)),
         ),
       );
       if (socket === undefined) {
@@ -143,7 +143,7 @@ class Coredns implements Daemon {
         this.process.print(`${zone}:${port}\n`);
       }
     }
-    for (const server of this.servers) server.lookForLoop();
+    for (const server of this.servers) server.sendLoopProbe();
   }
 
   /** The block whose zone says most of the name. */

@@ -1,7 +1,9 @@
 /**
- * CoreDNS's chain of plugins for one server block: cache, rewrite, hosts, kubernetes, forward, and
- * what turns the answers around. Upstream: coredns plugin/{cache,rewrite,hosts,kubernetes,forward}.
- * Simplified: no DNS over TCP, no DNSSEC, no prefetch; `prometheus` is silent.
+ * CoreDNS's plugin chain for one server block: cache, rewrite, hosts, kubernetes, forward and
+ * loadbalance. Upstream: coredns plugin/{cache,rewrite,hosts,kubernetes,forward}.
+ *
+ * Simplified: CoreDNS has no DNS over TCP, DNSSEC or prefetch, and its `prometheus` plugin does
+ * nothing.
  */
 import type { Datagram, Process, UdpSocket } from '../../host/index.ts';
 import type { DnsAnswer, DnsQuery, DnsRecord, ResponseCode } from '../../host/net/dns.ts';
@@ -25,12 +27,12 @@ interface Forwarded {
   tries: number;
 }
 
-/** forward's read timeout, and how often it asks in all. */
+/** The forward plugin's read timeout, and its total number of attempts. */
 const forwardMs = 2_000;
 const forwardTries = 2;
 
 export class DnsServer {
-  /** Its own among all that this process has had. */
+  /** Unique among all the servers that this process has created. */
   readonly number: number;
   private readonly process: Process;
   private readonly cluster: ClusterCache;
@@ -59,8 +61,8 @@ export class DnsServer {
     };
   }
 
-  /** `loop`: a question that nobody else asks must not come back. */
-  lookForLoop(): void {
+  /** The `loop` plugin: sends a query for a random name. If it comes back, there is a loop. */
+  sendLoopProbe(): void {
     if (this.plugin('loop') === undefined || this.plugin('forward') === undefined) return;
     const { chance } = this.process.site;
     this.loopName = `${chance.next()}${chance.next()}.${chance.next()}${chance.next()}`;
@@ -68,13 +70,13 @@ export class DnsServer {
     this.forward(query, () => undefined);
   }
 
-  /** Another configuration rules from now on. */
+  /** Stops this server when a new configuration replaces it. */
   close(): void {
     this.upstream?.close();
     this.waiting.clear();
   }
 
-  /** Answers one query, at once or when another server has answered. */
+  /** Answers a query, either at once or after the upstream server has responded. */
   resolve(query: DnsQuery, done: (answer: DnsAnswer) => void): void {
     const name = query.name.toLowerCase();
     const key = `${query.recordType} ${name}`;
@@ -95,7 +97,7 @@ export class DnsServer {
               record.name === asked ? { ...record, name: query.name } : record,
             );
       const answer = { ...given, name: query.name, records };
-      this.keep(key, answer, zone);
+      this.cacheAnswer(key, answer, zone);
       done(answer);
     };
     const question = asked === name ? query : { ...query, name: asked };
@@ -106,11 +108,11 @@ export class DnsServer {
     else this.forward(question, keep);
   }
 
-  /** One of its own timers. */
+  /** Retries or fails a forwarded query that has timed out. */
   timeout(id: number): void {
     const asked = this.waiting.get(id);
     if (asked === undefined) return;
-    if (asked.tries < forwardTries) return this.ask(id, asked);
+    if (asked.tries < forwardTries) return this.sendUpstream(id, asked);
     this.waiting.delete(id);
     const { name, recordType } = asked.query;
     const server = this.nameServer() ?? '';
@@ -125,7 +127,7 @@ export class DnsServer {
     return this.block.plugins.find((plugin) => plugin.name === name);
   }
 
-  /** A question from the port that its block is for. */
+  /** Handles a query that arrived on this server block's port. */
   receive({ from, payload }: Datagram, send: (to: Datagram['from'], a: DnsAnswer) => void): void {
     if (!isDnsQuery(payload)) return;
     if (payload.recordType === 'HINFO' && payload.name === this.loopName && this.isLoop(from))
@@ -135,7 +137,7 @@ export class DnsServer {
       if (this.plugin('log') !== undefined) {
         this.process.print(logLine(from, payload, answer, this.process.site.now - now));
       }
-      send(from, this.balanced(answer));
+      send(from, this.shuffleRecords(answer));
     });
   }
 
@@ -183,13 +185,13 @@ export class DnsServer {
     this.lastId += 1;
     const asked = { query, answer, tries: 0 };
     this.waiting.set(this.lastId, asked);
-    this.ask(this.lastId, asked);
+    this.sendUpstream(this.lastId, asked);
   }
 
-  private ask(id: number, asked: Forwarded): void {
+  private sendUpstream(id: number, asked: Forwarded): void {
     asked.tries += 1;
     this.upstream ??= this.process.net.openUdp(this.process, 0, ({ payload }) =>
-      this.forwarded(payload),
+      this.onUpstreamResponse(payload),
     );
     const server = this.nameServer();
     if (server !== undefined) {
@@ -202,7 +204,7 @@ export class DnsServer {
     this.process.after(forwardMs, { type: 'forward', server: this.number, id });
   }
 
-  private forwarded(payload: unknown): void {
+  private onUpstreamResponse(payload: unknown): void {
     if (!isDnsAnswer(payload)) return;
     const asked = this.waiting.get(payload.id);
     if (asked === undefined) return;
@@ -210,7 +212,7 @@ export class DnsServer {
     asked.answer({ ...payload, id: asked.query.id });
   }
 
-  /** `forward . /etc/resolv.conf` or an address. */
+  /** Returns the upstream server from `forward . /etc/resolv.conf` or `forward . ADDRESS`. */
   private nameServer(): string | undefined {
     const to = this.plugin('forward')?.args[1] ?? '';
     if (!to.startsWith('/')) return to.replace(/:\d+$/, '');
@@ -223,7 +225,7 @@ export class DnsServer {
     return { type: 'dns-answer', id, name, recordType, code, isAuthoritative, records };
   }
 
-  private keep(key: string, answer: DnsAnswer, zone: string | undefined): void {
+  private cacheAnswer(key: string, answer: DnsAnswer, zone: string | undefined): void {
     const cache = this.plugin('cache');
     if (cache === undefined || answer.code === 'SERVFAIL' || answer.code === 'REFUSED') return;
     const kind = answer.code === 'NOERROR' && answer.records.length > 0 ? 'success' : 'denial';
@@ -245,8 +247,8 @@ export class DnsServer {
     this.cached.set(key, { code, records, at: now, until: now + ttl * 1000 });
   }
 
-  /** `loadbalance`: the order of addresses is another one in every answer. */
-  private balanced(answer: DnsAnswer): DnsAnswer {
+  /** The `loadbalance` plugin: shuffles the addresses in every answer. */
+  private shuffleRecords(answer: DnsAnswer): DnsAnswer {
     const { records } = answer;
     if (records.length < 2 || this.plugin('loadbalance') === undefined) return answer;
     const shuffled = [...records];
@@ -265,7 +267,7 @@ export class DnsServer {
   }
 }
 
-export const noteOf = ({ name, recordType, code, records }: DnsAnswer): string => {
+export const describeAnswer = ({ name, recordType, code, records }: DnsAnswer): string => {
   const [first] = records;
   return `DNS ${recordType} ${name}: ${first === undefined ? code : first.data}`;
 };

@@ -1,32 +1,32 @@
 /**
- * How a member with an empty data directory finds its place: it founds a cluster, or asks the one
- * that has added it. Only here the `--initial-…` flags count. Upstream: server/etcdserver/server.go.
+ * Bootstraps a member with an empty data directory: it creates a new cluster, or joins the cluster
+ * it was added to. The `--initial-…` flags apply only here. Upstream: server/etcdserver/server.go.
  */
 import type { Process } from '../../host/index.ts';
 import { Database } from './database.ts';
-import { type MemberData, founderData, memberData } from './disk.ts';
+import { type MemberData, initialMemberData, memberData } from './disk.ts';
 import { Logger } from './logger.ts';
 import { initialMembers } from './membership.ts';
-import type { Frame } from './peer.ts';
+import type { PeerFrame } from './peer.ts';
 import type { EtcdAnswer, Member } from './protocol.ts';
-import type { Flags } from './start-up.ts';
+import type { EtcdFlags } from './start-up.ts';
 import { dialError, peerEndpoint, urlProblem } from './urls.ts';
 
-/** The cluster as flags describe it. */
-export interface Initial {
+/** The cluster as the `--initial-…` flags describe it. */
+export interface InitialCluster {
   readonly own: Member;
   readonly members: readonly Member[];
 }
 
 type MemberList = EtcdAnswer & { readonly type: 'members' };
 
-export const nameOf = (flags: Flags): string => flags.get('name') ?? 'default';
-export const peerUrlsOf = (flags: Flags): string[] =>
+export const memberNameOf = (flags: EtcdFlags): string => flags.get('name') ?? 'default';
+export const peerUrlsOf = (flags: EtcdFlags): string[] =>
   (flags.get('initial-advertise-peer-urls') ?? 'http://localhost:2380').split(',');
 
-/** What the flags say; or, as a text, how they contradict each other. */
-export function initialOf(flags: Flags): Initial | string {
-  const name = nameOf(flags);
+/** Parses the `--initial-…` flags. Returns an error message if they are inconsistent. */
+export function parseInitialCluster(flags: EtcdFlags): InitialCluster | string {
+  const name = memberNameOf(flags);
   const urls = peerUrlsOf(flags);
   const text = flags.get('initial-cluster') ?? urls.map((url) => `${name}=${url}`).join(',');
   const members = initialMembers(text, flags.get('initial-cluster-token'));
@@ -37,13 +37,13 @@ export function initialOf(flags: Flags): Initial | string {
   if (own !== undefined && urlsOf(own) === urls.toSorted().join()) {
     if (new Set(all).size === all.length) return { own, members };
   }
-  return contradiction(flags, text, own);
+  return describeMismatch(flags, text, own);
 }
 
-function contradiction(flags: Flags, cluster: string, own: Member | undefined): string {
+function describeMismatch(flags: EtcdFlags, cluster: string, own: Member | undefined): string {
   const urls = peerUrlsOf(flags).toSorted().join();
   if (own === undefined) {
-    return `couldn't find local name "${nameOf(flags)}" in the initial cluster configuration`;
+    return `couldn't find local name "${memberNameOf(flags)}" in the initial cluster configuration`;
   }
   if (urlsOf(own) === urls) return `initial cluster ${cluster} has duplicate url`;
   return `--initial-cluster has ${own.name}=${urlsOf(own)} but missing from --initial-advertise-peer-urls=${urls}`;
@@ -51,44 +51,54 @@ function contradiction(flags: Flags, cluster: string, own: Member | undefined): 
 
 const urlsOf = ({ peerUrls }: Member): string => peerUrls.toSorted().join();
 
-/** @param done gets the member's first data, or why it has none; at once if nobody is to be asked. */
+/**
+ * @param done receives the member's initial data or an error message; at once if there are no
+ * peers.
+ */
 export function bootstrap(
   process: Process,
-  flags: Flags,
+  flags: EtcdFlags,
   done: (data: MemberData | string) => void,
 ): void {
-  const initial = initialOf(flags);
+  const initial = parseInitialCluster(flags);
   if (typeof initial === 'string') return done(initial);
   const { own, members } = initial;
   const others = members.flatMap((member) => (member === own ? [] : member.peerUrls));
-  const begin = flags.get('initial-cluster-state') === 'existing' ? joining : founding;
+  const begin =
+    flags.get('initial-cluster-state') === 'existing' ? joinExistingCluster : bootstrapNewCluster;
   if (others.length === 0) done(begin(initial, undefined));
-  else askPeers(process, others.toSorted(), (list) => done(begin(initial, list)));
+  else getClusterFromPeers(process, others.toSorted(), (list) => done(begin(initial, list)));
 }
 
-/** One who has run before, and has lost its data, has forgotten its votes: it must be added anew. */
-function founding({ own, members }: Initial, list: MemberList | undefined): MemberData | string {
+/** A member that ran before and lost its data has lost its votes too: it must be added again. */
+function bootstrapNewCluster(
+  { own, members }: InitialCluster,
+  list: MemberList | undefined,
+): MemberData | string {
   return list?.members.some(({ id, clientUrls }) => id === own.id && clientUrls.length > 0)
     ? `member ${own.id} has already been bootstrapped`
-    : founderData(own.id, members);
+    : initialMemberData(own.id, members);
 }
 
-function joining({ own, members }: Initial, list: MemberList | undefined): MemberData | string {
+function joinExistingCluster(
+  { own, members }: InitialCluster,
+  list: MemberList | undefined,
+): MemberData | string {
   if (list === undefined) {
     return 'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs';
   }
   const invalid = `error validating peerURLs ${clusterText(list)}`;
   if (list.members.length !== members.length) return `${invalid}: member count is unequal`;
-  const stranger = list.members.find((known) => !members.map(urlsOf).includes(urlsOf(known)));
-  if (stranger !== undefined) {
-    return `${invalid}: PeerURLs: no match found for existing member (${stranger.id}, [${urlsOf(stranger)}])`;
+  const unmatched = list.members.find((known) => !members.map(urlsOf).includes(urlsOf(known)));
+  if (unmatched !== undefined) {
+    return `${invalid}: PeerURLs: no match found for existing member (${unmatched.id}, [${urlsOf(unmatched)}])`;
   }
   const { id } = list.members.find((known) => urlsOf(known) === urlsOf(own)) as Member;
   const database = new Database(list.clusterId, { members: list.members, removed: [] });
   return memberData(id, database, { index: 0, term: 0 });
 }
 
-/** As Go prints the structure. */
+/** Formats the cluster as Go prints the struct. */
 function clusterText({ clusterId, members }: MemberList): string {
   const each = members.map(
     ({ id, name, peerUrls, clientUrls, isLearner }) =>
@@ -98,8 +108,8 @@ function clusterText({ clusterId, members }: MemberList): string {
   return `{ClusterID:${clusterId} Members:[${each.join(' ')}] RemovedMemberIDs:[]}`;
 }
 
-/** The list of the first who answers. */
-function askPeers(
+/** Fetches the member list from the first peer that responds. */
+function getClusterFromPeers(
   process: Process,
   [url, ...rest]: readonly string[],
   done: (list: MemberList | undefined) => void,
@@ -111,7 +121,7 @@ function askPeers(
       address,
       error: `Get "${address}": ${dialError(url, reason)}`,
     });
-    askPeers(process, rest, done);
+    getClusterFromPeers(process, rest, done);
   };
   const endpoint = peerEndpoint(process, url);
   if (endpoint === undefined) return closed(undefined);
@@ -122,5 +132,5 @@ function askPeers(
   };
   const options = { detail: 'brief', timeoutMs: 2_000 } as const;
   const connection = process.net.connect(process, endpoint, { received, closed }, options);
-  connection.send({ type: 'members' } satisfies Frame, 'GET /members');
+  connection.send({ type: 'members' } satisfies PeerFrame, 'GET /members');
 }

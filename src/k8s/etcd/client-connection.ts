@@ -6,62 +6,62 @@ import type { Connection, ConnectionHandler, Endpoint } from '../../host/index.t
 import type { Respond } from './health.ts';
 import type { EtcdAnswer, EtcdMessage, EtcdRequest, StoreEvent } from './protocol.ts';
 import type { Store } from './store.ts';
-import type { Hello } from './tls.ts';
+import type { ClientHello } from './tls.ts';
 import type { Watch, Watches } from './watches.ts';
 
-/** The server, as its connections know it. */
-export interface Serving {
+/** The part of the server that client connections use. */
+export interface ClientRequestHandler {
   readonly hasPeers: boolean;
   readonly revision: number;
   readonly watches: Watches;
-  take(request: EtcdRequest, client: ClientConnection): void;
-  /** Why it does not let somebody in, as that one would say it; undefined when it does. */
-  shakeHands(hello: Hello | undefined, remote: Endpoint): string | undefined;
+  handleRequest(request: EtcdRequest, client: ClientConnection): void;
+  /** Checks the TLS handshake. Returns the error that the client reports, or undefined. */
+  checkHandshake(hello: ClientHello | undefined, remote: Endpoint): string | undefined;
   serveHttp(path: string, respond: Respond): void;
-  meet(client: ClientConnection, isHere: boolean): void;
+  trackClient(client: ClientConnection, isConnected: boolean): void;
 }
 
-/** What curl sends to a port with TLS. */
+/** An HTTPS request, such as curl sends. */
 interface WebRequest {
   readonly type: 'request';
   readonly id: number;
   readonly request: {
     readonly path: string;
-    readonly trust?: Hello['trust'];
-    readonly credential?: Hello['certificate'];
+    readonly trust?: ClientHello['trust'];
+    readonly credential?: ClientHello['certificate'];
   };
 }
 
 export class ClientConnection implements ConnectionHandler {
-  private readonly server: Serving;
+  private readonly server: ClientRequestHandler;
   private readonly connection: Connection;
   private readonly watching = new Map<number, Watch>();
-  private hasShakenHands = false;
+  private isHandshakeDone = false;
 
-  constructor(server: Serving, connection: Connection) {
+  constructor(server: ClientRequestHandler, connection: Connection) {
     this.server = server;
     this.connection = connection;
-    server.meet(this, true);
+    server.trackClient(this, true);
   }
 
   received(payload: unknown): void {
-    const request = payload as WebRequest | (EtcdRequest & { readonly hello?: Hello });
-    // Who speaks plain HTTP, or anything else, is hung up on.
+    const request = payload as WebRequest | (EtcdRequest & { readonly hello?: ClientHello });
+    // Close the connection of a client that speaks plain HTTP or another protocol.
     if (request.id === undefined) return this.close();
     if (request.type === 'request') return this.serveWeb(request);
-    const problem = this.hasShakenHands
+    const problem = this.isHandshakeDone
       ? undefined
-      : this.server.shakeHands(request.hello, this.connection.remote);
+      : this.server.checkHandshake(request.hello, this.connection.remote);
     if (problem !== undefined) {
       this.send({ type: 'rejected', problem });
       return this.close();
     }
-    this.hasShakenHands = true;
-    this.server.take(request, this);
+    this.isHandshakeDone = true;
+    this.server.handleRequest(request, this);
   }
 
   closed(): void {
-    this.server.meet(this, false);
+    this.server.trackClient(this, false);
     for (const id of [...this.watching.keys()]) this.unwatch(id);
   }
 
@@ -70,7 +70,7 @@ export class ClientConnection implements ConnectionHandler {
     this.send({ type: 'answer', id, revision, answer, hasPeers });
   }
 
-  /** The server ends it. */
+  /** Closes the connection from the server's side. */
   close(): void {
     this.connection.close();
     this.closed();
@@ -103,7 +103,7 @@ export class ClientConnection implements ConnectionHandler {
         connection.send({ type: 'response', id, response: { status, body } }, String(status));
     };
     const certificate = credential?.commonName === undefined ? undefined : credential;
-    const problem = server.shakeHands({ trust, certificate }, connection.remote);
+    const problem = server.checkHandshake({ trust, certificate }, connection.remote);
     if (problem === undefined) server.serveHttp(path, respond);
     else respond(0, problem);
   }

@@ -1,24 +1,24 @@
 /**
- * What the log comes to: keys, leases and members. Each member has its own, and all carry out the
- * same commands in the same order. Upstream: server/etcdserver/apply.go.
+ * The state that results from the Raft log: keys, leases and members. Each member has its own copy
+ * and applies the same commands in the same order. Upstream: server/etcdserver/apply.go.
  */
-import { type ConfChange, type Membership, changed, withMember } from './membership.ts';
+import { type ConfChange, type Membership, applyConfChange, withMember } from './membership.ts';
 import { type EtcdAnswer, type Member, type StoreEvent, type Txn, etcdErrors } from './protocol.ts';
 import { RevisionError, Store, type StoreImage } from './store.ts';
 
-/** What goes through the log. */
-export type Command =
+/** A command that is replicated through the Raft log. */
+export type RaftCommand =
   | { readonly type: 'txn'; readonly txn: Txn }
   | { readonly type: 'compact'; readonly revision: number }
   | { readonly type: 'lease-grant'; readonly ttlSeconds: number }
   | { readonly type: 'lease-keepalive' | 'lease-revoke'; readonly lease: number }
-  /** A member that has started says what it is called, and where it serves. */
+  /** A started member announces its name and client URLs. */
   | ({ readonly type: 'publish' } & Pick<Member, 'id' | 'name' | 'clientUrls'>)
   | { readonly type: 'alarm-raise'; readonly member: string }
   | { readonly type: 'alarm-list' | 'alarm-disarm' }
   | { readonly type: 'conf-change'; readonly change: ConfChange };
 
-/** All that a database holds, as plain data: a snapshot. */
+/** A snapshot of a database, as plain data. */
 export interface DatabaseImage {
   readonly store: StoreImage;
   readonly leases: readonly (readonly [number, number])[];
@@ -27,33 +27,35 @@ export interface DatabaseImage {
   readonly membership: Membership;
 }
 
-export const refusal = (message: string): EtcdAnswer => ({ type: 'error', message });
+export const errorAnswer = (message: string): EtcdAnswer => ({ type: 'error', message });
 
-/** An answer; or the error that it is to ask for a revision which is not there. */
-export function guarded(ask: () => EtcdAnswer): EtcdAnswer {
+/** Runs a request, and converts a `RevisionError` into an error response. */
+export function catchRevisionError(run: () => EtcdAnswer): EtcdAnswer {
   try {
-    return ask();
+    return run();
   } catch (error) {
     if (!(error instanceof RevisionError)) throw error;
     const { message, compactRevision } = error;
-    return compactRevision === 0 ? refusal(message) : { type: 'error', message, compactRevision };
+    return compactRevision === 0
+      ? errorAnswer(message)
+      : { type: 'error', message, compactRevision };
   }
 }
 
-/** Whether it may need room. */
-export const isPutting = ({ success }: Txn): boolean => success.some(({ op }) => op === 'put');
+/** Whether the transaction puts a key, and so may need space. */
+export const hasPut = ({ success }: Txn): boolean => success.some(({ op }) => op === 'put');
 
 export class Database {
   readonly clusterId: string;
   readonly store: Store;
-  /** Time to live, in seconds, of each lease that was granted. */
+  /** The TTL in seconds of each granted lease. */
   readonly leases: Map<number, number>;
   membership: Membership;
-  /** Members that have run out of space: until that is disarmed, nothing is put. */
+  /** Members that have run out of space. Puts are rejected until the alarm is disarmed. */
   alarms: readonly string[];
   private lastLease: number;
 
-  /** @param image whose keys and leases it begins with. */
+  /** @param image provides the initial keys and leases. */
   constructor(clusterId: string, membership: Membership, image?: DatabaseImage) {
     this.clusterId = clusterId;
     this.membership = membership;
@@ -72,11 +74,14 @@ export class Database {
     return { type: 'members', clusterId: this.clusterId, members: this.membership.members };
   }
 
-  /** Carries a command out. @param publish hears of the keys that it has changed. */
-  apply(command: Command, publish: (events: readonly StoreEvent[]) => void): EtcdAnswer {
+  /**
+   * Applies a command.
+   * @param publish receives the events of the changed keys.
+   */
+  apply(command: RaftCommand, publish: (events: readonly StoreEvent[]) => void): EtcdAnswer {
     switch (command.type) {
       case 'txn': {
-        if (this.alarms.length > 0 && isPutting(command.txn)) return refusal(etcdErrors.noSpace);
+        if (this.alarms.length > 0 && hasPut(command.txn)) return errorAnswer(etcdErrors.noSpace);
         const { result, events } = this.store.apply(command.txn);
         publish(events);
         return { type: 'txn', result };
@@ -92,7 +97,7 @@ export class Database {
       case 'lease-revoke': {
         const { lease } = command;
         const ttlSeconds = this.leases.get(lease);
-        if (ttlSeconds === undefined) return refusal(etcdErrors.leaseNotFound);
+        if (ttlSeconds === undefined) return errorAnswer(etcdErrors.leaseNotFound);
         if (command.type === 'lease-keepalive') return { type: 'lease', lease, ttlSeconds };
         this.leases.delete(lease);
         publish(this.store.revoke(lease));
@@ -100,7 +105,7 @@ export class Database {
       }
       case 'alarm-raise':
         this.alarms = [...new Set([...this.alarms, command.member])];
-        return refusal(etcdErrors.noSpace);
+        return errorAnswer(etcdErrors.noSpace);
       case 'alarm-list':
       case 'alarm-disarm': {
         const { alarms } = this;
@@ -113,8 +118,8 @@ export class Database {
         return this.memberList;
       }
       case 'conf-change': {
-        const next = changed(this.membership, command.change);
-        if (typeof next === 'string') return refusal(next);
+        const next = applyConfChange(this.membership, command.change);
+        if (typeof next === 'string') return errorAnswer(next);
         this.membership = next;
         return this.memberList;
       }

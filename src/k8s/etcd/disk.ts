@@ -1,9 +1,11 @@
 /**
- * What stays of etcd when its process or its machine goes: the data directory. The real one holds a
- * write-ahead log and a B+tree file (server/storage); here the directory holds a small file that
- * names its content, and the contents are kept in this object, which the world owns.
- * Remove the directory, and the database is out of reach, as it should be. Simplified: a data
- * directory is good on its own machine only; to another one data goes as a snapshot.
+ * etcd's data directory, which survives a restart of the process or machine. The real one holds a
+ * write-ahead log and a B+tree file (server/storage). Here the directory holds a small file that
+ * names its content, and the content lives in an `EtcdDisk` that the world owns. Removing the
+ * directory makes the database unreachable, as it should.
+ *
+ * Simplified: an etcd data directory works only on the machine that created it. Use a snapshot to
+ * move data to another machine.
  */
 import type { FileTable, Process } from '../../host/index.ts';
 import { Database, type DatabaseImage } from './database.ts';
@@ -11,18 +13,18 @@ import { clusterId, initialMembers } from './membership.ts';
 import type { Member } from './protocol.ts';
 import { RaftLog } from './raft/log.ts';
 import type { Position } from './raft/messages.ts';
-import type { Durable } from './raft/state.ts';
+import type { DurableState } from './raft/state.ts';
 import { readSnapshot } from './snapshot-file.ts';
 
 /** One data directory's content. */
-export interface MemberData extends Durable {
+export interface MemberData extends DurableState {
   readonly id: string;
   database: Database;
-  /** It was made of a snapshot, and has not had a leader since. */
+  /** Whether it was restored from a snapshot and has had no leader since. */
   isRestored?: boolean;
 }
 
-/** Of a member whose database is as the log has left it at a position. */
+/** Creates the data of a member whose database reflects the log up to `at`. */
 export const memberData = (id: string, database: Database, at: Position): MemberData => ({
   id,
   database,
@@ -32,8 +34,8 @@ export const memberData = (id: string, database: Database, at: Position): Member
   applied: at.index,
 });
 
-/** Of one of a cluster's founders: each of them counts as an entry of the first term. */
-export function founderData(
+/** Creates the data of an initial member. Each initial member counts as one entry of term 1. */
+export function initialMemberData(
   id: string,
   members: readonly Member[],
   image?: DatabaseImage,
@@ -45,78 +47,78 @@ export function founderData(
 
 const databasePath = (directory: string): string => `${directory}/member/snap/db`;
 
-/** The data directory of a member that has joined its cluster before the world begins. */
+/** Returns the data directory of a member that joined its cluster before the simulation starts. */
 export const joinedMemberFiles = (
   directory: string,
   name: string,
   initialCluster: string,
 ): FileTable => ({ [databasePath(directory)]: `etcd member ${name} of ${initialCluster}\n` });
 
-/** Reads what `joinedMemberFiles` wrote. The first of the members has founded the cluster alone. */
+/** Parses what `joinedMemberFiles` wrote. The first member listed created the cluster alone. */
 function joinedData(text: string): MemberData | undefined {
   const [, name, all = '', first = ''] = /^etcd member (\S+) of (([^,]+).*)\n$/.exec(text) ?? [];
   const members = initialMembers(all);
   const own = members.find((member) => member.name === name);
-  return own && founderData(own.id, members, undefined, clusterId(initialMembers(first)));
+  return own && initialMemberData(own.id, members, undefined, clusterId(initialMembers(first)));
 }
 
-/** The same as far as it is applied, which goes its own way from here on. */
+/** Returns an independent copy of the data, up to the applied index. */
 function copyOf({ id, database, applied, log }: MemberData): MemberData {
   const copied = new Database(database.clusterId, database.membership, database.image);
   return memberData(id, copied, { index: applied, term: log.termAt(applied) as number });
 }
 
-interface Kept {
+interface StoredDatabase {
   readonly data: MemberData;
-  /** Who wrote it last. */
+  /** The process that last wrote the data. */
   writer: Process;
 }
 
 export class EtcdDisk {
-  private readonly kept = new Map<string, Kept>();
+  private readonly databases = new Map<string, StoredDatabase>();
   private readonly counts = new Map<string, number>();
 
-  /** Opens what is at a data directory, if anything is. */
+  /** Opens a data directory. Returns undefined if it holds no database. */
   open(process: Process, directory: string): MemberData | undefined {
     const text = process.files.read(databasePath(directory));
     if (text === undefined) return undefined;
-    const kept = this.keptBy(process, text);
-    if (kept !== undefined && !kept.writer.isRunning) {
-      kept.writer = process;
-      return kept.data;
+    const stored = this.lookUp(process, text);
+    if (stored !== undefined && !stored.writer.isRunning) {
+      stored.writer = process;
+      return stored.data;
     }
-    // A file that was brought here is not the one that it is a copy of.
-    const data = kept === undefined ? joinedData(text) : copyOf(kept.data);
+    // A copied file must not share its data with the original.
+    const data = stored === undefined ? joinedData(text) : copyOf(stored.data);
     if (data !== undefined) this.create(process, directory, data);
     return data;
   }
 
-  /** Makes a data directory. */
+  /** Creates a data directory. */
   create(process: Process, directory: string, data: MemberData): void {
     const { files } = process;
     files.makeDirectory(`${directory}/member/snap`);
     files.makeDirectory(`${directory}/member/wal`);
-    files.write(databasePath(directory), this.keep(process, { data, writer: process }), 0o600);
+    files.write(databasePath(directory), this.store(process, { data, writer: process }), 0o600);
     files.write(`${directory}/member/wal/0000000000000000-0000000000000000.wal`, '', 0o600);
   }
 
-  /** What a file holds that is a data directory's database, or a snapshot. */
+  /** Returns the content of a database file or a snapshot file. */
   find(process: Process, text: string): DatabaseImage | undefined {
-    return this.keptBy(process, text)?.data.database.image ?? readSnapshot(text);
+    return this.lookUp(process, text)?.data.database.image ?? readSnapshot(text);
   }
 
-  /** Another machine's may be in another thread. */
-  private keptBy({ machine }: Process, text: string): Kept | undefined {
-    const kept = this.kept.get(text);
-    return kept?.writer.machine === machine ? kept : undefined;
+  /** Finds data on this machine only: another machine's data may be in another thread. */
+  private lookUp({ machine }: Process, text: string): StoredDatabase | undefined {
+    const stored = this.databases.get(text);
+    return stored?.writer.machine === machine ? stored : undefined;
   }
 
-  /** Each machine counts for itself: a name must not depend on which others share its thread. */
-  private keep({ machine }: Process, kept: Kept): string {
+  /** Counts per machine, so that a name does not depend on which machines share a thread. */
+  private store({ machine }: Process, stored: StoredDatabase): string {
     const count = (this.counts.get(machine.name) ?? 0) + 1;
     const name = `etcd database ${count} of ${machine.name}\n`;
     this.counts.set(machine.name, count);
-    this.kept.set(name, kept);
+    this.databases.set(name, stored);
     return name;
   }
 }

@@ -1,14 +1,14 @@
-/** etcd's flags (server/etcdmain of 3.5), and what Go's flag package says of others. */
+/** Parses etcd's flags (server/etcdmain of 3.5), with the error messages of Go's flag package. */
 
-/** With the defaults of booleans none are needed: `--name` alone is true. */
-const usual =
+/** The flags that kubeadm's manifest uses. */
+const commonFlags =
   ' advertise-client-urls cert-file client-cert-auth data-dir experimental-initial-corrupt-check ' +
   'experimental-watch-progress-notify-interval initial-advertise-peer-urls initial-cluster key-file ' +
   'initial-cluster-state listen-client-urls listen-metrics-urls listen-peer-urls name ' +
   'peer-cert-file peer-client-cert-auth peer-key-file peer-trusted-ca-file snapshot-count ' +
   'trusted-ca-file ';
 
-const others = (): string =>
+const otherFlags = (): string =>
   ' advertise-client-urls auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention ' +
   'auto-tls backend-batch-interval backend-batch-limit backend-bbolt-freelist-type bcrypt-cost ' +
   'cipher-suites client-cert-allowed-hostname client-cert-file client-crl-file client-key-file ' +
@@ -35,21 +35,21 @@ const others = (): string =>
   'self-signed-cert-validity socket-reuse-address socket-reuse-port strict-reconfig-check ' +
   'tls-max-version tls-min-version unsafe-no-fsync v2-deprecation version wal-dir ';
 
-/** Those whose value may be left out, of those that are usual. */
-const switches =
+/** Boolean flags, whose value may be omitted. */
+const booleanFlags =
   /^(client-cert-auth|peer-client-cert-auth|experimental-initial-corrupt-check|auto-tls|peer-auto-tls|force-new-cluster|enable-(pprof|v2)|version|pre-vote|strict-reconfig-check)$/;
 
-/** Flags by name; or, as a text, what is wrong with one. */
-export function etcdFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
+/** Returns the flags by name, or an error message. */
+export function parseEtcdFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
   const flags = new Map<string, string>();
   for (let i = 1; i < args.length; i++) {
     const arg = args[i] ?? '';
     const [, name = '', value] = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
     if (name === '') return `'${arg}' is not a valid flag`;
-    if (!usual.includes(` ${name} `) && !others().includes(` ${name} `)) {
+    if (!commonFlags.includes(` ${name} `) && !otherFlags().includes(` ${name} `)) {
       return `flag provided but not defined: -${name}`;
     }
-    const isSwitch = switches.test(name);
+    const isSwitch = booleanFlags.test(name);
     const text = value ?? (isSwitch ? 'true' : args[(i += 1)]);
     if (text === undefined) return `flag needs an argument: -${name}`;
     if (isSwitch && !/^(true|false|[01tf])$/i.test(text)) {

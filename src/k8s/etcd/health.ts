@@ -3,7 +3,7 @@ import type { Connection, ConnectionHandler } from '../../host/index.ts';
 import { httpResponse, isHttpRequest } from '../../host/net/http.ts';
 import type { Replica } from './replica.ts';
 
-/** Answers a request of HTTP. */
+/** Sends an HTTP response. */
 export type Respond = (status: number, body: string) => void;
 
 /** Serves one connection to the metrics port. */
@@ -23,14 +23,14 @@ export const healthHandler = (
   },
 });
 
-/** @param isAlarmed a member of its cluster has run out of space. */
+/** @param isAlarmed whether a member of the cluster has run out of space. */
 export function checkHealth(
   replica: Replica,
   isAlarmed: boolean,
   path: string,
   respond: Respond,
 ): void {
-  // A member without a quorum is alive: to start it again would mend nothing.
+  // A member without a quorum is still live: restarting it would fix nothing.
   if (path.startsWith('/livez')) return respond(200, 'ok\n');
   if (path.startsWith('/readyz')) {
     return replica.read((problem) => {
@@ -40,10 +40,10 @@ export function checkHealth(
     });
   }
   if (!path.startsWith('/health')) return respond(404, '404 page not found\n');
-  const judge = (reason: string) =>
+  const report = (reason: string) =>
     respond(reason === '' ? 200 : 503, JSON.stringify({ health: String(reason === ''), reason }));
-  if (isAlarmed && !path.includes('exclude=NOSPACE')) judge('ALARM NOSPACE');
-  else if (path.includes('serializable=true')) judge('');
-  else if (replica.raft.leader === '') judge('RAFT NO LEADER');
-  else replica.read((problem) => judge(problem === undefined ? '' : `RANGE ERROR:${problem}`));
+  if (isAlarmed && !path.includes('exclude=NOSPACE')) report('ALARM NOSPACE');
+  else if (path.includes('serializable=true')) report('');
+  else if (replica.raft.leader === '') report('RAFT NO LEADER');
+  else replica.read((problem) => report(problem === undefined ? '' : `RANGE ERROR:${problem}`));
 }

@@ -1,13 +1,13 @@
 /** etcd: a store of keys with revisions, watches, transactions and leases, replicated by Raft. */
-export { askEtcd } from './client.ts';
+export { callEtcd } from './client.ts';
 export { EtcdDisk, joinedMemberFiles } from './disk.ts';
 export { initialClusterOf } from './membership.ts';
 export { etcdProgram } from './program.ts';
 export { etcdVersion } from './server.ts';
-export { helloTo, type TlsFiles } from './tls.ts';
+export { clientHelloFor, type TlsFiles } from './tls.ts';
 export { etcdTools } from './tools/index.ts';
 export {
-  type Ask,
+  type EtcdRequestBody,
   type Compare,
   type EtcdAnswer,
   type EtcdMessage,

@@ -1,4 +1,4 @@
-/** etcd's log: a line of JSON each, as zap writes it. Callers are those of 3.5.21. */
+/** etcd's log: one JSON line per message, as zap writes it. Caller locations are from 3.5.21. */
 import type { Process } from '../../host/index.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 
@@ -6,13 +6,13 @@ export class Logger {
   private readonly process: Process;
   private readonly name: string | undefined;
 
-  /** @param name of a part that has a logger of its own: `raft`. */
+  /** @param name the name of a sub-logger, such as `raft`. */
   constructor(process: Process, name?: string) {
     this.process = process;
     this.name = name;
   }
 
-  /** @param caller `etcdmain/etcd.go:204`. */
+  /** @param caller a source location, such as `etcdmain/etcd.go:204`. */
   write(level: string, caller: string, msg: string, fields?: object): void {
     const { process, name: logger } = this;
     const ts = formatMicroTime(process.site.clock);

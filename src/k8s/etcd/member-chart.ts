@@ -1,8 +1,8 @@
-/** A member's role, as a statechart for whoever looks. Raft's steps decide; this follows them. */
+/** A member's role as a statechart, for display only. It mirrors the role that Raft decides. */
 import { setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
-/** What has happened to a member that takes a role. */
+/** The event that leads to each role. */
 export const roleEvents = {
   follower: 'stepDown',
   'pre-candidate': 'electionTimeout',

@@ -1,4 +1,4 @@
-/** Who belongs to a cluster, and how that may change. Upstream: server/etcdserver/api/membership. */
+/** Cluster membership and the rules for changing it. Upstream: server/etcdserver/api/membership. */
 import { sha1 } from '../../api/digests.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Member, MemberChange } from './protocol.ts';
@@ -6,13 +6,13 @@ import type { Configuration } from './raft/messages.ts';
 import { quorumOf } from './raft/state.ts';
 
 export interface Membership {
-  /** In the order of their ids. */
+  /** Sorted by ID. */
   readonly members: readonly Member[];
-  /** Ids that are never let in again. */
+  /** The IDs of removed members, which can never rejoin. */
   readonly removed: readonly string[];
 }
 
-/** A change as it goes through the log: by then a new member has its id. */
+/** A membership change in the Raft log. A new member already has its ID here. */
 export type ConfChange = MemberChange & { readonly member: string };
 
 const idOf = (bytes: ArrayLike<number>): string => sha1(bytes).slice(0, 16).replace(/^0+/, '');
@@ -20,15 +20,15 @@ const padded = ({ id }: Member): string => id.padStart(16, '0');
 const inOrder = (members: readonly Member[]): Member[] =>
   members.toSorted((a, b) => (padded(a) < padded(b) ? -1 : 1));
 
-/** @param salt the cluster's token for its founders; for who is added later, the time in seconds. */
+/** @param salt the cluster token for an initial member, or the time in seconds for a later one. */
 export const memberId = (peerUrls: readonly string[], salt: string): string =>
   idOf(bytesOf(peerUrls.toSorted().join('') + salt));
 
-/** A cluster is called after its founders, for good. */
+/** Derives the cluster's permanent ID from its initial members. */
 export const clusterId = (founders: readonly Member[]): string =>
   idOf((founders.map(padded).join('').match(/../g) ?? []).map((byte) => parseInt(byte, 16)));
 
-/** The members that `a=https://…:2380,b=…` names. */
+/** Parses `a=https://…:2380,b=…` into members. */
 export function initialMembers(initialCluster: string, token = 'etcd-cluster'): readonly Member[] {
   const urls = new Map<string, string[]>();
   for (const pair of initialCluster.split(',')) {
@@ -42,7 +42,7 @@ export function initialMembers(initialCluster: string, token = 'etcd-cluster'): 
   );
 }
 
-/** The value of `--initial-cluster` for one who was just added at this URL, and has no name yet. */
+/** Returns `--initial-cluster` for the member that was just added at `url` and has no name yet. */
 export const initialClusterOf = (members: readonly Member[], name: string, url: string): string =>
   members
     .flatMap(({ name: known, peerUrls }) =>
@@ -55,14 +55,18 @@ export const configurationOf = ({ members }: Membership): Configuration => ({
   learners: members.filter(({ isLearner }) => isLearner).map(({ id }) => id),
 });
 
-/** With other facts of one member. */
-export const withMember = (before: Membership, id: string, facts: Partial<Member>): Membership => ({
+/** Returns the membership with some fields of one member replaced. */
+export const withMember = (
+  before: Membership,
+  id: string,
+  fields: Partial<Member>,
+): Membership => ({
   ...before,
-  members: before.members.map((member) => (member.id === id ? { ...member, ...facts } : member)),
+  members: before.members.map((member) => (member.id === id ? { ...member, ...fields } : member)),
 });
 
-/** What a change comes to; or, as a text, why there can be none such. */
-export function changed(before: Membership, change: ConfChange): Membership | string {
+/** Returns the membership after a change, or an error message if the change is invalid. */
+export function applyConfChange(before: Membership, change: ConfChange): Membership | string {
   const { members, removed } = before;
   const id = change.member;
   const known = members.find((member) => member.id === id);
@@ -87,14 +91,15 @@ export function changed(before: Membership, change: ConfChange): Membership | st
   return withMember(before, id, { isLearner: false });
 }
 
-/** A peer counts as healthy when it has been connected for so long (etcdserver.HealthInterval). */
+/** A peer is healthy once it has been connected for this long (etcdserver.HealthInterval). */
 const healthyMs = 5_000;
 
 /**
- * Why a change would put the quorum at risk (`--strict-reconfig-check`), if it would.
- * @param connectedMs for how long a member has been in reach; undefined when it is not.
+ * Returns an error message if a change would endanger the quorum (`--strict-reconfig-check`).
+ *
+ * @param connectedMs returns how long a member has been connected, or undefined if it is not.
  */
-export function riskOf(
+export function strictReconfigError(
   { members }: Membership,
   change: ConfChange,
   connectedMs: (id: string) => number | undefined,
@@ -105,7 +110,7 @@ export function riskOf(
   const started = voters.filter(({ id, name }) => name !== '' && id !== change.member).length;
   const healthy = voters.filter(({ id }) => (connectedMs(id) ?? 0) >= healthyMs).length;
   if (change.type === 'member-add') {
-    // From one to two there is no other way: the cluster stands still until the second is up.
+    // Growing from one member to two is always allowed. The cluster stalls until the second starts.
     const isChecked = !change.isLearner && voters.length > 1;
     if (isChecked && started < quorumOf(voters.length + 1)) return tooFew;
     return healthy < voters.length ? unhealthy : undefined;

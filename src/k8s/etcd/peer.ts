@@ -1,14 +1,15 @@
 /**
- * The way to one other member: a connection to its peer port, dialled again whenever it is lost.
- * What cannot be sent is dropped, as Raft allows. Upstream: server/etcdserver/api/rafthttp/peer.go.
+ * The connection to another member's peer port, which is redialled whenever it is lost. Messages
+ * that cannot be sent are dropped, as Raft allows. Upstream:
+ * server/etcdserver/api/rafthttp/peer.go.
  */
 import type { CloseReason, Connection, ConnectionHandler, Process } from '../../host/index.ts';
 import type { Logger } from './logger.ts';
 import type { Message } from './raft/messages.ts';
 import { dialError, peerEndpoint } from './urls.ts';
 
-/** How a member introduces itself. */
-export interface Hello {
+/** The first message on a peer connection, which identifies the sender. */
+export interface PeerHello {
   readonly type: 'hello';
   readonly cluster: string;
   readonly from: string;
@@ -16,43 +17,43 @@ export interface Hello {
   readonly url: string;
 }
 
-/** What is sent to a peer port. */
-export type Frame =
-  | Hello
+/** A message to a peer port. */
+export type PeerFrame =
+  | PeerHello
   | { readonly type: 'raft'; readonly message: Message }
-  /** A leader does not take what a follower has handed to it. */
+  /** The leader rejects a proposal that a follower forwarded. */
   | { readonly type: 'declined'; readonly proposal: string; readonly why: string }
-  /** It comes back, and shows that the connection lives. */
+  /** Echoed back, to show that the connection is alive. */
   | { readonly type: 'link-heartbeat' }
-  /** One who has no data yet asks who the members are. */
+  /** A member without data requests the member list. */
   | { readonly type: 'members' };
 
-/** The answer to a `Hello`. */
-export type Greeting = 'welcome' | 'removed' | 'cluster ID mismatch' | 'to field mismatch';
+/** The response to a `PeerHello`. */
+export type HelloResponse = 'welcome' | 'removed' | 'cluster ID mismatch' | 'to field mismatch';
 
 /** The member on this side. */
-export interface Local {
+export interface LocalMember {
   readonly process: Process;
   readonly log: Logger;
   readonly id: string;
   readonly cluster: string;
   readonly url: string;
-  /** The others say that it is a member no more. */
-  expelled(): void;
+  /** Called when a peer reports that this member was removed from the cluster. */
+  onRemoved(): void;
 }
 
-/** A connection on which nothing is heard for so long is given up (ConnReadTimeout). */
-const silenceMs = 5_000;
+/** A connection is closed after this long without a message (ConnReadTimeout). */
+const readTimeoutMs = 5_000;
 const dialTimeoutMs = 2_000;
 const redialMs = 1_000;
 
 export class Peer implements ConnectionHandler {
   readonly url: string;
-  /** Since when it is in reach; undefined while it is not. */
+  /** The time at which the peer became reachable; undefined while it is not. */
   activeSince: number | undefined;
-  /** When it has last called. */
-  heardAt: number;
-  private readonly local: Local;
+  /** The last time at which the peer contacted this member. */
+  lastContactAt: number;
+  private readonly local: LocalMember;
   private readonly id: string;
   private connection: Connection | undefined;
   private askedAt = 0;
@@ -60,32 +61,33 @@ export class Peer implements ConnectionHandler {
   private dialledAt = 0;
   private warnedAt = -Infinity;
 
-  constructor(local: Local, id: string, url: string) {
+  constructor(local: LocalMember, id: string, url: string) {
     this.local = local;
     this.id = id;
     this.url = url;
-    this.heardAt = this.now;
+    this.lastContactAt = this.now;
     this.dial();
   }
 
-  send(frame: Frame, note: string): void {
+  send(frame: PeerFrame, note: string): void {
     if (this.activeSince === undefined) return;
     this.connection?.send(frame, note);
   }
 
-  /** Looks after the connection. */
+  /** Redials, times out or sends a link heartbeat, as needed. */
   tick(): void {
     const { now } = this;
     if (this.connection === undefined) {
       if (now - this.dialledAt >= redialMs) this.dial();
-    } else if (now - Math.max(this.answeredAt, this.dialledAt) >= silenceMs) this.closed('timeout');
-    else if (now - this.askedAt >= silenceMs / 3) {
+    } else if (now - Math.max(this.answeredAt, this.dialledAt) >= readTimeoutMs)
+      this.closed('timeout');
+    else if (now - this.askedAt >= readTimeoutMs / 3) {
       this.askedAt = now;
       this.send({ type: 'link-heartbeat' }, 'link heartbeat');
     }
   }
 
-  /** Connects, unless that is done or under way. */
+  /** Connects, unless already connected or connecting. */
   dial(): void {
     if (this.connection !== undefined) return;
     const { process, cluster, id, url } = this.local;
@@ -93,17 +95,17 @@ export class Peer implements ConnectionHandler {
     this.dialledAt = this.now;
     if (endpoint === undefined) return this.closed(undefined);
     const options = { detail: 'brief', timeoutMs: dialTimeoutMs } as const;
-    const hello: Hello = { type: 'hello', cluster, from: id, to: this.id, url };
+    const hello: PeerHello = { type: 'hello', cluster, from: id, to: this.id, url };
     this.connection = process.net.connect(process, endpoint, this, options);
     this.connection.send(hello, 'GET /raft/stream');
   }
 
   received(payload: unknown): void {
     this.answeredAt = this.now;
-    if ((payload as Frame).type === 'link-heartbeat') return;
-    const greeting = typeof payload === 'string' ? (payload as Greeting) : 'EOF';
-    if (greeting === 'removed') return this.local.expelled();
-    if (greeting !== 'welcome') return this.lose(greeting);
+    if ((payload as PeerFrame).type === 'link-heartbeat') return;
+    const greeting = typeof payload === 'string' ? (payload as HelloResponse) : 'EOF';
+    if (greeting === 'removed') return this.local.onRemoved();
+    if (greeting !== 'welcome') return this.deactivate(greeting);
     const { log } = this.local;
     this.activeSince = this.now;
     log.info('rafthttp/peer_status.go:53', 'peer became active', { 'peer-id': this.id });
@@ -112,7 +114,7 @@ export class Peer implements ConnectionHandler {
   }
 
   closed(reason: CloseReason | undefined): void {
-    this.lose(dialError(this.url, reason));
+    this.deactivate(dialError(this.url, reason));
   }
 
   close(): void {
@@ -121,7 +123,7 @@ export class Peer implements ConnectionHandler {
     this.activeSince = undefined;
   }
 
-  private lose(error: string): void {
+  private deactivate(error: string): void {
     const { log } = this.local;
     if (this.activeSince !== undefined) {
       const lost = 'lost TCP streaming connection with remote peer';
@@ -130,7 +132,7 @@ export class Peer implements ConnectionHandler {
         'peer-id': this.id,
         error: `failed to read ${this.id} on stream Message (${error})`,
       });
-    } else if (this.now - this.warnedAt >= silenceMs) {
+    } else if (this.now - this.warnedAt >= readTimeoutMs) {
       this.warnedAt = this.now;
       log.warn('rafthttp/probing_status.go:68', 'prober detected unhealthy status', {
         'round-tripper-name': 'ROUND_TRIPPER_RAFT_MESSAGE',

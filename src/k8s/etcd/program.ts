@@ -1,12 +1,15 @@
-/** The `etcd` program: from its flags and its data directory to a server. Upstream: server/embed. */
+/**
+ * The `etcd` program: reads its flags and data directory, and starts a server. Upstream:
+ * server/embed.
+ */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
-import { bootstrap, nameOf } from './bootstrap.ts';
+import { bootstrap, memberNameOf } from './bootstrap.ts';
 import type { EtcdDisk, MemberData } from './disk.ts';
 import { Logger } from './logger.ts';
 import { EtcdServer, etcdVersion } from './server.ts';
-import { type Flags, giveUp, startEtcd } from './start-up.ts';
+import { type EtcdFlags, exitFatally, startEtcd } from './start-up.ts';
 
-/** @param disk what survives it. */
+/** @param disk holds the data that survives the process. */
 export const etcdProgram = (disk: EtcdDisk): Program => ({
   name: 'etcd',
   start: (process) => {
@@ -15,7 +18,7 @@ export const etcdProgram = (disk: EtcdDisk): Program => ({
   },
 });
 
-function start(process: Process, flags: Flags, disk: EtcdDisk): Daemon {
+function start(process: Process, flags: EtcdFlags, disk: EtcdDisk): Daemon {
   const log = new Logger(process);
   const directory = flags.get('data-dir') ?? '/var/lib/etcd';
   const found = disk.open(process, directory);
@@ -23,14 +26,14 @@ function start(process: Process, flags: Flags, disk: EtcdDisk): Daemon {
   log.info('embed/etcd.go:323', 'starting an etcd server', {
     'etcd-version': etcdVersion,
     'member-initialized': found !== undefined,
-    name: nameOf(flags),
+    name: memberNameOf(flags),
     'data-dir': directory,
   });
   if (found !== undefined) return restart(process, flags, found);
-  // Until its peers have answered there is no server, only a process that can be ended.
+  // Until the peers respond there is no server, only a process that signals can end.
   process.daemon = { signal: endOnSignal(process) };
   bootstrap(process, flags, (data) => {
-    if (typeof data === 'string') process.daemon = giveUp(process, data);
+    if (typeof data === 'string') process.daemon = exitFatally(process, data);
     else {
       disk.create(process, directory, data);
       log.info('etcdserver/raft.go:506', 'starting local member', {
@@ -43,8 +46,8 @@ function start(process: Process, flags: Flags, disk: EtcdDisk): Daemon {
   return process.daemon;
 }
 
-function restart(process: Process, flags: Flags, data: MemberData): Daemon {
-  if (flags.get('force-new-cluster') === 'true') standAlone(data);
+function restart(process: Process, flags: EtcdFlags, data: MemberData): Daemon {
+  if (flags.get('force-new-cluster') === 'true') forceNewCluster(data);
   new Logger(process).info('etcdserver/raft.go:541', 'restarting local member', {
     'cluster-id': data.database.clusterId,
     'local-member-id': data.id,
@@ -53,8 +56,8 @@ function restart(process: Process, flags: Flags, data: MemberData): Daemon {
   return new EtcdServer(process, flags, data);
 }
 
-/** The way out when a quorum is gone for good: all others are removed, without being asked. */
-function standAlone({ id, database, log, applied }: MemberData): void {
+/** `--force-new-cluster`: removes all other members, to recover from a permanent loss of quorum. */
+function forceNewCluster({ id, database, log, applied }: MemberData): void {
   const { members, removed } = database.membership;
   const own = members.find((member) => member.id === id);
   if (own === undefined) return;

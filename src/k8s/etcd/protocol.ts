@@ -1,24 +1,24 @@
 /**
- * What etcd and its clients say to each other. The real ones speak gRPC (etcdserverpb/rpc.proto:
- * KV, Watch, Lease, Maintenance); here the same requests and answers are plain data, many at once
- * on one connection. Values are objects, handed on by reference: etcd never looks into them.
+ * The messages between etcd and its clients. The real ones use gRPC (etcdserverpb/rpc.proto: KV,
+ * Watch, Lease, Maintenance). Here the same requests and responses are plain data, multiplexed on
+ * one connection. Values are objects passed by reference: etcd never inspects them.
  */
 
 /** A key with its value at one revision (mvccpb.KeyValue). */
 export interface KeyValue {
   readonly key: string;
   readonly value: unknown;
-  /** The revision at which the key came to be (again). */
+  /** The revision at which the key was last created. */
   readonly createRevision: number;
   /** The revision of its last change. */
   readonly modRevision: number;
-  /** How many changes since it came to be; 1 is new. */
+  /** The number of changes since the key was created, starting at 1. */
   readonly version: number;
-  /** The lease that it dies with; 0 is none. */
+  /** The lease that the key is attached to, or 0. */
   readonly lease: number;
 }
 
-/** A change of one key. `previous` is what it was before, if that is not compacted away. */
+/** A change of one key. `previous` is the earlier value, unless that was compacted. */
 export interface StoreEvent {
   readonly type: 'PUT' | 'DELETE';
   /** For a DELETE: the key and the revision of the deletion, with no value. */
@@ -27,28 +27,28 @@ export interface StoreEvent {
 }
 
 /**
- * A condition, as `etcdctl txn` words it: on one key, or on all in [key, end). A key that is not
- * there has 0 for all.
+ * A condition as in `etcdctl txn`, on one key or on all keys in [key, end). All fields of a missing
+ * key count as 0.
  */
 export type Compare = {
   readonly key: string;
   readonly target: 'modRevision' | 'createRevision' | 'version';
 } & ({ readonly equals: number } | { readonly end: string; readonly atMost: number });
 
-/** Keys in [key, end); without an end, the one key. */
+/** Selects the keys in [key, end), or only `key` if there is no end. */
 export interface RangeQuery {
   readonly key: string;
   readonly end?: string;
   /** 0 or absent: no limit. */
   readonly limit?: number;
-  /** 0 or absent: now. */
+  /** 0 or absent: the current revision. */
   readonly revision?: number;
   readonly isCountOnly?: boolean;
 }
 
 export interface RangeResult {
   readonly kvs: readonly KeyValue[];
-  /** How many keys the range holds, whatever the limit. */
+  /** The number of keys in the range, regardless of the limit. */
   readonly count: number;
   readonly hasMore: boolean;
 }
@@ -67,7 +67,7 @@ export interface Txn {
   readonly compare: readonly Compare[];
   readonly success: readonly Operation[];
   readonly failure: readonly Operation[];
-  /** What history is to know if it succeeds, whether or not its maker ever hears of that. */
+  /** Data to trace if the transaction succeeds, even if the client never gets the response. */
   readonly note?: unknown;
 }
 
@@ -76,7 +76,7 @@ export interface TxnResult {
   readonly results: readonly OperationResult[];
 }
 
-/** One of a cluster's members. Name and client URLs are empty until it has started. */
+/** A cluster member. Its name and client URLs are empty until it has started. */
 export interface Member {
   /** In hex. */
   readonly id: string;
@@ -86,7 +86,7 @@ export interface Member {
   readonly isLearner: boolean;
 }
 
-/** What a client may want of the list of members. */
+/** A request to change the member list. */
 export type MemberChange =
   | {
       readonly type: 'member-add';
@@ -100,15 +100,15 @@ export type MemberChange =
     }
   | { readonly type: 'member-promote' | 'member-remove'; readonly member: string };
 
-/** Each request has an id of its connection; its answer carries the same. */
+/** Each request has an ID that is unique on its connection. The response carries the same ID. */
 export type EtcdRequest =
   | {
       readonly type: 'range';
       readonly id: number;
       readonly query: RangeQuery;
-      /** What this member has will do, though the others may be further. */
+      /** Whether the member may answer from its local data, which may be stale. */
       readonly isSerializable?: boolean;
-      /** The client's deadline, if that is nearer than the server's. */
+      /** The client's timeout, if it is shorter than the server's. */
       readonly timeoutMs?: number;
     }
   | (MemberChange & { readonly id: number })
@@ -133,8 +133,8 @@ export type EtcdRequest =
     }
   | { readonly type: 'watch-cancel'; readonly id: number };
 
-/** A request without its number. */
-export type Ask = EtcdRequest extends infer R
+/** A request without its ID. */
+export type EtcdRequestBody = EtcdRequest extends infer R
   ? R extends { readonly id: number }
     ? Omit<R, 'id'>
     : never
@@ -165,15 +165,15 @@ export type EtcdAnswer =
   | { readonly type: 'members'; readonly clusterId: string; readonly members: readonly Member[] }
   | { readonly type: 'lease'; readonly lease: number; readonly ttlSeconds: number }
   | { readonly type: 'status'; readonly status: MemberStatus }
-  /** The text of a file that holds all there is (server/etcdserver/api/v3rpc/maintenance.go). */
+  /** The text of a snapshot file (server/etcdserver/api/v3rpc/maintenance.go). */
   | { readonly type: 'snapshot'; readonly text: string }
-  /** The watch has begun. */
+  /** The watch was created. */
   | { readonly type: 'watch' }
-  /** `compactRevision` is set when what was asked for is compacted away. */
+  /** `compactRevision` is set if the requested revision was compacted. */
   | { readonly type: 'error'; readonly message: string; readonly compactRevision?: number };
 
 export type EtcdMessage =
-  /** The handshake has failed, and the connection ends. */
+  /** The TLS handshake failed, and the connection is closed. */
   | { readonly type: 'rejected'; readonly problem: string }
   /** `revision` is the store's at the time of the answer. */
   | {
@@ -181,7 +181,7 @@ export type EtcdMessage =
       readonly id: number;
       readonly revision: number;
       readonly answer: EtcdAnswer;
-      /** There are other members, or have been since this one started. */
+      /** Whether the member has had peers at any time since it started. */
       readonly hasPeers: boolean;
     }
   | {
@@ -191,7 +191,7 @@ export type EtcdMessage =
       readonly events: readonly StoreEvent[];
     };
 
-/** Words of etcd's own errors (api/v3rpc/rpctypes/error.go). */
+/** etcd's error messages (api/v3rpc/rpctypes/error.go). */
 export const etcdErrors = {
   compacted: 'etcdserver: mvcc: required revision has been compacted',
   future: 'etcdserver: mvcc: required revision is a future revision',
@@ -202,7 +202,7 @@ export const etcdErrors = {
   leaseNotFound: 'etcdserver: requested lease not found',
 } as const;
 
-/** The end of the range of all keys that begin with `prefix`. */
+/** Returns the range end that selects all keys starting with `prefix`. */
 export function prefixEnd(prefix: string): string {
   const last = prefix.length - 1;
   return prefix.slice(0, last) + String.fromCharCode(prefix.charCodeAt(last) + 1);

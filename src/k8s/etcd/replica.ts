@@ -1,70 +1,77 @@
 /**
- * Raft at work on a machine: its steps get a clock, a disk and a network, and what they commit is
- * carried out. While the disk writes, nothing leaves: a slow one costs a leader its place.
- * Upstream: server/etcdserver/raft.go. Simplified: a member that is alone has no clock ticking, keeps
- * no log of what it has applied, and who joins always begins with a snapshot.
+ * Runs Raft on a machine: provides its clock, disk and network, and applies committed entries. No
+ * message is sent during a disk write, so a slow disk can cost a leader its leadership. Upstream:
+ * server/etcdserver/raft.go.
+ *
+ * Simplified: a single etcd member does not tick and keeps no applied entries in its Raft log. A
+ * joining member always starts from a snapshot.
  */
 import type { Process } from '../../host/index.ts';
 import { Actor } from '../../kernel/index.ts';
-import { beliefTracer } from './belief.ts';
+import { raftStatusTracer } from './raft-status-tracer.ts';
 import { peerUrlsOf } from './bootstrap.ts';
-import { type Command, Database, type DatabaseImage, refusal } from './database.ts';
+import { type RaftCommand, Database, type DatabaseImage, errorAnswer } from './database.ts';
 import type { MemberData } from './disk.ts';
 import { Logger } from './logger.ts';
 import { memberChart, roleEvents } from './member-chart.ts';
 import { configurationOf } from './membership.ts';
-import type { Frame } from './peer.ts';
+import type { PeerFrame } from './peer.ts';
 import type { EtcdAnswer } from './protocol.ts';
 import { campaign } from './raft/election.ts';
 import { sendSnapshot, transferLeadership } from './raft/leader.ts';
 import type { Entry, Snapshot } from './raft/messages.ts';
-import { type Write, saved, takeCommitted, takeReady } from './raft/ready.ts';
-import { type Notice, type Raft, become, startRaft } from './raft/state.ts';
-import { configure, step, tick } from './raft/step.ts';
-import { type Answered, type Proposed, type Readable, Requests } from './requests.ts';
-import { type Flags, timingOf } from './start-up.ts';
+import { type DiskWrite, advance, takeCommitted, takeReady } from './raft/ready.ts';
+import { type RaftNotice, type Raft, becomeRole, newRaft } from './raft/state.ts';
+import { switchToConfig, step, tick } from './raft/step.ts';
+import {
+  type AnswerCallback,
+  type ProposalData,
+  type ReadCallback,
+  PendingRequests,
+} from './pending-requests.ts';
+import { type EtcdFlags, timingOf } from './start-up.ts';
 import { Transport } from './transport.ts';
 
-/** The server whose log this is. */
+/** The server that applies the log. */
 export interface StateMachine {
-  apply(command: Command): EtcdAnswer;
-  /** A snapshot has taken the database's place. */
-  restored(): void;
+  apply(command: RaftCommand): EtcdAnswer;
+  /** Called after a snapshot has replaced the database. */
+  onRestored(): void;
   leaderChanged(): void;
-  /** It is a member no more. */
-  expelled(): void;
+  /** Called when this member was removed from the cluster. */
+  onRemoved(): void;
 }
 
 type ReplicaEvent = { readonly type: 'tick' } | { readonly type: 'synced'; readonly ms: number };
 
-/** So many entries before a snapshot are kept, for followers that are only a little behind. */
+/** The number of entries kept before a snapshot, for followers that are slightly behind. */
 const catchUpEntries = 5_000;
-/** A learner may be promoted when it has this share of the leader's log. */
+/** A learner can be promoted once it has this fraction of the leader's log. */
 const readyShare = 0.9;
 const raftCallers = { info: 77, warn: 85, panic: 101 };
 
 export class Replica {
   readonly raft: Raft;
-  /** After this a request fails: 5 s and twice an election timeout. */
+  /** The request timeout: 5 s plus twice the election timeout. */
   readonly timeoutMs: number;
   private readonly process: Process;
-  private readonly flags: Flags;
+  private readonly flags: EtcdFlags;
   private readonly data: MemberData;
   private readonly server: StateMachine;
   private readonly log: Logger;
-  private readonly requests: Requests;
+  private readonly requests: PendingRequests;
   private readonly chart: Actor<typeof memberChart.machine>;
   private readonly address: number;
   private readonly tickMs: number;
   private network: Transport | undefined;
-  private traceBelief: ((database: Database) => void) | undefined;
-  private writing: Write | undefined;
+  private traceStatus: ((database: Database) => void) | undefined;
+  private writing: DiskWrite | undefined;
   private isWorking = false;
   private isTicking = false;
   private leader = '';
   private snapshotIndex: number;
 
-  constructor(process: Process, flags: Flags, data: MemberData, server: StateMachine) {
+  constructor(process: Process, flags: EtcdFlags, data: MemberData, server: StateMachine) {
     const { site, machine } = process;
     const { heartbeat, election } = timingOf(flags);
     const { membership } = data.database;
@@ -81,18 +88,18 @@ export class Replica {
     this.tickMs = heartbeat;
     this.timeoutMs = 5_000 + 2 * election;
     this.snapshotIndex = data.applied;
-    this.raft = startRaft(settings, data, configurationOf(membership));
-    this.requests = new Requests(site, this.raft, this.timeoutMs);
+    this.raft = newRaft(settings, data, configurationOf(membership));
+    this.requests = new PendingRequests(site, this.raft, this.timeoutMs);
     this.address = site.register(this);
     this.chart = new Actor(site, memberChart, `etcd ${machine.name}`, undefined, () => undefined);
     this.configure();
-    become(this.raft, 'follower', data.term);
+    becomeRole(this.raft, 'follower', data.term);
     this.tickIn(heartbeat);
   }
 
-  /** There are other members, or have been since this one started. */
+  /** Whether the member has had peers at any time since it started. */
   get hasPeers(): boolean {
-    return this.traceBelief !== undefined;
+    return this.traceStatus !== undefined;
   }
 
   get transport(): Transport {
@@ -100,32 +107,32 @@ export class Replica {
     const { process, log, data, flags, server } = this;
     const [url = ''] = peerUrlsOf(flags);
     const { id, database } = data;
-    const expelled = () => server.expelled();
-    const local = { process, log, id, cluster: database.clusterId, url, expelled };
+    const onRemoved = () => server.onRemoved();
+    const local = { process, log, id, cluster: database.clusterId, url, onRemoved };
     this.network = new Transport(local, data, (frame) => this.deliver(frame));
     return this.network;
   }
 
-  propose(command: Command, answered: Answered): void {
-    const why = this.objection(command);
-    if (why !== undefined) return answered(refusal(why));
-    this.requests.propose(command, answered);
-    this.work();
+  propose(command: RaftCommand, respond: AnswerCallback): void {
+    const why = this.checkPromotion(command);
+    if (why !== undefined) return respond(errorAnswer(why));
+    this.requests.propose(command, respond);
+    this.processReady();
   }
 
-  /** Waits until the database has all that anybody was told is written. */
-  read(readable: Readable, timeoutMs?: number): void {
-    if (!this.hasPeers) return readable(undefined);
-    this.requests.read(readable, timeoutMs);
-    this.work();
+  /** Waits until the database contains every acknowledged write (a linearizable read). */
+  read(onReadable: ReadCallback, timeoutMs?: number): void {
+    if (!this.hasPeers) return onReadable(undefined);
+    this.requests.read(onReadable, timeoutMs);
+    this.processReady();
   }
 
-  handOver(to: string): void {
+  transferLeadership(to: string): void {
     transferLeadership(this.raft, to);
-    this.work();
+    this.processReady();
   }
 
-  /** The process is gone: what was not on disk is lost. */
+  /** Stops the replica when its process ends. Anything not on disk is lost. */
   stop(): void {
     this.chart.stop();
     this.process.site.unregister(this.address);
@@ -133,14 +140,14 @@ export class Replica {
 
   /** Called by the kernel only. */
   receive(event: ReplicaEvent): void {
-    if (event.type === 'synced') this.synced(event.ms);
+    if (event.type === 'synced') this.onSynced(event.ms);
     else {
       this.isTicking = false;
-      // One who is alone need not wait for a leader.
+      // A single member need not wait for a leader.
       if (this.hasPeers) this.tick();
       else campaign(this.raft);
     }
-    this.work();
+    this.processReady();
   }
 
   private tickIn(ms: number): void {
@@ -155,35 +162,37 @@ export class Replica {
     this.requests.tick();
   }
 
-  private meetPeers(): void {
+  private enablePeers(): void {
     if (this.hasPeers) return;
-    this.traceBelief = beliefTracer(this.process, this.raft);
-    // No two machines' clocks tick at the same moment.
+    this.traceStatus = raftStatusTracer(this.process, this.raft);
+    // Start at a random offset, so that machines do not tick at the same time.
     this.tickIn(this.process.site.chance.between(0, this.tickMs));
   }
 
   private configure(): void {
     const { database, id } = this.data;
-    configure(this.raft, configurationOf(database.membership));
-    if (database.membership.members.some((member) => member.id !== id)) this.meetPeers();
+    switchToConfig(this.raft, configurationOf(database.membership));
+    if (database.membership.members.some((member) => member.id !== id)) this.enablePeers();
   }
 
-  private deliver(frame: Frame): void {
-    this.meetPeers();
-    if (frame.type === 'declined') this.requests.answer(frame.proposal, refusal(frame.why));
+  private deliver(frame: PeerFrame): void {
+    this.enablePeers();
+    if (frame.type === 'declined') this.requests.answer(frame.proposal, errorAnswer(frame.why));
     if (frame.type !== 'raft') return;
     const { from, body } = frame.message;
     if (body.type === 'MsgProp') {
-      const { id, command } = body.proposal.data as Proposed;
-      const why = this.objection(command);
+      const { id, command } = body.proposal.data as ProposalData;
+      const why = this.checkPromotion(command);
       if (why !== undefined) return this.transport.decline(from, id, why);
     }
     step(this.raft, frame.message);
-    this.work();
+    this.processReady();
   }
 
-  /** What only a leader can know: a learner that is far behind would be a voter who cannot vote. */
-  private objection(command: Command): string | undefined {
+  /**
+   * Returns an error if the command promotes a learner that is far behind. Only the leader knows.
+   */
+  private checkPromotion(command: RaftCommand): string | undefined {
     if (command.type !== 'conf-change' || command.change.type !== 'member-promote')
       return undefined;
     const { progress, log, configuration } = this.raft;
@@ -194,13 +203,13 @@ export class Replica {
       : undefined;
   }
 
-  /** Does all that steps have left to do. What is proposed meanwhile shares the next write. */
-  private work(): void {
+  /** Processes all of Raft's pending work. Proposals made in the meantime share the next write. */
+  private processReady(): void {
     if (this.isWorking) return;
     const { raft, requests, process } = this;
     this.isWorking = true;
     do {
-      while (raft.notices.length > 0) this.heed(raft.notices.shift() as Notice);
+      while (raft.notices.length > 0) this.handleNotice(raft.notices.shift() as RaftNotice);
       if (process.isRunning && raft.leader !== this.leader) this.leaderChanged();
       if (!process.isRunning) return;
       for (let entry = takeCommitted(raft); entry; entry = takeCommitted(raft)) this.apply(entry);
@@ -208,7 +217,7 @@ export class Replica {
       requests.submit();
     } while (raft.notices.length > 0);
     this.isWorking = false;
-    this.traceBelief?.(this.data.database);
+    this.traceStatus?.(this.data.database);
     if (this.writing !== undefined) return;
     const { messages, write } = takeReady(raft);
     for (const message of messages) this.transport.send(message);
@@ -218,18 +227,18 @@ export class Replica {
     process.site.after(ms, this.address, { type: 'synced', ms } satisfies ReplicaEvent);
   }
 
-  private synced(ms: number): void {
-    const write = this.writing as Write;
+  private onSynced(ms: number): void {
+    const write = this.writing as DiskWrite;
     this.writing = undefined;
     if (ms > 1_000) {
       const times = { took: `${ms / 1_000}s`, 'expected-duration': '1s' };
       this.log.warn('wal/wal.go:805', 'slow fdatasync', times);
     }
-    saved(this.raft, write);
+    advance(this.raft, write);
     for (const message of write.messages) this.transport.send(message);
   }
 
-  private heed(notice: Notice): void {
+  private handleNotice(notice: RaftNotice): void {
     switch (notice.type) {
       case 'log':
         return this.logRaft(notice.text, notice.level);
@@ -266,7 +275,7 @@ export class Replica {
 
   private apply({ index, data, isConfChange }: Entry): void {
     if (data !== undefined) {
-      const proposed = data as Proposed;
+      const proposed = data as ProposalData;
       const answer = this.server.apply(proposed.command);
       if (isConfChange && answer.type !== 'error') this.configure();
       this.traceCommit(index, proposed, answer);
@@ -276,7 +285,7 @@ export class Replica {
     else this.raft.log.compact(index);
   }
 
-  /** With its first leader, a restored database is what the cluster is. */
+  /** Traces the restored database as the cluster's state, once it has its first leader. */
   private traceRestored(index: number): void {
     this.data.isRestored = false;
     if (index > this.raft.decided) return;
@@ -285,8 +294,8 @@ export class Replica {
     this.process.site.trace({ type: 'restored', revision: store.revision, kvs });
   }
 
-  /** A write has happened when a leader has counted its quorum: that one tells history. */
-  private traceCommit(index: number, { id, command }: Proposed, answer: EtcdAnswer): void {
+  /** Traces a committed write. Only the leader that committed it does so. */
+  private traceCommit(index: number, { id, command }: ProposalData, answer: EtcdAnswer): void {
     if (command.type !== 'txn' || answer.type !== 'txn' || index > this.raft.decided) return;
     const { note, success } = command.txn;
     if (note === undefined || !answer.result.succeeded) return;
@@ -319,6 +328,6 @@ export class Replica {
       'incoming-leader-snapshot-term': term,
     });
     this.snapshotIndex = index;
-    this.server.restored();
+    this.server.onRestored();
   }
 }

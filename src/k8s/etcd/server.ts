@@ -1,7 +1,8 @@
 /**
- * One member of etcd, as its clients know it. The real one is server/etcdserver: writes go through
- * Raft, reads are linearizable, watches are pushed. Simplified: no users or roles;
- * a watch stays open while its member has no leader.
+ * The client-facing server of one etcd member. As in server/etcdserver, writes go through Raft,
+ * reads are linearizable and watch events are pushed.
+ *
+ * Simplified: etcd has no users or roles, and a watch stays open while its member has no leader.
  */
 import type {
   Connection,
@@ -11,14 +12,14 @@ import type {
   Process,
   Signal,
 } from '../../host/index.ts';
-import { nameOf } from './bootstrap.ts';
-import { ClientConnection, type Serving } from './client-connection.ts';
-import { type Command, guarded, isPutting, refusal } from './database.ts';
+import { memberNameOf } from './bootstrap.ts';
+import { ClientConnection, type ClientRequestHandler } from './client-connection.ts';
+import { type RaftCommand, catchRevisionError, hasPut, errorAnswer } from './database.ts';
 import type { MemberData } from './disk.ts';
 import { checkHealth, healthHandler, type Respond } from './health.ts';
-import { Leases } from './leases.ts';
+import { Lessor } from './lessor.ts';
 import { Logger } from './logger.ts';
-import { type ConfChange, memberId, riskOf } from './membership.ts';
+import { type ConfChange, memberId, strictReconfigError } from './membership.ts';
 import {
   type EtcdAnswer,
   type EtcdRequest,
@@ -28,44 +29,44 @@ import {
   etcdErrors,
 } from './protocol.ts';
 import { Replica, type StateMachine } from './replica.ts';
-import type { Answered } from './requests.ts';
+import type { AnswerCallback } from './pending-requests.ts';
 import { snapshotText } from './snapshot-file.ts';
-import { type Flags, giveUp } from './start-up.ts';
-import { type Hello, rejectionOf } from './tls.ts';
+import { type EtcdFlags, exitFatally } from './start-up.ts';
+import { type ClientHello, verifyHandshake } from './tls.ts';
 import { partsOf } from './urls.ts';
 import { Watches } from './watches.ts';
 
-/** etcd of kubeadm 1.33. */
+/** The etcd version that kubeadm 1.33 installs. */
 export const etcdVersion = '3.5.21';
 
 type ServerEvent =
   | { readonly type: 'lease'; readonly id: number }
   | { readonly type: 'late'; readonly request: EtcdRequest }
-  | { readonly type: 'no-successor'; readonly answered: Answered }
-  /** Without a type: it could not start. */
+  | { readonly type: 'no-successor'; readonly answered: AnswerCallback }
+  /** An event without a type means that the server failed to start. */
   | { readonly type?: 'stop' };
 
-/** A member that was removed lives so long, to answer whoever has removed it. */
-const farewellMs = 1_000;
+/** A removed member keeps running for this long, so that it can respond to the removal request. */
+const removalGraceMs = 1_000;
 
-export class EtcdServer implements Daemon, Serving, StateMachine {
+export class EtcdServer implements Daemon, ClientRequestHandler, StateMachine {
   readonly watches = new Watches();
   private readonly process: Process;
-  private readonly flags: Flags;
+  private readonly flags: EtcdFlags;
   private readonly quotaBytes: number;
   private readonly data: MemberData;
   private readonly log: Logger;
   private readonly replica: Replica;
-  private readonly leases: Leases;
+  private readonly leases: Lessor;
   private readonly clients = new Set<ClientConnection>();
-  /** What has come before it was ready. */
+  /** Requests that arrived before the server was ready. */
   private readonly held = new Map<EtcdRequest, ClientConnection>();
-  /** Who waits for another member to lead. */
-  private readonly handovers = new Set<Answered>();
+  /** Callbacks that wait for a leadership transfer to complete. */
+  private readonly leaderTransfers = new Set<AnswerCallback>();
   private isReady = false;
-  private isExpelled = false;
+  private isRemoved = false;
 
-  constructor(process: Process, flags: Flags, data: MemberData) {
+  constructor(process: Process, flags: EtcdFlags, data: MemberData) {
     this.process = process;
     this.flags = flags;
     this.quotaBytes = Number(flags.get('quota-backend-bytes')) || 2 ** 31;
@@ -73,7 +74,7 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
     this.log = new Logger(process);
     this.replica = new Replica(process, flags, data, this);
     const { replica } = this;
-    this.leases = new Leases(process, (lease) =>
+    this.leases = new Lessor(process, (lease) =>
       replica.propose({ type: 'lease-revoke', lease }, () => undefined),
     );
     const isListening =
@@ -94,20 +95,23 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
   receive(event: ServerEvent): void {
     switch (event.type) {
       case 'lease':
-        return this.leases.due(event.id);
+        return this.leases.onExpired(event.id);
       case 'late':
-        this.held.get(event.request)?.answer(event.request.id, refusal(etcdErrors.timeout));
+        this.held.get(event.request)?.answer(event.request.id, errorAnswer(etcdErrors.timeout));
         this.held.delete(event.request);
         return;
       case 'no-successor':
-        if (this.handovers.delete(event.answered)) event.answered(refusal(etcdErrors.timeout));
+        if (this.leaderTransfers.delete(event.answered))
+          event.answered(errorAnswer(etcdErrors.timeout));
         return;
       default:
         this.process.end(event.type === 'stop' ? 0 : 1);
     }
   }
 
-  /** A leader that is asked to stop hands over first, so that nobody waits for an election. */
+  /**
+   * A leader transfers leadership before it stops, so that clients need not wait for an election.
+   */
   signal(signal: Signal): boolean {
     if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
     const { log, process, replica, data } = this;
@@ -115,7 +119,7 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
       signal: signal === 'SIGTERM' ? 'terminated' : 'interrupt',
     });
     const stop = () => {
-      log.info('embed/etcd.go:410', 'closed etcd server', { name: nameOf(this.flags) });
+      log.info('embed/etcd.go:410', 'closed etcd server', { name: memberNameOf(this.flags) });
       process.end(0);
     };
     const successor = replica.raft.configuration.voters.find(
@@ -130,14 +134,14 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
     this.replica.stop();
   }
 
-  /** A client has come, or gone. */
-  meet(client: ClientConnection, isHere: boolean): void {
-    if (isHere) this.clients.add(client);
+  /** Records that a client has connected or disconnected. */
+  trackClient(client: ClientConnection, isConnected: boolean): void {
+    if (isConnected) this.clients.add(client);
     else this.clients.delete(client);
   }
 
-  shakeHands(hello: Hello | undefined, { ip, port }: Endpoint): string | undefined {
-    const rejection = rejectionOf(this.process, this.flags, hello);
+  checkHandshake(hello: ClientHello | undefined, { ip, port }: Endpoint): string | undefined {
+    const rejection = verifyHandshake(this.process, this.flags, hello);
     if (rejection === undefined) return undefined;
     this.log.warn('embed/config_logging.go:170', 'rejected connection on client endpoint', {
       'remote-addr': `${ip}:${port}`,
@@ -153,23 +157,23 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
     else checkHealth(this.replica, this.data.database.alarms.length > 0, path, respond);
   };
 
-  /** One request of one client. */
-  take(request: EtcdRequest, client: ClientConnection): void {
+  /** Handles one client request. */
+  handleRequest(request: EtcdRequest, client: ClientConnection): void {
     const { replica, data } = this;
-    const answered: Answered = (answer) => client.answer(request.id, answer);
+    const answered: AnswerCallback = (answer) => client.answer(request.id, answer);
     if (request.type === 'status') return answered({ type: 'status', status: this.status });
     if (request.type === 'watch-cancel') return client.unwatch(request.id);
     if (!this.isReady) return this.hold(request, client);
     if (this.isLearner && !(request.type === 'range' && request.isSerializable)) {
-      return answered(refusal('etcdserver: rpc not supported for learner'));
+      return answered(errorAnswer('etcdserver: rpc not supported for learner'));
     }
     switch (request.type) {
       case 'range':
         return this.range(request, answered);
       case 'watch':
-        return answered(guarded(() => client.watch(request, data.database.store)));
+        return answered(catchRevisionError(() => client.watch(request, data.database.store)));
       case 'txn': {
-        const isFull = data.database.store.bytes > this.quotaBytes && isPutting(request.txn);
+        const isFull = data.database.store.bytes > this.quotaBytes && hasPut(request.txn);
         return replica.propose(
           isFull ? { type: 'alarm-raise', member: data.id } : request,
           answered,
@@ -183,12 +187,12 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
       case 'lease-revoke':
         return replica.propose(request, answered);
       default:
-        this.administer(request, answered);
+        this.handleMaintenance(request, answered);
     }
   }
 
-  apply(command: Command): EtcdAnswer {
-    const answer = guarded(() => this.data.database.apply(command, this.publish));
+  apply(command: RaftCommand): EtcdAnswer {
+    const answer = catchRevisionError(() => this.data.database.apply(command, this.publish));
     if (answer.type === 'lease' && this.replica.raft.role === 'leader') {
       if (command.type === 'lease-revoke') this.leases.forget(answer.lease);
       else this.leases.grant(answer.lease, answer.ttlSeconds);
@@ -201,60 +205,64 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
     return answer;
   }
 
-  /** Watchers have missed what the snapshot holds: they come again, and say where they were. */
-  restored(): void {
+  /**
+   * Watchers missed the snapshot's changes. Disconnect them, so they resume from their revision.
+   */
+  onRestored(): void {
     if (this.isReady) for (const client of this.clients) client.close();
-    // Its own announcement may be among that.
+    // The snapshot may have replaced this member's own publish entry.
     else this.announce();
   }
 
   leaderChanged(): void {
     const { role, leader } = this.replica.raft;
-    if (role === 'leader') return this.leases.lead(this.data.database.leases);
-    this.leases.follow();
+    if (role === 'leader') return this.leases.promote(this.data.database.leases);
+    this.leases.demote();
     if (leader === '') return;
-    for (const answered of this.handovers) answered({ type: 'move-leader' });
-    this.handovers.clear();
+    for (const answered of this.leaderTransfers) answered({ type: 'move-leader' });
+    this.leaderTransfers.clear();
   }
 
-  expelled(): void {
-    if (this.isExpelled) return;
-    this.isExpelled = true;
+  onRemoved(): void {
+    if (this.isRemoved) return;
+    this.isRemoved = true;
     this.log.warn('etcdserver/server.go:1156', 'server error', {
       error: 'the member has been permanently removed from the cluster',
     });
     this.log.warn('etcdserver/server.go:1157', 'data-dir used by this member must be removed');
-    this.process.after(farewellMs, { type: 'stop' } satisfies ServerEvent);
+    this.process.after(removalGraceMs, { type: 'stop' } satisfies ServerEvent);
   }
 
-  /** Watchers hear of a change before its maker does: a client's cache is then never behind. */
+  /** Notifies watchers before the writer gets its response, so that its cache is never behind. */
   private readonly publish = (events: readonly StoreEvent[]): void => {
     if (events.length > 0) this.watches.publish(events);
   };
 
-  /** It serves once its name has come through the log: then it has a quorum, and has caught up. */
+  /**
+   * Publishes the member's name through Raft, then serves: it now has a quorum and has caught up.
+   */
   private announce(): void {
     const { flags, data, log } = this;
     const { id } = data;
-    const name = nameOf(flags);
+    const name = memberNameOf(flags);
     const clientUrls = (flags.get('advertise-client-urls') ?? 'http://localhost:2379').split(',');
     this.replica.propose({ type: 'publish', id, name, clientUrls }, (answer) => {
       if (this.isReady) return;
       const what = 'local member to cluster through raft';
-      const facts = {
+      const fields = {
         'local-member-id': id,
         'local-member-attributes': `{Name:${name} ClientURLs:[${clientUrls.join(' ')}]}`,
       };
       if (answer.type === 'error') {
         const error = answer.message;
-        log.warn('etcdserver/server.go:2165', `failed to publish ${what}`, { ...facts, error });
+        log.warn('etcdserver/server.go:2165', `failed to publish ${what}`, { ...fields, error });
         return this.announce();
       }
-      log.info('etcdserver/server.go:2144', `published ${what}`, facts);
+      log.info('etcdserver/server.go:2144', `published ${what}`, fields);
       log.info('embed/serve.go:124', 'ready to serve client requests');
       this.isReady = true;
       for (const [request, client] of this.held) {
-        if (this.clients.has(client)) this.take(request, client);
+        if (this.clients.has(client)) this.handleRequest(request, client);
       }
       this.held.clear();
     });
@@ -266,21 +274,26 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
     this.process.after(ms, { type: 'late', request } satisfies ServerEvent);
   }
 
-  private range(request: EtcdRequest & { type: 'range' }, answered: Answered): void {
+  private range(request: EtcdRequest & { type: 'range' }, answered: AnswerCallback): void {
     const { query, isSerializable, timeoutMs } = request;
     const read = (problem?: string) => {
-      if (problem !== undefined) return answered(refusal(problem));
-      answered(guarded(() => ({ type: 'range', result: this.data.database.store.range(query) })));
+      if (problem !== undefined) return answered(errorAnswer(problem));
+      answered(
+        catchRevisionError(() => ({
+          type: 'range',
+          result: this.data.database.store.range(query),
+        })),
+      );
     };
     if (isSerializable) read();
     else this.replica.read(read, timeoutMs);
   }
 
-  private administer(
+  private handleMaintenance(
     request:
       | MemberChange
       | (EtcdRequest & { type: 'snapshot' | 'defragment' | 'member-list' | 'move-leader' }),
-    answered: Answered,
+    answered: AnswerCallback,
   ): void {
     const { process, replica, data } = this;
     switch (request.type) {
@@ -293,7 +306,7 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
         return answered({ type: 'defragment' });
       case 'member-list':
         return replica.read((problem) =>
-          answered(problem === undefined ? data.database.memberList : refusal(problem)),
+          answered(problem === undefined ? data.database.memberList : errorAnswer(problem)),
         );
       case 'move-leader':
         return this.moveLeader(request.member, answered);
@@ -306,57 +319,57 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
     }
   }
 
-  private changeMembers(change: ConfChange, answered: Answered): void {
+  private changeMembers(change: ConfChange, answered: AnswerCallback): void {
     const { replica, data, flags } = this;
-    const risk = riskOf(data.database.membership, change, (id) =>
+    const risk = strictReconfigError(data.database.membership, change, (id) =>
       replica.transport.connectedMs(id),
     );
     if (risk !== undefined && flags.get('strict-reconfig-check') !== 'false') {
-      answered(refusal(risk));
+      answered(errorAnswer(risk));
     } else replica.propose({ type: 'conf-change', change }, answered);
   }
 
   private membersChanged(change: ConfChange): void {
     const { id, database } = this.data;
-    const tell = (line: number, text: string, facts?: object) =>
+    const logChange = (line: number, text: string, fields?: object) =>
       this.log.info(`membership/cluster.go:${line}`, text, {
         'cluster-id': database.clusterId,
         'local-member-id': id,
-        ...facts,
+        ...fields,
       });
     switch (change.type) {
       case 'member-add':
-        return tell(421, 'added member', {
+        return logChange(421, 'added member', {
           'added-peer-id': change.member,
           'added-peer-peer-urls': change.peerUrls,
           'added-peer-is-learner': change.isLearner,
         });
       case 'member-promote':
-        return tell(537, 'promote member');
+        return logChange(537, 'promote member');
       case 'member-update':
-        return tell(557, 'updated member', { 'updated-remote-peer-id': change.member });
+        return logChange(557, 'updated member', { 'updated-remote-peer-id': change.member });
       case 'member-remove':
-        tell(473, 'removed member', { 'removed-remote-peer-id': change.member });
-        if (change.member === id) this.expelled();
+        logChange(473, 'removed member', { 'removed-remote-peer-id': change.member });
+        if (change.member === id) this.onRemoved();
     }
   }
 
-  private moveLeader(to: string, answered: Answered): void {
+  private moveLeader(to: string, answered: AnswerCallback): void {
     const { replica } = this;
     const { id, role, configuration } = replica.raft;
-    if (role !== 'leader') return answered(refusal('etcdserver: not leader'));
+    if (role !== 'leader') return answered(errorAnswer('etcdserver: not leader'));
     if (to === id) return answered({ type: 'move-leader' });
     if (!configuration.voters.includes(to)) {
-      return answered(refusal('etcdserver: bad leader transferee'));
+      return answered(errorAnswer('etcdserver: bad leader transferee'));
     }
     this.log.info('etcdserver/server.go:1506', 'leadership transfer starting', {
       'local-member-id': id,
       'current-leader-member-id': id,
       'transferee-member-id': to,
     });
-    this.handovers.add(answered);
+    this.leaderTransfers.add(answered);
     this.process.after(replica.timeoutMs, { type: 'no-successor', answered } satisfies ServerEvent);
-    replica.handOver(to);
+    replica.transferLeadership(to);
   }
 
   private get isLearner(): boolean {
@@ -382,18 +395,20 @@ export class EtcdServer implements Daemon, Serving, StateMachine {
     };
   }
 
-  /** Opens the ports of `--listen-…-urls`. False when one is taken: then the process ends. */
+  /** Listens on the ports of `--listen-…-urls`. If one is in use, exits and returns false. */
   private listen(
     purpose: 'peer' | 'client' | 'metrics',
-    usual: string,
+    defaultUrls: string,
     accept: (connection: Connection) => ConnectionHandler,
   ): boolean {
     const { process } = this;
-    const urls = (this.flags.get(`listen-${purpose}-urls`) ?? usual).split(',').filter(Boolean);
+    const urls = (this.flags.get(`listen-${purpose}-urls`) ?? defaultUrls)
+      .split(',')
+      .filter(Boolean);
     const ports = new Set<number>();
     for (const { host, port } of urls.map(partsOf)) {
       if (!ports.has(port) && process.net.listen(process, port, accept) === undefined) {
-        giveUp(process, `listen tcp ${host}:${port}: bind: address already in use`);
+        exitFatally(process, `listen tcp ${host}:${port}: bind: address already in use`);
         return false;
       }
       ports.add(port);

@@ -1,6 +1,7 @@
 /**
- * A snapshot as a file that holds all of it, so that it can be carried to any machine.
- * Simplified: it is JSON, and has only the last version of each key.
+ * A snapshot as a self-contained file that can be copied to any machine.
+ *
+ * Simplified: an etcd snapshot file is JSON, and has only the latest version of each key.
  */
 import { freeze } from '../../api/freeze.ts';
 import { fnv32a } from '../../api/names.ts';
@@ -8,7 +9,7 @@ import type { Database, DatabaseImage } from './database.ts';
 
 const headOf = (body: string): string => `etcd snapshot ${fnv32a(body).toString(16)}\n`;
 
-/** What a database holds now. */
+/** Serializes the current content of a database. */
 export function snapshotText({ image, store }: Database): string {
   const { revision } = store;
   const versions = store.range({ key: '', end: '\uffff' }).kvs;
@@ -20,7 +21,7 @@ export function snapshotText({ image, store }: Database): string {
   return headOf(body) + body;
 }
 
-/** Undefined for what is no snapshot, or a damaged one. */
+/** Parses a snapshot file. Returns undefined if it is damaged or is not a snapshot. */
 export function readSnapshot(text: string): DatabaseImage | undefined {
   const body = text.slice(text.indexOf('\n') + 1);
   return text.startsWith(headOf(body)) ? freeze(JSON.parse(body) as DatabaseImage) : undefined;

@@ -5,7 +5,7 @@
 
 const chunkMax = 512;
 
-/** A set of texts in code-unit order, with cheap insertion and range walks. */
+/** A set of strings in code-unit order, with cheap insertion and range iteration. */
 export class SortedKeys {
   private chunks: string[][] = [];
   size = 0;
@@ -35,7 +35,7 @@ export class SortedKeys {
     if (chunk.length === 0) this.chunks.splice(c, 1);
   }
 
-  /** Visits keys in [from, end) in order until `visit` says false. */
+  /** Visits the keys in [from, end) in order until `visit` returns false. */
   walk(from: string, end: string, visit: (key: string) => boolean): void {
     const { chunks } = this;
     if (chunks.length === 0) return;

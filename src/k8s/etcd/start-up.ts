@@ -1,9 +1,12 @@
-/** How etcd starts, or says why not: its log is JSON. Upstream: server/etcdmain/etcd.go, embed/etcd.go. */
+/**
+ * Validates etcd's flags at start-up and logs fatal errors. Upstream: server/etcdmain/etcd.go,
+ * embed/etcd.go.
+ */
 import type { Daemon, Process } from '../../host/index.ts';
-import { etcdFlags, etcdUsage } from './flags.ts';
+import { parseEtcdFlags, etcdUsage } from './flags.ts';
 import { Logger } from './logger.ts';
 
-export type Flags = ReadonlyMap<string, string>;
+export type EtcdFlags = ReadonlyMap<string, string>;
 
 const fileFlags = [
   'peer-cert-file',
@@ -14,51 +17,52 @@ const fileFlags = [
   'trusted-ca-file',
 ];
 
-/** The flags that it runs with; or, when it cannot, how it ends. */
-export function startEtcd(process: Process): Flags | Daemon {
-  const flags = etcdFlags(process.args);
+/** Returns the validated flags or, if they are invalid, a daemon that exits with an error. */
+export function startEtcd(process: Process): EtcdFlags | Daemon {
+  const flags = parseEtcdFlags(process.args);
   if (typeof flags === 'string') {
     process.printError(`${flags}\n${etcdUsage()}`);
-    return ending(process, 2);
+    return exitWith(process, 2);
   }
-  const problem = badTiming(flags) ?? missing(process, flags) ?? foreignAddress(process, flags);
+  const problem =
+    checkTiming(flags) ?? checkFiles(process, flags) ?? checkListenAddresses(process, flags);
   if (problem === undefined) return flags;
-  return giveUp(process, problem);
+  return exitFatally(process, problem);
 }
 
-/** Its last line. */
-export function giveUp(process: Process, error: string): Daemon {
+/** Logs a fatal error and returns a daemon that exits with code 1. */
+export function exitFatally(process: Process, error: string): Daemon {
   new Logger(process).write('fatal', 'etcdmain/etcd.go:204', 'discovery failed', { error });
-  return ending(process, 1);
+  return exitWith(process, 1);
 }
 
-function ending(process: Process, code: number): Daemon {
+function exitWith(process: Process, code: number): Daemon {
   process.after(0, {});
   return { receive: () => process.end(code) };
 }
 
-/** Between two heartbeats, and how long a follower waits for one at least; in ms. */
-export const timingOf = (flags: Flags): { heartbeat: number; election: number } => ({
+/** Returns the heartbeat interval and the minimum election timeout, in ms. */
+export const timingOf = (flags: EtcdFlags): { heartbeat: number; election: number } => ({
   heartbeat: Number(flags.get('heartbeat-interval') ?? 100),
   election: Number(flags.get('election-timeout') ?? 1_000),
 });
 
-function badTiming(flags: Flags): string | undefined {
+function checkTiming(flags: EtcdFlags): string | undefined {
   const { heartbeat, election } = timingOf(flags);
   if (heartbeat === 0) return '--heartbeat-interval must be >0 (set to 0ms)';
   if (election >= 5 * heartbeat) return undefined;
   return `--election-timeout[${election}ms] should be at least as 5 times as --heartbeat-interval[${heartbeat}ms]`;
 }
 
-function missing({ files }: Process, flags: Flags): string | undefined {
+function checkFiles({ files }: Process, flags: EtcdFlags): string | undefined {
   const path = fileFlags
     .map((name) => flags.get(name) ?? '')
     .find((at) => at !== '' && files.read(at) === undefined);
   return path === undefined ? undefined : `open ${path}: no such file or directory`;
 }
 
-/** It can listen only where its machine is. */
-function foreignAddress({ net }: Process, flags: Flags): string | undefined {
+/** Returns an error if a listen URL is invalid or is not an address of this machine. */
+function checkListenAddresses({ net }: Process, flags: EtcdFlags): string | undefined {
   for (const name of ['listen-peer-urls', 'listen-client-urls']) {
     for (const url of (flags.get(name) ?? '').split(',').filter(Boolean)) {
       const [, host = '', port = ''] = /^https?:\/\/([^/:]+):(\d+)$/.exec(url) ?? [];

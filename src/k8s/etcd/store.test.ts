@@ -7,7 +7,7 @@ import { RevisionError, Store } from './store.ts';
 const put = (store: Store, key: string, value: unknown, lease = 0) =>
   store.apply({ compare: [], success: [{ op: 'put', key, value, lease }], failure: [] });
 
-describe('a store', () => {
+describe('Store', () => {
   it('counts revisions and versions', () => {
     const store = new Store();
     put(store, 'a', 1);
@@ -26,7 +26,7 @@ describe('a store', () => {
     expect(store.get('a')).toMatchObject({ createRevision: 5, modRevision: 5, version: 1 });
   });
 
-  it('does one side of a transaction', () => {
+  it('runs either the success or the failure branch of a transaction', () => {
     const store = new Store();
     const compare = [{ key: 'a', target: 'modRevision', equals: 0 } as const];
     const txn = {
@@ -43,7 +43,7 @@ describe('a store', () => {
     expect([events, store.revision]).toEqual([[], 2]);
   });
 
-  it("takes a lease's keys with it, at one revision", () => {
+  it('deletes the keys of a revoked lease in one revision', () => {
     const store = new Store();
     put(store, 'a', 1, 7);
     put(store, 'b', 1, 7);
@@ -56,7 +56,7 @@ describe('a store', () => {
     expect(store.get('b')).toMatchObject({ value: 2 });
   });
 
-  it('refuses what is compacted, or to come', () => {
+  it('rejects compacted and future revisions', () => {
     const store = new Store();
     for (let i = 0; i < 5; i++) put(store, 'a', i);
     store.compact(4);
@@ -71,7 +71,7 @@ describe('a store', () => {
   });
 });
 
-/** What a store should be: every revision's whole state, kept by copying. */
+/** A reference model of the store: keeps a full copy of the state at every revision. */
 class Oracle {
   readonly states: Map<string, unknown>[] = [new Map(), new Map()];
   get now() {
@@ -90,7 +90,7 @@ class Oracle {
 
 const pairs = (kvs: readonly KeyValue[]) => kvs.map(({ key, value }) => [key, value]);
 
-describe('a store is what a dumb one is', () => {
+describe('Store matches a simple reference model', () => {
   for (let seed = 1; seed <= 40; seed++) {
     it(`SEED=${seed}`, () => {
       const chance = new Chance(seed, 'store');
@@ -120,7 +120,7 @@ describe('a store is what a dumb one is', () => {
   }
 });
 
-/** A list at a revision and all events after it give the state as it is now. */
+/** Returns the state from listing at a revision and applying all later events. */
 function replayed(store: Store, oracle: Oracle, revision: number, prefix: string) {
   const state = new Map(oracle.at(revision, prefix));
   const apply = ({ type, kv }: StoreEvent) =>
@@ -129,7 +129,7 @@ function replayed(store: Store, oracle: Oracle, revision: number, prefix: string
   return [...state].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-describe('sorted keys are a sorted set', () => {
+describe('SortedKeys behaves like a sorted set', () => {
   for (let seed = 1; seed <= 5; seed++) {
     it(`SEED=${seed}`, () => {
       const chance = new Chance(seed, 'keys');

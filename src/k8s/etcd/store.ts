@@ -1,7 +1,9 @@
 /**
- * etcd's multi-version store (server/storage/mvcc): a counter of revisions, every key's versions
- * since the last compaction, and the log of changes that watches replay. Pure: no clock, no host.
- * Simplified: values are kept by reference and never serialised; there is no B+tree file.
+ * etcd's multi-version store (server/storage/mvcc): a revision counter, every key's versions since
+ * the last compaction, and the log of changes that watches replay. Pure: no clock, no host.
+ *
+ * Simplified: etcd keeps values by reference and never serializes them, and there is no B+tree
+ * file.
  */
 import { assert } from '../../kernel/index.ts';
 import {
@@ -19,12 +21,12 @@ import {
 import { SortedKeys } from './sorted-keys.ts';
 
 /** A key's versions, oldest first. A version without a value is a tombstone. */
-interface Record {
+interface KeyHistory {
   readonly key: string;
   versions: KeyValue[];
 }
 
-/** What a read of the past comes to when that past is gone, or not here yet. */
+/** Thrown when a requested revision is compacted or in the future. */
 export class RevisionError extends Error {
   readonly compactRevision: number;
   constructor(message: string, compactRevision: number) {
@@ -33,13 +35,13 @@ export class RevisionError extends Error {
   }
 }
 
-const isDead = (kv: KeyValue): boolean => kv.version === 0;
+const isTombstone = (kv: KeyValue): boolean => kv.version === 0;
 
 /** An object is about a kilobyte of protobuf. */
 const bytesOf = ({ value }: KeyValue): number =>
   1_024 + (typeof value === 'string' ? value.length : 0);
 
-/** All that a store holds, as plain data that can go to another machine. */
+/** The content of a store, as plain data that can be sent to another machine. */
 export interface StoreImage {
   readonly revision: number;
   readonly compacted: number;
@@ -48,21 +50,21 @@ export interface StoreImage {
 }
 
 export class Store {
-  /** Counts changes; an empty store is at 1, as etcd's is. */
+  /** The current revision. An empty store is at 1, as in etcd. */
   revision = 1;
-  /** Reads and watches below it are refused. */
+  /** The compaction revision. Reads and watches below it are rejected. */
   compacted = 0;
-  /** What its versions would fill of a file. */
+  /** The number of bytes that the stored versions would occupy in the database file. */
   bytesInUse = 20_480;
-  /** The file: it grows with them, and shrinks only when it is defragmented. */
+  /** The size of the database file. It shrinks only on defragmentation. */
   bytes = this.bytesInUse;
-  private readonly records = new Map<string, Record>();
+  private readonly records = new Map<string, KeyHistory>();
   private readonly keys = new SortedKeys();
   private log: StoreEvent[] = [];
   private readonly leases = new Map<number, Set<string>>();
   private changes: StoreEvent[] = [];
 
-  /** A store with that content, which goes its own way from here on. */
+  /** Creates an independent store from an image. */
   static of({ revision, compacted, versions, log }: StoreImage): Store {
     const store = new Store();
     store.revision = revision;
@@ -86,10 +88,10 @@ export class Store {
   get(key: string): KeyValue | undefined {
     const versions = this.records.get(key)?.versions;
     const last = versions?.[versions.length - 1];
-    return last === undefined || isDead(last) ? undefined : last;
+    return last === undefined || isTombstone(last) ? undefined : last;
   }
 
-  /** @throws RevisionError when the revision asked for is compacted or still to come. */
+  /** @throws RevisionError if the requested revision is compacted or in the future. */
   range({ key, end, limit = 0, revision = 0, isCountOnly = false }: RangeQuery): RangeResult {
     if (revision > this.revision) throw new RevisionError(etcdErrors.future, 0);
     if (revision > 0 && revision < this.compacted) {
@@ -113,7 +115,7 @@ export class Store {
     return { kvs, count, hasMore: kvs.length < count && !isCountOnly };
   }
 
-  /** Applies a transaction: all of it at one revision. Returns what it came to, and its changes. */
+  /** Applies a transaction atomically, at one revision. Returns its result and its events. */
   apply(txn: Txn): { readonly result: TxnResult; readonly events: readonly StoreEvent[] } {
     const succeeded = txn.compare.every((compare) => this.holds(compare));
     const operations = succeeded ? txn.success : txn.failure;
@@ -129,7 +131,7 @@ export class Store {
     return this.commit();
   }
 
-  /** Forgets all versions that were overwritten at or before `revision`. */
+  /** Discards all versions that were overwritten at or before `revision`. */
   compact(revision: number): void {
     if (revision > this.revision) throw new RevisionError(etcdErrors.future, 0);
     if (revision <= this.compacted) throw new RevisionError(etcdErrors.compacted, this.compacted);
@@ -230,7 +232,7 @@ export class Store {
     const versions = this.records.get(key)?.versions ?? [];
     for (let i = versions.length - 1; i >= 0; i--) {
       const kv = versions[i] as KeyValue;
-      if (kv.modRevision <= revision) return isDead(kv) ? undefined : kv;
+      if (kv.modRevision <= revision) return isTombstone(kv) ? undefined : kv;
     }
     return undefined;
   }
@@ -245,7 +247,7 @@ export class Store {
     )
       first += 1;
     const oldest = record.versions[first] as KeyValue;
-    if (isDead(oldest) && oldest.modRevision <= revision) first += 1;
+    if (isTombstone(oldest) && oldest.modRevision <= revision) first += 1;
     for (let i = 0; i < first; i++) this.bytesInUse -= bytesOf(record.versions[i] as KeyValue);
     if (first > 0) record.versions = record.versions.slice(first);
     if (record.versions.length > 0) return;
@@ -276,6 +278,6 @@ export class Store {
   }
 }
 
-/** Whether a key is in [key, end), or is the one key. */
+/** Whether a key is in [from, end) or, if there is no end, equals `from`. */
 export const isWithin = (key: string, from: string, end: string | undefined): boolean =>
   end === undefined ? key === from : key >= from && key < end;

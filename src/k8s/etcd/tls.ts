@@ -1,6 +1,6 @@
 /**
- * Who may speak with a member: both sides show certificates. As with the API server, a connection's
- * first request says what a handshake would. Upstream: client/pkg/transport, Go's crypto/tls.
+ * Mutual TLS between etcd and its clients. As with the API server, the first request on a
+ * connection carries the handshake's data. Upstream: client/pkg/transport, Go's crypto/tls.
  */
 import { type Certificate, decodeCertificate, isKeyOf } from '../../api/x509/certificate.ts';
 import {
@@ -12,16 +12,16 @@ import {
   trustIn,
 } from '../../api/x509/verify.ts';
 import { normal, type Process } from '../../host/index.ts';
-import type { Flags } from './start-up.ts';
+import type { EtcdFlags } from './start-up.ts';
 import { partsOf } from './urls.ts';
 
-/** What a client brings to a handshake. Without `trust` it believes anybody. */
-export interface Hello {
+/** The client's side of a handshake. Without `trust` the client does not verify the server. */
+export interface ClientHello {
   readonly trust?: Trust | undefined;
   readonly certificate?: Certificate | undefined;
 }
 
-/** The paths that a client was given. */
+/** The paths of a client's TLS files. */
 export interface TlsFiles {
   readonly authority?: string | undefined;
   readonly certificate?: string | undefined;
@@ -29,8 +29,8 @@ export interface TlsFiles {
   readonly isInsecure?: boolean;
 }
 
-/** A failed handshake, in the words of each side. */
-export interface Rejection {
+/** A failed handshake, with the error message of each side. */
+export interface HandshakeFailure {
   readonly client: string;
   readonly server: string;
 }
@@ -38,7 +38,7 @@ export interface Rejection {
 const textAt = ({ files, cwd }: Process, path: string | undefined): string =>
   (path && files.read(normal(path, cwd))) ?? '';
 
-/** Why a client cannot use its files; undefined when it can. */
+/** Returns an error if the client cannot use its TLS files. */
 export function tlsFilesProblem(
   process: Process,
   { authority, certificate, key }: TlsFiles,
@@ -68,8 +68,15 @@ function pairProblem(text: string, key: string): string | undefined {
     : 'tls: failed to find any PEM data in key input';
 }
 
-/** Undefined where the client speaks no TLS: an endpoint without a scheme has it if any file is given. */
-export function helloTo(process: Process, endpoint: string, files: TlsFiles): Hello | undefined {
+/**
+ * Builds the client's handshake, or returns undefined if it does not use TLS. An endpoint without a
+ * scheme uses TLS if a CA or certificate file is given.
+ */
+export function clientHelloFor(
+  process: Process,
+  endpoint: string,
+  files: TlsFiles,
+): ClientHello | undefined {
   const isSecure = endpoint.includes('://')
     ? endpoint.startsWith('https:')
     : files.authority || files.certificate;
@@ -82,24 +89,25 @@ export function helloTo(process: Process, endpoint: string, files: TlsFiles): He
   };
 }
 
-/** Undefined when a member with these flags and its client believe each other. */
-export function rejectionOf(
+/** Verifies a handshake on both sides. Returns undefined if it succeeds. */
+export function verifyHandshake(
   process: Process,
-  flags: Flags,
-  hello: Hello | undefined,
-): Rejection | undefined {
+  flags: EtcdFlags,
+  hello: ClientHello | undefined,
+): HandshakeFailure | undefined {
   if (!flags.get('listen-client-urls')?.includes('https:')) return undefined;
-  const refused = (alert: string, why: string): Rejection => ({
+  const refused = (alert: string, why: string): HandshakeFailure => ({
     client: `error reading server preface: ${alert}`,
     server: `tls: ${why}`,
   });
   if (hello === undefined) return refused('EOF', 'first record does not look like a TLS handshake');
   const { trust, certificate } = hello;
-  const shown = decodeCertificate(textAt(process, flags.get('cert-file')));
-  const doubt = shown && trust && handshakeProblem(shown, trust, process.site);
-  if (doubt)
+  const serverCertificate = decodeCertificate(textAt(process, flags.get('cert-file')));
+  const serverCertError =
+    serverCertificate && trust && handshakeProblem(serverCertificate, trust, process.site);
+  if (serverCertError)
     return {
-      client: `transport: authentication handshake failed: ${doubt}`,
+      client: `transport: authentication handshake failed: ${serverCertError}`,
       server: 'remote error: tls: bad certificate',
     };
   const signer = trustIn(textAt(process, flags.get('trusted-ca-file')), '');

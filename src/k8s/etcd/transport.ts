@@ -4,20 +4,26 @@
  */
 import type { Connection, ConnectionHandler } from '../../host/index.ts';
 import type { MemberData } from './disk.ts';
-import { type Frame, type Greeting, type Hello, type Local, Peer } from './peer.ts';
+import {
+  type PeerFrame,
+  type HelloResponse,
+  type PeerHello,
+  type LocalMember,
+  Peer,
+} from './peer.ts';
 import type { Message } from './raft/messages.ts';
 
 /** Who is no member, as far as this one knows, is answered for so long after it was last heard. */
 const strangerMs = 1_000;
 
 export class Transport {
-  private readonly local: Local;
+  private readonly local: LocalMember;
   private readonly data: MemberData;
-  private readonly deliver: (frame: Frame) => void;
+  private readonly deliver: (frame: PeerFrame) => void;
   private readonly peers = new Map<string, Peer>();
 
   /** @param deliver takes what other members of the same cluster send. */
-  constructor(local: Local, data: MemberData, deliver: (frame: Frame) => void) {
+  constructor(local: LocalMember, data: MemberData, deliver: (frame: PeerFrame) => void) {
     this.local = local;
     this.data = data;
     this.deliver = deliver;
@@ -52,7 +58,7 @@ export class Transport {
       peers.set(id, new Peer(local, id, url));
     }
     for (const [id, peer] of peers) {
-      const isHeard = local.process.site.now - peer.heardAt < strangerMs;
+      const isHeard = local.process.site.now - peer.lastContactAt < strangerMs;
       if (isHeard || members.some((member) => member.id === id)) peer.tick();
       else {
         peer.close();
@@ -63,10 +69,10 @@ export class Transport {
 
   /** Somebody has connected to the peer port. */
   accept(connection: Connection): ConnectionHandler {
-    let caller: Hello | undefined;
+    let caller: PeerHello | undefined;
     return {
       received: (payload) => {
-        const frame = payload as Frame;
+        const frame = payload as PeerFrame;
         if (frame.type === 'members') return connection.send(this.data.database.memberList, '200');
         if (frame.type === 'hello') caller = frame;
         if (caller === undefined) return connection.close();
@@ -74,7 +80,7 @@ export class Transport {
         if (frame === caller || greeting !== 'welcome') connection.send(greeting, greeting);
         if (greeting !== 'welcome') return connection.close();
         const peer = this.wayBack(caller);
-        peer.heardAt = this.local.process.site.now;
+        peer.lastContactAt = this.local.process.site.now;
         if (frame === caller) peer.dial();
         else if (frame.type === 'link-heartbeat') connection.send(frame, 'link heartbeat');
         this.deliver(frame);
@@ -82,7 +88,7 @@ export class Transport {
     };
   }
 
-  private greetingFor({ cluster, from, to }: Hello): Greeting {
+  private greetingFor({ cluster, from, to }: PeerHello): HelloResponse {
     const { local } = this;
     if (cluster !== local.cluster) {
       local.log.warn('rafthttp/http.go:500', 'request cluster ID mismatch', {
@@ -98,7 +104,7 @@ export class Transport {
   }
 
   /** A member that is behind may be called by a leader of whom it has not heard yet. */
-  private wayBack({ from, url }: Hello): Peer {
+  private wayBack({ from, url }: PeerHello): Peer {
     let peer = this.peers.get(from);
     if (peer === undefined) this.peers.set(from, (peer = new Peer(this.local, from, url)));
     return peer;

@@ -1,81 +1,96 @@
 /**
- * How a leader is found. A pre-vote asks "would you vote for me?" and changes nobody's term, so that
- * a member that was cut off does not unseat a leader when it is back. Upstream: etcd-io/raft, raft.go.
+ * Leader election. A pre-vote asks "would you vote for me?" without changing any term, so a member
+ * that was partitioned does not disrupt the leader when it returns. Upstream: etcd-io/raft,
+ * raft.go.
  */
-import { lead } from './leader.ts';
+import { becomeLeader } from './leader.ts';
 import type { BodyOf, Message, Position } from './messages.ts';
-import { type Raft, become, quorumOf, say, send } from './state.ts';
+import { type Raft, becomeRole, quorumOf, logMessage, send } from './state.ts';
 
 type VoteRequest = BodyOf<'MsgPreVote' | 'MsgVote'>;
 
-const placeOf = ({ term, index }: Position): string => `logterm: ${term}, index: ${index}`;
+const formatPosition = ({ term, index }: Position): string => `logterm: ${term}, index: ${index}`;
 
-/** Stands for election, if it may. @param isTransfer its leader has asked it to. */
+/**
+ * Starts an election if this member is eligible.
+ * @param isTransfer the leader requested it.
+ */
 export function campaign(raft: Raft, isTransfer = false): void {
-  // What is committed and not yet applied may change who votes.
+  // Committed entries that are not yet applied may change the set of voters.
   if (!raft.configuration.voters.includes(raft.id) || raft.durable.applied < raft.commit) return;
-  say(raft, `is starting a new election at term ${raft.term}`);
-  askForVotes(raft, raft.hasPreVote && !isTransfer ? 'MsgPreVote' : 'MsgVote', isTransfer);
+  logMessage(raft, `is starting a new election at term ${raft.term}`);
+  requestVotes(raft, raft.hasPreVote && !isTransfer ? 'MsgPreVote' : 'MsgVote', isTransfer);
 }
 
-function askForVotes(raft: Raft, type: VoteRequest['type'], isTransfer: boolean): void {
+function requestVotes(raft: Raft, type: VoteRequest['type'], isTransfer: boolean): void {
   const term = raft.term + 1;
-  if (type === 'MsgPreVote') become(raft, 'pre-candidate', raft.term);
+  if (type === 'MsgPreVote') becomeRole(raft, 'pre-candidate', raft.term);
   else {
-    become(raft, 'candidate', term);
+    becomeRole(raft, 'candidate', term);
     raft.vote = raft.id;
   }
   const last = { index: raft.log.last.index, term: raft.log.last.term };
-  countVote(raft, raft.id, true);
+  poll(raft, raft.id, true);
   for (const id of raft.configuration.voters) {
     if (id === raft.id) continue;
-    say(raft, `[${placeOf(last)}] sent ${type} request to ${id} at term ${raft.term}`);
+    logMessage(
+      raft,
+      `[${formatPosition(last)}] sent ${type} request to ${id} at term ${raft.term}`,
+    );
     send(raft, id, { type, last, isTransfer }, term);
   }
 }
 
-/** A candidate, or a pre-candidate, has an answer. */
-export function countVote(raft: Raft, from: string, isGranted: boolean): void {
+/** Records a vote for this candidate or pre-candidate, and acts if the election is decided. */
+export function poll(raft: Raft, from: string, isGranted: boolean): void {
   const { votes, term, configuration } = raft;
   const isPreVote = raft.role === 'pre-candidate';
   const type = isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp';
-  say(raft, `received ${type}${isGranted ? '' : ' rejection'} from ${from} at term ${term}`);
+  logMessage(raft, `received ${type}${isGranted ? '' : ' rejection'} from ${from} at term ${term}`);
   votes.set(from, isGranted);
   const { voters } = configuration;
   const granted = voters.filter((id) => votes.get(id) === true).length;
   const rejected = voters.filter((id) => votes.get(id) === false).length;
   if (from !== raft.id) {
-    say(raft, `has received ${granted} ${type} votes and ${rejected} vote rejections`);
+    logMessage(raft, `has received ${granted} ${type} votes and ${rejected} vote rejections`);
   }
   const quorum = quorumOf(voters.length);
-  if (voters.length - rejected < quorum) become(raft, 'follower', term);
-  else if (granted >= quorum && isPreVote) askForVotes(raft, 'MsgVote', false);
-  else if (granted >= quorum) lead(raft);
+  if (voters.length - rejected < quorum) becomeRole(raft, 'follower', term);
+  else if (granted >= quorum && isPreVote) requestVotes(raft, 'MsgVote', false);
+  else if (granted >= quorum) becomeLeader(raft);
 }
 
-/** One vote in a term, and only for a log that is as new as its own. */
-export function answerVote(raft: Raft, { from, term }: Message, request: VoteRequest): void {
+/** Grants at most one vote per term, and only to a log at least as up to date as this member's. */
+export function handleVoteRequest(raft: Raft, { from, term }: Message, request: VoteRequest): void {
   const { type, last } = request;
   const own = raft.log.last;
   const isFree = raft.vote === from || (raft.vote === '' && raft.leader === '');
   const mayVote = term > raft.term || (term === raft.term && isFree);
   const isUpToDate = last.term > own.term || (last.term === own.term && last.index >= own.index);
   const isRejected = !mayVote || !isUpToDate;
-  say(raft, verdict(raft, isRejected ? `rejected ${type} from` : `cast ${type} for`, from, last));
+  logMessage(
+    raft,
+    formatVoteLog(raft, isRejected ? `rejected ${type} from` : `cast ${type} for`, from, last),
+  );
   send(raft, from, { type: `${type}Resp`, isRejected }, isRejected ? raft.term : term);
   if (isRejected || type === 'MsgPreVote') return;
   raft.vote = from;
   raft.elapsed = 0;
 }
 
-/** Who has heard from a leader of late does not listen to those who want another. */
+/** Whether to ignore a vote request because this member recently heard from a leader. */
 export function ignoresVote(raft: Raft, from: string, request: VoteRequest): boolean {
   const left = raft.electionTicks - raft.elapsed;
   if (request.isTransfer || raft.leader === '' || left <= 0) return false;
-  const ignored = verdict(raft, `ignored ${request.type} from`, from, request.last);
-  say(raft, `${ignored}: lease is not expired (remaining ticks: ${left})`);
+  const ignored = formatVoteLog(raft, `ignored ${request.type} from`, from, request.last);
+  logMessage(raft, `${ignored}: lease is not expired (remaining ticks: ${left})`);
   return true;
 }
 
-const verdict = ({ log, vote, term }: Raft, what: string, who: string, last: Position): string =>
-  `[${placeOf(log.last)}, vote: ${vote || 0}] ${what} ${who} [${placeOf(last)}] at term ${term}`;
+const formatVoteLog = (
+  { log, vote, term }: Raft,
+  what: string,
+  who: string,
+  last: Position,
+): string =>
+  `[${formatPosition(log.last)}, vote: ${vote || 0}] ${what} ${who} [${formatPosition(last)}] at term ${term}`;

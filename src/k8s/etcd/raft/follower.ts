@@ -1,27 +1,27 @@
-/** What a follower does with its leader's messages. Upstream: etcd-io/raft, raft.go (stepFollower). */
+/** Handles the leader's messages on a follower. Upstream: etcd-io/raft, raft.go (stepFollower). */
 import type { BodyOf, Snapshot } from './messages.ts';
-import { type Raft, become, say, send } from './state.ts';
+import { type Raft, becomeRole, logMessage, send } from './state.ts';
 
-/** A message that only the leader of its term can have sent. */
-export function follow(
+/** Handles a message that only the leader of the current term can have sent. */
+export function stepFollower(
   raft: Raft,
   from: string,
   body: BodyOf<'MsgApp' | 'MsgHeartbeat' | 'MsgSnap'>,
 ): void {
-  if (raft.role !== 'follower') become(raft, 'follower', raft.term);
+  if (raft.role !== 'follower') becomeRole(raft, 'follower', raft.term);
   raft.leader = from;
   raft.elapsed = 0;
-  if (body.type === 'MsgApp') return takeEntries(raft, body);
-  if (body.type === 'MsgSnap') return takeSnapshot(raft, body.snapshot);
+  if (body.type === 'MsgApp') return handleAppendEntries(raft, body);
+  if (body.type === 'MsgSnap') return handleSnapshot(raft, body.snapshot);
   commitTo(raft, body.commit);
   send(raft, from, { type: 'MsgHeartbeatResp', round: body.round });
 }
 
-function takeEntries(raft: Raft, { after, entries, commit }: BodyOf<'MsgApp'>): void {
+function handleAppendEntries(raft: Raft, { after, entries, commit }: BodyOf<'MsgApp'>): void {
   const { log } = raft;
   if (after.index < raft.commit) return acknowledge(raft, raft.commit);
-  if (!log.has(after)) {
-    // What is committed is the same everywhere: the leader need not go back further.
+  if (!log.matchTerm(after)) {
+    // Committed entries match on all members, so the leader need not probe further back.
     return send(raft, raft.leader, { type: 'MsgAppResp', index: raft.commit, isRejected: true });
   }
   for (const entry of entries) log.put(entry);
@@ -30,18 +30,18 @@ function takeEntries(raft: Raft, { after, entries, commit }: BodyOf<'MsgApp'>): 
   acknowledge(raft, matched);
 }
 
-function takeSnapshot(raft: Raft, snapshot: Snapshot): void {
+function handleSnapshot(raft: Raft, snapshot: Snapshot): void {
   const { index, term } = snapshot;
   const { durable, log } = raft;
-  if (index > raft.commit && !log.has(snapshot)) {
-    // A snapshot is a file that was synced as it came: it needs no further write.
+  if (index > raft.commit && !log.matchTerm(snapshot)) {
+    // A snapshot file is synced when it is received, so it needs no further write.
     log.reset(snapshot);
     durable.applied = index;
     durable.term = raft.term;
     durable.vote = raft.vote;
     raft.configuration = snapshot.configuration;
     raft.notices.push({ type: 'restore', snapshot });
-    say(raft, `[commit: ${index}] restored snapshot [index: ${index}, term: ${term}]`);
+    logMessage(raft, `[commit: ${index}] restored snapshot [index: ${index}, term: ${term}]`);
   }
   commitTo(raft, index);
   acknowledge(raft, raft.commit);
@@ -51,7 +51,7 @@ function acknowledge(raft: Raft, index: number): void {
   send(raft, raft.leader, { type: 'MsgAppResp', index, isRejected: false });
 }
 
-/** A member that has lost what it once acknowledged must not go on. */
+/** Advances the commit index. Panics if the member has lost entries that it had acknowledged. */
 function commitTo(raft: Raft, index: number): void {
   const last = raft.log.last.index;
   if (index <= last) raft.commit = Math.max(raft.commit, index);

@@ -2,11 +2,11 @@
 import type { Entry, Position } from './messages.ts';
 
 export class RaftLog {
-  /** Up to here it is on disk. */
+  /** The last index that is on disk. */
   stable: number;
-  /** Up to here it will be, when the write that is under way is done. */
+  /** The last index that will be on disk when the current write completes. */
   written: number;
-  /** The last position whose entry is no longer kept. */
+  /** The position of the last compacted entry. */
   private base: Position;
   private entries: Entry[] = [];
 
@@ -24,35 +24,35 @@ export class RaftLog {
     return index > this.base.index ? this.entries[index - this.base.index - 1] : undefined;
   }
 
-  /** Undefined for what is compacted away, or yet to come. */
+  /** Returns undefined if the index is compacted or beyond the end of the log. */
   termAt(index: number): number | undefined {
     return index === this.base.index ? this.base.term : this.at(index)?.term;
   }
 
-  has({ index, term }: Position): boolean {
+  matchTerm({ index, term }: Position): boolean {
     return this.termAt(index) === term;
   }
 
-  /** All entries behind an index that it has. */
+  /** Returns all entries after an index, which must be in the log. */
   after(index: number): readonly Entry[] {
     return this.entries.slice(index - this.base.index);
   }
 
-  /** Takes an entry at its index; another one there goes, with all that follows it. */
+  /** Stores an entry at its index. Removes a conflicting entry and all entries after it. */
   put(entry: Entry): void {
-    if (this.has(entry)) return;
+    if (this.matchTerm(entry)) return;
     this.truncate(entry.index - 1);
     this.entries.push(entry);
   }
 
-  /** Forgets what is behind an index. */
+  /** Removes the entries after an index. */
   truncate(index: number): void {
     if (index < this.last.index) this.entries.length = index - this.base.index;
     this.stable = Math.min(this.stable, index);
     this.written = Math.min(this.written, index);
   }
 
-  /** Forgets what is up to an index, which has been applied. */
+  /** Discards the entries up to an index, which must have been applied. */
   compact(index: number): void {
     const term = this.termAt(index);
     if (term === undefined) return;
@@ -60,7 +60,7 @@ export class RaftLog {
     this.base = { index, term };
   }
 
-  /** Begins anew, behind a snapshot. */
+  /** Empties the log, which then continues after a snapshot's position. */
   reset({ index, term }: Position): void {
     this.base = { index, term };
     this.entries = [];

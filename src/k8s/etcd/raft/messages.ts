@@ -1,13 +1,13 @@
-/** What the members of a Raft group say to each other. Upstream: etcd-io/raft, raftpb/raft.proto. */
+/** The messages between the members of a Raft group. Upstream: etcd-io/raft, raftpb/raft.proto. */
 
-/** What somebody wants in the log. Raft never looks into `data`. */
+/** Data proposed for the log. Raft never inspects `data`. */
 export interface Proposal {
   readonly data: unknown;
-  /** It changes who the members are: only one such is under way at a time. */
+  /** Whether it changes the membership. Only one such change can be pending at a time. */
   readonly isConfChange?: boolean;
 }
 
-/** A place in a log. Two logs that share one are the same up to there. */
+/** A position in a log. Two logs that share a position are identical up to it. */
 export interface Position {
   readonly index: number;
   readonly term: number;
@@ -15,23 +15,23 @@ export interface Position {
 
 export type Entry = Proposal & Position;
 
-/** Who belongs to the group. Learners get the log, and count for no quorum. */
+/** The members of the group. Learners receive the log but do not count towards the quorum. */
 export interface Configuration {
   readonly voters: readonly string[];
   readonly learners: readonly string[];
 }
 
-/** What a log has come to at a position: for who needs entries that are no longer kept. */
+/** The state at a log position, sent to a member that needs compacted entries. */
 export interface Snapshot extends Position {
   readonly configuration: Configuration;
   readonly data: unknown;
 }
 
-export type Body =
+export type MessageBody =
   | {
       readonly type: 'MsgPreVote' | 'MsgVote';
       readonly last: Position;
-      /** The leader itself has asked for this election. */
+      /** Whether the leader requested this election, to transfer leadership. */
       readonly isTransfer: boolean;
     }
   | { readonly type: 'MsgPreVoteResp' | 'MsgVoteResp'; readonly isRejected: boolean }
@@ -41,10 +41,10 @@ export type Body =
       readonly entries: readonly Entry[];
       readonly commit: number;
     }
-  /** `index`: up to where the logs match; of a rejection, up to where they may. */
+  /** `index` is the last matching index or, in a rejection, the last index that may match. */
   | { readonly type: 'MsgAppResp'; readonly index: number; readonly isRejected: boolean }
   | { readonly type: 'MsgSnap'; readonly snapshot: Snapshot }
-  /** `round` comes back in the answer: it confirms the reads that were asked for before it. */
+  /** The response echoes `round`, which confirms the reads requested before this heartbeat. */
   | { readonly type: 'MsgHeartbeat'; readonly commit: number; readonly round: number }
   | { readonly type: 'MsgHeartbeatResp'; readonly round: number }
   | { readonly type: 'MsgProp'; readonly proposal: Proposal }
@@ -56,8 +56,8 @@ export interface Message {
   readonly from: string;
   readonly to: string;
   readonly term: number;
-  readonly body: Body;
+  readonly body: MessageBody;
 }
 
 /** The body of one type of message. */
-export type BodyOf<Type extends Body['type']> = Body & { readonly type: Type };
+export type BodyOf<Type extends MessageBody['type']> = MessageBody & { readonly type: Type };

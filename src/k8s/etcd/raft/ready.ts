@@ -1,51 +1,51 @@
 /**
- * What steps have left to do, in the order that keeps Raft's promises: nobody is told of a vote or
+ * The work that Raft's steps leave to the caller, ordered for safety: no message reports a vote or
  * an entry before it is on disk. Upstream: etcd-io/raft, node.go (Ready, Advance).
  */
-import { advanceCommit } from './leader.ts';
+import { maybeCommit } from './leader.ts';
 import type { Entry, Message } from './messages.ts';
 import type { Raft } from './state.ts';
 
 /** One write to the disk. */
-export interface Write {
+export interface DiskWrite {
   readonly term: number;
   readonly vote: string;
-  /** To be sent when it is done. */
+  /** Messages to send after the write completes. */
   readonly messages: readonly Message[];
 }
 
 export interface Ready {
-  /** To be sent at once. */
+  /** Messages to send at once. */
   readonly messages: readonly Message[];
-  /** Until it is `saved`, no other Ready is taken. */
-  readonly write: Write | undefined;
+  /** The caller must not take another Ready until it has passed this write to `advance`. */
+  readonly write: DiskWrite | undefined;
 }
 
-/** Takes what is to be sent and saved. */
+/** Returns and clears the pending messages and disk write. */
 export function takeReady(raft: Raft): Ready {
   const { outbox, term, vote, durable, log } = raft;
   log.written = log.last.index;
   raft.outbox = [];
   const isTermSaved = term === durable.term && vote === durable.vote;
   if (isTermSaved && log.stable === log.written) return { messages: outbox, write: undefined };
-  // A leader writes while its followers do: it counts itself only when it has.
+  // A leader writes in parallel with its followers, and counts itself only after its own write.
   return isTermSaved && raft.role === 'leader'
     ? { messages: outbox, write: { term, vote, messages: [] } }
     : { messages: [], write: { term, vote, messages: outbox } };
 }
 
-/** The disk has it. */
-export function saved(raft: Raft, { term, vote }: Write): void {
+/** Notifies Raft that a write is on disk. */
+export function advance(raft: Raft, { term, vote }: DiskWrite): void {
   const { durable, log } = raft;
   if (term >= durable.term) {
     durable.term = term;
     durable.vote = vote;
   }
   log.stable = log.written;
-  if (raft.role === 'leader') advanceCommit(raft);
+  if (raft.role === 'leader') maybeCommit(raft);
 }
 
-/** The next entry to carry out, which counts as applied from now on. */
+/** Returns the next committed entry, and marks it as applied. */
 export function takeCommitted({ durable, commit, log }: Raft): Entry | undefined {
   if (durable.applied >= Math.min(commit, log.stable)) return undefined;
   durable.applied += 1;

@@ -1,81 +1,81 @@
-/** All that one member of a Raft group knows. Upstream: etcd-io/raft, raft.go and tracker/. */
+/** The state of one member of a Raft group. Upstream: etcd-io/raft, raft.go and tracker/. */
 import type { RaftLog } from './log.ts';
-import type { Body, Configuration, Message, Snapshot } from './messages.ts';
+import type { MessageBody, Configuration, Message, Snapshot } from './messages.ts';
 
-export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
+export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** What outlives a member's process. */
-export interface Durable {
+/** The state that survives a restart of the member's process. */
+export interface DurableState {
   term: number;
   vote: string;
-  /** What is behind its `stable` is lost with the process. */
+  /** Entries after `log.stable` are lost in a restart. */
   readonly log: RaftLog;
-  /** Up to here the log has been carried out. */
+  /** The index of the last applied entry. */
   applied: number;
 }
 
-/** What a leader knows of another member's log. */
+/** The leader's view of another member's log. */
 export interface Progress {
   match: number;
   next: number;
-  /** Where the logs part is not known: one message at a time asks. */
+  /** Whether the leader is still searching, one message at a time, for where the logs diverge. */
   isProbing: boolean;
-  /** That one message is under way. */
+  /** Whether a probe is in flight. */
   isPaused: boolean;
-  /** It has answered since the leader last counted. */
+  /** Whether the member has responded since the last quorum check. */
   isActive: boolean;
-  /** The last round of heartbeats that it has answered. */
+  /** The last heartbeat round that the member acknowledged. */
   round: number;
 }
 
-/** What a step has to tell its own server. */
-export type Notice =
+/** A notification from Raft to its own server. */
+export type RaftNotice =
   | { readonly type: 'log'; readonly level: 'info' | 'warn' | 'panic'; readonly text: string }
-  | { readonly type: 'role'; readonly role: Role }
-  /** Whoever has applied up to `index` may answer this read. */
+  | { readonly type: 'role'; readonly role: RaftRole }
+  /** The read can be served once `index` is applied. */
   | { readonly type: 'read'; readonly read: string; readonly index: number }
   | { readonly type: 'restore'; readonly snapshot: Snapshot }
-  /** That member needs what the log no longer has: see `sendSnapshot`. */
+  /** A member needs compacted entries: see `sendSnapshot`. */
   | { readonly type: 'snapshot-wanted'; readonly by: string };
 
-export interface Settings {
+export interface RaftConfig {
   readonly id: string;
   /** The election timeout, in heartbeats. */
   readonly electionTicks: number;
   readonly hasPreVote: boolean;
 }
 
-export interface Raft extends Settings {
-  readonly durable: Durable;
+export interface Raft extends RaftConfig {
+  readonly durable: DurableState;
   readonly log: RaftLog;
   configuration: Configuration;
-  role: Role;
+  role: RaftRole;
   term: number;
-  /** Ids; empty for nobody. */
+  /** Member IDs; empty for none. */
   vote: string;
   leader: string;
   transferee: string;
   commit: number;
-  /** The last index for which it has counted the quorum itself. */
+  /** The last index that this member committed as leader. */
   decided: number;
-  /** Ticks since it heard its leader; a leader's, since it counted who is there. */
+  /** Ticks since the leader's last message or, on the leader, since the last quorum check. */
   elapsed: number;
-  /** After so many it campaigns; 0 until chance has said. */
+  /** The randomized election timeout in ticks; 0 until it is drawn. */
   timeout: number;
   readonly votes: Map<string, boolean>;
-  /** A leader's, of all others. */
+  /** The progress of all other members. Only the leader uses it. */
   readonly progress: Map<string, Progress>;
-  /** Until this index is applied, a change of members may be under way. */
+  /** A membership change may be pending until this index is applied. */
   pendingConfIndex: number;
   round: number;
-  /** Reads that wait until a quorum has answered a round of heartbeats. */
+  /** Reads that wait for a quorum to acknowledge a heartbeat round. */
   reads: { readonly from: string; readonly read: string; readonly round: number }[];
   outbox: Message[];
-  notices: Notice[];
+  notices: RaftNotice[];
 }
 
-/** A member as it starts: a follower of nobody, with what its disk has kept. */
-export function startRaft(settings: Settings, durable: Durable, members: Configuration): Raft {
+/** Creates a member from its durable state, as a follower without a leader. */
+export function newRaft(settings: RaftConfig, durable: DurableState, members: Configuration): Raft {
   const { log } = durable;
   log.truncate(log.stable);
   return {
@@ -104,10 +104,10 @@ export function startRaft(settings: Settings, durable: Durable, members: Configu
   };
 }
 
-/** More than half. */
+/** Returns the size of a majority. */
 export const quorumOf = (voters: number): number => (voters >> 1) + 1;
 
-/** Whether something holds for this member, if it votes, and enough others to make a quorum. */
+/** Whether the voters that satisfy `holds`, plus this member if it votes, form a quorum. */
 export function hasQuorum(raft: Raft, holds: (other: Progress) => boolean): boolean {
   const { voters } = raft.configuration;
   let count = 0;
@@ -117,17 +117,17 @@ export function hasQuorum(raft: Raft, holds: (other: Progress) => boolean): bool
   return count >= quorumOf(voters.length);
 }
 
-export function send(raft: Raft, to: string, body: Body, term = raft.term): void {
+export function send(raft: Raft, to: string, body: MessageBody, term = raft.term): void {
   raft.outbox.push({ from: raft.id, to, term, body });
 }
 
-/** A line of the member's log, which begins with its id. */
-export function say(raft: Raft, text: string, level: 'info' | 'warn' = 'info'): void {
+/** Logs a line, prefixed with the member's ID. */
+export function logMessage(raft: Raft, text: string, level: 'info' | 'warn' = 'info'): void {
   raft.notices.push({ type: 'log', level, text: `${raft.id} ${text}` });
 }
 
-/** Takes a role in a term, and forgets what belonged to the one before. */
-export function become(raft: Raft, role: Role, term: number, leader = ''): void {
+/** Switches to a role and term, and resets the state of the previous role. */
+export function becomeRole(raft: Raft, role: RaftRole, term: number, leader = ''): void {
   if (term !== raft.term) raft.vote = '';
   raft.role = role;
   raft.term = term;
@@ -139,5 +139,5 @@ export function become(raft: Raft, role: Role, term: number, leader = ''): void 
   raft.progress.clear();
   raft.reads = [];
   raft.notices.push({ type: 'role', role });
-  say(raft, `became ${role} at term ${term}`);
+  logMessage(raft, `became ${role} at term ${term}`);
 }

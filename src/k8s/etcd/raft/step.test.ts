@@ -1,30 +1,30 @@
-/** Raft's steps under a network and disks that are far worse than any of a world. */
+/** Tests Raft with a network and disks that are far less reliable than a simulated cluster's. */
 import { describe, expect, it } from 'vitest';
 import { Chance, assert } from '../../../kernel/index.ts';
 import { sendSnapshot, transferLeadership } from './leader.ts';
 import { RaftLog } from './log.ts';
-import type { Body, Configuration, Entry, Message } from './messages.ts';
-import { type Write, saved, takeCommitted, takeReady } from './ready.ts';
-import { type Raft, startRaft } from './state.ts';
-import { configure, propose, readIndex, step, tick } from './step.ts';
+import type { MessageBody, Configuration, Entry, Message } from './messages.ts';
+import { type DiskWrite, advance, takeCommitted, takeReady } from './ready.ts';
+import { type Raft, newRaft } from './state.ts';
+import { switchToConfig, propose, readIndex, step, tick } from './step.ts';
 
 const ids = ['a', 'b', 'c', 'd', 'e'];
 const founders: Configuration = { voters: ['a', 'b', 'c'], learners: ['d'] };
 
-function fresh(id: string, hasPreVote = true): Raft {
+function newMember(id: string, hasPreVote = true): Raft {
   const durable = { term: 1, vote: '', log: new RaftLog({ index: 1, term: 1 }), applied: 1 };
-  return startRaft({ id, electionTicks: 5, hasPreVote }, durable, founders);
+  return newRaft({ id, electionTicks: 5, hasPreVote }, durable, founders);
 }
 
-/** A stranger becomes a learner, a learner a voter, and a voter goes if two stay. */
-function moved({ voters, learners }: Configuration, id: string): Configuration {
+/** Adds a non-member as a learner, promotes a learner, or removes a voter if two remain. */
+function nextConfiguration({ voters, learners }: Configuration, id: string): Configuration {
   const without = (all: readonly string[]) => all.filter((other) => other !== id);
   if (learners.includes(id)) return { voters: [...voters, id], learners: without(learners) };
   if (!voters.includes(id)) return { voters, learners: [...learners, id] };
   return { voters: voters.length > 2 ? without(voters) : voters, learners };
 }
 
-/** Five members, held to Raft's promises after each of their steps. */
+/** Five members. Raft's safety properties are checked after every step. */
 class Group {
   readonly chance: Chance;
   readonly members: Map<string, Raft>;
@@ -33,11 +33,11 @@ class Group {
   readonly committed: Entry[] = [];
   readonly leaders = new Map<number, string>();
   readonly seen = { reads: 0, snapshots: 0, changes: 0 };
-  private readonly writes = new Map<string, Write>();
+  private readonly writes = new Map<string, DiskWrite>();
 
   constructor(seed: number, hasPreVote = true) {
     this.chance = new Chance(seed, 'raft');
-    this.members = new Map(ids.map((id) => [id, fresh(id, hasPreVote)]));
+    this.members = new Map(ids.map((id) => [id, newMember(id, hasPreVote)]));
   }
 
   get leader(): Raft | undefined {
@@ -46,7 +46,7 @@ class Group {
     );
   }
 
-  /** Ticks in which all that can arrive does. */
+  /** Runs ticks, and delivers every deliverable message in each. */
   run(ticks: number): this {
     for (let i = 0; i < ticks; i++) {
       for (const raft of this.members.values()) {
@@ -61,29 +61,29 @@ class Group {
     return this;
   }
 
-  /** One thing, by lot. Messages overtake each other, get lost, and come twice. */
-  shake(): void {
+  /** Performs one random action. Messages are reordered, lost and duplicated. */
+  randomStep(): void {
     const { chance, wire } = this;
     const id = chance.pick(ids);
     const raft = this.members.get(id)!;
-    const lot = chance.below(1_000);
+    const roll = chance.below(1_000);
     const at = chance.below(wire.length);
-    if (lot < 600) this.deliver(wire.splice(at, 1)[0]);
-    else if (lot < 620) this.deliver(wire[at]);
-    else if (lot < 650) wire.splice(at, 1);
-    else if (lot < 800) this.sync(raft);
-    else if (lot < 935) tick(raft, chance);
-    else if (lot < 960) propose(raft, { data: chance.next() });
-    // A read is called after what it must see.
-    else if (lot < 975) readIndex(raft, String(this.committed.length - 1));
-    else if (lot < 982) propose(raft, { data: chance.pick(ids), isConfChange: true });
-    else if (lot < 986) raft.log.compact(raft.durable.applied);
-    else if (lot < 990) transferLeadership(raft, chance.pick(ids));
-    else if (lot < 993) this.cut.add(id);
-    else if (lot < 996) this.cut.clear();
+    if (roll < 600) this.deliver(wire.splice(at, 1)[0]);
+    else if (roll < 620) this.deliver(wire[at]);
+    else if (roll < 650) wire.splice(at, 1);
+    else if (roll < 800) this.sync(raft);
+    else if (roll < 935) tick(raft, chance);
+    else if (roll < 960) propose(raft, { data: chance.next() });
+    // A read's ID is the index that it must see.
+    else if (roll < 975) readIndex(raft, String(this.committed.length - 1));
+    else if (roll < 982) propose(raft, { data: chance.pick(ids), isConfChange: true });
+    else if (roll < 986) raft.log.compact(raft.durable.applied);
+    else if (roll < 990) transferLeadership(raft, chance.pick(ids));
+    else if (roll < 993) this.cut.add(id);
+    else if (roll < 996) this.cut.clear();
     else {
       this.writes.delete(id);
-      this.members.set(id, startRaft(raft, raft.durable, raft.configuration));
+      this.members.set(id, newRaft(raft, raft.durable, raft.configuration));
     }
     this.work(this.members.get(id)!);
   }
@@ -99,7 +99,7 @@ class Group {
     const write = this.writes.get(raft.id);
     if (write === undefined) return;
     this.writes.delete(raft.id);
-    saved(raft, write);
+    advance(raft, write);
     this.wire.push(...write.messages);
     this.work(raft);
   }
@@ -117,7 +117,7 @@ class Group {
         entry.index,
       );
       if (!entry.isConfChange) continue;
-      configure(raft, moved(raft.configuration, entry.data as string));
+      switchToConfig(raft, nextConfiguration(raft.configuration, entry.data as string));
       this.seen.changes += 1;
     }
     for (const notice of raft.notices.splice(0)) {
@@ -136,16 +136,16 @@ class Group {
 }
 
 describe('Raft', () => {
-  it('keeps its promises, whatever happens', { timeout: 600_000 }, () => {
+  it('keeps its safety properties under random faults', { timeout: 600_000 }, () => {
     const seeds = Number(process.env['SEEDS'] ?? 150);
     const groups = Array.from({ length: seeds }, (_, seed) => {
       const group = new Group(seed, seed % 3 > 0);
       expect(() => {
-        for (let i = 0; i < 5_000; i++) group.shake();
+        for (let i = 0; i < 5_000; i++) group.randomStep();
       }, `seed ${seed}`).not.toThrow();
       return { ...group.seen, terms: group.leaders.size };
     });
-    // Where nothing happens, all promises are kept.
+    // Safety holds trivially if nothing happens, so check that enough did.
     for (const what of ['reads', 'snapshots', 'changes', 'terms'] as const) {
       expect(
         groups.reduce((sum, seen) => sum + seen[what], 0),
@@ -157,7 +157,7 @@ describe('Raft', () => {
   it.each([
     [true, 'does not unseat the leader'],
     [false, 'does'],
-  ])('pre-vote %s: a follower that was cut off %s', (hasPreVote) => {
+  ])('pre-vote %s: a partitioned follower %s', (hasPreVote) => {
     const group = new Group(1, hasPreVote).run(20);
     const { id, term } = group.leader!;
     group.cut.add(id === 'a' ? 'b' : 'a');
@@ -165,7 +165,7 @@ describe('Raft', () => {
     expect(group.run(30).leader!.term === term).toBe(hasPreVote);
   });
 
-  it('a leader with nobody but a learner commits nothing, steps down, and is overwritten', () => {
+  it('a leader partitioned with only a learner commits nothing, steps down and is overwritten', () => {
     const group = new Group(1).run(20);
     const old = group.leader!;
     group.cut.add(old.id).add('d');
@@ -177,17 +177,18 @@ describe('Raft', () => {
     expect(old.log.last).toBe(group.leader!.log.last);
   });
 
-  it('an entry of an earlier term is committed only with one of the present', () => {
-    const raft = fresh('a');
-    const hear = (term: number, body: Body) => step(raft, { from: 'b', to: 'a', term, body });
+  it('commits an entry of an earlier term only with an entry of the current term', () => {
+    const raft = newMember('a');
+    const receive = (term: number, body: MessageBody) =>
+      step(raft, { from: 'b', to: 'a', term, body });
     const entries = [{ index: 2, term: 2, data: 'old' }];
-    hear(2, { type: 'MsgApp', after: { index: 1, term: 1 }, entries, commit: 1 });
-    hear(2, { type: 'MsgTimeoutNow' });
-    hear(3, { type: 'MsgVoteResp', isRejected: false });
-    saved(raft, takeReady(raft).write!);
-    hear(3, { type: 'MsgAppResp', index: 2, isRejected: false });
+    receive(2, { type: 'MsgApp', after: { index: 1, term: 1 }, entries, commit: 1 });
+    receive(2, { type: 'MsgTimeoutNow' });
+    receive(3, { type: 'MsgVoteResp', isRejected: false });
+    advance(raft, takeReady(raft).write!);
+    receive(3, { type: 'MsgAppResp', index: 2, isRejected: false });
     expect(raft.commit).toBe(1);
-    hear(3, { type: 'MsgAppResp', index: 3, isRejected: false });
+    receive(3, { type: 'MsgAppResp', index: 3, isRejected: false });
     expect(raft.commit).toBe(3);
   });
 });

@@ -1,46 +1,48 @@
 /**
- * Raft as steps: each takes a member's state and one thing that has happened, and leaves in that
- * state what is to be sent, saved and told. No clock, no network, no disk. After etcd-io/raft.
- * Simplified: members change one at a time (no joint consensus); a message has no limit of size.
+ * Raft as pure steps. Each takes a member's state and one event, and records in that state what to
+ * send, save and report. There is no clock, network or disk here. Modelled on etcd-io/raft.
+ *
+ * Simplified: etcd's membership changes one member at a time (no joint consensus), and Raft
+ * messages have no size limit.
  */
 import type { Chance } from '../../../kernel/index.ts';
-import { answerVote, campaign, countVote, ignoresVote } from './election.ts';
-import { follow } from './follower.ts';
+import { handleVoteRequest, campaign, poll, ignoresVote } from './election.ts';
+import { stepFollower } from './follower.ts';
 import {
-  advanceCommit,
-  append,
-  beginRead,
+  maybeCommit,
+  appendEntry,
+  startReadIndex,
   stepLeader,
-  tickLeader,
+  tickHeartbeat,
   trackMembers,
 } from './leader.ts';
 import type { Configuration, Message, Proposal } from './messages.ts';
-import { type Raft, become, say, send } from './state.ts';
+import { type Raft, becomeRole, logMessage, send } from './state.ts';
 
-/** A message has come. */
+/** Handles an incoming message. */
 export function step(raft: Raft, message: Message): void {
   const { from, term, body } = message;
-  if (term < raft.term) return answerStale(raft, message);
-  if (term > raft.term && !meetHigherTerm(raft, message)) return;
+  if (term < raft.term) return handleStaleTerm(raft, message);
+  if (term > raft.term && !handleHigherTerm(raft, message)) return;
   switch (body.type) {
     case 'MsgPreVote':
     case 'MsgVote':
-      return answerVote(raft, message, body);
+      return handleVoteRequest(raft, message, body);
     case 'MsgPreVoteResp':
-      if (raft.role === 'pre-candidate') countVote(raft, from, !body.isRejected);
+      if (raft.role === 'pre-candidate') poll(raft, from, !body.isRejected);
       return;
     case 'MsgVoteResp':
-      if (raft.role === 'candidate') countVote(raft, from, !body.isRejected);
+      if (raft.role === 'candidate') poll(raft, from, !body.isRejected);
       return;
     case 'MsgApp':
     case 'MsgHeartbeat':
     case 'MsgSnap':
-      return follow(raft, from, body);
+      return stepFollower(raft, from, body);
     case 'MsgReadIndexResp':
       raft.notices.push({ type: 'read', read: body.read, index: body.index });
       return;
     case 'MsgTimeoutNow':
-      say(
+      logMessage(
         raft,
         `[term ${term}] received MsgTimeoutNow from ${from} and starts an election to get leadership.`,
       );
@@ -50,61 +52,61 @@ export function step(raft: Raft, message: Message): void {
   }
 }
 
-/** Who lives in an earlier term learns of this one from the answer. */
-function answerStale(raft: Raft, message: Message): void {
+/** Responds to a message from an earlier term, so that the sender learns the current term. */
+function handleStaleTerm(raft: Raft, message: Message): void {
   const { from, body } = message;
-  if (body.type === 'MsgPreVote') answerVote(raft, message, body);
+  if (body.type === 'MsgPreVote') handleVoteRequest(raft, message, body);
   else if (body.type === 'MsgApp' || body.type === 'MsgHeartbeat') {
     send(raft, from, { type: 'MsgAppResp', index: 0, isRejected: false });
   }
 }
 
-/** False when the message is not to be heard. */
-function meetHigherTerm(raft: Raft, { from, term, body }: Message): boolean {
+/** Steps down for a message with a higher term. Returns false if the message must be ignored. */
+function handleHigherTerm(raft: Raft, { from, term, body }: Message): boolean {
   const { type } = body;
   if ((type === 'MsgPreVote' || type === 'MsgVote') && ignoresVote(raft, from, body)) return false;
-  // These speak of a term that has not begun.
+  // Pre-vote messages refer to a future term, so they do not change the current one.
   if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !body.isRejected)) return true;
   const what = `a ${type} message with higher term from ${from} [term: ${term}]`;
-  say(raft, `[term: ${raft.term}] received ${what}`);
-  become(raft, 'follower', term);
+  logMessage(raft, `[term: ${raft.term}] received ${what}`);
+  becomeRole(raft, 'follower', term);
   return true;
 }
 
-/** The time between two heartbeats has passed. */
+/** Advances the member's logical clock by one heartbeat interval. */
 export function tick(raft: Raft, chance: Chance): void {
   raft.elapsed += 1;
-  if (raft.role === 'leader') return tickLeader(raft);
-  // Each waits for another time, so that one of them is the first.
+  if (raft.role === 'leader') return tickHeartbeat(raft);
+  // The timeout is random, so that one member usually campaigns first.
   raft.timeout ||= raft.electionTicks + chance.below(raft.electionTicks);
   if (raft.elapsed >= raft.timeout) campaign(raft);
 }
 
-/** Hands a proposal to the leader; it may get lost. False while there is nobody to take it. */
+/** Sends a proposal to the leader; it may be lost. Returns false if no leader can accept it. */
 export function propose(raft: Raft, proposal: Proposal): boolean {
   if (raft.leader === '' || raft.transferee !== '') return false;
-  if (raft.role === 'leader') append(raft, proposal);
+  if (raft.role === 'leader') appendEntry(raft, proposal);
   else send(raft, raft.leader, { type: 'MsgProp', proposal });
   return true;
 }
 
-/** Asks how much is committed now; a `read` notice answers, if anything does. */
+/** Requests the current commit index. The result, if any, arrives as a `read` notice. */
 export function readIndex(raft: Raft, read: string): void {
-  if (raft.role === 'leader') beginRead(raft, raft.id, read);
+  if (raft.role === 'leader') startReadIndex(raft, raft.id, read);
   else if (raft.leader !== '') send(raft, raft.leader, { type: 'MsgReadIndex', read });
 }
 
-/** An entry that changes the members has been applied. */
-export function configure(raft: Raft, configuration: Configuration): void {
+/** Switches to a new configuration after a membership change was applied. */
+export function switchToConfig(raft: Raft, configuration: Configuration): void {
   raft.configuration = configuration;
   const { voters, learners } = configuration;
   const listed = (ids: readonly string[]) => `(${ids.map((id) => BigInt(`0x${id}`)).join(' ')})`;
   const others = learners.length === 0 ? '' : ` learners=${listed(learners)}`;
-  say(raft, `switched to configuration voters=${listed(voters)}${others}`);
-  // What is handed to a leader that was removed would be lost.
+  logMessage(raft, `switched to configuration voters=${listed(voters)}${others}`);
+  // Forget a removed leader: proposals sent to it would be lost.
   if (!voters.includes(raft.leader)) raft.leader = '';
   if (raft.role !== 'leader') return;
-  if (!voters.includes(raft.id)) return become(raft, 'follower', raft.term);
+  if (!voters.includes(raft.id)) return becomeRole(raft, 'follower', raft.term);
   trackMembers(raft);
-  advanceCommit(raft);
+  maybeCommit(raft);
 }

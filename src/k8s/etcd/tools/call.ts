@@ -3,11 +3,11 @@ import { parseGoDuration } from '../../../api/go/duration.ts';
 import { type Process } from '../../../host/index.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { askEtcd } from '../client.ts';
+import { callEtcd } from '../client.ts';
 import type { EtcdDisk } from '../disk.ts';
-import type { Ask, EtcdAnswer } from '../protocol.ts';
+import type { EtcdRequestBody, EtcdAnswer } from '../protocol.ts';
 import { tlsFilesProblem } from '../tls.ts';
-import { boxed } from './tables.ts';
+import { formatTable } from './tables.ts';
 
 export type Command = (call: Call, disk: EtcdDisk) => Coroutine<void>;
 
@@ -78,7 +78,7 @@ export class Call {
   show(heads: readonly string[], cells: readonly (readonly unknown[])[], json: unknown): void {
     const { process, format } = this;
     const rows = cells.map((row) => row.map(String));
-    if (format === 'table') process.print(boxed(heads, rows));
+    if (format === 'table') process.print(formatTable(heads, rows));
     else if (format === 'json')
       process.print(`${JSON.stringify(json).replace(/"#(\d+)"/g, '$1')}\n`);
     else for (const row of rows) process.print(`${row.join(', ')}\n`);
@@ -107,7 +107,7 @@ export class Call {
   }
 
   /** Asks one of the servers, with the certificates that it wants to see. */
-  attempt(ask: Ask, endpoints = this.endpoints): Coroutine<EtcdAnswer> {
+  attempt(ask: EtcdRequestBody, endpoints = this.endpoints): Coroutine<EtcdAnswer> {
     const { process } = this;
     const [authority, certificate, key] = ['cacert', 'cert', 'key'].map((name) => this.value(name));
     const tls = { authority, certificate, key, isInsecure: this.is('insecure-skip-tls-verify') };
@@ -116,12 +116,12 @@ export class Call {
     // A snapshot may be large, so it has no deadline: without certificates it hangs.
     const usualMs = ask.type === 'snapshot' ? Infinity : 5_000;
     const timeoutMs = Math.ceil(parseGoDuration(this.value('command-timeout') ?? '') ?? usualMs);
-    return askEtcd({ process, endpoints, timeoutMs, tls }, ask);
+    return callEtcd({ process, endpoints, timeoutMs, tls }, ask);
   }
 
   /** As `attempt`; any other answer than the expected one ends the command. */
   *ask<Type extends EtcdAnswer['type']>(
-    ask: Ask,
+    ask: EtcdRequestBody,
     expected: Type,
     endpoints = this.endpoints,
   ): Coroutine<EtcdAnswer & { readonly type: Type }> {

@@ -1,4 +1,7 @@
-/** `etcdctl endpoint …` and `move-leader`: each member by itself. Upstream: ep_command.go. */
+/**
+ * `etcdctl endpoint …` and `move-leader`, which query each member separately. Upstream:
+ * ep_command.go.
+ */
 import { formatGoDuration } from '../../../api/go/duration.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type MemberStatus, etcdErrors } from '../protocol.ts';
@@ -6,10 +9,10 @@ import { type Call, type Command, Misuse, Refusal } from './call.ts';
 import { parseId } from './members.ts';
 import { sizeText } from './tables.ts';
 
-/** What TLS adds to a first question. */
+/** The time that the TLS handshake adds to the first request. */
 const handshakeMs = 8;
 
-/** Those that were named; with `--cluster`, all that these know of. */
+/** Returns the given endpoints or, with `--cluster`, those of all members. */
 export function* endpointsOf(call: Call): Coroutine<readonly string[]> {
   if (!call.is('cluster')) return call.endpoints;
   const answer = yield* call.attempt({ type: 'member-list' });
@@ -25,14 +28,14 @@ function* activeAlarms(call: Call, endpoint: string): Coroutine<string | undefin
   return length === 0 ? undefined : `Active Alarm(s): ${'NOSPACE '.repeat(length)}`;
 }
 
-/** Healthy is who can read exactly, for which it needs a quorum. */
+/** A member is healthy if it can serve a linearizable read, which needs a quorum. */
 export const endpointHealth: Command = function* (call) {
   const { process } = call;
   const found = [];
   for (const endpoint of yield* endpointsOf(call)) {
-    const begun = process.site.now;
+    const startedAt = process.site.now;
     const answer = yield* call.attempt({ type: 'range', query: { key: 'health' } }, [endpoint]);
-    const took = formatGoDuration(process.site.now - begun + handshakeMs);
+    const took = formatGoDuration(process.site.now - startedAt + handshakeMs);
     const error = answer.type === 'error' ? answer.message : yield* activeAlarms(call, endpoint);
     found.push({ endpoint, health: error === undefined, took, error });
   }
@@ -77,7 +80,7 @@ export const endpointStatus: Command = function* (call) {
   if (found.length < endpoints.length) throw new Refusal();
 };
 
-/** An alarm, by the id of the member that has raised it. */
+/** Formats the alarm of the member with this ID. */
 export const alarmText = (id: string): string => `memberID:${BigInt(`0x${id}`)} alarm:NOSPACE `;
 
 const errorsOf = ({ leader, alarms }: MemberStatus): string[] => [

@@ -1,6 +1,8 @@
 /**
- * etcdctl and etcdutl: etcd's keys, members and snapshots, as who runs a cluster needs them.
- * Upstream: etcdctl/ctlv3/command, etcdutl/etcdutl. Simplified: no watch, txn, leases or users.
+ * etcdctl and etcdutl: the key, member and snapshot commands that a cluster administrator needs.
+ * Upstream: etcdctl/ctlv3/command, etcdutl/etcdutl.
+ *
+ * Simplified: etcdctl has no watch, txn, lease or user commands.
  */
 import type { Program } from '../../../host/index.ts';
 import type { EtcdDisk } from '../disk.ts';
@@ -78,7 +80,7 @@ function tool(name: string, disk: EtcdDisk, commands: () => Commands): Program {
   };
 }
 
-/** Both, for the machine on whose disk etcd's data lies. */
+/** Returns both tools, for the machine whose disk holds etcd's data. */
 export const etcdTools = (disk: EtcdDisk): readonly Program[] => [
   tool('etcdctl', disk, all),
   tool('etcdutl', disk, offline),

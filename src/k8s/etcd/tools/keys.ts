@@ -22,7 +22,7 @@ function* range(call: Call): Coroutine<readonly KeyValue[]> {
   return (yield* call.ask({ type: 'range', query, isSerializable }, 'range')).result.kvs;
 }
 
-/** As long as the text, and nobody can read it. */
+/** Returns unreadable bytes of about the same length, to stand in for ciphertext. */
 function scrambled(text: string): string {
   const bytes: number[] = [];
   for (let block = 0; bytes.length < text.length; block++) {
@@ -31,7 +31,7 @@ function scrambled(text: string): string {
   return textOf(new Uint8Array(bytes));
 }
 
-/** Objects lie in etcd behind the letters k8s, as protobuf; ours as JSON. */
+/** Formats a value. A real object is stored as `k8s` and protobuf; here it is `k8s` and JSON. */
 function valueText(value: unknown): string {
   const { object, cipher } = (value ?? {}) as { object?: unknown; cipher?: string };
   if (cipher !== undefined) return cipher + scrambled(JSON.stringify(object));

@@ -1,8 +1,11 @@
-/** `etcdctl compaction`, `defrag` and `alarm`: how a full database gets room again. Upstream: etcdctl/ctlv3/command. */
+/**
+ * `etcdctl compaction`, `defrag` and `alarm`, which free space in a full database. Upstream:
+ * etcdctl/ctlv3/command.
+ */
 import { type Command, Misuse, Refusal } from './call.ts';
 import { alarmText, endpointsOf } from './endpoints.ts';
 
-/** Forgets old versions, in all members. */
+/** Discards old revisions on all members. */
 export const compaction: Command = function* (call) {
   const [, word = ''] = call.words;
   if (call.words.length !== 2) throw new Misuse('compaction command needs 1 argument');
@@ -11,7 +14,7 @@ export const compaction: Command = function* (call) {
   call.process.print(`compacted revision ${word}\n`);
 };
 
-/** Gives their room back to the disk, member by member. */
+/** Returns free space to the file system, one member at a time. */
 export const defrag: Command = function* (call) {
   let hasFailed = false;
   for (const endpoint of yield* endpointsOf(call)) {
@@ -26,7 +29,7 @@ export const defrag: Command = function* (call) {
   if (hasFailed) throw new Refusal();
 };
 
-/** Both print the alarms that there were. */
+/** `alarm list` and `alarm disarm` both print the alarms that were active. */
 export const alarm = (type: 'alarm-list' | 'alarm-disarm'): Command =>
   function* (call) {
     const { alarms } = yield* call.ask({ type }, 'alarms');

@@ -38,15 +38,18 @@ function peerUrlsOf(call: Call): string[] {
   return urls;
 }
 
-/** An id as members have it. @param around puts Go's complaint into the command's own. */
-export function parseId(word: string, around = (problem: string) => problem): string {
+/**
+ * Parses a hexadecimal member ID.
+ * @param wrapError wraps Go's error in the command's own message.
+ */
+export function parseId(word: string, wrapError = (problem: string) => problem): string {
   const id = word.toLowerCase().replace(/^0+(?=.)/, '');
   if (/^[0-9a-f]{1,16}$/.test(id)) return id;
   const why = /^[0-9a-f]+$/.test(id) ? 'value out of range' : 'invalid syntax';
-  throw new Misuse(around(`strconv.ParseUint: parsing "${word}": ${why}`));
+  throw new Misuse(wrapError(`strconv.ParseUint: parsing "${word}": ${why}`));
 }
 
-function tell({ process }: Call, id: string, done: string, cluster: string): void {
+function printMemberChange({ process }: Call, id: string, done: string, cluster: string): void {
   process.print(`Member ${id.padStart(16)} ${done} cluster ${cluster.padStart(16)}\n`);
 }
 
@@ -61,7 +64,12 @@ export const memberAdd: Command = function* (call) {
   const [url = ''] = peerUrls;
   const ask = { type: 'member-add', peerUrls, isLearner: call.is('learner') } as const;
   const { members, clusterId } = yield* call.ask(ask, 'members');
-  tell(call, members.find((one) => one.peerUrls.includes(url))?.id ?? '', 'added to', clusterId);
+  printMemberChange(
+    call,
+    members.find((one) => one.peerUrls.includes(url))?.id ?? '',
+    'added to',
+    clusterId,
+  );
   call.process.print(`
 ETCD_NAME="${name}"
 ETCD_INITIAL_CLUSTER="${initialClusterOf(members, name, url)}"
@@ -70,7 +78,7 @@ ETCD_INITIAL_CLUSTER_STATE="existing"
 `);
 };
 
-/** A command that names one member by its id. */
+/** Creates a command that takes one member ID. */
 export const memberChange = (
   type: 'member-remove' | 'member-promote' | 'member-update',
   done: string,
@@ -81,5 +89,5 @@ export const memberChange = (
     const member = parseId(word, (why) => `bad member ID arg (${why}), expecting ID in Hex`);
     const ask =
       type === 'member-update' ? { type, member, peerUrls: peerUrlsOf(call) } : { type, member };
-    tell(call, member, done, (yield* call.ask(ask, 'members')).clusterId);
+    printMemberChange(call, member, done, (yield* call.ask(ask, 'members')).clusterId);
   };

@@ -1,7 +1,7 @@
 /** `snapshot save`, `status` and `restore`. Upstream: etcdutl/snapshot/v3_snapshot.go. */
 import { normal, parentOf } from '../../../host/index.ts';
-import { initialOf } from '../bootstrap.ts';
-import { founderData } from '../disk.ts';
+import { parseInitialCluster } from '../bootstrap.ts';
+import { initialMemberData } from '../disk.ts';
 import { etcdVersion } from '../server.ts';
 import { Store } from '../store.ts';
 import { type Call, type Command, Misuse, Refusal } from './call.ts';
@@ -63,8 +63,8 @@ export const restore: Command = function* (call, disk) {
   const path = call.words[2] ?? '';
   const directory = call.value('data-dir') ?? `${call.value('name') ?? 'default'}.etcd`;
   const bump = bumpOf(call);
-  // The members of old are forgotten: each of a new cluster is restored with the names of all.
-  const initial = initialOf(call.flags);
+  // The old membership is discarded: each member of the new cluster is restored with the full list.
+  const initial = parseInitialCluster(call.flags);
   if (typeof initial === 'string') throw new Refusal(initial);
   const at = normal(directory, cwd);
   const text = files.read(normal(path, cwd));
@@ -82,7 +82,7 @@ export const restore: Command = function* (call, disk) {
   call.log('snapshot/v3_snapshot.go:265', 'restoring snapshot', places);
   const image = disk.find(call.process, text);
   if (image === undefined) throw new Refusal('snapshot missing hash but --skip-hash-check=false');
-  const data = founderData(initial.own.id, initial.members, image);
+  const data = initialMemberData(initial.own.id, initial.members, image);
   const { store, clusterId } = data.database;
   if (bump > 0) store.compact((store.revision += bump));
   disk.create(call.process, at, { ...data, isRestored: true });
@@ -98,7 +98,10 @@ export const restore: Command = function* (call, disk) {
   call.log('snapshot/v3_snapshot.go:293', 'restored snapshot', places);
 };
 
-/** By how much the revision leaps, so that no cache takes what it has for newer than the database. */
+/**
+ * Returns `--bump-revision`. Bumping the revision keeps client caches from seeming newer than the
+ * database.
+ */
 function bumpOf(call: Call): number {
   const bump = Math.max(0, parseInt(call.value('bump-revision') ?? '') || 0);
   if (bump > 0 === call.is('mark-compacted')) return bump;

@@ -1,7 +1,10 @@
 /** Tables as etcdctl draws them. */
 
-/** Rows under their heads, in a box; heads in the middle, all else at the right. */
-export function boxed(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+/** Draws a boxed table with centred headers and right-aligned cells. */
+export function formatTable(
+  heads: readonly string[],
+  rows: readonly (readonly string[])[],
+): string {
   const widths = heads.map((head, at) =>
     Math.max(head.length, ...rows.map((row) => row[at]?.length ?? 0)),
   );
@@ -16,7 +19,7 @@ export function boxed(heads: readonly string[], rows: readonly (readonly string[
   return `${line}${drawn(heads, middle)}${line}${body}${line}`;
 }
 
-/** `2.1 MB`. */
+/** Formats a size, such as `2.1 MB`. */
 export function sizeText(bytes: number): string {
   const [size, unit] = bytes < 1e6 ? [bytes / 1e3, 'kB'] : [bytes / 1e6, 'MB'];
   return `${size < 10 ? size.toFixed(1) : Math.round(size)} ${unit}`;

@@ -5,8 +5,8 @@
 import type { Pod } from '../../../api/types.gen.ts';
 import { sleep } from '../../../host/index.ts';
 import {
-  type Ask,
-  askEtcd,
+  type EtcdRequestBody,
+  callEtcd,
   type EtcdAnswer,
   initialClusterOf,
   type Member,
@@ -35,7 +35,7 @@ const certificatesDirOf = (call: Call): string =>
 function* insist(
   call: Call,
   endpoints: readonly string[],
-  question: Ask,
+  question: EtcdRequestBody,
   failure: string,
 ): Coroutine<EtcdAnswer> {
   const files = `${certificatesDirOf(call)}/etcd`;
@@ -48,7 +48,7 @@ function* insist(
   const giveUpAt = process.site.now + patienceMs;
   for (let order = endpoints; ; order = [...order.slice(1), ...order.slice(0, 1)]) {
     const caller = { process, endpoints: order, timeoutMs, tls };
-    const answer = yield* askEtcd(caller, question);
+    const answer = yield* callEtcd(caller, question);
     if (answer.type !== 'error') return answer;
     if (process.site.now >= giveUpAt) throw new Refusal(failure + answer.message);
     yield* sleep(retryMs);
@@ -100,7 +100,7 @@ export function* joinEtcd({ call, cluster, machine }: InitContext): Coroutine {
   let members = yield* findMembers(call);
   const endpoints = endpointsOf(members);
   if (memberAt(members, url) === undefined) {
-    const add: Ask = { type: 'member-add', peerUrls: [url], isLearner: true };
+    const add: EtcdRequestBody = { type: 'member-add', peerUrls: [url], isLearner: true };
     members = membersIn(yield* insist(call, endpoints, add, failure));
   }
   call.say('[etcd] Announced new etcd member joining to the existing etcd cluster');
@@ -111,7 +111,7 @@ export function* joinEtcd({ call, cluster, machine }: InitContext): Coroutine {
   call.trace({ event: 'wait', for: 'etcd', dueAt: call.process.site.now + patienceMs });
   const own = memberAt(members, url);
   if (own?.isLearner) {
-    const promote: Ask = { type: 'member-promote', member: own.id };
+    const promote: EtcdRequestBody = { type: 'member-promote', member: own.id };
     members = membersIn(yield* insist(call, endpoints, promote, failure));
   }
   call.say('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s');

@@ -1,11 +1,11 @@
 /**
- * Leases' clocks (server/lease/lessor.go). Only a leader lets leases end; one that has just become
- * leader gives every lease its full time again, since it cannot know how much of it has passed.
+ * Lease timers (server/lease/lessor.go). Only the leader expires leases. A new leader restarts
+ * every lease with its full TTL, because it cannot know how much time has passed.
  */
 import type { Process } from '../../host/index.ts';
 import type { Ticket } from '../../kernel/index.ts';
 
-export class Leases {
+export class Lessor {
   private readonly process: Process;
   private readonly expired: (lease: number) => void;
   private readonly tickets = new Map<number, Ticket>();
@@ -15,17 +15,20 @@ export class Leases {
     this.expired = expired;
   }
 
-  /** Starts all clocks. @param leases time to live in seconds, by lease. */
-  lead(leases: ReadonlyMap<number, number>): void {
+  /**
+   * Starts all timers when this member becomes leader.
+   * @param leases TTL in seconds, by lease.
+   */
+  promote(leases: ReadonlyMap<number, number>): void {
     for (const [lease, ttl] of leases) this.grant(lease, ttl);
   }
 
-  /** Stops all clocks: somebody else leads. */
-  follow(): void {
+  /** Stops all timers when this member becomes a follower. */
+  demote(): void {
     for (const lease of this.tickets.keys()) this.forget(lease);
   }
 
-  /** Starts a lease's clock, or starts it again. */
+  /** Starts or restarts a lease's timer. */
   grant(lease: number, ttlSeconds: number): void {
     this.forget(lease);
     this.tickets.set(lease, this.process.after(ttlSeconds * 1000, { type: 'lease', id: lease }));
@@ -37,8 +40,8 @@ export class Leases {
     this.tickets.delete(lease);
   }
 
-  /** The kernel's: a clock has run out. */
-  due(lease: number): void {
+  /** Called when a lease's timer fires. */
+  onExpired(lease: number): void {
     this.tickets.delete(lease);
     this.expired(lease);
   }

@@ -1,4 +1,4 @@
-/** What a member believes, for history: the `RaftRecord` of world/records.ts. */
+/** Traces a member's Raft status as a `RaftRecord`. */
 import type { Process } from '../../host/index.ts';
 import type { Database } from './database.ts';
 import type { Membership } from './membership.ts';
@@ -10,8 +10,11 @@ const peersOf = ({ members }: Membership, areLearners: boolean) =>
     .filter(({ isLearner }) => isLearner === areLearners)
     .map(({ id, name, peerUrls }) => ({ id, name, ip: partsOf(peerUrls[0] ?? '').host }));
 
-/** A function that writes the record, if it differs from the one before. */
-export function beliefTracer({ site, machine }: Process, raft: Raft): (database: Database) => void {
+/** Returns a function that traces the status if it has changed since the last call. */
+export function raftStatusTracer(
+  { site, machine }: Process,
+  raft: Raft,
+): (database: Database) => void {
   let before = { role: '', term: 0, leader: '', vote: '', last: raft.log.last, applied: 0 };
   let listed: Membership | undefined;
   let voters: readonly object[] = [];

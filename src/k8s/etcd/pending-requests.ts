@@ -1,43 +1,44 @@
 /**
- * Who waits for Raft: proposals until they are applied, reads until this member has all that was
- * committed when they came. Upstream: server/etcdserver/v3_server.go.
+ * Requests that wait for Raft: proposals until they are applied, and reads until this member has
+ * applied everything that was committed when they arrived. Upstream:
+ * server/etcdserver/v3_server.go.
  */
 import type { Site } from '../../kernel/index.ts';
-import { type Command, refusal } from './database.ts';
+import { type RaftCommand, errorAnswer } from './database.ts';
 import { type EtcdAnswer, etcdErrors } from './protocol.ts';
 import type { Raft } from './raft/state.ts';
 import { propose, readIndex } from './raft/step.ts';
 
-/** An entry's data. */
-export interface Proposed {
-  /** Like no other in the world: by it, its maker knows it again. */
+/** The data of a log entry. */
+export interface ProposalData {
+  /** Globally unique, so that the proposing member can recognize the entry. */
   readonly id: string;
-  readonly command: Command;
+  readonly command: RaftCommand;
 }
 
-export type Answered = (answer: EtcdAnswer) => void;
-/** @param problem why the read cannot be exact; undefined when it now is. */
-export type Readable = (problem: string | undefined) => void;
+export type AnswerCallback = (answer: EtcdAnswer) => void;
+/** @param problem the error if a linearizable read is not possible; otherwise undefined. */
+export type ReadCallback = (problem: string | undefined) => void;
 
-interface Read {
+interface PendingRead {
   readonly dueAt: number;
-  readonly readable: Readable;
+  readonly readable: ReadCallback;
   askedAt: number;
-  /** What must be applied before it; undefined until the leader has said. */
+  /** The index that must be applied first; undefined until the leader has reported it. */
   index: number | undefined;
 }
 
 const readRetryMs = 500;
 
-export class Requests {
+export class PendingRequests {
   private readonly site: Site;
   private readonly raft: Raft;
   private readonly timeoutMs: number;
   private readonly prefix: string;
-  private readonly proposals = new Map<string, { dueAt: number; answered: Answered }>();
-  private readonly reads = new Map<string, Read>();
-  /** Those that no leader has been handed yet. */
-  private unsent: Proposed[] = [];
+  private readonly proposals = new Map<string, { dueAt: number; answered: AnswerCallback }>();
+  private readonly reads = new Map<string, PendingRead>();
+  /** Proposals not yet sent to a leader. */
+  private unsent: ProposalData[] = [];
   private count = 0;
 
   constructor(site: Site, raft: Raft, timeoutMs: number) {
@@ -47,14 +48,14 @@ export class Requests {
     this.prefix = `${site.index}/${site.now}/`;
   }
 
-  /** A proposal that has timed out may still be committed: its maker cannot know. */
-  propose(command: Command, answered: Answered): void {
+  /** Queues a proposal. If it times out it may still be committed: the client cannot know. */
+  propose(command: RaftCommand, answered: AnswerCallback): void {
     const id = this.nextId();
     this.proposals.set(id, { dueAt: this.site.now + this.timeoutMs, answered });
     this.unsent.push({ id, command });
   }
 
-  /** Hands Raft what waits, if there is a leader. */
+  /** Passes the queued proposals to Raft, if there is a leader. */
   submit(): void {
     if (this.unsent.length === 0) return;
     this.unsent = this.unsent.filter((data) => {
@@ -63,27 +64,27 @@ export class Requests {
     });
   }
 
-  /** Nothing happens if it is another member's proposal. */
+  /** Responds to a proposal. Does nothing if it came from another member. */
   answer(id: string, answer: EtcdAnswer): void {
     const waiting = this.proposals.get(id);
     this.proposals.delete(id);
     waiting?.answered(answer);
   }
 
-  read(readable: Readable, timeoutMs = this.timeoutMs): void {
+  read(readable: ReadCallback, timeoutMs = this.timeoutMs): void {
     const { now } = this.site;
     const id = this.nextId();
     this.reads.set(id, { dueAt: now + timeoutMs, readable, askedAt: now, index: undefined });
     readIndex(this.raft, id);
   }
 
-  /** The leader has said how much was committed. */
+  /** Records the commit index that the leader reported for a read. */
   confirm(id: string, index: number): void {
     const read = this.reads.get(id);
     if (read !== undefined) read.index ??= index;
   }
 
-  /** Lets the reads go for which enough is applied. */
+  /** Completes the reads whose index has been applied. */
   release(): void {
     if (this.reads.size === 0) return;
     for (const [id, { index = Infinity }] of this.reads) {
@@ -91,19 +92,19 @@ export class Requests {
     }
   }
 
-  /** What the last leader was asked, nobody will answer. */
+  /** Fails the reads that the previous leader has not confirmed. */
   leaderChanged(): void {
     for (const [id, { index }] of this.reads) {
       if (index === undefined) this.endRead(id, etcdErrors.leaderChanged);
     }
   }
 
-  /** Gives up what has waited too long. */
+  /** Times out overdue requests and retries unconfirmed reads. */
   tick(): void {
     if (this.proposals.size + this.reads.size === 0) return;
     const { now } = this.site;
     for (const [id, { dueAt }] of this.proposals) {
-      if (dueAt <= now) this.answer(id, refusal(etcdErrors.timeout));
+      if (dueAt <= now) this.answer(id, errorAnswer(etcdErrors.timeout));
     }
     for (const [id, read] of this.reads) {
       if (read.dueAt <= now) this.endRead(id, etcdErrors.timeout);
