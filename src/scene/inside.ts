@@ -1,5 +1,5 @@
 /** What is in each tank: Pods, the control plane's components, and the row along its floor. */
-import type { Level, PodView } from '../worker/protocol.ts';
+import type { ResourceLevel, PodView } from '../worker/protocol.ts';
 import type {
   Attention,
   MachineGlyph,
@@ -180,7 +180,7 @@ function machineGlyph(
   const facts = isNode && (isOpen || hasPorts) ? [ip] : [];
   const base = { key: machineKey(machine.name), box, detail, machine, speech, facts };
   if (detail === 'speck' || cpu === undefined || memory === undefined) return base;
-  const share = ({ requested, allocatable }: Level): number =>
+  const share = ({ requested, allocatable }: ResourceLevel): number =>
     allocatable > 0 ? Math.min(1, requested / allocatable) : 0;
   const shares = [
     { name: 'CPU', share: share(cpu) },
@@ -190,7 +190,7 @@ function machineGlyph(
   const foot = footOf(box) + (hasSpareFloor(tank) ? PILL_HEIGHT : 0);
   const ground = detail === 'full' ? box.height - foot : box.height;
   const depth = ground - (detail === 'full' ? RIM : 24);
-  const height = (level: Level): number => ground - share(level) * depth;
+  const height = (level: ResourceLevel): number => ground - share(level) * depth;
   const reserved = waysToSayReserved(shares, speech);
   return { ...base, reserved, cpuY: height(cpu), memoryY: height(memory) };
 }

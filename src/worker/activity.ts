@@ -1,13 +1,13 @@
-/** The story of the cluster as data: what its sentences say, in no language. */
+/** The narration as language-independent data: one Activity for each sentence. */
 
-/** What a sentence of the story is about. Each has its words in the page's dictionaries. */
+/** The kind of event that a sentence describes. The page's dictionaries have a text for each. */
 export type ActivityType =
   // Any object
   | 'created'
   | 'changed'
   | 'stopping'
   | 'deleted'
-  // What owns Pods
+  // Pod owners
   | 'scaled'
   | 'renewed'
   | 'complete'
@@ -23,7 +23,7 @@ export type ActivityType =
   // Services
   | 'joined'
   | 'left'
-  // What a kubelet does on its machine
+  // The kubelet
   | 'grounded'
   | 'pulling'
   | 'unpullable'
@@ -42,7 +42,7 @@ export type ActivityType =
   | 'returned'
   | 'cordoned'
   | 'uncordoned'
-  // The learner's hand
+  // The learner's actions
   | 'powered-off'
   | 'powered-on'
   | 'booted'
@@ -57,7 +57,7 @@ export type ActivityType =
   | SetupActivityType
   | RaftActivityType;
 
-/** How machines become a cluster. */
+/** Steps in setting up machines as a cluster. */
 export type SetupActivityType =
   | 'configured'
   | 'renamed'
@@ -78,7 +78,7 @@ export type SetupActivityType =
   | 'kubeadm-done'
   | 'kubeadm-failed';
 
-/** How several control planes agree. */
+/** Raft events among etcd members, and leader election among control plane components. */
 export type RaftActivityType =
   | 'pre-voting'
   | 'campaigning'
@@ -92,33 +92,33 @@ export type RaftActivityType =
   | 'stranded'
   | 'took-over';
 
-/** Something that a sentence speaks of. */
-export interface Thing {
+/** An object or machine that a sentence mentions. */
+export interface NarratedObject {
   readonly kind: string;
   readonly name: string;
-  /** Its key on the stage: a uid, or `machine/worker-1`. */
+  /** Its key in the cluster view: a uid, or `machine/worker-1`. */
   readonly key: string;
-  /** Of a Pod: the machine it is bound to. */
+  /** For a Pod: the node it is bound to. */
   readonly node?: string;
-  /** The end of its name was generated, and tells it from its siblings. */
+  /** The name has a generated suffix, which distinguishes it from its siblings. */
   readonly isGenerated?: true;
 }
 
-/** A sentence of the story: who did what to which things, and for what reason. */
+/** One sentence of the narration: who did what to which objects, and why. */
 export interface Activity {
-  /** Grows from one sentence to the next. Told again when more of the same was done. */
+  /** Increases with each sentence. An id is sent again when its sentence gains more objects. */
   readonly id: number;
   readonly at: number;
   /** The user's name: `system:kube-scheduler`, `kubernetes-admin`. */
   readonly by: string;
   readonly did: ActivityType;
-  /** The first ones: `count` says how many there are. */
-  readonly things: readonly Thing[];
+  /** The first few objects; `count` is the total. */
+  readonly things: readonly NarratedObject[];
   readonly count: number;
-  /** What else the sentence says, as history has it. */
+  /** Values from the trace that the sentence's text uses. */
   readonly facts: Readonly<Record<string, string | number>>;
-  /** In English, as the one who wrote it said it. */
+  /** The reason that the writer gave, in English. */
   readonly because: string;
-  /** When the wait that begins with it is over, in simulated ms. */
+  /** When the wait that this activity starts will end, in simulated ms. */
   readonly dueAt?: number;
 }

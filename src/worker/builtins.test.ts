@@ -6,14 +6,14 @@ import { expect, it } from 'vitest';
 const path = new URL('builtins.ts', import.meta.url).pathname;
 const { code } = await transformWithOxc(readFileSync(path, 'utf8'), path);
 
-/** Leaves arrays with what Chrome 109 knows, and fills in the rest. */
-const older = `
+/** Removes the array methods that Chrome 109 lacks, then loads the polyfills. */
+const polyfilled = `
   for (const prototype of [Array.prototype, Object.getPrototypeOf(Uint8Array.prototype)])
     for (const name of ['toReversed', 'toSorted', 'toSpliced', 'with']) delete prototype[name];
   ${code}`;
 
-/** What a call gives, what it leaves of the list, or which error it throws: in a world of its own. */
-function answer(before: string, list: string, call: string): unknown {
+/** Runs a call in a fresh context. Returns its result or error name, and the list afterwards. */
+function evaluate(before: string, list: string, call: string): unknown {
   return runInNewContext(`${before}
     const list = ${list};
     const answer = () => { try { return list.${call} } catch ({ name }) { return name } };
@@ -32,5 +32,5 @@ it.each([
   ['new Uint8Array([3, 10, 2])', 'toSorted()'],
   ['new Uint8Array([3, 10, 2])', 'with(0, 9)'],
 ])('%s.%s is the same as in newer browsers', (list, call) => {
-  expect(answer(older, list, call)).toBe(answer('', list, call));
+  expect(evaluate(polyfilled, list, call)).toBe(evaluate('', list, call));
 });

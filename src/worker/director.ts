@@ -135,7 +135,7 @@ export class SessionDirector extends Queries implements Director {
     const { engine } = this;
     if (engine === undefined) return;
     this.timeline.record(engine.reached, (at) => ({ at, input }));
-    engine.follow(this.timeline.current.inputs);
+    engine.setInputs(this.timeline.current.inputs);
     this.deferredCode.busyAt = this.environment.now();
     this.play();
     this.pacer.respond(engine.observer.story.newest);
@@ -254,7 +254,7 @@ export class SessionDirector extends Queries implements Director {
 
   async figures(): Promise<Readonly<Record<string, number>>> {
     const { engine, lastSeek: seekMs, checkpoints: kept } = this;
-    return { now: engine?.now ?? 0, ...engine?.figures, checkpoints: kept.count, seekMs };
+    return { now: engine?.now ?? 0, ...engine?.stats, checkpoints: kept.count, seekMs };
   }
 
   /** Sets up what a lesson needs, and begins its first step. */
@@ -414,7 +414,7 @@ export class SessionDirector extends Queries implements Director {
     const { engine, pacer } = this;
     if (engine === undefined || pacer.allowance <= 0) return;
     // The world waits until what is told has been read.
-    const isWaiting = (): boolean => engine.isBeforeNews && pacer.isReading(real);
+    const isWaiting = (): boolean => engine.isBeforeSentence && pacer.isReading(real);
     if (isWaiting()) return;
     const isHurried = !isReading(engine.lesson?.view, engine.now);
     pacer.pass(passed, real, isHurried && this.convergence.isConverging(real, engine.observer));
@@ -429,8 +429,8 @@ export class SessionDirector extends Queries implements Director {
       if (missingCode.isMet) meetMissingCode();
       pacer.read(engine.observer.story.newest, real);
       if (isThere || !this.isPlaying || limits.isOver() || isWaiting()) break;
-      if (engine.noticed === undefined && !engine.isBeforeNews) break;
-      if (engine.noticed !== undefined) pacer.notice(engine.noticed, real);
+      if (engine.interestMs === undefined && !engine.isBeforeSentence) break;
+      if (engine.interestMs !== undefined) pacer.notice(engine.interestMs, real);
       until = Math.min(until, engine.now + passed * pacer.factor);
     }
     if (pacer.allowance < Infinity && end < Infinity) pacer.allowance = end - engine.now;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeYaml } from '../shell/kubectl/manifest/decode.ts';
 import './editor-yaml.ts';
 
-/** As the language server does it. */
+/** Parses a text the way the language server does. */
 function documentsIn(text: string) {
   const composer = new Composer({ strict: false, customTags: [], version: '1.2' });
   return [...composer.compose(new Parser().parse(text), true, text.length)];
@@ -23,7 +23,7 @@ describe("the editor's YAML", () => {
     ['1_000', 1000],
     ['0b101', 5],
     ['~', null],
-  ])('%s means what it means to kubectl', (text, value) => {
+  ])('parses %s as kubectl does', (text, value) => {
     expect(read(`a: ${text}`)).toEqual({ a: value });
     expect(decodeYaml(`a: ${text}`).value).toEqual({ a: value });
   });
@@ -36,9 +36,11 @@ describe("the editor's YAML", () => {
     ['a: .inf', /^1: json: unsupported value: \+Inf$/],
     ['a: {\n\tb: 1\n}', /^$/],
     ['a: 1\na: 2', /^$/],
-  ])("%j is wrong as it is for kubectl, in kubectl's words", (text, said) => {
+  ])("reports kubectl's error, if any, for %j", (text, expected) => {
     const errors = documentsIn(text).flatMap((document) => document.errors);
     const lineOf = (at: number) => text.slice(0, at).split('\n').length;
-    expect(errors.map(({ pos, message }) => `${lineOf(pos[0])}: ${message}`).join()).toMatch(said);
+    expect(errors.map(({ pos, message }) => `${lineOf(pos[0])}: ${message}`).join()).toMatch(
+      expected,
+    );
   });
 });

@@ -1,6 +1,6 @@
 /**
- * What plays a history: a world (or all its shards) with its watcher, at some moment. Inputs are
- * given only when their moment has come, so that what lies ahead can still be changed.
+ * An engine runs a world (or all its shards) and feeds the trace to an observer. It enters each
+ * input only when it is due, so that future inputs can still be changed.
  */
 import type { Descriptions } from '../api/open-api.ts';
 import type { Machine } from '../host/index.ts';
@@ -16,100 +16,100 @@ import { Observer } from './observer/observer.ts';
 import { CommandOutcomes } from './session-migration/command-outcomes.ts';
 import type { Mark, TimedMove } from './protocol.ts';
 
-/** Says what stops an advance before its end. */
-export interface Limits {
-  /** Stop right after what is worth seeing, and before each new sentence of the story. */
+/** Conditions that stop an advance early. */
+export interface AdvanceLimits {
+  /** Stop right after each interesting event, and before each new sentence of the narration. */
   readonly stopsAtInterest: boolean;
-  /** Asked now and then: the real time for this is over. */
+  /** Polled regularly. Returns true when the real-time budget is used up. */
   isOver(): boolean;
 }
 
-/** Nothing stops it. */
-export const unlimited: Limits = { stopsAtInterest: false, isOver: () => false };
+/** Limits that never stop an advance. */
+export const unlimited: AdvanceLimits = { stopsAtInterest: false, isOver: () => false };
 
 export interface Engine {
   readonly definition: WorldDefinition;
   readonly epoch: number;
   readonly observer: Observer;
-  /** How far the learner has come in the lesson, if it is one. */
+  /** The learner's progress, if a lesson is running. */
   readonly lesson: Progress | undefined;
   readonly outcomes: CommandOutcomes;
-  /** The moment that is shown. */
+  /** The simulated time that is shown. */
   readonly now: Ms;
-  /** The moment that no machine has passed: inputs come after it. */
+  /** The furthest time that any machine has reached. New inputs must come after it. */
   readonly reached: Ms;
-  /** What has just happened begins a new sentence: it is shown with the next advance. */
-  readonly isBeforeNews: boolean;
-  /** For how long what was last met is of interest, in simulated ms; undefined: nothing was. */
-  readonly noticed: number | undefined;
-  /** Machines that are in this thread, by name: always the control plane's and the laptop. */
+  /** Whether an entry that starts a new sentence is held back until the next advance. */
+  readonly isBeforeSentence: boolean;
+  /** How long the last event stays interesting, in simulated ms. Undefined if none was. */
+  readonly interestMs: number | undefined;
+  /** The machines in this thread, by name. Always includes the control plane and the laptop. */
   readonly machines: ReadonlyMap<string, Machine>;
-  readonly figures: Readonly<Record<string, number>>;
-  /** Called with each entry of history as it is shown. */
+  readonly stats: Readonly<Record<string, number>>;
+  /** Called with each trace entry as it is shown. */
   onEntry: ((entry: TraceEntry) => void) | undefined;
   /**
-   * Goes on to a moment, or less far when something stops it. Gives whether it got there: at once,
-   * when the world is wholly here.
+   * Advances to `until` unless a limit stops it earlier. Returns whether it reached that time;
+   * synchronously if the whole world is in this thread.
    */
-  advance(until: Ms, limits: Limits): boolean | Promise<boolean>;
-  /** Stops the running advance after the entry that is being shown. */
+  advance(until: Ms, limits: AdvanceLimits): boolean | Promise<boolean>;
+  /** Stops the running advance after the current entry. */
   halt(): void;
-  /** From now on these are the inputs; those already given must be the same. */
-  follow(inputs: readonly Played[]): void;
-  lookAt(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
-  /** The hash of all that has happened; undefined in the middle of a moment. */
+  /** Replaces the list of inputs. Those already entered must be unchanged. */
+  setInputs(inputs: readonly Played[]): void;
+  queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
+  /** Returns the time and hash of the trace, or undefined if events at this time are pending. */
   mark(): Promise<Mark | undefined>;
 }
 
-export interface Past {
+export interface EngineOptions {
   readonly definition: WorldDefinition;
   readonly seed: number;
   readonly epoch: number;
   readonly inputs: readonly Played[];
   readonly descriptions?: () => Descriptions | undefined;
-  /** For a world that real clients talk to: hears what they are answered. */
+  /** Receives the responses to real clients, in a served world. */
   readonly answer?: Answer;
   readonly lesson?: Lesson | undefined;
-  /** What this history chose when another program played it. */
+  /** Random choices recorded when another release ran this session. */
   readonly book?: RecordedChoices | undefined;
 }
 
-/** Keeps what there is to know of history as it is shown, in one thread or many. */
+/** Feeds trace entries to the observer and the lesson as they are shown. Both engines use it. */
 export class HistoryRecorder {
   readonly observer: Observer;
   lesson: Progress | undefined;
   readonly outcomes = new CommandOutcomes();
-  readonly curtain = new NarrationBuffer();
-  noticed: number | undefined;
+  readonly narrationBuffer = new NarrationBuffer();
+  interestMs: number | undefined;
   isHalted = false;
   onEntry: ((entry: TraceEntry) => void) | undefined;
 
-  constructor({ definition, epoch, lesson }: Past) {
+  constructor({ definition, epoch, lesson }: EngineOptions) {
     this.observer = new Observer(definition, epoch);
-    this.attend(lesson);
+    this.setLesson(lesson);
   }
 
-  /** From now on history is that of a lesson, or of none. */
-  attend(lesson: Lesson | undefined): void {
+  /** Sets the lesson whose progress is tracked, or none. */
+  setLesson(lesson: Lesson | undefined): void {
     this.lesson = lesson === undefined ? undefined : progressIn(lesson, this.observer.cluster);
   }
 
-  /** A new advance begins, with what was held back. */
-  begin(stopsAtInterest: boolean): void {
-    this.noticed = undefined;
+  /** Starts a new advance by showing the entries that were held back. */
+  startAdvance(stopsAtInterest: boolean): void {
+    this.interestMs = undefined;
     this.isHalted = false;
-    const [first, ...rest] = this.curtain.flush(stopsAtInterest);
+    const [first, ...rest] = this.narrationBuffer.flush(stopsAtInterest);
     if (first !== undefined) this.show(first);
     for (const entry of rest) this.take(entry);
   }
 
   isStopped(stopsAtInterest: boolean): boolean {
-    const isNoticed = stopsAtInterest && this.noticed !== undefined;
-    return this.isHalted || isNoticed || this.curtain.isHolding;
+    const isInteresting = stopsAtInterest && this.interestMs !== undefined;
+    return this.isHalted || isInteresting || this.narrationBuffer.isHolding;
   }
 
   take(entry: TraceEntry): void {
-    if (!this.curtain.hold(entry, this.observer.story)) this.show(entry);
+    if (!this.narrationBuffer.hold(entry, this.observer.story)) this.show(entry);
   }
 
   private show(entry: TraceEntry): void {
@@ -118,33 +118,33 @@ export class HistoryRecorder {
     this.lesson?.take(entry);
     this.outcomes.take(entry);
     const lasts = interestOf(entry);
-    if (lasts !== undefined) this.noticed = Math.max(this.noticed ?? 0, lasts);
+    if (lasts !== undefined) this.interestMs = Math.max(this.interestMs ?? 0, lasts);
     this.onEntry?.(entry);
   }
 
-  /** Takes a move in the lesson, between the entries of history. */
+  /** Applies a lesson move between two trace entries. */
   move({ at, move }: TimedMove): void {
     this.lesson?.reach(at);
     this.lesson?.move(at, move);
   }
 }
 
-/** A whole world in this thread. */
+/** An engine that runs the whole world in this thread. */
 export class InlineEngine implements Engine {
   readonly world: World;
   readonly epoch: number;
   readonly recorder: HistoryRecorder;
-  /** Where the trace goes: a handover redirects it. */
+  /** Receives the trace. A handover to shard workers replaces it. */
   sink: (entry: TraceEntry) => void;
   private inputs: readonly Played[];
-  /** Those of the inputs that the world has been told. */
-  private readonly given: Played[] = [];
+  /** The inputs that have been entered into the world. */
+  private readonly entered: Played[] = [];
 
-  constructor(past: Past) {
-    const { definition, seed, epoch, inputs, descriptions, answer, book } = past;
+  constructor(options: EngineOptions) {
+    const { definition, seed, epoch, inputs, descriptions, answer, book } = options;
     this.epoch = epoch;
     this.inputs = inputs;
-    const recorder = new HistoryRecorder(past);
+    const recorder = new HistoryRecorder(options);
     this.recorder = recorder;
     this.sink = (entry) => recorder.take(entry);
     this.world = new World({
@@ -159,9 +159,9 @@ export class InlineEngine implements Engine {
     if (recorder.lesson !== undefined) this.world.watch(recorder.lesson.watch);
   }
 
-  /** From now on its history is that of a lesson, or of none. */
-  attend(lesson: Lesson | undefined): void {
-    this.recorder.attend(lesson);
+  /** Sets the lesson whose progress is tracked, or none. */
+  setLesson(lesson: Lesson | undefined): void {
+    this.recorder.setLesson(lesson);
     this.world.watch(this.lesson?.watch);
   }
 
@@ -186,19 +186,19 @@ export class InlineEngine implements Engine {
   get reached(): Ms {
     return this.world.now;
   }
-  get givenInputs(): number {
-    return this.given.length;
+  get enteredCount(): number {
+    return this.entered.length;
   }
-  get isBeforeNews(): boolean {
-    return this.recorder.curtain.isHolding;
+  get isBeforeSentence(): boolean {
+    return this.recorder.narrationBuffer.isHolding;
   }
-  get noticed(): number | undefined {
-    return this.recorder.noticed;
+  get interestMs(): number | undefined {
+    return this.recorder.interestMs;
   }
   get machines(): ReadonlyMap<string, Machine> {
     return this.world.machines;
   }
-  get figures(): Readonly<Record<string, number>> {
+  get stats(): Readonly<Record<string, number>> {
     const { steps, queue } = this.world.shard;
     return { steps, pending: queue.size, shards: 1 };
   }
@@ -209,14 +209,14 @@ export class InlineEngine implements Engine {
     this.recorder.onEntry = take;
   }
 
-  advance(until: Ms, { stopsAtInterest, isOver }: Limits): boolean {
+  advance(until: Ms, { stopsAtInterest, isOver }: AdvanceLimits): boolean {
     const { recorder } = this;
     const { shard } = this.world;
-    recorder.begin(stopsAtInterest);
+    recorder.startAdvance(stopsAtInterest);
     for (let steps = 1; !recorder.isStopped(stopsAtInterest); steps++) {
       if (!this.step(until)) {
         shard.now = Math.max(shard.now, until);
-        // Machines without a cluster are silent for long, and a goal or a hint may be due meanwhile.
+        // Bare machines can be idle for long, and a goal or a hint may become due meanwhile.
         recorder.lesson?.reach(shard.now);
         return true;
       }
@@ -229,29 +229,29 @@ export class InlineEngine implements Engine {
     this.recorder.isHalted = true;
   }
 
-  follow(inputs: readonly Played[]): void {
-    const last = this.given.at(-1);
-    const isKept = last === undefined || isSame(last, inputs[this.given.length - 1]);
+  setInputs(inputs: readonly Played[]): void {
+    const last = this.entered.at(-1);
+    const isKept = last === undefined || isSame(last, inputs[this.entered.length - 1]);
     assert(isKept, 'what has been given to a world stays given, at', last?.at ?? 0);
     this.inputs = inputs;
   }
 
-  /** Lets go of the inputs that the world has been told; gives those that are still to come. */
-  forgetGiven(): Played[] {
-    const left = this.inputs.slice(this.given.length);
+  /** Drops the inputs that were already entered. Returns the remaining ones. */
+  dropEnteredInputs(): Played[] {
+    const left = this.inputs.slice(this.entered.length);
     this.inputs = left;
-    this.given.length = 0;
+    this.entered.length = 0;
     return left;
   }
 
-  /** Whether nothing has been done in it: then it can be the beginning of anything. */
+  /** Whether no input has been entered, so that any session can continue from this state. */
   get isUntouched(): boolean {
-    return this.given.length === 0 && this.isWhole;
+    return this.entered.length === 0 && this.isWhole;
   }
 
-  /** Whether this is how a history with these inputs begins. */
-  isOf(inputs: readonly Played[]): boolean {
-    const { given, now } = this;
+  /** Whether a session with these inputs passes through the current state. */
+  isPrefixOf(inputs: readonly Played[]): boolean {
+    const { entered: given, now } = this;
     if (!this.isWhole) return false;
     const next = inputs[given.length];
     return (
@@ -259,7 +259,7 @@ export class InlineEngine implements Engine {
     );
   }
 
-  async lookAt(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
+  async queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
     const found = this.machines.get(machine);
     return found === undefined ? undefined : lookAt(found, request);
   }
@@ -269,14 +269,14 @@ export class InlineEngine implements Engine {
     return this.isWhole && shard.queue.nextAt > now ? { at: now, hash } : undefined;
   }
 
-  /** What was handed over is no whole world any more. */
+  /** False once some machines have been handed over to shard workers. */
   private get isWhole(): boolean {
     return this.machines.size === this.definition.machines.length;
   }
 
-  /** Takes one event, with the inputs that come before it; false when none is due. */
+  /** Runs one event, after entering the inputs due before it. Returns false if none is due. */
   private step(until: Ms): boolean {
-    const { inputs, given, world } = this;
+    const { inputs, entered: given, world } = this;
     const { shard } = world;
     for (let next = inputs[given.length]; next !== undefined; next = inputs[given.length]) {
       if (next.at > until || next.at > shard.queue.nextAt) break;

@@ -1,16 +1,16 @@
-/** What the page is told of a machine: its Node, how it is being set up, and its member of etcd. */
+/** The page's view of a machine: its Node, its setup state and its etcd member. */
 import type { RaftRecord } from '../world/records.ts';
 import type { Awaited } from '../world/setup-records.ts';
 
 export type { Awaited };
 
-/** Used and available, in the same unit: millicores, or bytes. */
-export interface Level {
+/** Requested and allocatable amounts, in the same unit: millicores or bytes. */
+export interface ResourceLevel {
   readonly requested: number;
   readonly allocatable: number;
 }
 
-/** A wait with a known end: back-off, grace, pull. The stage draws it as a ring. */
+/** A wait with a known end: back-off, grace period or pull. The cluster view draws a ring. */
 export interface Wait {
   readonly since: number;
   readonly until: number;
@@ -29,54 +29,54 @@ export interface MachineView {
   readonly ip: string;
   readonly isOn: boolean;
   readonly isCableCut: boolean;
-  /** What `kubectl get nodes` says: Ready, NotReady, `Ready,SchedulingDisabled`; absent: no node. */
+  /** The STATUS column of `kubectl get nodes`. Absent if the machine has no Node. */
   readonly nodeStatus?: string;
-  /** Only where its Node is called otherwise than the machine. */
+  /** Set only if the Node's name differs from the machine's. */
   readonly nodeName?: string;
-  readonly notReady?: NotReady;
+  readonly notReady?: NotReadyReason;
   readonly podCIDR?: string;
-  readonly cpu?: Level;
-  readonly memory?: Level;
+  readonly cpu?: ResourceLevel;
+  readonly memory?: ResourceLevel;
   readonly taints: readonly string[];
   readonly components: readonly ComponentView[];
-  /** In worlds whose cluster is still to be built. */
+  /** Set in worlds where the learner builds the cluster. */
   readonly inventory?: InventoryView;
-  /** The last command of kubeadm that went through phases here. */
+  /** The last kubeadm command that ran phases on this machine. */
   readonly kubeadm?: KubeadmRun;
-  /** Where etcd has, or had, more than one member. */
+  /** Set if etcd has, or had, more than one member. */
   readonly raft?: RaftView;
 }
 
-/** Why a Node is NotReady, by its condition Ready. */
-export interface NotReady {
+/** Why a Node is NotReady, according to its Ready condition. */
+export interface NotReadyReason {
   readonly cause: 'network' | 'runtime' | 'silent' | 'other';
   readonly message: string;
 }
 
-/** A setting of the operating system that matters to a node. */
+/** An operating system setting that matters to a node. */
 export interface SettingView {
   readonly name: 'swap' | 'ip_forward' | 'br_netfilter' | 'SELinux' | 'firewalld';
   readonly isOn: boolean;
-  /** It is as a node wants it. */
+  /** Whether the setting has the value that a node needs. */
   readonly isFit: boolean;
 }
 
-/** The place of a package that a node needs. */
+/** The state of a package that a node needs. */
 export interface PackageView {
   readonly name: 'containerd' | 'kubelet' | 'kubeadm' | 'kubectl';
-  /** `restarting`: it ends, and systemd starts it again. `no-cri`: it is set to answer no kubelet. */
+  /** `restarting`: it exits and systemd restarts it. `no-cri`: its CRI plugin is disabled. */
   readonly state:
     'absent' | 'fetching' | 'installed' | 'running' | 'stopped' | 'restarting' | 'no-cri';
   /** Empty until it is installed. */
   readonly version: string;
   readonly isHeld: boolean;
-  /** For its download, or its next start. */
+  /** The wait for its download or its next restart. */
   readonly wait?: Wait;
-  /** While it is restarting: what it has said last. */
+  /** While it is restarting: its last log line. */
   readonly problem?: string;
 }
 
-/** What a machine has of all that a node needs. */
+/** The settings and packages that a node needs, as they are on a machine. */
 export interface InventoryView {
   readonly system: string;
   readonly hostname: string;
@@ -84,41 +84,41 @@ export interface InventoryView {
   readonly packages: readonly PackageView[];
 }
 
-/** A phase of kubeadm, or one of the five steps of `join`, with what it has made so far. */
+/** A kubeadm phase, or one of the five steps of `join`, with what it has created so far. */
 export interface KubeadmStep {
   readonly name: string;
   readonly state: 'ahead' | 'running' | 'done' | 'failed';
   readonly files: readonly string[];
-  /** `ConfigMap/cluster-info`. */
+  /** For example `ConfigMap/cluster-info`. */
   readonly objects: readonly string[];
   readonly images: readonly string[];
 }
 
-/** A command of kubeadm on one machine. Phases that are run one by one add up to one run. */
+/** A kubeadm command on one machine. Phases that are run separately count as one run. */
 export interface KubeadmRun {
   readonly command: string;
   readonly pid: number;
   readonly state: 'running' | 'done' | 'failed' | 'interrupted';
   readonly steps: readonly KubeadmStep[];
-  /** The name of the step that was begun last. */
+  /** The name of the step that started last. */
   readonly current: string;
-  /** A single phase was asked for. */
+  /** Whether the command runs only a single phase. */
   readonly isPartial: boolean;
-  /** When it began or, once it has, ended. */
+  /** When it started or, once finished, when it ended. */
   readonly changedAt: number;
-  /** The machine's Node has been Ready since its end. */
+  /** Whether the machine's Node has been Ready since the run ended. */
   readonly isSettled: boolean;
   readonly awaited?: Awaited | undefined;
-  /** At its end kubeadm gives up. */
+  /** kubeadm times out at the end of this wait. */
   readonly wait?: Wait | undefined;
   readonly problem?: string | undefined;
 }
 
-/** What a member of etcd believes; of one that is down, what it believed last. */
+/** The Raft status of an etcd member; the last known status if it is down. */
 export interface RaftView extends Omit<RaftRecord, 'type' | 'machine'> {
   /** The terms of its last entries, up to `lastIndex`. */
   readonly log: readonly number[];
-  /** Components of this machine that hold their Lease: the others of their kind stand by. */
+  /** This machine's components that hold their leader election Lease. */
   readonly leases: readonly string[];
 }
 

@@ -1,5 +1,5 @@
 /** The narration of cluster setup and of etcd's elections, in English. */
-import type { Activity, Awaited, NotReady, PackageView } from '../../worker/protocol.ts';
+import type { Activity, Awaited, NotReadyReason, PackageView } from '../../worker/protocol.ts';
 import {
   actor,
   fact,
@@ -90,14 +90,14 @@ export const setupStory: SetupStory = {
   }),
   registered: (activity) => {
     const what = say`${who(activity)} registered its Node`;
-    const cause = fact<NotReady['cause'] | ''>(activity, 'cause');
+    const cause = fact<NotReadyReason['cause'] | ''>(activity, 'cause');
     return cause === ''
       ? { what }
       : { what: say`${what}, NotReady`, why: [words.notReadyReasons[cause]] };
   },
   unfit: (activity) => ({
     what: say`${who(activity)} reported its Node NotReady`,
-    why: [words.notReadyReasons[fact<NotReady['cause']>(activity, 'cause')]],
+    why: [words.notReadyReasons[fact<NotReadyReason['cause']>(activity, 'cause')]],
   }),
   'kubeadm-done': (activity) => ({
     what: say`${who(activity)} finished ${code(activity.facts['command'])}`,

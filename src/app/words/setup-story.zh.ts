@@ -1,5 +1,5 @@
 /** 搭建集群和 etcd 选举的中文讲解。 */
-import type { Activity, Awaited, NotReady, PackageView } from '../../worker/protocol.ts';
+import type { Activity, Awaited, NotReadyReason, PackageView } from '../../worker/protocol.ts';
 import {
   actor,
   fact,
@@ -86,14 +86,14 @@ export const setupStory: SetupStory = {
   }),
   registered: (activity) => {
     const what = say`${who(activity)} 注册了节点`;
-    const cause = fact<NotReady['cause'] | ''>(activity, 'cause');
+    const cause = fact<NotReadyReason['cause'] | ''>(activity, 'cause');
     return cause === ''
       ? { what }
       : { what: say`${what}，状态是 NotReady`, why: [words.notReadyReasons[cause]] };
   },
   unfit: (activity) => ({
     what: say`${who(activity)} 报告节点 NotReady`,
-    why: [words.notReadyReasons[fact<NotReady['cause']>(activity, 'cause')]],
+    why: [words.notReadyReasons[fact<NotReadyReason['cause']>(activity, 'cause')]],
   }),
   'kubeadm-done': (activity) => ({
     what: say`${who(activity)} 完成了 ${code(activity.facts['command'])}`,

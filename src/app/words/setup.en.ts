@@ -3,7 +3,7 @@ import type { OverlaySpeech } from '../../scene/overlay/speech.ts';
 import type {
   Awaited,
   KubeadmStep,
-  NotReady,
+  NotReadyReason,
   PackageView,
   SettingView,
 } from '../../worker/protocol.ts';
@@ -14,7 +14,7 @@ export type Deed = readonly [what: string, why: string];
 export interface SetupWords extends OverlaySpeech {
   readonly settingReasons: Readonly<Record<SettingView['name'], string>>;
   readonly packageMeanings: Readonly<Record<PackageView['name'], string>>;
-  readonly notReadyReasons: Readonly<Record<NotReady['cause'], string>>;
+  readonly notReadyReasons: Readonly<Record<NotReadyReason['cause'], string>>;
   readonly stepStates: Readonly<Record<KubeadmStep['state'], string>>;
   readonly log: (last: number, committed: number) => string;
   readonly votedFor: (machine: string) => string;

@@ -1,6 +1,6 @@
 /** Building blocks for the narration's sentences, shared by both languages. */
 import { fit, hueOf } from '../../scene/text.ts';
-import type { Activity, ActivityType, Thing } from '../../worker/protocol.ts';
+import type { Activity, ActivityType, NarratedObject } from '../../worker/protocol.ts';
 
 /** A marked piece of a sentence: who acts, what it is about, or a word that a machine reads. */
 export interface Mark {
@@ -50,7 +50,7 @@ export function label(pair: string | number | undefined): Mark {
 const NAME_MOST = 22;
 
 /** A name as the stage has it: of a generated one the end, which tells it from its siblings. */
-export function nameOf({ kind, name, isGenerated }: Thing): string {
+export function nameOf({ kind, name, isGenerated }: NarratedObject): string {
   if (kind !== 'Pod' || isGenerated !== true) return shortName(name);
   return `…${name.slice(name.lastIndexOf('-') + 1)}`;
 }
@@ -58,7 +58,7 @@ export function nameOf({ kind, name, isGenerated }: Thing): string {
 export const shortName = (name: string | number | undefined): string =>
   fit(String(name ?? ''), NAME_MOST, 1);
 
-export const mark = (thing: Thing): Mark => ({
+export const mark = (thing: NarratedObject): Mark => ({
   text: nameOf(thing),
   tone: 'thing',
   key: thing.key,

@@ -184,7 +184,7 @@ export class LiveDirector implements Director {
   }
 
   async figures(): Promise<Readonly<Record<string, number>>> {
-    return { now: this.present.world.now, ...this.present.world.engine.figures };
+    return { now: this.present.world.now, ...this.present.world.engine.stats };
   }
 
   private session(): SessionFile {

@@ -5,7 +5,7 @@
 import type { Playback, SessionFile, StageUpdate, TimedInput } from '../../worker/protocol.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Answer } from '../../world/index.ts';
-import { InlineEngine, type Past } from '../../worker/engine.ts';
+import { InlineEngine, type EngineOptions } from '../../worker/engine.ts';
 import type { Simulation } from '../paced-world.ts';
 import { type Opening, sessionOf } from '../open-world.ts';
 
@@ -33,7 +33,7 @@ export class SharedWorld implements Simulation {
   /** @param past what was done in it already, when it goes on from a saved history. */
   constructor(
     opening: Opening & { readonly sink: (entry: TraceEntry) => void; readonly answer: Answer },
-    descriptions: Past['descriptions'],
+    descriptions: EngineOptions['descriptions'],
     past: readonly TimedInput[] = [],
   ) {
     this.inputs.push(...past);
@@ -60,7 +60,7 @@ export class SharedWorld implements Simulation {
     if (this.inputs.length >= mostInputs) {
       this.hasWholeHistory = false;
       // The engine goes on with this very list; a served world has no lesson, so it has no moves.
-      this.inputs = this.engine.forgetGiven() as TimedInput[];
+      this.inputs = this.engine.dropEnteredInputs() as TimedInput[];
     }
     this.inputs.push(timed);
   }

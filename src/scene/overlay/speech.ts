@@ -1,7 +1,7 @@
 /** The overlay's words, in the reader's language. */
 import type {
   Awaited,
-  NotReady,
+  NotReadyReason,
   PackageView,
   RaftView,
   SettingView,
@@ -12,7 +12,7 @@ export interface OverlaySpeech {
   readonly setting: (setting: Pick<SettingView, 'name' | 'isOn'>) => string;
   readonly packageStates: Readonly<Record<PackageView['state'], string>>;
   readonly held: string;
-  readonly notReady: Readonly<Record<NotReady['cause'], string>>;
+  readonly notReady: Readonly<Record<NotReadyReason['cause'], string>>;
   /** What the five steps of `join` are called; phases have kubeadm's own names. */
   readonly joinSteps: Readonly<Record<string, string>>;
   /** What a step is for, in a sentence. */

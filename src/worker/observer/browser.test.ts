@@ -20,11 +20,11 @@ function laptop() {
   };
 }
 
-/** The names of the Pods that had the request. */
+/** Returns the names of the Pods that the request reached. */
 const pods = (view: BrowserView | undefined): (string | undefined)[] | undefined =>
   view?.page?.by.map(({ pod }) => pod?.name);
 
-test('history tells which Pod has answered, whatever the way there', () => {
+test('names the Pod that responded, through a NodePort and through port-forward', () => {
   const { open, type } = laptop();
   type('kubectl create deployment web --image=nginx --replicas=2');
   type('kubectl create service nodeport web --tcp=80 --node-port=30080');
@@ -42,7 +42,7 @@ test('history tells which Pod has answered, whatever the way there', () => {
   expect(pods(open('localhost:8080'))).toEqual([undefined, names[1]?.slice(4)]);
 });
 
-test('an Ingress names the Pod behind the controller, too', () => {
+test('names both the Ingress controller and the backend Pod', () => {
   const { open, type } = laptop();
   const manifest =
     'https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml';
@@ -64,7 +64,7 @@ test('an Ingress names the Pod behind the controller, too', () => {
   ]);
 });
 
-test('Back and Forward lead through what was seen', () => {
+test('Back and Forward move through the visited pages', () => {
   const { open } = laptop();
   expect(open('192.168.56.11:1')).not.toHaveProperty('back');
   open('192.168.56.11:2');
@@ -74,7 +74,7 @@ test('Back and Forward lead through what was seen', () => {
   expect(open('192.168.56.11:1', 'back')).toMatchObject({ forward: '192.168.56.11:3' });
 });
 
-test('an address that does not answer is explained by the cluster’s state', () => {
+test('explains from the cluster state why an address does not respond', () => {
   const { open, type } = laptop();
   const why = (url: string) => {
     const { loading, page } = open(url) ?? {};

@@ -1,4 +1,4 @@
-/** What the web browser on the learner's machine shows, as history tells it. */
+/** Derives the state of the laptop's web browser from the trace. */
 import type { TraceEntry } from '../../kernel/index.ts';
 import { visitOf, type VisitRecord } from '../../world/browser/record.ts';
 import type { Answerer, BrowserView, PageProblem, PageView, Why } from '../queries/browser-view.ts';
@@ -7,8 +7,8 @@ import { type PodIn, RequestWay } from './request-way.ts';
 import { SeenPages } from './seen-pages.ts';
 import { type DirectorEnvironment, whyNoPage } from './why-no-page.ts';
 
-/** Nobody will answer there, and nobody will say so. */
-const silent: ReadonlySet<Why['because']> = new Set([
+/** Causes for which a request gets neither a response nor a refusal, and so times out. */
+const timeoutCauses: ReadonlySet<Why['because']> = new Set([
   'cable-cut',
   'cluster-ip',
   'no-machine',
@@ -16,41 +16,41 @@ const silent: ReadonlySet<Why['because']> = new Set([
   'powered-off',
 ]);
 
-/** What comes of where one has gone; other problems are between the browser and the server. */
-const isExplained = /REFUSED|TIMED_OUT|UNREACHABLE|NOT_RESOLVED/;
+/** Errors caused by the address. The other errors are between the browser and the server. */
+const addressErrors = /REFUSED|TIMED_OUT|UNREACHABLE|NOT_RESOLVED/;
 
-export class Browser {
-  private readonly way: RequestWay;
-  private readonly around: DirectorEnvironment;
-  private readonly seen = new SeenPages();
+export class BrowserObserver {
+  private readonly route: RequestWay;
+  private readonly environment: DirectorEnvironment;
+  private readonly history = new SeenPages();
   private loading: BrowserView['loading'];
   private page: PageView | undefined;
   private isChanged = false;
 
-  constructor(podIn: PodIn, around: DirectorEnvironment) {
-    this.way = new RequestWay(podIn);
-    this.around = around;
+  constructor(podIn: PodIn, environment: DirectorEnvironment) {
+    this.route = new RequestWay(podIn);
+    this.environment = environment;
   }
 
-  /** Who has had the request that is under way, so far. */
-  get answerers(): readonly Answerer[] {
-    return this.way.stops;
+  /** The machines and Pods that the current request has reached so far. */
+  get requestHops(): readonly Answerer[] {
+    return this.route.stops;
   }
 
   take(entry: TraceEntry): void {
-    this.way.take(entry);
+    this.route.take(entry);
     const record = visitOf(entry);
     if (record === undefined) return;
     this.isChanged = true;
     this.visit(entry.at, record);
   }
 
-  /** All of it; nothing when it is as the last update told. */
-  told(reset: boolean): { readonly browser?: BrowserView } {
-    const isTold = this.isChanged || (reset && (this.loading ?? this.page) !== undefined);
+  /** Returns the whole browser view, or nothing if it is unchanged since the last update. */
+  update(reset: boolean): { readonly browser?: BrowserView } {
+    const shouldSend = this.isChanged || (reset && (this.loading ?? this.page) !== undefined);
     this.isChanged = false;
-    if (!isTold) return {};
-    const { loading, page, seen } = this;
+    if (!shouldSend) return {};
+    const { loading, page, history: seen } = this;
     return {
       browser: {
         ...(loading === undefined ? {} : { loading }),
@@ -64,41 +64,41 @@ export class Browser {
     const { url } = record;
     switch (record.state) {
       case 'begun':
-        this.seen.go(url, record.way);
-        this.loading = { url, since: at, ...this.doubt(url) };
-        return this.way.forget();
+        this.history.go(url, record.way);
+        this.loading = { url, since: at, ...this.predictTimeout(url) };
+        return this.route.forget();
       case 'asked':
-        return this.way.follow(record);
+        return this.route.follow(record);
       case 'answered':
-        return this.way.rest();
+        return this.route.rest();
       case 'loaded':
-        return this.arrive(at, record);
+        return this.finishLoading(at, record);
       case 'failed':
         this.fail(url, at, record.problem);
     }
   }
 
-  private doubt(url: string): { readonly doubt?: Why } {
-    const doubt = whyNoPage(url, this.around);
-    return doubt !== undefined && silent.has(doubt.because) ? { doubt } : {};
+  private predictTimeout(url: string): { readonly doubt?: Why } {
+    const doubt = whyNoPage(url, this.environment);
+    return doubt !== undefined && timeoutCauses.has(doubt.because) ? { doubt } : {};
   }
 
-  private arrive(at: number, record: VisitRecord & { state: 'loaded' }): void {
+  private finishLoading(at: number, record: VisitRecord & { state: 'loaded' }): void {
     const { url, status, page, parts } = record;
-    const by = this.way.stops;
+    const by = this.route.stops;
     this.show({ url, at, status, content: contentOf(page), parts: partViews(parts), by });
   }
 
   private fail(url: string, at: number, problem: PageProblem): void {
-    const why = isExplained.test(problem) ? whyNoPage(url, this.around) : undefined;
-    const by = this.way.stops;
+    const why = addressErrors.test(problem) ? whyNoPage(url, this.environment) : undefined;
+    const by = this.route.stops;
     this.show({ url, at, problem, by, ...(why === undefined ? {} : { why }) });
   }
 
   private show(page: PageView): void {
     this.page = page;
     this.loading = undefined;
-    this.seen.arrive(page.url);
-    this.way.forget();
+    this.history.arrive(page.url);
+    this.route.forget();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What people create beside Pods, their owners and Services: settings, volumes, ways in, rules. The
- * stage has a card for each, with a line to whatever uses it.
+ * Cards for objects other than Pods, workloads and Services: ConfigMaps, volumes, Ingresses,
+ * policies. The cluster view draws a line from each card to the objects that use it.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type {
@@ -18,19 +18,19 @@ import type {
 } from '../../api/types.gen.ts';
 import type { CardView } from '../protocol.ts';
 
-/** What the cluster keeps for itself, and what has a form of its own on the stage. */
-const machinery = new RegExp(
+/** Kinds that get no card: internal ones, and those with their own shape in the cluster view. */
+const hiddenKinds = new RegExp(
   '^(Event|Lease|Endpoints|EndpointSlice|ControllerRevision|Node|APIService|VolumeAttachment|PodMetrics|' +
     'ServiceAccount|ClusterRole|ClusterRoleBinding|CertificateSigningRequest|IPAddress|IngressClass|ServiceCIDR|' +
     'FlowSchema|PriorityLevelConfiguration|PriorityClass|CSI.*|.*WebhookConfiguration)$',
 );
-/** The cluster's own rooms, those of usual add-ons, and what is put into every room. */
-const ofCluster = /^(kube-|local-path|ingress-nginx)/;
+/** The namespaces of the system and of common add-ons. */
+const systemNamespaces = /^(kube-|local-path|ingress-nginx)/;
 
-/** Whether it is for a card: asked only of what was made since the cluster is open. */
+/** Whether an object gets a card. Called only for objects created after the world opened. */
 export const isCard = ({ kind, metadata: { name, namespace } }: ApiObject): boolean =>
-  !machinery.test(kind) &&
-  !ofCluster.test(namespace ?? name) &&
+  !hiddenKinds.test(kind) &&
+  !systemNamespaces.test(namespace ?? name) &&
   name !== 'kube-root-ca.crt' &&
   !(kind === 'Namespace' && name === 'default');
 
@@ -39,10 +39,10 @@ type Facts = Partial<Pick<CardView, 'note' | 'leadsTo' | 'selector'>>;
 const keysOf = (...data: readonly (object | undefined)[]): string =>
   data.flatMap((each) => Object.keys(each ?? {})).join(', ');
 
-/** What each kind says in few words, and what it leads to. */
+/** For each kind: the card's short note and the objects that it refers to. */
 const facts: Readonly<Record<string, (object: never) => Facts>> = {
   ConfigMap: ({ data, binaryData }: ConfigMap) => ({ note: keysOf(data, binaryData) }),
-  // The names of what it keeps are no secret.
+  // A Secret's key names are not secret.
   Secret: ({ data }: Secret) => ({ note: keysOf(data) }),
   Namespace: ({ status }: Namespace) => ({ note: status?.phase ?? '' }),
   PersistentVolumeClaim: ({ spec, status }: PersistentVolumeClaim) => ({
@@ -85,14 +85,14 @@ export function cardView(object: ApiObject): CardView {
   };
 }
 
-/** Whether a Pod uses more than what every Pod gets: the token of its ServiceAccount. */
-export const usesThings = ({ spec }: Pod): boolean =>
+/** Whether a Pod has environment variables, or volumes other than its ServiceAccount token. */
+export const mayReferenceObjects = ({ spec }: Pod): boolean =>
   spec?.volumes?.some(
     ({ projected, name }) => projected === undefined || !/^kube-api/.test(name),
   ) === true || spec?.containers.some(({ env, envFrom }) => env ?? envFrom) === true;
 
-/** The settings and volumes that a Pod names, as `ConfigMap/web`. */
-export function usesOf({ spec }: Pod): readonly string[] {
+/** Returns the ConfigMaps, Secrets and claims that a Pod refers to, as in `ConfigMap/web`. */
+export function referencesOfPod({ spec }: Pod): readonly string[] {
   const volumes = (spec?.volumes ?? []).flatMap(
     ({ configMap, secret, persistentVolumeClaim: claim, projected }) => [
       named('ConfigMap', configMap?.name),

@@ -49,7 +49,7 @@ it.each([
   ['is waited for', true, podWith(forAWhile)],
   ['was given up', false, podWith(forAWhile, { deletionTimestamp: '1970-01-01T00:08:24Z' })],
   ['stays there for ever', false, podWith([{ operator: 'Exists' }])],
-])('on a machine that is gone a Pod %s: converging %s', (_, expected, pod) => {
+])('a Pod on a lost machine %s: converging %s', (_, expected, pod) => {
   const machine = {
     isOn: false,
     description: {},

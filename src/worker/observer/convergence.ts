@@ -1,36 +1,36 @@
-/** Whether the cluster is on its way somewhere: silence is then worth hurrying through. */
+/** Detects whether the cluster is still converging. If so, playback speeds through idle time. */
 import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/facts.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { type MachineFacts, machineOfNode, notReadyOf } from './machine-view.ts';
 import { isOwner, ownerView } from './owner-view.ts';
 
-/** Real ms between two looks: it only sets how fast silence passes. */
-const askMs = 500;
+/** Real ms between two checks. It only affects how fast idle time passes. */
+const checkIntervalMs = 500;
 
-/** What is looked at: an observer has it. */
-interface Seen {
+/** The part of an observer's state that the check reads. */
+interface ObservedState {
   readonly objects: ReadonlyMap<string, ApiObject>;
   readonly machines: ReadonlyMap<string, MachineFacts>;
 }
 
 export class ConvergenceCheck {
-  private askedAt = -Infinity;
-  private was = true;
+  private checkedAt = -Infinity;
+  private lastResult = true;
 
-  isConverging(real: number, seen: Seen): boolean {
-    if (real - this.askedAt <= askMs) return this.was;
-    this.askedAt = real;
-    this.was = isConverging(seen);
-    return this.was;
+  isConverging(real: number, state: ObservedState): boolean {
+    if (real - this.checkedAt <= checkIntervalMs) return this.lastResult;
+    this.checkedAt = real;
+    this.lastResult = isConverging(state);
+    return this.lastResult;
   }
 }
 
 /**
- * A Pod that is not ready or is going, a count that is not met, a node that is not Ready, or of which
- * nothing is heard any more. What is on a machine that was given up stays as it is.
+ * Whether a Pod is unready or terminating, a replica count is unmet, or a Node's Ready condition is
+ * out of date. Pods on a lost node count only until they are evicted.
  */
-function isConverging({ objects, machines }: Seen): boolean {
+function isConverging({ objects, machines }: ObservedState): boolean {
   if ([...machines.values()].some(isBusy)) return true;
   const all = [...objects.values()];
   const lost = new Set<string>();
@@ -39,21 +39,21 @@ function isConverging({ objects, machines }: Seen): boolean {
     if (object.kind !== 'Node') continue;
     const { name } = object.metadata;
     const machine = machineOfNode(object as Node, machines);
-    const isHeard = !isSilent(machine);
-    // No Pod network comes by waiting, and tokens would expire while somebody reads how to get one.
+    const isReachable = !isUnreachable(machine);
+    // Waiting installs no Pod network, and tokens would expire while the learner reads about one.
     if (notReadyOf(object as Node)?.cause === 'network' && !machine?.components.has('flanneld')) {
       lacksNetwork = true;
       continue;
     }
-    // The control plane has not noticed yet: that it is gone, or that it is back.
-    if (isNodeReady(object as Node) !== isHeard) return true;
-    if (!isHeard) lost.add(name);
+    // The control plane has not yet noticed that the node is gone, or that it is back.
+    if (isNodeReady(object as Node) !== isReachable) return true;
+    if (!isReachable) lost.add(name);
   }
   return all.some((object) => {
     if (object.kind === 'Pod') {
       const pod = object as Pod;
       if (lacksNetwork && pod.spec?.nodeName === undefined) return false;
-      return lost.has(pod.spec?.nodeName ?? '') ? isWaitedFor(pod) : isPodOnItsWay(pod);
+      return lost.has(pod.spec?.nodeName ?? '') ? awaitsEviction(pod) : isPodInTransition(pod);
     }
     if (lacksNetwork || !isOwner(object) || (object.kind === 'DaemonSet' && lost.size > 0))
       return false;
@@ -62,22 +62,24 @@ function isConverging({ objects, machines }: Seen): boolean {
   });
 }
 
-/** Somebody sits before a command that takes its time. In preflight it may only wait for a yes. */
+/**
+ * Whether the learner is waiting for a slow command. In preflight kubeadm may only be prompting.
+ */
 const isBusy = ({ kubeadm, system }: MachineFacts): boolean =>
   (kubeadm?.state === 'running' &&
     (kubeadm.current !== 'preflight' || kubeadm.awaited !== undefined)) ||
   system.downloads.size > 0;
 
-/** Its time on a machine that is gone will be over. */
-const isWaitedFor = (pod: Pod): boolean =>
+/** Whether a Pod on a lost node will still be evicted, when its toleration expires. */
+const awaitsEviction = (pod: Pod): boolean =>
   !isPodTerminating(pod) &&
   pod.spec?.tolerations?.some(({ tolerationSeconds }) => tolerationSeconds !== undefined) === true;
 
-const isPodOnItsWay = (pod: Pod): boolean =>
+const isPodInTransition = (pod: Pod): boolean =>
   isPodTerminating(pod) || (!isPodFinished(pod) && !isPodReady(pod));
 
 const isNodeReady = ({ status }: Node): boolean =>
   status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true;
 
-const isSilent = (machine: MachineFacts | undefined): boolean =>
+const isUnreachable = (machine: MachineFacts | undefined): boolean =>
   machine?.isCableCut === true || machine?.components.get('kubelet')?.isRunning !== true;

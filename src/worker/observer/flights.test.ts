@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { Flights } from './flights.ts';
+import { FlightReader } from './flights.ts';
 
 const pod = { machine: 'worker-1', pod: 'web' };
-const flights = new Flights((ip) => (ip === '10.244.1.5' ? (pod as never) : undefined));
+const flights = new FlightReader((ip) => (ip === '10.244.1.5' ? (pod as never) : undefined));
 const of = (src: string, dst: string, what: string) =>
-  flights.of({
+  flights.flightOf({
     at: 1,
     site: 2,
     record: {
@@ -22,16 +22,16 @@ const of = (src: string, dst: string, what: string) =>
     },
   });
 
-it('draws a probe from the machine to the Pod, and its answer back', () => {
-  const asked = of('192.168.56.11:40000', '10.244.1.5:8080', 'GET /healthz');
-  expect(asked).toMatchObject({ kind: 'packet', from: { machine: 'worker-1' }, to: pod });
-  const answered = of('10.244.1.5:8080', '192.168.56.11:40000', '200 OK');
-  expect(answered).toMatchObject({ kind: 'packet', from: pod, to: { machine: 'worker-1' } });
+it('draws a probe from the machine to the Pod, and the response back', () => {
+  const request = of('192.168.56.11:40000', '10.244.1.5:8080', 'GET /healthz');
+  expect(request).toMatchObject({ kind: 'packet', from: { machine: 'worker-1' }, to: pod });
+  const response = of('10.244.1.5:8080', '192.168.56.11:40000', '200 OK');
+  expect(response).toMatchObject({ kind: 'packet', from: pod, to: { machine: 'worker-1' } });
 });
 
-it('draws a talk with the control plane between its programs', () => {
-  const asked = of('192.168.56.11:40001', '192.168.56.10:6443', 'PATCH /api/v1/nodes/worker-1');
-  expect(asked).toMatchObject({ kind: 'write', to: { component: 'kube-apiserver' } });
-  const told = of('192.168.56.10:6443', '192.168.56.11:40001', 'ADDED Pod web');
-  expect(told).toMatchObject({ kind: 'watch', to: { component: 'kubelet' } });
+it('draws control plane traffic between the components involved', () => {
+  const request = of('192.168.56.11:40001', '192.168.56.10:6443', 'PATCH /api/v1/nodes/worker-1');
+  expect(request).toMatchObject({ kind: 'write', to: { component: 'kube-apiserver' } });
+  const event = of('192.168.56.10:6443', '192.168.56.11:40001', 'ADDED Pod web');
+  expect(event).toMatchObject({ kind: 'watch', to: { component: 'kubelet' } });
 });

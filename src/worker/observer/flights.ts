@@ -1,6 +1,6 @@
 /**
- * Messages on their way, as the stage draws them: every packet that the trace has. Who speaks on a
- * control-plane connection is known from its client's first packet.
+ * Turns each packet in the trace into a flight: a message that the cluster view animates. The
+ * client program of a control plane connection is learned from its first packet.
  */
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Flight, Place } from '../protocol.ts';
@@ -15,21 +15,21 @@ const servers: Readonly<Record<string, string>> = {
   10250: 'kubelet',
 };
 
-/** Client ends that are remembered. */
-const mostClients = 10_000;
+/** The maximum number of client addresses to remember. */
+const maxClients = 10_000;
 
 /**
- * A heartbeat is on the wire for a quarter of a millisecond, which no frame would ever meet: it is
- * drawn for so long. Those that a leader sends between its regular ones, for reads, are not drawn.
+ * A heartbeat takes 0.25 ms, too short for any frame, so it is drawn for `drawnMs`. The extra
+ * heartbeats that a leader sends for reads are not drawn.
  */
 const heartbeat = { drawnMs: 400, leastGapMs: 99 };
 
-export class Flights {
-  /** Client end (`ip:port`) → the program behind it. */
+export class FlightReader {
+  /** The program behind each client address (`ip:port`). */
   private readonly clients = new Map<string, string>();
-  /** When the last heartbeat that is drawn was sent to each machine. */
+  /** When the last drawn heartbeat was sent to each machine. */
   private readonly heartbeats = new Map<string, number>();
-  /** Machines on which the API server's port is a load balancer's. */
+  /** Machines where a load balancer listens on the API server's port. */
   private readonly balancers = new Set<string>();
   private readonly placeOf: (ip: string) => Place | undefined;
 
@@ -37,8 +37,8 @@ export class Flights {
     this.placeOf = placeOf;
   }
 
-  /** A `flight` record as something to draw; undefined for bare acknowledgements. */
-  of(entry: TraceEntry): Flight | undefined {
+  /** Converts a `flight` record. Returns undefined for bare acknowledgements. */
+  flightOf(entry: TraceEntry): Flight | undefined {
     const fields: Fields = entry.record;
     const program = text(fields, 'program');
     const what = text(fields, 'what');
@@ -70,7 +70,7 @@ export class Flights {
     const dst = text(fields, 'dst');
     const server = servers[portOf(dst)];
     if (program === 'haproxy') this.balancers.add(text(fields, 'from'));
-    if (server !== undefined) this.know(src, program);
+    if (server !== undefined) this.rememberClient(src, program);
     const component =
       (server && this.balancers.has(text(fields, 'to')) ? 'haproxy' : server) ??
       this.clients.get(dst) ??
@@ -84,12 +84,12 @@ export class Flights {
     };
   }
 
-  /** The oldest are forgotten: their connections are closed long since. */
-  private know(client: string, program: string): void {
+  /** Remembers a client and evicts the oldest one, whose connection is long closed. */
+  private rememberClient(client: string, program: string): void {
     const { clients } = this;
     clients.delete(client);
     clients.set(client, program);
-    if (clients.size <= mostClients) return;
+    if (clients.size <= maxClients) return;
     for (const oldest of clients.keys()) {
       clients.delete(oldest);
       return;
@@ -125,7 +125,7 @@ function kindOf(server: string | undefined, sourcePort: string, what: string): F
   return /^(ADDED|MODIFIED|DELETED|BOOKMARK)/.test(what) ? 'watch' : 'answer';
 }
 
-/** Kubelets' probes and their answers are brief, but they are no talk with the control plane. */
+/** Whether a packet is a kubelet probe or its response: brief, but not control plane traffic. */
 const isProbe = (fields: Fields): boolean =>
   servers[portOf(text(fields, 'dst'))] === undefined &&
   servers[portOf(text(fields, 'src'))] === undefined;

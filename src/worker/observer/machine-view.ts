@@ -2,7 +2,13 @@
 import { type Amounts, amountOf } from '../../api/kinds/pod/facts.ts';
 import type { Node } from '../../api/types.gen.ts';
 import type { MachineDescription } from '../../host/index.ts';
-import type { ComponentView, KubeadmRun, MachineView, NotReady, RaftView } from '../protocol.ts';
+import type {
+  ComponentView,
+  KubeadmRun,
+  MachineView,
+  NotReadyReason,
+  RaftView,
+} from '../protocol.ts';
 import { inventoryView, type SystemFacts } from './setup/inventory-view.ts';
 
 /** What is known of a machine beside its Node. */
@@ -30,7 +36,7 @@ export function machineOfNode(node: Node, machines: Machines): MachineFacts | un
 }
 
 /** Undefined for a Node that is Ready. */
-export function notReadyOf({ status }: Node): NotReady | undefined {
+export function notReadyOf({ status }: Node): NotReadyReason | undefined {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready === undefined || ready.status === 'True') return undefined;
   const { message = '' } = ready;

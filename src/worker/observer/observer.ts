@@ -12,9 +12,9 @@ import { ClusterState } from '../../world/cluster-state.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import type { Cause, PodView, StageUpdate, Tick } from '../protocol.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
-import { Browser } from './browser.ts';
+import { BrowserObserver } from './browser.ts';
 import { cardView, isCard } from './card-view.ts';
-import { Flights } from './flights.ts';
+import { FlightReader } from './flights.ts';
 import {
   type MachineFacts,
   isLost,
@@ -75,7 +75,7 @@ export class Observer {
   private readonly changedObjects = new Set<string>();
   private readonly changedMachines = new Set<string>();
   private readonly removed = new Set<string>();
-  private readonly messages = new Flights((ip) => this.placeOf(ip));
+  private readonly messages = new FlightReader((ip) => this.placeOf(ip));
   private readonly inFlight = new InFlightMessages();
   private ticks: Tick[] = [];
   private ticksTold = 0;
@@ -84,7 +84,7 @@ export class Observer {
   private readonly terminals = new Terminals();
   private readonly openFiles = new OpenFiles();
   /** From the first visit on. */
-  private browser: Browser | undefined;
+  private browser: BrowserObserver | undefined;
 
   constructor(definition: WorldDefinition, epoch: number) {
     this.definition = definition;
@@ -93,7 +93,7 @@ export class Observer {
       definition.openAt,
       this.cluster,
       this.machines,
-      () => this.browser?.answerers ?? [],
+      () => this.browser?.requestHops ?? [],
     );
     for (const { name } of definition.machines) this.addMachine(name);
   }
@@ -193,7 +193,7 @@ export class Observer {
       ...(story.length === 0 ? {} : { story }),
       terminals: this.terminals.tell(reset),
       ...this.openFiles.told(reset),
-      ...this.browser?.told(reset),
+      ...this.browser?.update(reset),
     };
     this.told();
     return update;
@@ -356,7 +356,7 @@ export class Observer {
   }
 
   private flight(entry: TraceEntry): void {
-    const flight = this.messages.of(entry);
+    const flight = this.messages.flightOf(entry);
     if (flight !== undefined) this.inFlight.launch(flight);
   }
 
@@ -404,7 +404,7 @@ export class Observer {
   }
 
   private visit(entry: TraceEntry): void {
-    this.browser ??= new Browser((sandbox) => this.podIn(sandbox), this);
+    this.browser ??= new BrowserObserver((sandbox) => this.podIn(sandbox), this);
     this.browser.take(entry);
   }
 

@@ -2,7 +2,7 @@
 import type { Container, ContainerStatus, Pod } from '../../api/types.gen.ts';
 import { isPodFinished, isPodReady } from '../../api/kinds/pod/facts.ts';
 import { podSummary } from '../../api/kinds/pod/status-text.ts';
-import { usesOf, usesThings } from './card-view.ts';
+import { referencesOfPod, mayReferenceObjects } from './card-view.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ContainerView, Look, PodView, Wait } from '../protocol.ts';
 
@@ -59,7 +59,7 @@ export function podView(pod: Pod, around: PodSurroundings): PodView {
     hostNetwork: spec?.hostNetwork === true,
     containers: own,
     ...graceOf(pod, around.epoch),
-    ...(usesThings(pod) ? { uses: usesOf(pod) } : {}),
+    ...(mayReferenceObjects(pod) ? { uses: referencesOfPod(pod) } : {}),
     createdAt: (parseTime(metadata.creationTimestamp) ?? around.epoch) - around.epoch,
   };
 }

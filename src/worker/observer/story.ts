@@ -3,8 +3,8 @@
  * makes a sentence say more; anything else begins a new one.
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import type { Activity, Thing } from '../protocol.ts';
-import { type Draft, learner } from './activity/draft.ts';
+import type { Activity, NarratedObject } from '../protocol.ts';
+import { type ActivityDraft, learner } from './activity/draft.ts';
 import { ActivityReader } from './activity/activity-reader.ts';
 
 /** So many are kept: the page shows the last ones, and looks further back by seeking. */
@@ -42,13 +42,13 @@ export class Story {
   /** Whether an entry, which must not have been taken yet, begins a new sentence. */
   isBegunBy(entry: TraceEntry): boolean {
     if (entry.at < this.openAt) return false;
-    const draft = this.activities.of(entry);
+    const draft = this.activities.draftOf(entry);
     return draft !== undefined && this.sentenceFor(draft) === undefined;
   }
 
   /** Takes an entry before the cluster follows it. */
   take(entry: TraceEntry): void {
-    const draft = entry.at < this.openAt ? undefined : this.activities.of(entry);
+    const draft = entry.at < this.openAt ? undefined : this.activities.draftOf(entry);
     this.activities.remember(entry, this.openAt);
     if (draft === undefined) return;
     const sentence = this.sentenceFor(draft);
@@ -63,7 +63,7 @@ export class Story {
     return told.map(({ activity }) => activity);
   }
 
-  private begin({ topic, ...rest }: Draft): void {
+  private begin({ topic, ...rest }: ActivityDraft): void {
     this.count += 1;
     const { things, at } = rest;
     const activity = { id: this.count, ...rest, things: things.slice(0, mostThings) };
@@ -74,7 +74,7 @@ export class Story {
     this.sentences = this.sentences.slice(-mostSentences);
   }
 
-  private add(sentence: Sentence, draft: Draft): void {
+  private add(sentence: Sentence, draft: ActivityDraft): void {
     const { activity } = sentence;
     sentence.until = draft.at;
     const fresh = draft.things.filter((thing) => !isNamed(activity, thing));
@@ -90,7 +90,7 @@ export class Story {
   }
 
   /** The sentence of the same moment that says such a thing already. */
-  private sentenceFor({ at, topic }: Draft): Sentence | undefined {
+  private sentenceFor({ at, topic }: ActivityDraft): Sentence | undefined {
     for (let i = this.sentences.length - 1; i >= 0; i -= 1) {
       const sentence = this.sentences[i] as Sentence;
       if (sentence.topic === topic) return at - sentence.until < togetherMs ? sentence : undefined;
@@ -102,5 +102,5 @@ export class Story {
   }
 }
 
-const isNamed = ({ things }: Activity, { key }: Thing): boolean =>
+const isNamed = ({ things }: Activity, { key }: NarratedObject): boolean =>
   things.some((each) => each.key === key);

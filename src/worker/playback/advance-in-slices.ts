@@ -1,10 +1,10 @@
 /** Advances a world to a distant time in slices, and lets other events run between them. */
 import type { Ms } from '../../kernel/index.ts';
-import type { Engine, Limits } from '../engine.ts';
+import type { Engine, AdvanceLimits } from '../engine.ts';
 
 export interface AdvanceOptions {
   /** The limits of one slice. */
-  readonly limits: () => Limits;
+  readonly limits: () => AdvanceLimits;
   readonly yieldToEvents: () => Promise<void>;
   /** Called after each slice. Returning false cancels the advance. */
   readonly isWanted: () => boolean;

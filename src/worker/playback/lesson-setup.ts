@@ -74,7 +74,7 @@ export async function playMove(
 ): Promise<void> {
   if (move.do === 'begin' && !(await setUpStep(engine, timeline, move.step, going))) return;
   const moved = timeline.record(engine.reached, (at) => ({ at, move }));
-  engine.follow(timeline.current.inputs);
+  engine.setInputs(timeline.current.inputs);
   await advanceInSlices(engine, moved, going);
 }
 
@@ -95,7 +95,7 @@ async function setUpStep(
     const at = timeline.record(engine.reached, (moment) => ({ at: moment, move }));
     // In the order in which a saved session is merged: at one moment, the inputs come first.
     timeline.current.inputs.splice(-1, 1, ...merge(stepSetupInputs(setup, at), [{ at, move }]));
-    engine.follow(timeline.current.inputs);
+    engine.setInputs(timeline.current.inputs);
   }
   const end = engine.now + stepSetupLimit;
   do {

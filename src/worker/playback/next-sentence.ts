@@ -8,7 +8,7 @@ const farthest = 600_000;
 
 /** To where the next sentence begins, and on until all of it is said. */
 export async function toNextSentence(engine: Engine, way: AdvanceOptions): Promise<void> {
-  if (!engine.isBeforeNews && !(await toNews(engine, engine.now + farthest, way))) return;
+  if (!engine.isBeforeSentence && !(await toNews(engine, engine.now + farthest, way))) return;
   await toNews(engine, engine.now + togetherMs, way);
 }
 
@@ -16,7 +16,7 @@ export async function toNextSentence(engine: Engine, way: AdvanceOptions): Promi
 async function toNews(engine: Engine, until: number, way: AdvanceOptions): Promise<boolean> {
   for (let isThere = false; !isThere && way.isWanted();) {
     isThere = await engine.advance(until, way.limits());
-    if (engine.isBeforeNews) return true;
+    if (engine.isBeforeSentence) return true;
     await way.yieldToEvents();
   }
   return false;

@@ -4,7 +4,7 @@
  * seen: an engine that does not begin as the wanted history does is thrown away.
  */
 import type { Ms } from '../../kernel/index.ts';
-import { InlineEngine, type Past } from '../engine.ts';
+import { InlineEngine, type EngineOptions } from '../engine.ts';
 import type { Played } from './played.ts';
 import type { Lesson } from '../protocol.ts';
 import { missingCode } from '../deferred/missing-code.ts';
@@ -29,14 +29,14 @@ const least: Ms = 20_000;
 const lag: Ms = 5_000;
 
 export class ReplayCheckpoints {
-  private readonly past: (inputs: readonly Played[]) => Past;
+  private readonly past: (inputs: readonly Played[]) => EngineOptions;
   private readonly most: number;
   private engines: InlineEngine[] = [];
   /** Being made, from the boot on. */
   private coming: { readonly engine: InlineEngine; readonly to: Ms } | undefined;
 
   /** @param most how many there may be: each takes some 15 MB for three nodes. */
-  constructor(most: number, past: (inputs: readonly Played[]) => Past) {
+  constructor(most: number, past: (inputs: readonly Played[]) => EngineOptions) {
     this.most = most;
     this.past = past;
   }
@@ -55,13 +55,13 @@ export class ReplayCheckpoints {
     const all = this.coming === undefined ? this.engines : [...this.engines, this.coming.engine];
     let best: InlineEngine | undefined;
     for (const engine of all) {
-      if (engine.now > at || !engine.isOf(inputs)) continue;
+      if (engine.now > at || !engine.isPrefixOf(inputs)) continue;
       if (best === undefined || engine.now > best.now) best = engine;
     }
     if (best === undefined) return new InlineEngine(this.past(inputs));
     this.engines = this.engines.filter((engine) => engine !== best);
     if (this.coming?.engine === best) this.coming = undefined;
-    best.follow(inputs);
+    best.setInputs(inputs);
     return best;
   }
 
@@ -74,7 +74,7 @@ export class ReplayCheckpoints {
   /** Another session of the same world begins: what nobody has touched serves it, too. */
   beginAnew(lesson: Lesson | undefined): void {
     this.engines = this.engines.filter((engine) => engine.isUntouched);
-    for (const engine of this.engines) engine.attend(lesson);
+    for (const engine of this.engines) engine.setLesson(lesson);
     this.coming = undefined;
   }
 
@@ -97,9 +97,9 @@ export class ReplayCheckpoints {
   work(course: BranchCourse, isOver: () => boolean): boolean {
     const limits = { stopsAtInterest: false, isOver };
     const { coming } = this;
-    if (coming !== undefined && !coming.engine.isOf(course.inputs)) this.coming = undefined;
+    if (coming !== undefined && !coming.engine.isPrefixOf(course.inputs)) this.coming = undefined;
     else if (coming !== undefined) {
-      coming.engine.follow(course.inputs);
+      coming.engine.setInputs(course.inputs);
       if (coming.engine.advance(coming.to, limits)) {
         this.engines.push(coming.engine);
         this.coming = undefined;
@@ -108,7 +108,7 @@ export class ReplayCheckpoints {
     }
     const { move, missing } = this.plan(course);
     if (move !== undefined) {
-      move.engine.follow(course.inputs);
+      move.engine.setInputs(course.inputs);
       move.engine.advance(move.to, limits);
       return true;
     }
@@ -120,7 +120,7 @@ export class ReplayCheckpoints {
   /** Who goes where: the earliest moment first, so that nobody runs past what he could serve. */
   private plan(course: BranchCourse) {
     const free = this.engines
-      .filter((engine) => engine.isOf(course.inputs))
+      .filter((engine) => engine.isPrefixOf(course.inputs))
       .toSorted((a, b) => a.now - b.now);
     const kept: InlineEngine[] = [];
     const moves: { engine: InlineEngine; to: Ms }[] = [];

@@ -15,5 +15,5 @@ export function enterFaults(engine: Engine, timeline: Timeline): void {
     timeline.record(engine.reached, (at) => ({ at, input }));
     timeline.record(engine.reached, (at) => ({ at, move }));
   }
-  engine.follow(timeline.current.inputs);
+  engine.setInputs(timeline.current.inputs);
 }

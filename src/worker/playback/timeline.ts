@@ -2,7 +2,7 @@
 import { type RecordedChoices, grain } from '../../kernel/index.ts';
 import { openingOf, worldByName } from '../../world/bare.ts';
 import { branchViews, isBeginningOf, partingOf, wordsOf } from './branches.ts';
-import type { Past } from '../engine.ts';
+import type { EngineOptions } from '../engine.ts';
 import {
   type Played,
   beginningOf,
@@ -87,7 +87,10 @@ export class Timeline {
   }
 
   /** How an engine of this session begins, with these inputs. */
-  past(inputs: readonly Played[], descriptions: NonNullable<Past['descriptions']>): Past {
+  past(
+    inputs: readonly Played[],
+    descriptions: NonNullable<EngineOptions['descriptions']>,
+  ): EngineOptions {
     const { world, seed, epoch, lesson } = this;
     const definition = worldByName(world);
     if (definition === undefined) throw new Error(`there is no world named ${world}`);

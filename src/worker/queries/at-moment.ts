@@ -13,7 +13,7 @@ export async function completeAt(
   const machine = machineOf(engine.definition.machines, terminal);
   const objects = namesObjects(line) ? [...engine.observer.objects.values()] : [];
   const request = { type: 'complete', line, cursor, objects } as const;
-  const looked = await engine.lookAt(machine, request);
+  const looked = await engine.queryMachine(machine, request);
   return looked?.completion ?? { from: cursor, candidates: [] };
 }
 

@@ -43,7 +43,7 @@ export function diffIn(
   const script = 'kubectl apply --dry-run=server -o json -f -';
   const input = { type: 'script', run, script, stdin: manifest } as const;
   const past = inputs.filter(({ at }) => at <= engine.now);
-  engine.follow([...past, { at: momentAfter(engine.now), input }]);
+  engine.setInputs([...past, { at: momentAfter(engine.now), input }]);
   engine.advance(engine.now + longest, { stopsAtInterest: false, isOver: () => false });
   return standby.view();
 }

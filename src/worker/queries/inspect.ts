@@ -31,7 +31,7 @@ interface Question {
 export async function inspect(engine: Engine, subject: Subject): Promise<Inspection | undefined> {
   const { observer, epoch, now } = engine;
   const question = questionOf(observer, subject);
-  const looked = question && (await engine.lookAt(question.machine, question.request));
+  const looked = question && (await engine.queryMachine(question.machine, question.request));
   const watched = { observer, clock: epoch + now };
   switch (subject.type) {
     case 'object':

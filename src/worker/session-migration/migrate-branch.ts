@@ -1,6 +1,6 @@
 /** Migrates a saved branch to this program: the first time that it is shown. */
 import { type Ms, minute } from '../../kernel/index.ts';
-import type { InlineEngine, Limits, Past } from '../engine.ts';
+import type { InlineEngine, AdvanceLimits, EngineOptions } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from '../playback/advance-in-slices.ts';
 import { inputsOf, momentAfter } from '../playback/played.ts';
 import type { Difference, ReplayProgress } from '../protocol.ts';
@@ -26,13 +26,13 @@ export interface MigratedBranch {
  */
 export async function migrateBranch(
   branch: BranchState,
-  past: Past,
+  past: EngineOptions,
   going: AdvanceOptions,
   passed: (way: ReplayProgress) => void,
 ): Promise<MigratedBranch | undefined> {
   const { record, inputs } = branch;
   const until = Math.max(inputs.at(-1)?.at ?? 0, record?.mark.at ?? 0);
-  const limits: () => Limits = going.limits;
+  const limits: () => AdvanceLimits = going.limits;
   const replay = replayHistory(
     { ...past, book: branch.book ?? record?.book },
     until,
@@ -62,7 +62,7 @@ export async function migrateBranch(
   if (again.length === 0) return { engine, differences };
   const at = momentAfter(engine.now);
   inputs.push(...again.map((input) => ({ at, input })));
-  engine.follow(inputs);
+  engine.setInputs(inputs);
   const isRestored = await advanceInSlices(engine, at + longest, going);
   if (!isRestored) return undefined;
   branch.until = Math.max(branch.until, engine.now);

@@ -1,6 +1,6 @@
 /** Migrates a saved session on the command line: at once, from its beginning to its end. */
 import { type SessionFile, worldByName } from '../../world/bare.ts';
-import { type Past, unlimited } from '../engine.ts';
+import { type EngineOptions, unlimited } from '../engine.ts';
 import { inputsOf } from '../playback/played.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
 import { replayHistory } from './replay-history.ts';
@@ -8,7 +8,7 @@ import { replayHistory } from './replay-history.ts';
 /** The same session, with all that this program must know to play it as it was. */
 export function migrateSession(
   session: SessionFile,
-  descriptions?: Past['descriptions'],
+  descriptions?: EngineOptions['descriptions'],
 ): SessionFile {
   const definition = worldByName(session.world);
   const { record, book: kept = record?.book, seed, epoch, inputs } = session;

@@ -4,7 +4,7 @@
  * of choices assigns it to one, and the history is played once more.
  */
 import { type RecordedChoices, type Ms, grain } from '../../kernel/index.ts';
-import { InlineEngine, type Limits, type Past } from '../engine.ts';
+import { InlineEngine, type AdvanceLimits, type EngineOptions } from '../engine.ts';
 import { inputsOf, isMove, type Played } from '../playback/played.ts';
 import type { Mark } from '../protocol.ts';
 import { InputAdapter } from './input-adapter.ts';
@@ -49,9 +49,9 @@ interface Round {
  * @param mark the hash of the history as it was: who reaches it needs no book.
  */
 export function* replayHistory(
-  past: Past,
+  past: EngineOptions,
   until: Ms,
-  limits: () => Limits,
+  limits: () => AdvanceLimits,
   mark?: Mark,
 ): Generator<Ms, ReplayedHistory> {
   const { book: kept, ...plain } = past;
@@ -82,7 +82,12 @@ export function* replayHistory(
 }
 
 // oxlint-disable-next-line max-params -- a history, how far it goes, and what is looked for in it
-function* play(past: Past, until: Ms, limits: () => Limits, from: number): Generator<Ms, Round> {
+function* play(
+  past: EngineOptions,
+  until: Ms,
+  limits: () => AdvanceLimits,
+  from: number,
+): Generator<Ms, Round> {
   const engine = new InlineEngine(past);
   const { shard } = engine.world;
   const names = new NameAssignment(engine.observer.cluster, shard.choices, past.book);
@@ -116,14 +121,14 @@ function* play(past: Past, until: Ms, limits: () => Limits, from: number): Gener
     const adapted = adapter.adapt(input);
     if (adapted === input) continue;
     inputs[i] = { at, input: adapted };
-    engine.follow(inputs);
+    engine.setInputs(inputs);
   }
   if (more === undefined || isPlain) yield* goTo(engine, until, limits);
   engine.onEntry = undefined;
   return { engine, inputs, more, proven: isPlain ? proven : from, unassigned };
 }
 
-function* goTo(engine: InlineEngine, until: Ms, limits: () => Limits): Generator<Ms, void> {
+function* goTo(engine: InlineEngine, until: Ms, limits: () => AdvanceLimits): Generator<Ms, void> {
   while (!engine.advance(Math.max(until, engine.now), limits())) yield engine.now;
 }
 

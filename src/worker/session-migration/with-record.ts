@@ -1,12 +1,12 @@
 /** A session that is saved by the command line, with what it keeps of its history. */
 import { type SessionFile, worldByName } from '../../world/bare.ts';
-import { InlineEngine, type Past, unlimited } from '../engine.ts';
+import { InlineEngine, type EngineOptions, unlimited } from '../engine.ts';
 import { recordOf } from './session-record.ts';
 
 /** @param engine one that has played it to its end; without one it is played once more. */
 export async function withRecord(
   session: SessionFile,
-  descriptions: Past['descriptions'],
+  descriptions: EngineOptions['descriptions'],
   engine = played(session, descriptions),
 ): Promise<SessionFile> {
   const mark = await engine?.mark();
@@ -14,7 +14,7 @@ export async function withRecord(
   return { ...session, record: recordOf(engine, session.inputs, mark) };
 }
 
-function played(session: SessionFile, descriptions: Past['descriptions']) {
+function played(session: SessionFile, descriptions: EngineOptions['descriptions']) {
   const definition = worldByName(session.world);
   if (definition === undefined) return undefined;
   const { seed, epoch, inputs, until, book } = session;

@@ -84,11 +84,11 @@ describe('a handover', () => {
     const alone = new InlineEngine({ definition, seed, epoch, inputs });
     alone.advance(150_000, unlimited);
     for (const { name } of definition.machines) {
-      const looked = await engine.lookAt(name, { type: 'machine' });
-      expect(looked).toEqual(await alone.lookAt(name, { type: 'machine' }));
+      const looked = await engine.queryMachine(name, { type: 'machine' });
+      expect(looked).toEqual(await alone.queryMachine(name, { type: 'machine' }));
     }
     engine.close();
-    expect(await engine.lookAt('worker-1', { type: 'machine' })).toBeUndefined();
+    expect(await engine.queryMachine('worker-1', { type: 'machine' })).toBeUndefined();
   }, 60_000);
 });
 

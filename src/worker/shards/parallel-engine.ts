@@ -7,7 +7,7 @@ import type { Machine } from '../../host/index.ts';
 import { type Ms, type TraceEntry, grain } from '../../kernel/index.ts';
 import type { WorldDefinition } from '../../world/bare.ts';
 import { LockstepCoordinator, LocalMember, RemoteMember } from './lockstep-coordinator.ts';
-import type { HistoryRecorder, Engine, InlineEngine, Limits } from '../engine.ts';
+import type { HistoryRecorder, Engine, InlineEngine, AdvanceLimits } from '../engine.ts';
 import { interestOf } from '../playback/interest.ts';
 import type { Port, ShardHandle } from './lockstep-protocol.ts';
 import { type MachineQuery, type MachineDetails, lookAt } from '../queries/machine-query.ts';
@@ -61,7 +61,7 @@ export class ParallelEngine implements Engine {
     this.shards = shards;
     this.homes = homes;
     this.inputs = inputs;
-    this.given = inline.givenInputs;
+    this.given = inline.enteredCount;
     const take = (entry: TraceEntry) => this.coming.push(entry);
     inline.sink = (entry) => {
       take(entry);
@@ -95,14 +95,14 @@ export class ParallelEngine implements Engine {
   get reached(): Ms {
     return Math.max(this.now, this.coordinator.reached);
   }
-  get isBeforeNews(): boolean {
-    return this.recorder.curtain.isHolding;
+  get isBeforeSentence(): boolean {
+    return this.recorder.narrationBuffer.isHolding;
   }
-  get noticed(): number | undefined {
-    return this.recorder.noticed;
+  get interestMs(): number | undefined {
+    return this.recorder.interestMs;
   }
-  get figures(): Readonly<Record<string, number>> {
-    return { ...this.inline.figures, shards: 1 + this.shards.length };
+  get stats(): Readonly<Record<string, number>> {
+    return { ...this.inline.stats, shards: 1 + this.shards.length };
   }
   get onEntry() {
     return this.recorder.onEntry;
@@ -116,8 +116,8 @@ export class ParallelEngine implements Engine {
     return Math.min(this.coordinator.nextAt, this.inputs[this.given]?.at ?? Infinity);
   }
 
-  async advance(until: Ms, limits: Limits): Promise<boolean> {
-    this.recorder.begin(limits.stopsAtInterest);
+  async advance(until: Ms, limits: AdvanceLimits): Promise<boolean> {
+    this.recorder.startAdvance(limits.stopsAtInterest);
     while (!this.isClosed) {
       if (this.show(until, limits)) return false;
       // What is to come, if it is earlier, is not known yet.
@@ -137,11 +137,11 @@ export class ParallelEngine implements Engine {
     this.recorder.isHalted = true;
   }
 
-  follow(inputs: readonly Played[]): void {
+  setInputs(inputs: readonly Played[]): void {
     this.inputs = inputs;
   }
 
-  async lookAt(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
+  async queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
     const here = this.machines.get(machine);
     if (here !== undefined) return lookAt(here, request);
     const site = this.definition.machines.findIndex(({ name }) => name === machine);
@@ -170,7 +170,7 @@ export class ParallelEngine implements Engine {
   }
 
   /** One piece of the way: up to the next input, or to the end, or until something stops it. */
-  private async run(until: Ms, limits: Limits): Promise<void> {
+  private async run(until: Ms, limits: AdvanceLimits): Promise<void> {
     const { coordinator } = this;
     const next = this.inputs[this.given];
     const isDue = next !== undefined && next.at <= until;
@@ -188,7 +188,7 @@ export class ParallelEngine implements Engine {
   }
 
   /** Shows what all machines have come past; true when something stops it. */
-  private show(until: Ms, { stopsAtInterest }: Limits): boolean {
+  private show(until: Ms, { stopsAtInterest }: AdvanceLimits): boolean {
     const { coming, recorder, before } = this;
     let shown = 0;
     let isStopped = recorder.isStopped(stopsAtInterest);

@@ -26,8 +26,8 @@ export class ShardHost implements ShardApi {
     const descriptions = await this.loadLate();
     const { engine } = this;
     const isSame = engine !== undefined && isOf(engine, past) && engine.now <= until;
-    const chosen = isSame && engine.isOf(inputs) ? engine : begin(past, descriptions);
-    chosen.follow(inputs);
+    const chosen = isSame && engine.isPrefixOf(inputs) ? engine : begin(past, descriptions);
+    chosen.setInputs(inputs);
     this.engine = chosen;
     chosen.advance(until, unlimited);
     chosen.world.watch(past.watch);

@@ -1,10 +1,10 @@
-/** What each entry of history adds to the story. Nothing is told that no record says. */
+/** Turns trace entries into drafts of narration sentences. Each comes from a trace record. */
 import type { Lease } from '../../../api/types.gen.ts';
 import type { TraceEntry } from '../../../kernel/index.ts';
 import type { ClusterState } from '../../../world/cluster-state.ts';
 import { visitOf } from '../../../world/browser/record.ts';
 import { type WriteRecord, recordOf } from '../../../world/records.ts';
-import { type Draft, learner } from './draft.ts';
+import { type ActivityDraft, learner } from './draft.ts';
 import type { Answerer } from '../../protocol.ts';
 import { visitActivity } from './visits.ts';
 import { faultActivity, powerActivity } from './faults.ts';
@@ -12,41 +12,45 @@ import { Heartbeats, nodeActivity } from './nodes.ts';
 import { objectActivity } from './objects.ts';
 import { podActivity } from './pods.ts';
 import { leaseActivity, raftActivity, strandedActivity } from './raft.ts';
-import { requestActivity, setupActivity } from './setup.ts';
-import { Runtimes } from './runtimes.ts';
+import { csrActivity, setupActivity } from './setup.ts';
+import { RuntimeActivities } from './runtimes.ts';
 import { sliceActivity } from './services.ts';
 import type { MachineFacts } from '../machine-view.ts';
 
-/** Kinds that tell of others, or of nothing but themselves being alive. */
-const untold = new Set(['Event', 'IPAddress', 'ControllerRevision', 'Endpoints']);
-/** Those who furnish each new namespace, and a new cluster. */
-const furnishers =
+/** Kinds that are not narrated because they only report on other objects. */
+const unnarratedKinds = new Set(['Event', 'IPAddress', 'ControllerRevision', 'Endpoints']);
+/** Users that create the default objects of each new namespace and of a new cluster. */
+const bootstrapUsers =
   /:(service-account-controller|root-ca-cert-publisher|apiserver|kube-controller-manager)$/;
-const system = /^kube-/;
+const systemNamespace = /^kube-/;
 
 export class ActivityReader {
   private readonly cluster: ClusterState;
   private readonly machines: ReadonlyMap<string, MachineFacts>;
-  /** Who has had the browser's request so far. */
-  private readonly answerers: () => readonly Answerer[];
+  /** Returns the machines and Pods that the browser's request has reached so far. */
+  private readonly requestHops: () => readonly Answerer[];
   private readonly heartbeats = new Heartbeats();
-  private readonly runtimes: Runtimes;
-  /** What the cluster had for itself when the story began: no part of it, unless somebody acts on it. */
-  private readonly furniture = new Set<string>();
+  private readonly runtimes: RuntimeActivities;
+  /**
+   * Uids of the system objects that existed at opening. Narrated only if the learner acts on them.
+   */
+  private readonly systemObjects = new Set<string>();
 
   constructor(
     cluster: ClusterState,
     machines: ReadonlyMap<string, MachineFacts>,
-    answerers: () => readonly Answerer[],
+    requestHops: () => readonly Answerer[],
   ) {
-    this.answerers = answerers;
+    this.requestHops = requestHops;
     this.cluster = cluster;
     this.machines = machines;
-    this.runtimes = new Runtimes(cluster, (namespace, uid) => this.isFurniture(namespace, uid));
+    this.runtimes = new RuntimeActivities(cluster, (namespace, uid) =>
+      this.isSystemObject(namespace, uid),
+    );
   }
 
-  /** What an entry adds. The cluster is still as it was before. */
-  of(entry: TraceEntry): Draft | undefined {
+  /** Returns the draft for an entry, if any. Call it before the entry is applied to the cluster. */
+  draftOf(entry: TraceEntry): ActivityDraft | undefined {
     const { at } = entry;
     const record = recordOf(entry);
     switch (record?.type) {
@@ -77,12 +81,12 @@ export class ActivityReader {
       }
       default: {
         const visit = visitOf(entry);
-        return visit && visitActivity(at, visit, this.answerers(), this.cluster);
+        return visit && visitActivity(at, visit, this.requestHops(), this.cluster);
       }
     }
   }
 
-  /** Keeps what later sentences need of an entry. */
+  /** Stores the parts of an entry that later sentences need. */
   remember(entry: TraceEntry, openAt: number): void {
     const record = recordOf(entry);
     if (record === undefined) return;
@@ -90,40 +94,44 @@ export class ActivityReader {
     if (record.type !== 'write') return;
     const { object } = record;
     this.heartbeats.remember(entry.at, object);
-    if (entry.at < openAt && system.test(object.metadata.namespace ?? '')) {
-      this.furniture.add(object.metadata.uid);
+    if (entry.at < openAt && systemNamespace.test(object.metadata.namespace ?? '')) {
+      this.systemObjects.add(object.metadata.uid);
     }
   }
 
-  private isFurniture(namespace: string, uid: string): boolean {
-    if (!system.test(namespace)) return false;
+  private isSystemObject(namespace: string, uid: string): boolean {
+    if (!systemNamespace.test(namespace)) return false;
     // Static Pods have another uid on their machine than in the API.
-    return this.furniture.has(uid) || !this.cluster.objects.has(uid);
+    return this.systemObjects.has(uid) || !this.cluster.objects.has(uid);
   }
 
-  private ofWrite(at: number, record: WriteRecord): Draft | undefined {
+  private ofWrite(at: number, record: WriteRecord): ActivityDraft | undefined {
     const { object, user } = record;
     const { kind, metadata } = object;
     const previous = this.cluster.objects.get(metadata.uid);
     if (kind === 'Lease') return this.ofLease(at, object as Lease, previous as Lease | undefined);
-    // What a restore brings back, nobody has done just now.
+    // Objects restored from an etcd snapshot are not new writes.
     if (user === 'etcd') return undefined;
-    if (untold.has(kind) || furnishers.test(user)) return undefined;
-    // What kubeadm makes is told with its phases.
+    if (unnarratedKinds.has(kind) || bootstrapUsers.test(user)) return undefined;
+    // Objects that kubeadm creates are narrated with its phases.
     if (/^kubeadm (init|join|upgrade)/.test(record.because)) return undefined;
     if (user !== learner && previous !== undefined) {
-      if (this.isFurniture(metadata.namespace ?? '', metadata.uid)) return undefined;
+      if (this.isSystemObject(metadata.namespace ?? '', metadata.uid)) return undefined;
     }
     const write = { ...record, at, previous, cluster: this.cluster };
     if (kind === 'Pod') return podActivity(write);
     if (kind === 'Node') return nodeActivity(write);
     if (kind === 'CertificateSigningRequest') {
-      return requestActivity(write, this.machines) ?? objectActivity(write);
+      return csrActivity(write, this.machines) ?? objectActivity(write);
     }
     return kind === 'EndpointSlice' ? sliceActivity(write) : objectActivity(write);
   }
 
-  private ofLease(at: number, lease: Lease, previous: Lease | undefined): Draft | undefined {
+  private ofLease(
+    at: number,
+    lease: Lease,
+    previous: Lease | undefined,
+  ): ActivityDraft | undefined {
     const isTaken = previous && previous.spec?.holderIdentity !== lease.spec?.holderIdentity;
     const taken = isTaken ? leaseActivity(at, lease, previous, this.machines) : undefined;
     return taken ?? this.heartbeats.activityOf(at, this.cluster);

@@ -1,39 +1,44 @@
-/** What a single entry of history adds to the story, and the words' raw material. */
+/** Drafts: the activity of a single trace entry, before similar ones are merged. */
 import type { ApiObject, OwnerReference } from '../../../api/object.ts';
 import type { ClusterState } from '../../../world/cluster-state.ts';
 import type { WriteRecord } from '../../../world/records.ts';
-import type { Activity, ActivityType, Thing } from '../../protocol.ts';
+import type { Activity, ActivityType, NarratedObject } from '../../protocol.ts';
 
-/** The user of the console on the laptop, and whose hand breaks machines. */
+/** The user name of the learner, who uses the laptop's console and injects faults. */
 export const learner = 'kubernetes-admin';
 
-/** An activity that may join others of its topic in one sentence. */
-export interface Draft extends Omit<Activity, 'id' | 'count'> {
+/** An activity that can be merged with others of the same topic into one sentence. */
+export interface ActivityDraft extends Omit<Activity, 'id' | 'count'> {
   readonly topic: string;
 }
 
-/** What an activity may say beside who did what. */
-interface More {
+/** The optional parts of a draft. */
+interface DraftOptions {
   readonly because?: string;
   readonly facts?: Activity['facts'];
-  readonly things?: readonly Thing[];
+  readonly things?: readonly NarratedObject[];
   readonly dueAt?: number;
-  /** What several activities must share to be told as one, beside what was done and by whom. */
+  /** Drafts are merged only if this matches, as well as their type and user. */
   readonly about?: string;
 }
 
-/** Kubelets do the same thing on their machines: that is one sentence. */
-const classOf = (user: string): string => user.replace(/^system:node:.*/, 'kubelet');
+/** Treats all kubelets as one user, so that the same action on several nodes is one sentence. */
+const userGroupOf = (user: string): string => user.replace(/^system:node:.*/, 'kubelet');
 
-export function draft(at: number, by: string, did: ActivityType, more: More = {}): Draft {
+export function draft(
+  at: number,
+  by: string,
+  did: ActivityType,
+  more: DraftOptions = {},
+): ActivityDraft {
   const { because = '', facts = {}, things = [], about = '', ...rest } = more;
   // Each command of the learner is an activity of its own.
   const command = by === learner ? because : '';
-  const topic = [classOf(by), did, things[0]?.kind, about, command].join('/');
+  const topic = [userGroupOf(by), did, things[0]?.kind, about, command].join('/');
   return { at, by, did, because, facts, things, topic, ...rest };
 }
 
-export function thingOf(object: ApiObject): Thing {
+export function narratedObjectOf(object: ApiObject): NarratedObject {
   const { kind, metadata } = object;
   const { nodeName } = (object as { spec?: { nodeName?: string } }).spec ?? {};
   return {
@@ -45,17 +50,17 @@ export function thingOf(object: ApiObject): Thing {
   };
 }
 
-export const machineThing = (name: string): Thing => ({
+export const narratedMachine = (name: string): NarratedObject => ({
   kind: 'Node',
   name,
   key: `machine/${name}`,
 });
 
-/** The object that controls another. */
+/** Returns the object's controller reference. */
 export const controllerOf = ({ metadata }: ApiObject): OwnerReference | undefined =>
   metadata.ownerReferences?.find(({ controller }) => controller === true);
 
-/** The object that controls another, if it is still there. */
+/** Returns the object's controller, if it still exists. */
 export function ownerOf<T extends ApiObject>(
   object: ApiObject,
   { objects }: ClusterState,
@@ -63,30 +68,32 @@ export function ownerOf<T extends ApiObject>(
   return objects.get(controllerOf(object)?.uid ?? '') as T | undefined;
 }
 
-/** A write, with what was there before it. */
-export interface Written extends WriteRecord {
+/** A write, with the previous version of the object. */
+export interface ObservedWrite extends WriteRecord {
   readonly at: number;
   readonly previous: ApiObject | undefined;
   readonly cluster: ClusterState;
 }
 
 /**
- * What can be said of any object: that it was made, is to end, or is gone.
- * @param more asked only when there is something to say.
+ * Returns a draft if the write creates an object, marks it for deletion or removes it.
+ * @param more called only if there is a draft.
  */
 export function lifecycleActivity(
-  write: Written,
+  write: ObservedWrite,
   more: () => { facts?: Activity['facts']; about?: string } = () => ({}),
-): Draft | undefined {
+): ActivityDraft | undefined {
   const did = lifecycleStepOf(write);
   if (did === undefined) return undefined;
   const { at, user, object, because } = write;
-  return draft(at, user, did, { because, things: [thingOf(object)], ...more() });
+  return draft(at, user, did, { because, things: [narratedObjectOf(object)], ...more() });
 }
 
-function lifecycleStepOf({ verb, object, previous }: Written): ActivityType | undefined {
+function lifecycleStepOf({ verb, object, previous }: ObservedWrite): ActivityType | undefined {
   if (verb === 'delete') return 'deleted';
   if (previous === undefined) return 'created';
-  const isGoing = object.metadata.deletionTimestamp !== undefined;
-  return isGoing && previous.metadata.deletionTimestamp === undefined ? 'stopping' : undefined;
+  const isTerminating = object.metadata.deletionTimestamp !== undefined;
+  return isTerminating && previous.metadata.deletionTimestamp === undefined
+    ? 'stopping'
+    : undefined;
 }

@@ -1,13 +1,13 @@
-/** What the learner does to machines by hand, and how these go and come back. */
+/** Narrates the faults that the learner injects, and machines powering on and off. */
 import type { Pod } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../world/cluster-state.ts';
 import type { FaultRecord, PowerRecord } from '../../../world/records.ts';
 import type { ActivityType } from '../../protocol.ts';
-import { type Draft, draft, learner, machineThing, thingOf } from './draft.ts';
+import { type ActivityDraft, draft, learner, narratedMachine, narratedObjectOf } from './draft.ts';
 import type { MachineFacts } from '../machine-view.ts';
 
-/** As the records of faults say it. */
-const forms: readonly (readonly [RegExp, ActivityType])[] = [
+/** Patterns for the `what` text of fault records. */
+const faultPatterns: readonly (readonly [RegExp, ActivityType])[] = [
   [/^power off (?<machine>\S+)$/, 'powered-off'],
   [/^cut the cable of (?<machine>\S+)$/, 'cable-cut'],
   [/^mend the cable of (?<machine>\S+)$/, 'cable-mended'],
@@ -23,41 +23,46 @@ export function faultActivity(
   { what }: FaultRecord,
   cluster: ClusterState,
   machines: ReadonlyMap<string, MachineFacts>,
-): Draft | undefined {
-  for (const [form, did] of forms) {
+): ActivityDraft | undefined {
+  for (const [form, did] of faultPatterns) {
     const found = form.exec(what)?.groups;
     if (found === undefined) continue;
     const { machine, pod: name, pid, ...facts } = found;
     if (machine === undefined) {
       const pod = [...cluster.of<Pod>('Pod').values()].find((each) => each.metadata.name === name);
-      return draft(at, learner, did, { things: pod === undefined ? [] : [thingOf(pod)], facts });
+      return draft(at, learner, did, {
+        things: pod === undefined ? [] : [narratedObjectOf(pod)],
+        facts,
+      });
     }
-    const told = { things: [machineThing(machine)], about: machine };
+    const options = { things: [narratedMachine(machine)], about: machine };
     if (did === 'powered-off') {
-      return draft(at, learner, did, { ...told, facts: { pods: podsOn(machine, cluster) } });
+      return draft(at, learner, did, { ...options, facts: { pods: podsOn(machine, cluster) } });
     }
-    if (pid === undefined) return draft(at, learner, did, { ...told, facts });
+    if (pid === undefined) return draft(at, learner, did, { ...options, facts });
     const components = [...(machines.get(machine)?.components.values() ?? [])];
     const component = components.find((each) => each.pid === Number(pid))?.name ?? '';
-    return draft(at, learner, did, { ...told, facts: { pid, component } });
+    return draft(at, learner, did, { ...options, facts: { pid, component } });
   }
   return undefined;
 }
 
-/** While a machine boots, it is known when it will be up. */
+/**
+ * Narrates power-on and the end of booting. A booting machine's record has the time it will be up.
+ */
 export function powerActivity(
   at: number,
   { machine, isOn, dueAt }: PowerRecord,
   known: MachineFacts | undefined,
-): Draft | undefined {
+): ActivityDraft | undefined {
   if (!isOn) return undefined;
-  const things = [machineThing(machine)];
+  const things = [narratedMachine(machine)];
   const facts = known?.system.units.has('kubelet') === true ? {} : { isBare: 1 };
   if (dueAt === undefined) return draft(at, '', 'booted', { things, facts });
   return draft(at, learner, 'powered-on', { things, dueAt });
 }
 
-/** The learner's own Pods. */
+/** Counts the Pods on a machine, except those in kube-* namespaces. */
 function podsOn(machine: string, cluster: ClusterState): number {
   let count = 0;
   for (const { spec, metadata } of cluster.of<Pod>('Pod').values()) {

@@ -1,4 +1,4 @@
-/** Nodes: their signs of life, what happens when these fail to come, and the way back. */
+/** Narrates Nodes: missed heartbeats, taints, evictions and recovery. */
 import { isPodActive } from '../../../api/kinds/pod/facts.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { Node, Pod, Taint } from '../../../api/types.gen.ts';
@@ -7,32 +7,38 @@ import { toleratedSeconds } from '../../../k8s/controllers/node-lifecycle/taint-
 import type { ClusterState } from '../../../world/cluster-state.ts';
 import { isSystemNamespace } from '../../machine-views.ts';
 import { notReadyOf } from '../machine-view.ts';
-import { type Draft, type Written, draft, lifecycleActivity, machineThing } from './draft.ts';
+import {
+  type ActivityDraft,
+  type ObservedWrite,
+  draft,
+  lifecycleActivity,
+  narratedMachine,
+} from './draft.ts';
 
-/** Kubelets renew their Lease every 10 seconds: after so long one is missing. */
+/** Kubelets renew their Lease every 10 seconds. After this long a renewal counts as missed. */
 const missedMs = 14_000;
-/** When each node was heard last. */
+/** Tracks when each node last renewed its Lease. */
 export class Heartbeats {
-  private readonly heard = new Map<string, number>();
+  private readonly lastHeartbeats = new Map<string, number>();
   private readonly missed = new Set<string>();
   private renewedAt = 0;
 
-  /** Another one's sign of life shows whose is missing. */
-  activityOf(at: number, cluster: ClusterState): Draft | undefined {
-    // Nobody could write: the control plane was away, not a node.
+  /** Returns a draft for a node with an overdue heartbeat. Called when another Lease is renewed. */
+  activityOf(at: number, cluster: ClusterState): ActivityDraft | undefined {
+    // No Lease was renewed at all: the control plane was down, not a node.
     if (at - this.renewedAt >= missedMs) return undefined;
-    for (const [name, heardAt] of this.heard) {
-      if (at - heardAt < missedMs || this.missed.has(name)) continue;
+    for (const [name, heartbeatAt] of this.lastHeartbeats) {
+      if (at - heartbeatAt < missedMs || this.missed.has(name)) continue;
       const node = cluster.find<Node>('Node', name);
       if (node === undefined || readyOf(node) !== 'True') continue;
       const facts = {
-        seconds: Math.round((at - heardAt) / 1000),
+        seconds: Math.round((at - heartbeatAt) / 1000),
         grace: nodeMonitorGracePeriodMs / 1000,
       };
       return draft(at, 'system:serviceaccount:kube-system:node-controller', 'silent', {
-        things: [machineThing(name)],
+        things: [narratedMachine(name)],
         facts,
-        dueAt: heardAt + nodeMonitorGracePeriodMs,
+        dueAt: heartbeatAt + nodeMonitorGracePeriodMs,
       });
     }
     return undefined;
@@ -42,33 +48,34 @@ export class Heartbeats {
     if (kind !== 'Lease') return;
     this.renewedAt = at;
     if (metadata.namespace === 'kube-node-lease') {
-      this.heard.set(metadata.name, at);
+      this.lastHeartbeats.set(metadata.name, at);
       this.missed.delete(metadata.name);
     }
-    for (const [name, heardAt] of this.heard) if (at - heardAt >= missedMs) this.missed.add(name);
+    for (const [name, heartbeatAt] of this.lastHeartbeats)
+      if (at - heartbeatAt >= missedMs) this.missed.add(name);
   }
 }
 
-export function nodeActivity(write: Written): Draft | undefined {
+export function nodeActivity(write: ObservedWrite): ActivityDraft | undefined {
   const { at, user, because, cluster } = write;
   const node = write.object as Node;
   const previous = write.previous as Node | undefined;
-  const told = { because, things: [machineThing(node.metadata.name)] };
+  const options = { because, things: [narratedMachine(node.metadata.name)] };
   if (previous === undefined && user.startsWith('system:node:')) {
     const facts = { ...notReadyOf(node) };
-    return draft(at, user, 'registered', { ...told, facts, about: node.metadata.name });
+    return draft(at, user, 'registered', { ...options, facts, about: node.metadata.name });
   }
   const life = lifecycleActivity(write);
   if (life !== undefined || previous === undefined) return life;
   const [was, is] = [readyOf(previous), readyOf(node)];
-  if (was !== is && is === 'True') return draft(at, user, 'returned', told);
+  if (was !== is && is === 'True') return draft(at, user, 'returned', options);
   if (was === 'True' && is === 'False') {
-    return draft(at, user, 'unfit', { ...told, facts: { ...notReadyOf(node) }, about: user });
+    return draft(at, user, 'unfit', { ...options, facts: { ...notReadyOf(node) }, about: user });
   }
-  if (was === 'True' && is !== 'True') return draft(at, user, 'lost', told);
-  const isClosed = node.spec?.unschedulable === true;
-  if (isClosed !== (previous.spec?.unschedulable === true)) {
-    return draft(at, user, isClosed ? 'cordoned' : 'uncordoned', told);
+  if (was === 'True' && is !== 'True') return draft(at, user, 'lost', options);
+  const isCordoned = node.spec?.unschedulable === true;
+  if (isCordoned !== (previous.spec?.unschedulable === true)) {
+    return draft(at, user, isCordoned ? 'cordoned' : 'uncordoned', options);
   }
   const [before, after] = [taintsOf(previous), taintsOf(node)];
   const added = after.filter((taint) => !before.includes(taint));
@@ -78,18 +85,19 @@ export function nodeActivity(write: Written): Draft | undefined {
   if (evicting !== undefined) {
     const facts = evictionFacts(node.metadata.name, evicting, cluster);
     const wait = facts.seconds > 0 ? { dueAt: at + facts.seconds * 1000 } : {};
-    return draft(at, user, 'evicting', { ...told, facts, ...wait });
+    return draft(at, user, 'evicting', { ...options, facts, ...wait });
   }
   const [first] = added;
-  if (first !== undefined) return draft(at, user, 'tainted', { ...told, facts: { taint: first } });
+  if (first !== undefined)
+    return draft(at, user, 'tainted', { ...options, facts: { taint: first } });
   const isFree = before.length > 0 && after.length === 0;
-  return isFree ? draft(at, user, 'untainted', told) : undefined;
+  return isFree ? draft(at, user, 'untainted', options) : undefined;
 }
 
 const readyOf = ({ status }: Node): string =>
   status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? '';
 
-/** A cordon says the same as its taint. */
+/** Returns the Node's taints, except the one that only mirrors a cordon. */
 const taintsOf = ({ spec }: Node): readonly string[] =>
   (spec?.taints ?? [])
     .filter(({ key }) => key !== 'node.kubernetes.io/unschedulable')

@@ -1,47 +1,47 @@
-/** What owns Pods, Services, and all other objects. */
+/** Narrates writes to workloads, Services and all other kinds without their own file. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Deployment, ReplicaSet, Service } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../world/cluster-state.ts';
 import type { Activity } from '../../protocol.ts';
 import {
-  type Draft,
-  type Written,
+  type ActivityDraft,
+  type ObservedWrite,
   controllerOf,
   draft,
   learner,
   lifecycleActivity,
-  thingOf,
+  narratedObjectOf,
 } from './draft.ts';
 
-export function objectActivity(write: Written): Draft | undefined {
+export function objectActivity(write: ObservedWrite): ActivityDraft | undefined {
   const { at, user, object, previous, because } = write;
-  // The learner's own things are told one by one, with what was asked for.
+  // Each object that the learner creates gets its own sentence, with details from its spec.
   const about = user === learner && previous === undefined ? object.metadata.uid : '';
   const life = lifecycleActivity(write, () => ({ facts: factsOf(object), about }));
   if (life !== undefined || previous === undefined) return life;
   if (object.metadata.deletionTimestamp !== undefined) return undefined;
-  const told = { because, things: [thingOf(object)], about: object.metadata.uid };
+  const options = { because, things: [narratedObjectOf(object)], about: object.metadata.uid };
   const [before, after] = [factsOf(previous), factsOf(object)];
   if (before['wanted'] !== after['wanted']) {
     const change = { ...after, had: before['wanted'] ?? 0 };
-    const facts = hasRival(object, write.cluster) ? { ...change, isExchange: 1 } : change;
-    return draft(at, user, 'scaled', { ...told, facts });
+    const facts = hasActiveSibling(object, write.cluster) ? { ...change, isExchange: 1 } : change;
+    return draft(at, user, 'scaled', { ...options, facts });
   }
   if (before['images'] !== after['images']) {
     const facts = { ...after, before: before['images'] ?? '' };
-    return draft(at, user, 'renewed', { ...told, facts });
+    return draft(at, user, 'renewed', { ...options, facts });
   }
   if (isComplete(object) && !isComplete(previous)) {
-    return draft(at, user, 'complete', { ...told, facts: after });
+    return draft(at, user, 'complete', { ...options, facts: after });
   }
   const { generation } = object.metadata;
   const isSame = generation === previous.metadata.generation;
   return isSame && (generation !== undefined || user !== learner)
     ? undefined
-    : draft(at, user, 'changed', told);
+    : draft(at, user, 'changed', options);
 }
 
-/** What an object asks for, as far as a sentence has room for it. */
+/** Returns the parts of an object's spec that a sentence can mention. */
 function factsOf(object: ApiObject): Activity['facts'] {
   if (object.kind === 'Service') {
     const [label] = Object.entries((object as Service).spec?.selector ?? {});
@@ -57,8 +57,8 @@ function factsOf(object: ApiObject): Activity['facts'] {
   };
 }
 
-/** Another ReplicaSet of the same Deployment has Pods, too: a rolling update. */
-function hasRival(object: ApiObject, cluster: ClusterState): boolean {
+/** Whether another ReplicaSet of the same Deployment also has replicas, as in a rolling update. */
+function hasActiveSibling(object: ApiObject, cluster: ClusterState): boolean {
   const owner = controllerOf(object)?.uid;
   if (owner === undefined) return false;
   return [...cluster.of<ReplicaSet>('ReplicaSet').values()].some(
@@ -69,7 +69,7 @@ function hasRival(object: ApiObject, cluster: ClusterState): boolean {
   );
 }
 
-/** All Pods of a Deployment are of its newest version, and ready. */
+/** Whether all Pods of a Deployment are up to date and ready. */
 function isComplete(object: ApiObject): boolean {
   if (object.kind !== 'Deployment') return false;
   const { spec, status = {} } = object as Deployment;

@@ -1,26 +1,26 @@
-/** Pods: who made them and why, where they went, what became of them. */
+/** Narrates Pods: creation, scheduling, readiness, ownership and deletion. */
 import { isPodActive, isPodReady, podCondition } from '../../../api/kinds/pod/facts.ts';
 import type { Pod, ReplicaSet } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../world/cluster-state.ts';
 import type { Activity } from '../../protocol.ts';
 import {
-  type Draft,
-  type Written,
+  type ActivityDraft,
+  type ObservedWrite,
   controllerOf,
   draft,
   lifecycleActivity,
   ownerOf,
-  thingOf,
+  narratedObjectOf,
 } from './draft.ts';
 
 const nodeController = /:node-controller$/;
 
-export function podActivity(write: Written): Draft | undefined {
+export function podActivity(write: ObservedWrite): ActivityDraft | undefined {
   const { at, user, cluster } = write;
   const pod = write.object as Pod;
   const previous = write.previous as Pod | undefined;
-  const things = [thingOf(pod)];
-  const told = { because: write.because, things };
+  const things = [narratedObjectOf(pod)];
+  const options = { because: write.because, things };
   const controller = controllerOf(pod);
   const about = controller?.uid ?? '';
   const life = lifecycleActivity(write, () => {
@@ -28,39 +28,39 @@ export function podActivity(write: Written): Draft | undefined {
     return { facts, about: facts['wanted'] === undefined ? '' : `${about} ${facts['wanted']}` };
   });
   if (life?.did === 'stopping' && nodeController.test(user)) {
-    return draft(at, user, 'evicted', { ...told, about: pod.spec?.nodeName ?? '' });
+    return draft(at, user, 'evicted', { ...options, about: pod.spec?.nodeName ?? '' });
   }
   if (life !== undefined || previous === undefined) return life;
   if (pod.metadata.deletionTimestamp !== undefined) return undefined;
-  if (pod.spec?.nodeName !== previous.spec?.nodeName) return draft(at, user, 'placed', told);
+  if (pod.spec?.nodeName !== previous.spec?.nodeName) return draft(at, user, 'placed', options);
   const owner = controllerOf(previous);
   if (owner !== undefined && controller === undefined) {
     const facts = { owner: owner.name, label: missedLabel(previous, cluster) };
-    return draft(at, user, 'released', { ...told, facts, about: owner.uid });
+    return draft(at, user, 'released', { ...options, facts, about: owner.uid });
   }
   if (owner === undefined && controller !== undefined) {
-    return draft(at, user, 'adopted', { ...told, facts: { owner: controller.name }, about });
+    return draft(at, user, 'adopted', { ...options, facts: { owner: controller.name }, about });
   }
   return stateActivity(write, pod, previous) ?? labelActivity(write, pod, previous);
 }
 
-function stateActivity(write: Written, pod: Pod, previous: Pod): Draft | undefined {
+function stateActivity(write: ObservedWrite, pod: Pod, previous: Pod): ActivityDraft | undefined {
   const { at, user, because } = write;
-  const told = { because, things: [thingOf(pod)] };
+  const options = { because, things: [narratedObjectOf(pod)] };
   if (isPodReady(pod) !== isPodReady(previous)) {
-    if (isPodReady(pod)) return draft(at, user, 'ready', told);
-    if (pod.status?.phase === 'Succeeded') return draft(at, user, 'finished', told);
-    return draft(at, user, nodeController.test(user) ? 'strayed' : 'unready', told);
+    if (isPodReady(pod)) return draft(at, user, 'ready', options);
+    if (pod.status?.phase === 'Succeeded') return draft(at, user, 'finished', options);
+    return draft(at, user, nodeController.test(user) ? 'strayed' : 'unready', options);
   }
   const unplaced = podCondition(pod, 'PodScheduled');
-  const isNews = unplaced?.message !== podCondition(previous, 'PodScheduled')?.message;
-  if (unplaced?.status !== 'False' || !isNews) return undefined;
-  // What stands behind that is of other Pods that could be sent away.
+  const isChanged = unplaced?.message !== podCondition(previous, 'PodScheduled')?.message;
+  if (unplaced?.status !== 'False' || !isChanged) return undefined;
+  // Drops the part about preemption, which concerns other Pods.
   const facts = { message: (unplaced.message ?? '').replace(/\.? preemption: .*|\.$/s, '') };
-  return draft(at, user, 'unplaced', { ...told, facts, about: facts.message });
+  return draft(at, user, 'unplaced', { ...options, facts, about: facts.message });
 }
 
-function labelActivity(write: Written, pod: Pod, previous: Pod): Draft | undefined {
+function labelActivity(write: ObservedWrite, pod: Pod, previous: Pod): ActivityDraft | undefined {
   const [before, after] = [previous.metadata.labels ?? {}, pod.metadata.labels ?? {}];
   const changed = [...new Set([...Object.keys(before), ...Object.keys(after)])].find(
     (key) => before[key] !== after[key],
@@ -69,11 +69,11 @@ function labelActivity(write: Written, pod: Pod, previous: Pod): Draft | undefin
   const pairOf = (labels: Readonly<Record<string, string>>): string =>
     labels[changed] === undefined ? '' : `${changed}=${labels[changed]}`;
   const facts = { before: pairOf(before), after: pairOf(after) };
-  const told = { because: write.because, things: [thingOf(pod)], facts };
-  return draft(write.at, write.user, 'relabelled', { ...told, about: facts.after });
+  const options = { because: write.because, things: [narratedObjectOf(pod)], facts };
+  return draft(write.at, write.user, 'relabelled', { ...options, about: facts.after });
 }
 
-/** How many Pods the owner wants, and how many it had before this was done; else, what it runs. */
+/** Returns the ReplicaSet's desired and previous Pod counts, or the images of any other Pod. */
 function factsOf(pod: Pod, cluster: ClusterState): Activity['facts'] {
   const owner = ownerOf<ReplicaSet>(pod, cluster);
   const { deletionGracePeriodSeconds: grace } = pod.metadata;
@@ -89,7 +89,7 @@ function factsOf(pod: Pod, cluster: ClusterState): Activity['facts'] {
   return { owner: owner.metadata.name, wanted: owner.spec?.replicas ?? 0, had, ...wait };
 }
 
-/** The label that the owner's selector asks for, and that the Pod has no more. */
+/** Returns a label that the owner's selector requires and the Pod no longer has. */
 function missedLabel(pod: Pod, cluster: ClusterState): string {
   const { matchLabels = {} } = ownerOf<ReplicaSet>(pod, cluster)?.spec?.selector ?? {};
   const missed = Object.entries(matchLabels).find(

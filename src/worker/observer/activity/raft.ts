@@ -1,18 +1,22 @@
-/** etcd's members: elections, the quorum, and who belongs to them. */
+/** Narrates etcd's elections, quorum and membership changes. */
 import type { Lease } from '../../../api/types.gen.ts';
 import type { DaemonRecord, RaftRecord } from '../../../world/records.ts';
 import type { ActivityType, RaftView } from '../../protocol.ts';
 import type { Machines } from '../machine-view.ts';
 import { holderOf } from '../raft-view.ts';
-import { type Draft, draft, machineThing } from './draft.ts';
+import { type ActivityDraft, draft, narratedMachine } from './draft.ts';
 
-/** What a member's new belief adds to the story. `machines` are still as they were before. */
-export function raftActivity(at: number, is: RaftRecord, machines: Machines): Draft | undefined {
+/** Returns the draft for a member's new Raft status. `machines` still has the old status. */
+export function raftActivity(
+  at: number,
+  is: RaftRecord,
+  machines: Machines,
+): ActivityDraft | undefined {
   const known = machines.get(is.machine)?.raft;
   const was = known?.cluster === is.cluster ? known : undefined;
   const machineAt = (ip = '') =>
     [...machines.values()].find(({ description }) => description.ip === ip);
-  const tell = (did: ActivityType, otherIp?: string): Draft => {
+  const draftFor = (did: ActivityType, otherIp?: string): ActivityDraft => {
     const { term, voters } = is;
     const up = voters.filter(({ ip }) => {
       const facts = machineAt(ip);
@@ -27,23 +31,25 @@ export function raftActivity(at: number, is: RaftRecord, machines: Machines): Dr
       reachable: machines.get(is.machine)?.isCableCut === true ? 1 : up.length,
     };
     const about = `${is.machine}/${term}/${other}`;
-    return draft(at, 'etcd', did, { things: [machineThing(is.machine)], facts, about });
+    return draft(at, 'etcd', did, { things: [narratedMachine(is.machine)], facts, about });
   };
   const ipOf = (id: string) => is.voters.find((peer) => peer.id === id)?.ip;
   if (is.role === 'leader') {
-    if (was !== undefined && was.role !== 'leader') return tell('elected');
+    if (was !== undefined && was.role !== 'leader') return draftFor('elected');
     const change = membershipChange(was, is);
-    return change && tell(...change);
+    return change && draftFor(...change);
   }
   if (was === undefined) return undefined;
-  if (is.role === 'pre-candidate') return was.role === is.role ? undefined : tell('pre-voting');
-  if (is.role === 'candidate') return was.term === is.term ? undefined : tell('campaigning');
+  if (is.role === 'pre-candidate') return was.role === is.role ? undefined : draftFor('pre-voting');
+  if (is.role === 'candidate') return was.term === is.term ? undefined : draftFor('campaigning');
   const hasVoted = is.vote !== '' && (is.vote !== was.vote || is.term !== was.term);
-  if (hasVoted) return tell('voted', ipOf(is.vote));
-  if (was.role === 'leader' && is.term === was.term) return tell('stepped-down');
-  // That it follows whom it has voted for goes without saying.
-  const isNews = is.leader !== '' && is.leader !== was.leader && is.leader !== is.vote;
-  return isNews && is.role === 'follower' ? tell('following', ipOf(is.leader)) : undefined;
+  if (hasVoted) return draftFor('voted', ipOf(is.vote));
+  if (was.role === 'leader' && is.term === was.term) return draftFor('stepped-down');
+  // Following the member that it voted for needs no sentence.
+  const hasNewLeader = is.leader !== '' && is.leader !== was.leader && is.leader !== is.vote;
+  return hasNewLeader && is.role === 'follower'
+    ? draftFor('following', ipOf(is.leader))
+    : undefined;
 }
 
 function membershipChange(
@@ -62,24 +68,24 @@ function membershipChange(
   return gone && ['member-removed', gone.ip];
 }
 
-/** The scheduler or controller manager of another machine works from now on. */
+/** Narrates that the scheduler or controller manager of another machine became the leader. */
 export function leaseActivity(
   at: number,
   lease: Lease,
   previous: Lease,
   machines: Machines,
-): Draft | undefined {
+): ActivityDraft | undefined {
   const holder = holderOf(lease, machines);
   if (holder?.raft === undefined || holder === holderOf(previous, machines)) return undefined;
-  const things = [machineThing(holder.description.name)];
+  const things = [narratedMachine(holder.description.name)];
   return draft(at, lease.metadata.name, 'took-over', { things });
 }
 
-/** A component ends on a machine whose member of etcd looks for a leader in vain. */
+/** Narrates that a component exited on a machine whose etcd member cannot find a leader. */
 export function strandedActivity(
   at: number,
   { machine, name, isRunning }: DaemonRecord,
-): Draft | undefined {
+): ActivityDraft | undefined {
   if (isRunning || !/^kube-(apiserver|scheduler|controller-manager)$/.test(name)) return undefined;
-  return draft(at, name, 'stranded', { things: [machineThing(machine)], about: machine });
+  return draft(at, name, 'stranded', { things: [narratedMachine(machine)], about: machine });
 }

@@ -1,12 +1,12 @@
-/** Which Pods a Service leads to: they come in when they are ready, and go for one of four reasons. */
+/** Narrates Pods joining and leaving a Service's endpoints, with the reason for leaving. */
 import { matchesPairs } from '../../../api/selectors.ts';
 import { isPodReady, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { EndpointSlice, Pod, Service } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../world/cluster-state.ts';
-import { type Draft, type Written, draft, thingOf } from './draft.ts';
+import { type ActivityDraft, type ObservedWrite, draft, narratedObjectOf } from './draft.ts';
 
-export function sliceActivity(write: Written): Draft | undefined {
+export function sliceActivity(write: ObservedWrite): ActivityDraft | undefined {
   const { at, user, verb, object, previous, cluster } = write;
   const { labels, namespace } = object.metadata;
   const name = labels?.['kubernetes.io/service-name'] ?? '';
@@ -31,7 +31,7 @@ export function sliceActivity(write: Written): Draft | undefined {
   const label = (missing ?? pairs[0])?.join('=') ?? '';
   return draft(at, user, left.length > 0 ? 'left' : 'joined', {
     because: write.because,
-    things: moved.map(thingOf),
+    things: moved.map(narratedObjectOf),
     facts: { service: name, label, ...(why === '' ? {} : { why }) },
     about: `${service.metadata.uid} ${why}`,
   });
@@ -40,7 +40,7 @@ export function sliceActivity(write: Written): Draft | undefined {
 const podsOf = (uids: readonly string[], { objects }: ClusterState): Pod[] =>
   uids.flatMap((uid) => (objects.get(uid) as Pod | undefined) ?? []);
 
-/** Pods to which a slice leads. */
+/** Returns the uids of a slice's ready Pods. */
 function readyIn(slice: ApiObject | undefined): ReadonlySet<string> {
   const { endpoints = [] } = (slice ?? {}) as Partial<EndpointSlice>;
   return new Set(

@@ -1,4 +1,4 @@
-/** How machines become a cluster: settings, packages, kubeadm's steps, a kubelet's certificate. */
+/** Narrates cluster setup: settings, packages, kubeadm's steps and the kubelet's certificate. */
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
 import type { DaemonRecord } from '../../../world/records.ts';
 import type {
@@ -12,46 +12,46 @@ import type { MachineFacts, Machines } from '../machine-view.ts';
 import { lastWordsOf, nodePackageOf, settingsOf } from '../setup/inventory-view.ts';
 import { runAfter } from '../setup/kubeadm-run.ts';
 import { applicantOf } from '../setup/setup.ts';
-import { type Draft, type Written, draft, machineThing } from './draft.ts';
+import { type ActivityDraft, type ObservedWrite, draft, narratedMachine } from './draft.ts';
 
-/** A sentence about one machine, without its moment. */
-interface News {
+/** A sentence about one machine, without its time. */
+interface SetupChange {
   readonly by?: string;
   readonly did: ActivityType;
   readonly facts: Activity['facts'];
   readonly dueAt?: number | undefined;
 }
 
-/** What a record adds to the story. `machine` is still as it was before. */
+/** Returns the draft for a setup record. `machine` is the state before the record. */
 export function setupActivity(
   at: number,
   record: SetupRecord | DaemonRecord,
   machine: MachineFacts,
-): Draft | undefined {
-  const news = newsOf(at, record, machine);
-  if (news === undefined) return undefined;
-  const { by = '', did, facts, dueAt } = news;
+): ActivityDraft | undefined {
+  const change = changeOf(at, record, machine);
+  if (change === undefined) return undefined;
+  const { by = '', did, facts, dueAt } = change;
   const about = [record.machine, ...Object.entries(facts)].join();
-  const told = { things: [machineThing(record.machine)], facts, about };
-  return draft(at, by, did, dueAt === undefined ? told : { ...told, dueAt });
+  const options = { things: [narratedMachine(record.machine)], facts, about };
+  return draft(at, by, did, dueAt === undefined ? options : { ...options, dueAt });
 }
 
-function newsOf(
+function changeOf(
   at: number,
   record: SetupRecord | DaemonRecord,
   machine: MachineFacts,
-): News | undefined {
+): SetupChange | undefined {
   switch (record.type) {
     case 'inventory':
-      return machine.system.inventory && inventoryNews(machine.system.inventory, record);
+      return machine.system.inventory && inventoryChange(machine.system.inventory, record);
     case 'download': {
       const name = nodePackageOf(record.name);
       return name && { did: 'downloading', facts: { name }, dueAt: record.dueAt };
     }
     case 'unit':
-      return unitNews(record, machine);
+      return unitChange(record, machine);
     case 'kubeadm':
-      return kubeadmNews(at, record, machine);
+      return kubeadmChange(at, record, machine);
     case 'daemon': {
       const { name, isRunning } = record;
       const isStatic = /^(etcd|kube-(apiserver|scheduler|controller-manager))$/.test(name);
@@ -62,7 +62,7 @@ function newsOf(
   }
 }
 
-function inventoryNews(was: InventoryRecord, is: InventoryRecord): News | undefined {
+function inventoryChange(was: InventoryRecord, is: InventoryRecord): SetupChange | undefined {
   const onlyIn = (one: InventoryRecord, other: InventoryRecord, field: 'version' | 'isHeld') =>
     one.packages
       .filter((each) => nodePackageOf(each.name) !== undefined && each[field])
@@ -89,19 +89,26 @@ function inventoryNews(was: InventoryRecord, is: InventoryRecord): News | undefi
     : { did: 'renamed', facts: { name: is.hostname } };
 }
 
-function unitNews(record: UnitRecord, { system, kubeadm }: MachineFacts): News | undefined {
+function unitChange(
+  record: UnitRecord,
+  { system, kubeadm }: MachineFacts,
+): SetupChange | undefined {
   const { unit, state } = record;
   if (unit === 'firewalld' && /^(in)?active$/.test(state)) {
     return { did: 'configured', facts: { firewalld: Number(state === 'active') } };
   }
   const problem = lastWordsOf(record);
-  // It ends again and again: that is told once for each reason. Who is killed gives none.
+  // Narrate a crash loop once per error message. A killed process logs none.
   if (!/\b(failed|error)\b/.test(problem) || problem === system.lastWords.get(unit))
     return undefined;
   return { did: 'crash-looping', facts: { unit, problem }, dueAt: kubeadm?.wait?.until };
 }
 
-function kubeadmNews(at: number, record: KubeadmRecord, machine: MachineFacts): News | undefined {
+function kubeadmChange(
+  at: number,
+  record: KubeadmRecord,
+  machine: MachineFacts,
+): SetupChange | undefined {
   const { command } = record;
   const before = machine.kubeadm;
   const run = runAfter(before, at, record);
@@ -111,7 +118,7 @@ function kubeadmNews(at: number, record: KubeadmRecord, machine: MachineFacts): 
   switch (record.event) {
     case 'begin': {
       const isNew = before?.state !== 'running' || before.current !== step;
-      // The one is told by its waits; the other does nothing unless it was asked for.
+      // wait-control-plane is narrated by its waits; upload-certs does nothing unless requested.
       if (!isNew || /^(wait-control-plane|upload-certs)$/.test(step)) return undefined;
       return { by, did: 'phase', facts: { command, step } };
     }
@@ -138,20 +145,20 @@ function kubeadmNews(at: number, record: KubeadmRecord, machine: MachineFacts): 
   }
 }
 
-/** A joining kubelet's request for a certificate; undefined for any other request. */
-export function requestActivity(write: Written, machines: Machines): Draft | undefined {
+/** Narrates a joining kubelet's CertificateSigningRequest. Returns undefined for other requests. */
+export function csrActivity(write: ObservedWrite, machines: Machines): ActivityDraft | undefined {
   const { at, user, previous } = write;
   const request = write.object as CertificateSigningRequest;
   const name = applicantOf(request, machines)?.description.name;
   if (name === undefined) return undefined;
-  const told = {
-    things: [machineThing(name)],
+  const options = {
+    things: [narratedMachine(name)],
     facts: { name: request.metadata.name },
     about: name,
   };
-  if (previous === undefined) return draft(at, `system:node:${name}`, 'csr-made', told);
+  if (previous === undefined) return draft(at, `system:node:${name}`, 'csr-made', options);
   const { certificate, conditions = [] } = request.status ?? {};
-  if (certificate !== undefined) return draft(at, user, 'csr-signed', told);
+  if (certificate !== undefined) return draft(at, user, 'csr-signed', options);
   const isApproved = conditions.some(({ type }) => type === 'Approved');
-  return isApproved ? draft(at, user, 'csr-approved', told) : undefined;
+  return isApproved ? draft(at, user, 'csr-approved', options) : undefined;
 }

@@ -1,22 +1,22 @@
 /**
- * A manifest is wrong in the editor when kubectl cannot read it, and in kubectl's words. The editor's
- * own parser takes texts that kubectl refuses, and refuses some that it takes.
+ * Makes the editor report exactly the YAML errors that kubectl reports, with kubectl's messages.
+ * The editor's own parser accepts some texts that kubectl rejects, and the reverse.
  */
 import { type Document, YAMLParseError } from 'yaml';
 import { readYaml, YamlProblem } from '../api/yaml/index.ts';
 import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
 
-/** Puts kubectl's verdict on a text in the place of the errors that its documents have. */
-export function judgeAsKubectl(text: string, documents: readonly Document[]): void {
+/** Replaces the documents' parse errors with kubectl's error for the text, if any. */
+export function useKubectlErrors(text: string, documents: readonly Document[]): void {
   const [own] = documents.flatMap(({ errors }) => errors.filter((error) => !isRepeatedKey(error)));
   for (const document of documents) {
-    // kubectl takes the last one without a word: nobody means that.
+    // kubectl silently uses the last duplicate key, which is rarely intended, so warn.
     document.warnings = document.errors.filter(isRepeatedKey);
     document.errors = [];
   }
   const found = firstProblemIn(text);
   if (found === undefined) return;
-  // The editor's parser knows the very letter, and often says more plainly what is the matter.
+  // The editor's parser has the exact column, and often a clearer message.
   const message = own === undefined ? found.words : `${found.words} (${own.message})`;
   const place = own?.pos ?? rangeOfLine(text, found.line);
   documents[0]?.errors.push(new YAMLParseError(place, 'UNEXPECTED_TOKEN', message));
@@ -24,7 +24,7 @@ export function judgeAsKubectl(text: string, documents: readonly Document[]): vo
 
 const isRepeatedKey = ({ code }: Document['errors'][number]): boolean => code === 'DUPLICATE_KEY';
 
-/** Its line counts from 0; where go-yaml names none, it is the document's first. */
+/** Returns kubectl's first error. `line` is 0-based, and defaults to the document's first line. */
 function firstProblemIn(text: string): { words: string; line: number } | undefined {
   let first = 0;
   try {
