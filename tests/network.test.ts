@@ -50,7 +50,7 @@ class Cluster {
 
   constructor() {
     const [head] = this.net.machines as [Machine];
-    this.api = new ToyServer(() => head.site.clock, head.site.chance);
+    this.api = new ToyServer(() => head.site.clock, head.site.random);
     const { api } = this;
     head.spawn({
       args: ['kube-apiserver'],

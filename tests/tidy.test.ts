@@ -44,9 +44,9 @@ const siblings: Readonly<Record<string, readonly string[]>> = {
 };
 /** Banned in the simulation, each with what to use instead. */
 const banned: readonly (readonly [RegExp, string])[] = [
-  [/\bMath\.random\b/, 'site.chance'],
+  [/\bMath\.random\b/, 'site.random'],
   [/\bDate\.now\b|\bnew Date\(/, 'site.now, site.clock and kernel/calendar'],
-  [/\basync\b|\bawait\b|\bPromise\b/, 'a story'],
+  [/\basync\b|\bawait\b|\bPromise\b/, 'a coroutine'],
   [/\blocaleCompare\b|\bIntl\./, 'comparison by code units'],
   [/\bstructuredClone\b/, 'sharing frozen objects'],
   [/\bsetTimeout\b|\bsetInterval\b|\bqueueMicrotask\b/, 'site.after'],

@@ -4,7 +4,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import type { ClientMessage, ServerMessage } from '../k8s/client/wire.ts';
-import { grain, toGrain } from '../kernel/index.ts';
+import { timeResolution, roundTime } from '../kernel/index.ts';
 import type { Input, TimedInput } from '../world/index.ts';
 import type { ApiLine, ApiLink } from './bridge/api-link.ts';
 
@@ -89,7 +89,7 @@ export class PacedWorld implements ApiLink {
   enter(input: Input): void {
     // A world that rests lets time pass for an answer; a slow one is not held back for that.
     if (this.rate < 1 && this.world.now > this.target) this.setAnchor();
-    const timed = { at: this.world.now + grain, input };
+    const timed = { at: this.world.now + timeResolution, input };
     if (this.keepsInputs) this.inputs.push(timed);
     this.world.enter(timed);
     this.hurry();
@@ -157,8 +157,8 @@ export class PacedWorld implements ApiLink {
   private tick(): void {
     const { world, target } = this;
     const until = performance.now() + budgetMs;
-    while (world.now < toGrain(target) && performance.now() < until) {
-      world.runUntil(Math.min(toGrain(target), world.now + sliceMs));
+    while (world.now < roundTime(target) && performance.now() < until) {
+      world.runUntil(Math.min(roundTime(target), world.now + sliceMs));
     }
     if (target - world.now > lagMost * this.rate) this.setAnchor();
   }

@@ -1,4 +1,4 @@
-import type { Site, Ticket } from '../kernel/index.ts';
+import type { Site, TimerHandle } from '../kernel/index.ts';
 import { type FileTable, Files } from './files.ts';
 import { Process, type Spawn } from './process.ts';
 import type { Program } from './program.ts';
@@ -55,7 +55,7 @@ export class Machine {
   net!: NetNamespace;
   private lastPid = 0;
   /** The way from the power button to the first process, while it is under way. */
-  private starting: Ticket | undefined;
+  private starting: TimerHandle | undefined;
   private address: number | undefined;
   private readonly boots: ((machine: Machine) => void)[] = [];
   private readonly halts: ((machine: Machine) => void)[] = [];
@@ -99,7 +99,7 @@ export class Machine {
   powerUp(pauseMs = 0): void {
     if (this.hasPower) return;
     const { site } = this;
-    const ms = pauseMs + site.chance.between(leastBootMs, mostBootMs);
+    const ms = pauseMs + site.random.between(leastBootMs, mostBootMs);
     site.trace({ type: 'power', machine: this.name, isOn: true, dueAt: site.now + ms });
     this.address ??= site.register(this);
     this.starting = site.after(ms, this.address, { type: 'booted' });

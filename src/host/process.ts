@@ -1,9 +1,9 @@
 import type { Coroutine } from '../kernel/coroutine.ts';
 import {
-  type Answerer,
+  type CoroutineRequestHandler,
   type Site,
   CoroutineRunner,
-  type Ticket,
+  type TimerHandle,
   blocked,
 } from '../kernel/index.ts';
 import { isPanic } from '../kernel/panic.ts';
@@ -105,7 +105,7 @@ export class Process {
   trap: ((signal: Signal) => boolean) | undefined;
   private readonly address: number;
   /** Timers that are armed, by the event that they bring. */
-  private readonly tickets = new Map<object, Ticket>();
+  private readonly tickets = new Map<object, TimerHandle>();
   private readonly exitListeners: ((process: Process) => void)[] = [];
   private runner: CoroutineRunner | undefined;
   private waiting: readonly Source[] = [];
@@ -168,14 +168,14 @@ export class Process {
   }
 
   /** Sends `event` to the daemon, `ms` from now, if it still lives. */
-  after(ms: number, event: unknown): Ticket {
+  after(ms: number, event: unknown): TimerHandle {
     const brought: ProcessEvent = { type: 'daemon', event };
     const ticket = this.site.after(waited(ms), this.address, brought);
     this.tickets.set(brought, ticket);
     return ticket;
   }
 
-  cancel(ticket: Ticket): void {
+  cancel(ticket: TimerHandle): void {
     this.site.cancel(ticket);
     this.tickets.delete(ticket.event as object);
   }
@@ -283,7 +283,7 @@ export class Process {
     machine.site.trace({ type: 'daemon', machine: machine.name, name, pid, container, isRunning });
   }
 
-  private readonly answer: Answerer = (raw) => {
+  private readonly answer: CoroutineRequestHandler = (raw) => {
     const request = raw as HostRequest;
     this.round += 1;
     if (request.op === 'sleep') {

@@ -1,4 +1,4 @@
-import type { Request, Coroutine } from '../kernel/index.ts';
+import type { CoroutineRequest, Coroutine } from '../kernel/index.ts';
 import type { Source } from './inbox.ts';
 import type { Process } from './process.ts';
 
@@ -69,7 +69,7 @@ export type HostRequest =
   | { readonly op: 'sleep'; readonly ms: number }
   | { readonly op: 'select'; readonly sources: readonly Source[]; readonly timeoutMs?: number };
 
-const ask = (request: HostRequest): Request => request;
+const ask = (request: HostRequest): CoroutineRequest => request;
 
 /** Lets simulated time pass. */
 export function* sleep(ms: number): Coroutine {

@@ -1,5 +1,5 @@
 /** One unit, alive: its state, its process, its journal. */
-import type { Ticket } from '../kernel/index.ts';
+import type { TimerHandle } from '../kernel/index.ts';
 import type { Machine } from './machine.ts';
 import type { Process } from './process.ts';
 import type { Unit } from './unit.ts';
@@ -32,8 +32,8 @@ export class Service {
   readonly recentStarts: number[] = [];
   readonly journal: JournalLine[] = [];
   readonly followers = new Set<() => void>();
-  restartTicket: Ticket | undefined;
-  stopTicket: Ticket | undefined;
+  restartTicket: TimerHandle | undefined;
+  stopTicket: TimerHandle | undefined;
   readonly stopped: (() => void)[] = [];
 
   private readonly machine: Machine;

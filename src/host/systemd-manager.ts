@@ -2,7 +2,7 @@
  * systemd, as far as a node needs it: units that start at boot and again when they fail, and a
  * journal for each. Its commands are `systemctl` and `journalctl` (systemd 252).
  */
-import type { Ticket } from '../kernel/index.ts';
+import type { TimerHandle } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
 import { forgetKernel, startKernel, swapsPath } from './kernel-facts/index.ts';
 import type { Machine } from './machine.ts';
@@ -364,7 +364,7 @@ export class Systemd {
 }
 
 /** Stands for no ticket: calling it off does nothing. */
-const neverTicket: Ticket = { at: 0, origin: 0, seq: 0, site: 0, to: -1, event: undefined };
+const neverTicket: TimerHandle = { at: 0, origin: 0, seq: 0, site: 0, to: -1, event: undefined };
 
 const managers = new WeakMap<Machine, Systemd>();
 

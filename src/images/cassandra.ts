@@ -64,12 +64,12 @@ class Ring {
     const own =
       saved === undefined
         ? {
-            id: site.chance.uuid(),
+            id: site.random.uuid(),
             tokens: Array.from({ length: Number(env['CASSANDRA_NUM_TOKENS'] ?? 32) }, () =>
-              site.chance.fraction(),
+              site.random.fraction(),
             ),
             // What its own tables take, which are all that there are.
-            loadKiB: 65 + site.chance.fraction() * 40,
+            loadKiB: 65 + site.random.fraction() * 40,
           }
         : (JSON.parse(saved) as Pick<Member, 'id' | 'tokens' | 'loadKiB'>);
     process.files.makeDirectory(this.directory);

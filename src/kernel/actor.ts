@@ -1,16 +1,16 @@
 import type { AnyStateMachine, ContextFrom, EmittedFrom, EventFromLogic, InputFrom } from 'xstate';
 import type { Chart, ChartEvent, ChartPort, ChartState } from './chart.ts';
-import type { Site, Ticket } from './site.ts';
+import type { Site, TimerHandle } from './site.ts';
 
-/** What a live chart tells the trace of itself. */
+/** How a running statechart is identified in the trace. */
 export interface ActorLabel {
   /** The chart's subject, such as `container web-1/nginx`. */
   readonly subject: string;
 }
 
 /**
- * A live statechart on a site: `{value, context}`, and its timers in the kernel's queue. Its
- * effects go to the owner, in order, after the step that emitted them.
+ * A running statechart on a site: its `{value, context}`, and its timers in the kernel's queue.
+ * Emitted effects are passed to the owner in order, after the step that emitted them.
  */
 export class Actor<M extends AnyStateMachine> {
   readonly chart: Chart<M>;
@@ -18,12 +18,12 @@ export class Actor<M extends AnyStateMachine> {
   private readonly live: ChartState<ContextFrom<M>>;
   private readonly site: Site;
   private readonly address: number;
-  private readonly timers = new Map<string, Ticket>();
+  private readonly timers = new Map<string, TimerHandle>();
   private readonly port: ChartPort<EmittedFrom<M>>;
   private effects: EmittedFrom<M>[] = [];
   private readonly perform: (effect: EmittedFrom<M>) => void;
 
-  /** @param perform carries out what the chart emits. */
+  /** @param perform executes each effect that the chart emits. */
   constructor(
     site: Site,
     chart: Chart<M>,
@@ -41,7 +41,7 @@ export class Actor<M extends AnyStateMachine> {
       disarm: (id) => this.disarm(id),
       effect: (effect) => this.effects.push(effect),
     };
-    this.live = chart.begin(input, this.port);
+    this.live = chart.start(input, this.port);
     this.traceState();
     this.flush();
   }
@@ -58,25 +58,27 @@ export class Actor<M extends AnyStateMachine> {
     return this.chart.isDone(this.live);
   }
 
-  /** Takes one event; false when the state ignores it. */
+  /** Processes one event. Returns false if the current state ignores it. */
   send(event: EventFromLogic<M>): boolean {
     return this.step(event);
   }
 
-  /** Called by the kernel only: one of its own timers. */
+  /** Called by the kernel when one of this actor's timers fires. */
   receive(event: ChartEvent): void {
     this.timers.delete(event.type);
     this.step(event);
   }
 
-  /** Calls off all timers; the chart stays as it is, for ever. */
+  /** Cancels all timers and leaves the chart in its current state. */
   stop(): void {
     for (const ticket of this.timers.values()) this.site.cancel(ticket);
     this.timers.clear();
     this.site.unregister(this.address);
   }
 
-  /** When each armed timer is due, by the id of its arrow: for the stage and for messages. */
+  /**
+   * The due time of each active timer, by transition id. Used by the cluster view and in messages.
+   */
   get due(): ReadonlyMap<string, number> {
     return new Map([...this.timers].map(([id, ticket]) => [id, ticket.at]));
   }
@@ -105,7 +107,9 @@ export class Actor<M extends AnyStateMachine> {
     });
   }
 
-  /** An effect may send this actor its next event: take what has come so far, then look again. */
+  /**
+   * Performs pending effects. An effect may send another event, so this loops until none are left.
+   */
   private flush(): void {
     while (this.effects.length > 0) {
       const effects = this.effects;

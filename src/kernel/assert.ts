@@ -1,11 +1,11 @@
-/** Our own mistakes stop the world; a learner's mistakes are values. */
+/** A bug in the simulator. It stops the world, whereas a learner's errors are ordinary values. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 
 /**
- * Throws when `condition` does not hold. The message says what must be true; values that belong to
- * it come after it, so that no text is made where all is well.
+ * Throws if `condition` is false. The message states what must be true. Related values are separate
+ * arguments, so that no string is built when the assertion holds.
  */
 export function assert(
   condition: unknown,
@@ -15,7 +15,7 @@ export function assert(
   if (!condition) throw new AssertionError([message, ...values].join(' '));
 }
 
-/** For the branch that the types say cannot be reached. */
+/** Marks a branch that the types prove unreachable. */
 export function unreachable(value: never): never {
   throw new AssertionError(`unreachable: ${JSON.stringify(value)}`);
 }

@@ -1,13 +1,12 @@
 /**
- * Bytes as text. Streams, files and messages of the simulation are strings. Bytes that are UTF-8
- * are the characters they spell; each other byte 0x80…0xff is the lone surrogate U+DC80…U+DCFF
- * that stands for it (Python's "surrogateescape", PEP 383). So any bytes have a text, any text has
- * its bytes, and what passes through as text comes out byte for byte.
+ * Converts between bytes and text. The simulation's streams, files and messages are strings. Valid
+ * UTF-8 is decoded as usual; any other byte 0x80…0xff becomes the lone surrogate U+DC80…U+DCFF
+ * (Python's "surrogateescape", PEP 383). So arbitrary bytes survive a round trip through text.
  */
 
 const escape = 0xdc00;
 
-/** The bytes of a text. A lone surrogate that stands for no byte is the replacement character. */
+/** Encodes text as bytes. A lone surrogate that is not an escaped byte becomes U+FFFD. */
 export function bytesOf(text: string): Uint8Array {
   const bytes = new Uint8Array(byteLength(text));
   let end = 0;
@@ -35,7 +34,7 @@ function putPoint(bytes: Uint8Array, at: number, point: number): number {
   return at + extra + 1;
 }
 
-/** How many bytes a text is. */
+/** Returns the length of the encoded text in bytes. */
 export function byteLength(text: string): number {
   let length = text.length;
   for (let i = 0; i < text.length; i++) {
@@ -52,16 +51,18 @@ export function byteLength(text: string): number {
 const isEscape = (unit: number): boolean => unit >= 0xdc80 && unit <= 0xdcff;
 const isLow = (unit: number): boolean => unit >= 0xdc00 && unit <= 0xdfff;
 
-/** The text of bytes that are all there. */
+/** Decodes a complete byte sequence. */
 export const textOf = (bytes: Uint8Array): string => new ByteDecoder().write(bytes, true);
 
-/** Text out of bytes that come piece by piece: a character may be split between two of them. */
+/** A streaming decoder: a character may be split between two chunks. */
 export class ByteDecoder {
   private rest: Uint8Array = new Uint8Array(0);
 
-  /** @param isLast no more follows: an unfinished character is told as the bytes it is. */
+  /**
+   * @param isLast whether this is the last chunk: an incomplete character is then escaped bytewise.
+   */
   write(piece: Uint8Array, isLast = false): string {
-    const bytes = this.rest.length === 0 ? piece : joined([this.rest, piece]);
+    const bytes = this.rest.length === 0 ? piece : concatBytes([this.rest, piece]);
     const units = new Uint16Array(bytes.length);
     let end = 0;
     let at = 0;
@@ -72,7 +73,7 @@ export class ByteDecoder {
         at++;
         continue;
       }
-      const length = spelt(bytes, at);
+      const length = sequenceLength(bytes, at);
       if (length < 0 && !isLast) break;
       if (length <= 0) units[end++] = escape + (bytes[at++] as number);
       else {
@@ -85,20 +86,20 @@ export class ByteDecoder {
   }
 }
 
-/** How long the character at `at` is: 0 when it is none, -1 when its end has not come. */
-function spelt(bytes: Uint8Array, at: number): number {
+/** Returns the length of the UTF-8 sequence at `at`: 0 if it is invalid, -1 if it is incomplete. */
+function sequenceLength(bytes: Uint8Array, at: number): number {
   const first = bytes[at] as number;
   const length = first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0;
   for (let j = 1; j < length; j++) {
     const next = bytes[at + j];
     if (next === undefined) return -1;
-    if (next >> 6 !== 2 || (j === 1 && !isSecond(first, next))) return 0;
+    if (next >> 6 !== 2 || (j === 1 && !isValidSecondByte(first, next))) return 0;
   }
   return length;
 }
 
-/** No character is spelt longer than need be, is a surrogate, or is beyond U+10FFFF. */
-function isSecond(first: number, second: number): boolean {
+/** Rejects overlong encodings, surrogates and code points beyond U+10FFFF. */
+function isValidSecondByte(first: number, second: number): boolean {
   if (first === 0xe0) return second >= 0xa0;
   if (first === 0xed) return second < 0xa0;
   if (first === 0xf0) return second >= 0x90;
@@ -121,19 +122,18 @@ function putUnits(units: Uint16Array, at: number, point: number): number {
   return at + 2;
 }
 
-/** So many units go on the stack at once. */
-const most = 8192;
+/** The number of code units passed to `String.fromCharCode` in one call. */
+const unitsPerCall = 8192;
 
 function stringOf(units: Uint16Array): string {
   let text = '';
-  for (let at = 0; at < units.length; at += most) {
-    text += String.fromCharCode(...units.subarray(at, at + most));
+  for (let at = 0; at < units.length; at += unitsPerCall) {
+    text += String.fromCharCode(...units.subarray(at, at + unitsPerCall));
   }
   return text;
 }
 
-/** Pieces as one. */
-export function joined(pieces: readonly Uint8Array[]): Uint8Array {
+export function concatBytes(pieces: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const piece of pieces) {

@@ -8,12 +8,12 @@ it.each([
   [-1_000, '1969-12-31T23:59:59Z'],
   [4_107_542_400_000, '2100-03-01T00:00:00Z'],
   [253_402_300_799_000, '9999-12-31T23:59:59Z'],
-])('%d is %s', (ms, text) => {
+])('formats and parses %d as %s', (ms, text) => {
   expect(formatTime(ms)).toBe(text);
   expect(parseTime(text)).toBe(Math.floor(ms / 1000) * 1000);
 });
 
-it('agrees with the platform on many days', () => {
+it("agrees with JavaScript's Date on many days", () => {
   for (let day = -200_000; day < 200_000; day += 97) {
     const ms = day * 86_400_000 + 12_345_000;
     expect(formatTime(ms)).toBe(new Date(ms).toISOString().replace('.000', ''));
@@ -21,7 +21,7 @@ it('agrees with the platform on many days', () => {
   }
 });
 
-it('writes micro-times', () => {
+it('formats a time with microseconds', () => {
   expect(formatMicroTime(1_735_787_045_678.25)).toBe('2025-01-02T03:04:05.678250Z');
 });
 
@@ -34,10 +34,10 @@ it.each([
   ['2025-01-01', undefined],
   ['now', undefined],
   ['2025-01-01T24:00:00Z', undefined],
-])('%s is %s', (text, ms) => {
+])('parses %s as %s', (text, ms) => {
   expect(parseTime(text)).toBe(ms);
 });
 
-it('counts days', () => {
+it('counts the leap day', () => {
   expect(daysSince1970(2000, 3, 1) - daysSince1970(2000, 2, 28)).toBe(2);
 });

@@ -1,12 +1,12 @@
 /**
- * Dates as arithmetic: RFC 3339 texts from milliseconds since 1970 and back, always in UTC.
- * Days are counted in years that begin in March, so that the leap day comes last.
+ * Date arithmetic without `Date`: converts between RFC 3339 and milliseconds since 1970, in UTC.
+ * Internally a year starts in March, so that the leap day comes last.
  */
 
-/** `2025-01-02T03:04:05Z`; parts of a second are cut off. */
+/** Formats a time as `2025-01-02T03:04:05Z`. Fractions of a second are truncated. */
 export const formatTime = (epochMs: number): string => `${dateTime(Math.floor(epochMs / 1000))}Z`;
 
-/** `2025-01-02T03:04:05.123456Z`. */
+/** Formats a time as `2025-01-02T03:04:05.123456Z`. */
 export function formatMicroTime(epochMs: number): string {
   const micros = Math.floor(epochMs * 1000);
   const seconds = Math.floor(micros / 1_000_000);
@@ -16,7 +16,7 @@ export function formatMicroTime(epochMs: number): string {
 
 const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(\.\d+)?([Zz]|[+-]\d\d:\d\d)$/;
 
-/** Milliseconds since 1970 of an RFC 3339 text; undefined if it is none, or no real date. */
+/** Parses an RFC 3339 time to milliseconds since 1970. Returns undefined if it is invalid. */
 export function parseTime(text: string): number | undefined {
   const parts = rfc3339.exec(text);
   if (parts === null) return undefined;
@@ -30,11 +30,11 @@ export function parseTime(text: string): number | undefined {
   return seconds * 1000 + Number(`0${fraction}`) * 1000;
 }
 
-/** From January on. */
+/** Abbreviated month names, January first. */
 export const monthNames: readonly string[] =
   'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
-/** A day of the civil calendar; `weekday` is 0 on Sundays. */
+/** A calendar date and time of day. `weekday` is 0 on Sundays. */
 export interface CivilTime {
   readonly year: number;
   readonly month: number;
@@ -45,7 +45,7 @@ export interface CivilTime {
   readonly weekday: number;
 }
 
-/** The parts of a moment, in UTC. */
+/** Splits a timestamp into its calendar fields, in UTC. */
 export function civilTime(epochMs: number): CivilTime {
   const seconds = Math.floor(epochMs / 1000);
   const days = Math.floor(seconds / 86_400);
@@ -59,7 +59,7 @@ export function civilTime(epochMs: number): CivilTime {
   };
 }
 
-/** `2025-01-02T03:04:05` of whole seconds. The last day is kept: most moments are near. */
+/** Formats whole seconds as `2025-01-02T03:04:05`. Caches the last date, which usually repeats. */
 function dateTime(seconds: number): string {
   const days = Math.floor(seconds / 86_400);
   if (days !== lastDay) {
@@ -76,7 +76,7 @@ let lastDate = '';
 
 const two = (n: number): string => (n < 10 ? `0${n}` : String(n));
 
-/** Seconds east of UTC: `+02:00` is 7200. */
+/** Returns a zone's offset in seconds east of UTC: `+02:00` is 7200. */
 function offset(zone: string): number {
   if (zone === 'Z' || zone === 'z') return 0;
   const seconds = Number(zone.slice(1, 3)) * 3_600 + Number(zone.slice(4, 6)) * 60;
@@ -90,7 +90,7 @@ const isLeap = (year: number): boolean => year % 4 === 0 && (year % 100 !== 0 ||
 const daysInMonth = (year: number, month: number): number =>
   month === 2 && isLeap(year) ? 29 : (monthDays[month - 1] ?? 0);
 
-/** Days from 1970-01-01 to a date, by eras of 400 years (146,097 days). */
+/** Returns the number of days from 1970-01-01 to a date, using eras of 400 years (146,097 days). */
 export function daysSince1970(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);

@@ -8,10 +8,10 @@ import {
   setup,
   SimulatedClock,
 } from 'xstate';
-import { Chance } from './chance.ts';
+import { SeededRandom } from './random.ts';
 import { Chart, type ChartEvent } from './chart.ts';
 
-/** One machine with every feature that the compiler knows. */
+/** A machine that uses every feature that the compiler supports. */
 const everything = setup({
   types: {
     context: {} as { count: number; log: readonly string[] },
@@ -83,7 +83,7 @@ interface Step {
 }
 type Move = ChartEvent | { readonly wait: number };
 
-/** XState's own answer, on its own simulated clock. */
+/** Runs the moves in XState's interpreter, on its simulated clock. */
 function walkActor(machine: AnyStateMachine, input: unknown, moves: readonly Move[]): Step[] {
   const clock = new SimulatedClock();
   const actor = createActor(machine, { input, clock });
@@ -91,16 +91,16 @@ function walkActor(machine: AnyStateMachine, input: unknown, moves: readonly Mov
   actor.on('*', (event) => said.push(event));
   actor.start();
   const steps: Step[] = [];
-  const look = () => {
+  const recordStep = () => {
     const { value, context } = actor.getSnapshot();
     steps.push({ state: flat(value), context: structuredClone(context), said: said.splice(0) });
   };
-  look();
+  recordStep();
   for (const move of moves) {
-    // Millisecond by millisecond: XState's clock moves first and fires then.
+    // Advance 1 ms at a time, because XState's clock jumps first and fires its timers afterwards.
     if ('wait' in move) for (let i = 0; i < move.wait; i++) clock.increment(1);
     else if (actor.getSnapshot().status === 'active') actor.send(move);
-    look();
+    recordStep();
   }
   return steps;
 }
@@ -112,7 +112,7 @@ const flat = (value: unknown): string =>
         .map(([key, inner]) => `${key}.${flat(inner)}`)
         .join();
 
-/** The table's answer. */
+/** Runs the moves in the compiled chart. */
 function walkChart(machine: AnyStateMachine, input: unknown, moves: readonly Move[]): Step[] {
   const chart = new Chart(machine);
   const timers = new Map<string, { at: number; event: ChartEvent; seq: number }>();
@@ -125,13 +125,13 @@ function walkChart(machine: AnyStateMachine, input: unknown, moves: readonly Mov
     disarm: (id: string) => void timers.delete(id),
     effect: (effect: unknown) => void said.push(effect),
   };
-  const live = chart.begin(input as never, port as never);
+  const live = chart.start(input as never, port as never);
   const steps: Step[] = [];
-  const look = () => {
+  const recordStep = () => {
     steps.push({ state: live.value, context: live.context, said });
     said = [];
   };
-  look();
+  recordStep();
   for (const move of moves) {
     if ('wait' in move) {
       for (const end = now + move.wait; now < end;) {
@@ -146,31 +146,31 @@ function walkChart(machine: AnyStateMachine, input: unknown, moves: readonly Mov
         }
       }
     } else chart.send(live, move, port as never);
-    look();
+    recordStep();
   }
   return steps;
 }
 
 function randomMoves(seed: number, count: number): Move[] {
-  const chance = new Chance(seed, 'moves');
+  const random = new SeededRandom(seed, 'moves');
   return Array.from({ length: count }, () => {
-    const pick = chance.below(9);
-    if (pick < 2) return { wait: 1 + chance.below(140) };
-    if (pick === 2) return { type: 'add', by: chance.below(3) } as Move;
+    const pick = random.below(9);
+    if (pick < 2) return { wait: 1 + random.below(140) };
+    if (pick === 2) return { type: 'add', by: random.below(3) } as Move;
     return {
-      type: chance.pick([
+      type: random.pick([
         'go',
         'back',
         'reset',
         'poke',
         'deep',
-        chance.below(12) === 0 ? 'end' : 'go',
+        random.below(12) === 0 ? 'end' : 'go',
       ]),
     };
   });
 }
 
-describe('the table takes every step that XState takes', () => {
+describe('a compiled chart takes the same steps as XState', () => {
   it.each(Array.from({ length: 60 }, (_, seed) => seed))('SEED=%i', (seed) => {
     const moves = randomMoves(seed, 40);
     const input = { start: seed % 5 };
@@ -178,7 +178,7 @@ describe('the table takes every step that XState takes', () => {
   });
 });
 
-it('events that nobody waits for, and those that a machine sends to itself later', () => {
+it('handles events without a transition, and delayed raises, as XState does', () => {
   const machine = setup({
     types: {
       context: {} as { count: number; log: readonly string[] },
@@ -200,7 +200,7 @@ it('events that nobody waits for, and those that a machine sends to itself later
   expect(steps.map(({ state }) => state)).toEqual(['a', 'a', 'b', 'c', 'a']);
 });
 
-describe('what it does not know, it refuses', () => {
+describe('the compiler rejects unsupported features', () => {
   it.each([
     ['exit actions of the root', { exit: () => undefined, initial: 'a', states: { a: {} } }],
     ['a raise at once', { initial: 'a', states: { a: { entry: raise({ type: 'x' }) } } }],

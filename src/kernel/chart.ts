@@ -1,23 +1,24 @@
 /**
- * Statecharts as tables. An XState machine is the one definition of a machine's behaviour; this
- * compiler turns the definition into a table that steps some hundred times faster than an actor. A
- * feature that it does not know is refused at compile time, never ignored; `chart.test.ts` walks both
- * through the same events and compares every step.
+ * Compiles XState machines into transition tables, which step several hundred times faster than an
+ * XState actor. The XState machine remains the only definition of the behaviour. An unsupported
+ * feature is rejected at compile time, never ignored; `chart.test.ts` runs both on the same events
+ * and compares every step.
  *
- * Known: atomic and compound states, `on`, `after`, `always`, guards (named, inline, with params),
- * entry and exit actions, delayed `raise`, `assign`, `emit`, named actions, top-level final states.
- * Refused: parallel and history states, invoke, spawn, undelayed raise, wildcards, built-in guards.
+ * Supported: atomic and compound states, `on`, `after`, `always`, guards (named, inline, with
+ * params), entry and exit actions, delayed `raise`, `assign`, `emit`, named actions, top-level
+ * final states. Rejected: parallel and history states, invoke, spawn, undelayed raise, wildcards,
+ * built-in guards.
  */
 import type { AnyStateMachine, ContextFrom, EmittedFrom, EventFromLogic, InputFrom } from 'xstate';
 import { assert } from './assert.ts';
 
-interface Facts {
+interface ActionArgs {
   readonly context: unknown;
   readonly event: ChartEvent;
 }
-type Evaluate<R> = (facts: Facts, params?: unknown) => R;
+type Evaluate<R> = (args: ActionArgs, params?: unknown) => R;
 
-/** An event of a chart: its type and what it carries. */
+/** A statechart event. Specific events add their payload to the type. */
 export interface ChartEvent {
   readonly type: string;
 }
@@ -32,12 +33,12 @@ type Step =
       readonly delay: number | Evaluate<number>;
     }
   | { readonly do: 'disarm'; readonly id: string };
-type Bound = Step & { readonly params: unknown };
+type BoundStep = Step & { readonly params: unknown };
 
-interface Arrow {
-  readonly guard: ((facts: Facts) => boolean) | undefined;
-  readonly steps: readonly Bound[];
-  /** undefined: stay, and only act. */
+interface Transition {
+  readonly guard: ((args: ActionArgs) => boolean) | undefined;
+  readonly steps: readonly BoundStep[];
+  /** Undefined for a targetless transition, which only runs its actions. */
   readonly target: State | undefined;
 }
 
@@ -45,11 +46,11 @@ interface State {
   /** Dotted path: `running.ready`. */
   readonly path: string;
   readonly isFinal: boolean;
-  readonly arrows: Map<string, Arrow[]>;
-  readonly always: Arrow[];
+  readonly transitions: Map<string, Transition[]>;
+  readonly always: Transition[];
 }
 
-/** What a live chart asks of its surroundings. */
+/** The timers and effect handler that a running chart needs from its host. */
 export interface ChartPort<Effect> {
   /** Sends `event` back to the chart `ms` from now, unless `disarm(id)` comes first. */
   arm(id: string, ms: number, event: ChartEvent): void;
@@ -57,17 +58,17 @@ export interface ChartPort<Effect> {
   effect(effect: Effect): void;
 }
 
-/** All that a live chart is: copy it, and it can go on from there. */
+/** The complete state of a running chart. A copy of it can continue independently. */
 export interface ChartState<Context> {
   value: string;
   context: Context;
 }
 
-/** A compiled statechart: shared by all that live by it. */
+/** A compiled statechart, shared by all its running instances. */
 export class Chart<M extends AnyStateMachine> {
   readonly machine: M;
   private readonly states = new Map<string, State>();
-  private readonly first: Arrow;
+  private readonly first: Transition;
 
   constructor(machine: M) {
     this.machine = machine;
@@ -76,7 +77,7 @@ export class Chart<M extends AnyStateMachine> {
   }
 
   /** Enters the initial state. */
-  begin(input: InputFrom<M>, port: ChartPort<EmittedFrom<M>>): ChartState<ContextFrom<M>> {
+  start(input: InputFrom<M>, port: ChartPort<EmittedFrom<M>>): ChartState<ContextFrom<M>> {
     const { context } = this.machine.config as { context?: unknown };
     const initial = typeof context === 'function' ? context({ input }) : (context ?? {});
     const live = { value: '', context: initial as ContextFrom<M> };
@@ -86,17 +87,21 @@ export class Chart<M extends AnyStateMachine> {
     return live;
   }
 
-  /** Takes one event; false when the state ignores it. */
+  /** Processes one event. Returns false if the current state ignores it. */
   send(
     live: ChartState<ContextFrom<M>>,
     event: EventFromLogic<M> | ChartEvent,
     port: ChartPort<EmittedFrom<M>>,
   ): boolean {
     const { type } = event as ChartEvent;
-    const arrow = this.choose(this.stateOf(live).arrows.get(type), live, event as ChartEvent);
-    if (arrow !== undefined) this.take(arrow, live, event as ChartEvent, port);
-    // A guard of `always` may read the event, also one that no arrow waits for.
-    return this.settle(live, event as ChartEvent, port) || arrow !== undefined;
+    const transition = this.choose(
+      this.stateOf(live).transitions.get(type),
+      live,
+      event as ChartEvent,
+    );
+    if (transition !== undefined) this.take(transition, live, event as ChartEvent, port);
+    // An `always` guard may read the event, even if no transition handles that event.
+    return this.settle(live, event as ChartEvent, port) || transition !== undefined;
   }
 
   /** Whether the chart is in a final state. */
@@ -108,57 +113,58 @@ export class Chart<M extends AnyStateMachine> {
     return this.states.get(live.value) as State;
   }
 
-  /** Takes what needs no event; false when there was nothing. */
+  /** Takes `always` transitions until none is enabled. Returns whether it took any. */
   private settle(live: ChartState<unknown>, event: ChartEvent, port: ChartPort<never>): boolean {
     for (let turns = 0; ; turns++) {
       assert(turns < 100, "'always' arrows do not run in a circle:", this.machine.id, live.value);
-      const arrow = this.choose(this.stateOf(live).always, live, event);
-      if (arrow === undefined) return turns > 0;
-      this.take(arrow, live, event, port);
+      const transition = this.choose(this.stateOf(live).always, live, event);
+      if (transition === undefined) return turns > 0;
+      this.take(transition, live, event, port);
     }
   }
 
   private choose(
-    arrows: readonly Arrow[] | undefined,
+    transitions: readonly Transition[] | undefined,
     live: ChartState<unknown>,
     event: ChartEvent,
-  ): Arrow | undefined {
-    if (arrows === undefined) return undefined;
-    for (const arrow of arrows) {
-      if (arrow.guard === undefined || arrow.guard({ context: live.context, event })) return arrow;
+  ): Transition | undefined {
+    if (transitions === undefined) return undefined;
+    for (const transition of transitions) {
+      if (transition.guard === undefined || transition.guard({ context: live.context, event }))
+        return transition;
     }
     return undefined;
   }
 
   private take(
-    arrow: Arrow,
+    transition: Transition,
     live: ChartState<unknown>,
     event: ChartEvent,
     port: ChartPort<never>,
   ): void {
-    if (arrow.target !== undefined) live.value = arrow.target.path;
-    for (const step of arrow.steps) act(step, live, event, port);
+    if (transition.target !== undefined) live.value = transition.target.path;
+    for (const step of transition.steps) runStep(step, live, event, port);
   }
 }
 
-function act(
-  step: Bound,
+function runStep(
+  step: BoundStep,
   live: ChartState<unknown>,
   event: ChartEvent,
   port: ChartPort<never>,
 ): void {
-  const facts = { context: live.context, event };
+  const args = { context: live.context, event };
   switch (step.do) {
     case 'assign':
-      live.context = { ...(live.context as object), ...assigned(step, facts) };
+      live.context = { ...(live.context as object), ...assigned(step, args) };
       return;
     case 'emit':
       port.effect(
-        (typeof step.what === 'function' ? step.what(facts, step.params) : step.what) as never,
+        (typeof step.what === 'function' ? step.what(args, step.params) : step.what) as never,
       );
       return;
     case 'arm': {
-      const ms = typeof step.delay === 'function' ? step.delay(facts, step.params) : step.delay;
+      const ms = typeof step.delay === 'function' ? step.delay(args, step.params) : step.delay;
       port.arm(step.id, ms, step.event);
       return;
     }
@@ -167,12 +173,12 @@ function act(
   }
 }
 
-function assigned(step: Bound & { do: 'assign' }, facts: Facts): object {
-  if (typeof step.by === 'function') return step.by(facts, step.params);
+function assigned(step: BoundStep & { do: 'assign' }, args: ActionArgs): object {
+  if (typeof step.by === 'function') return step.by(args, step.params);
   const values: Record<string, unknown> = {};
   for (const key in step.by) {
     const by = step.by[key];
-    values[key] = typeof by === 'function' ? (by as Evaluate<unknown>)(facts, step.params) : by;
+    values[key] = typeof by === 'function' ? (by as Evaluate<unknown>)(args, step.params) : by;
   }
   return values;
 }
@@ -210,24 +216,24 @@ class Compiler {
     this.connect(machine.root as unknown as Node);
   }
 
-  initial(): Arrow {
+  initial(): Transition {
     const root = this.machine.root as unknown as Node;
     const [leaf, entered] = this.descend(root);
     const steps = [...this.steps(root.entry), ...entered.flatMap((n) => this.steps(n.entry))];
     return { guard: undefined, steps, target: this.state(leaf) };
   }
 
-  private refuse(node: Node, what: string): never {
+  private reject(node: Node, what: string): never {
     assert(false, `${this.machine.id}: ${node.id}: ${what} is not known to the chart compiler`);
   }
 
   private declare(node: Node): void {
-    if (node.type === 'parallel' || node.type === 'history') this.refuse(node, node.type);
-    if (node.invoke.length > 0) this.refuse(node, 'invoke');
-    // The root is left when the machine is done: nothing here would run them.
-    if (node.parent === undefined && node.exit.length > 0) this.refuse(node, "the root's exit");
+    if (node.type === 'parallel' || node.type === 'history') this.reject(node, node.type);
+    if (node.invoke.length > 0) this.reject(node, 'invoke');
+    // XState runs the root's exit actions when the machine is done. This compiler does not.
+    if (node.parent === undefined && node.exit.length > 0) this.reject(node, "the root's exit");
     if (node.type === 'final' && (node.path.length > 1 || node.exit.length > 0)) {
-      this.refuse(node, 'a nested final state, or one with exit actions');
+      this.reject(node, 'a nested final state, or one with exit actions');
     }
     const children = Object.values(node.states);
     if (children.length === 0) {
@@ -235,7 +241,7 @@ class Compiler {
       this.states.set(path, {
         path,
         isFinal: node.type === 'final',
-        arrows: new Map(),
+        transitions: new Map(),
         always: [],
       });
     }
@@ -250,16 +256,18 @@ class Compiler {
     if (state.isFinal) return;
     for (let at: Node | undefined = node; at !== undefined; at = at.parent) {
       for (const [event, definitions] of at.transitions) {
-        if (event.includes('*')) this.refuse(at, `the wildcard ${event}`);
-        const arrows = state.arrows.get(event) ?? [];
-        arrows.push(...definitions.map((definition) => this.arrow(node, definition)));
-        state.arrows.set(event, arrows);
+        if (event.includes('*')) this.reject(at, `the wildcard ${event}`);
+        const transitions = state.transitions.get(event) ?? [];
+        transitions.push(...definitions.map((definition) => this.transition(node, definition)));
+        state.transitions.set(event, transitions);
       }
-      state.always.push(...(at.always ?? []).map((definition) => this.arrow(node, definition)));
+      state.always.push(
+        ...(at.always ?? []).map((definition) => this.transition(node, definition)),
+      );
     }
   }
 
-  private arrow(leaf: Node, definition: Definition): Arrow {
+  private transition(leaf: Node, definition: Definition): Transition {
     const { source, target: targets, actions, reenter } = definition;
     const guard = this.guard(source, definition.guard);
     if (targets === undefined || targets.length === 0) {
@@ -267,8 +275,8 @@ class Compiler {
     }
     const target = targets[0] as Node;
     const domain = this.domain(source, target, reenter);
-    const exited = upTo(leaf, domain);
-    const above = upTo(target, domain).toReversed();
+    const exited = ancestorsUpTo(leaf, domain);
+    const above = ancestorsUpTo(target, domain).toReversed();
     const [to, below] = this.descend(target);
     const steps = [
       ...exited.flatMap((node) => this.steps(node.exit)),
@@ -278,7 +286,9 @@ class Compiler {
     return { guard, steps, target: this.state(to) };
   }
 
-  /** The state that is neither left nor entered; XState's getTransitionDomain for one target. */
+  /**
+   * Returns the innermost state that is neither exited nor entered (XState's getTransitionDomain).
+   */
   private domain(source: Node, target: Node, reenter: boolean): Node | undefined {
     if (!reenter && (target === source || isWithin(target, source))) return source;
     let domain: Node | undefined = source.parent;
@@ -290,7 +300,7 @@ class Compiler {
     const entered: Node[] = [];
     let at = node;
     while (at.initial?.target[0] !== undefined) {
-      if (at.initial.actions.length > 0) this.refuse(at, 'an initial transition with actions');
+      if (at.initial.actions.length > 0) this.reject(at, 'an initial transition with actions');
       at = at.initial.target[0];
       entered.push(at);
     }
@@ -303,32 +313,32 @@ class Compiler {
     return state;
   }
 
-  private guard(node: Node, guard: unknown): Arrow['guard'] {
+  private guard(node: Node, guard: unknown): Transition['guard'] {
     if (guard === undefined) return undefined;
     if (typeof guard === 'function') {
-      if ('check' in guard) this.refuse(node, 'a built-in guard');
-      return guard as (facts: Facts) => boolean;
+      if ('check' in guard) this.reject(node, 'a built-in guard');
+      return guard as (args: ActionArgs) => boolean;
     }
     const { type, params } =
       typeof guard === 'string' ? { type: guard, params: undefined } : (guard as Named);
     const found: unknown = this.machine.implementations.guards[type];
-    if (typeof found !== 'function' || 'check' in found) this.refuse(node, `the guard '${type}'`);
+    if (typeof found !== 'function' || 'check' in found) this.reject(node, `the guard '${type}'`);
     const check = found as Evaluate<boolean>;
-    return (facts) => check(facts, typeof params === 'function' ? params(facts) : params);
+    return (args) => check(args, typeof params === 'function' ? params(args) : params);
   }
 
-  private steps(actions: readonly unknown[]): Bound[] {
+  private steps(actions: readonly unknown[]): BoundStep[] {
     return actions.map((action) => this.step(action));
   }
 
-  private step(action: unknown, params?: unknown): Bound {
+  private step(action: unknown, params?: unknown): BoundStep {
     const root = this.machine.root as unknown as Node;
     if (typeof action === 'string') return this.step({ type: action });
     if (typeof action === 'object') {
       const named = action as Named;
       const found: unknown = this.machine.implementations.actions[named.type];
-      if (typeof found !== 'function') this.refuse(root, `the action '${named.type}'`);
-      if (typeof named.params === 'function') this.refuse(root, 'computed params');
+      if (typeof found !== 'function') this.reject(root, `the action '${named.type}'`);
+      if (typeof named.params === 'function') this.reject(root, 'computed params');
       return this.step(found, named.params);
     }
     const built = action as BuiltIn;
@@ -342,13 +352,13 @@ class Compiler {
       case 'xstate.raise':
         return this.raise(built, params);
       default:
-        return this.refuse(root, `the action '${String(built.type)}'`);
+        return this.reject(root, `the action '${String(built.type)}'`);
     }
   }
 
-  private raise({ id, delay, event }: BuiltIn, params: unknown): Bound {
+  private raise({ id, delay, event }: BuiltIn, params: unknown): BoundStep {
     if (delay === undefined || id === undefined || typeof event !== 'object') {
-      this.refuse(this.machine.root as unknown as Node, 'a raise without delay, id or plain event');
+      this.reject(this.machine.root as unknown as Node, 'a raise without delay, id or plain event');
     }
     return { do: 'arm', id, event: event as ChartEvent, delay: this.delay(delay), params };
   }
@@ -382,8 +392,8 @@ const isWithin = (node: Node, ancestor: Node): boolean => {
   return false;
 };
 
-/** From a node upwards, without `end`. */
-function upTo(node: Node, end: Node | undefined): Node[] {
+/** Returns `node` and its ancestors, up to but excluding `end`. */
+function ancestorsUpTo(node: Node, end: Node | undefined): Node[] {
   const nodes: Node[] = [];
   for (let at: Node | undefined = node; at !== undefined && at !== end; at = at.parent) {
     nodes.push(at);

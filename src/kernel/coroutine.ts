@@ -1,59 +1,66 @@
 import { assert } from './assert.ts';
 
 /**
- * A coroutine: a generator that yields requests to whoever runs it, and gets their answers. It has
- * a beginning and an end, as a command has. `R` is what it comes to.
+ * A coroutine: a generator that yields requests to its runner and is resumed with their results.
+ * `R` is its return value.
  */
 // oxlint-disable-next-line typescript/no-explicit-any -- each request knows its own answer's type
-export type Coroutine<R = void> = Generator<Request, R, any>;
+export type Coroutine<R = void> = Generator<CoroutineRequest, R, any>;
 
-/** What a coroutine yields: data. The runner's own union of requests extends it. */
-export interface Request {
+/** A request that a coroutine yields, as plain data. Each runner defines its own union of these. */
+export interface CoroutineRequest {
   readonly op: string;
 }
 
-/** The runner's answer when there is none yet: it will `resume` the runner later. */
+/** Returned by a request handler that has no result yet and will call `resume` later. */
 export const blocked: unique symbol = Symbol('blocked');
 
-/** Answers a request at once, or returns `blocked` and resumes the runner when it can. */
-export type Answerer = (request: Request, runner: CoroutineRunner) => unknown;
+/** Returns the result of a request at once, or returns `blocked` and resumes the runner later. */
+export type CoroutineRequestHandler = (
+  request: CoroutineRequest,
+  runner: CoroutineRunner,
+) => unknown;
 
-/** Runs one coroutine from request to request until its end. */
+/** Runs one coroutine to completion, passing each of its requests to a handler. */
 export class CoroutineRunner {
   done = false;
   private readonly coroutine: Coroutine<unknown>;
-  private readonly answer: Answerer;
-  private readonly ended: (result: unknown) => void;
+  private readonly handleRequest: CoroutineRequestHandler;
+  private readonly onDone: (result: unknown) => void;
   private isRunning = false;
 
-  constructor(coroutine: Coroutine<unknown>, answer: Answerer, ended: (result: unknown) => void) {
+  constructor(
+    coroutine: Coroutine<unknown>,
+    handleRequest: CoroutineRequestHandler,
+    onDone: (result: unknown) => void,
+  ) {
     this.coroutine = coroutine;
-    this.answer = answer;
-    this.ended = ended;
+    this.handleRequest = handleRequest;
+    this.onDone = onDone;
   }
 
   start(): void {
     this.advance(() => this.coroutine.next());
   }
 
-  /** Goes on with the answer that was outstanding. */
+  /** Resumes the coroutine with the result of its pending request. */
   resume(answer: unknown): void {
     this.advance(() => this.coroutine.next(answer as never));
   }
 
-  /** Goes on with an error where the coroutine waits; it may catch it. */
+  /** Throws an error into the coroutine at its pending request. The coroutine may catch it. */
   fail(error: unknown): void {
     this.advance(() => this.coroutine.throw(error));
   }
 
-  /** Ends the coroutine where it waits; its `finally` blocks may not wait any more. */
+  /** Stops the coroutine at its pending request. Its `finally` blocks run, but cannot yield. */
   cancel(): void {
     if (this.done) return;
     this.done = true;
     if (!this.isRunning) this.coroutine.return(undefined);
   }
 
-  private advance(first: () => IteratorResult<Request, unknown>): void {
+  private advance(first: () => IteratorResult<CoroutineRequest, unknown>): void {
     if (this.done) return;
     assert(!this.isRunning, 'a coroutine is resumed from outside only');
     let step = this.guarded(first);
@@ -62,18 +69,18 @@ export class CoroutineRunner {
         this.coroutine.return(undefined);
         return;
       }
-      const answer = this.answer(step.value, this);
+      const answer = this.handleRequest(step.value, this);
       if (answer === blocked) return;
       step = this.guarded(() => this.coroutine.next(answer as never));
     }
     if (this.done) return;
     this.done = true;
-    this.ended(step.value);
+    this.onDone(step.value);
   }
 
   private guarded(
-    advance: () => IteratorResult<Request, unknown>,
-  ): IteratorResult<Request, unknown> {
+    advance: () => IteratorResult<CoroutineRequest, unknown>,
+  ): IteratorResult<CoroutineRequest, unknown> {
     this.isRunning = true;
     try {
       return advance();

@@ -1,10 +1,10 @@
-/** A running 64-bit hash in two halves (murmur-like mixing); the same in every engine. */
+/** An incremental 64-bit hash in two 32-bit halves (Murmur-like), identical in every JS engine. */
 export class RunningHash {
   private high = 0x9e3779b9 | 0;
   private low = 0x85ebca6b | 0;
 
   number(value: number): void {
-    // Times lie on a grid of 1/64: scaled, they are whole numbers below 2^53.
+    // Times are multiples of 1/64 ms, so scaling them yields integers below 2^53.
     const scaled = value * 64;
     this.mix(scaled | 0);
     this.mix((scaled / 0x1_0000_0000) | 0);
@@ -23,7 +23,7 @@ export class RunningHash {
     this.low = (this.low << 13) | (this.low >>> 19);
   }
 
-  /** 16 hexadecimal digits. */
+  /** The hash as 16 hexadecimal digits. */
   get digest(): string {
     return [this.high, this.low].map((h) => (h >>> 0).toString(16).padStart(8, '0')).join('');
   }

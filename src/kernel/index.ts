@@ -1,20 +1,23 @@
-/** The kernel: time, chance, events, statecharts, coroutines, trace, shards. It knows no Kubernetes. */
+/**
+ * The simulation kernel: time, random numbers, events, statecharts, coroutines, the trace and
+ * shards. It does not depend on Kubernetes.
+ */
 export { assert, AssertionError, unreachable } from './assert.ts';
-export { type Ms, grain, hour, minute, second, toGrain } from './time.ts';
-export { Chance } from './chance.ts';
+export { type Ms, timeResolution, hour, minute, second, roundTime } from './time.ts';
+export { SeededRandom } from './random.ts';
 export { type RecordedChoices, Choices } from './choices.ts';
 export { RunningHash } from './hash.ts';
-export type { Pending } from './queue.ts';
-export { type Receiver, Site, type Ticket } from './site.ts';
-export { type Message, Shard, type ShardPlan } from './shard.ts';
+export type { ScheduledEvent } from './queue.ts';
+export { type EventReceiver, Site, type TimerHandle } from './site.ts';
+export { type ShardMessage, Shard, type ShardPlan } from './shard.ts';
 export {
-  type Answerer,
+  type CoroutineRequestHandler,
   blocked,
-  type Request,
+  type CoroutineRequest,
   type Coroutine,
   CoroutineRunner,
 } from './coroutine.ts';
 export { Chart, type ChartEvent, type ChartPort, type ChartState } from './chart.ts';
 export { Actor } from './actor.ts';
 export type { TraceEntry, TraceRecord, TraceSink } from './trace.ts';
-export { historyHash, limits, runLockstep } from './lockstep.ts';
+export { historyHash, shardRunLimits, runLockstep } from './lockstep.ts';

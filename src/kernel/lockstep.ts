@@ -1,27 +1,26 @@
-import type { Message, Shard } from './shard.ts';
-import { type Ms, grain } from './time.ts';
+import type { ShardMessage, Shard } from './shard.ts';
+import { type Ms, timeResolution } from './time.ts';
 
 /**
- * Shards in lock-step: conservative parallel simulation. A shard may run as far as no message of
- * another shard can still reach it: each of those can send at its next event at the earliest, and
- * a message takes the lookahead or more. (Answers to what the shard itself sends are the shard's
- * own care: it stops sooner, see `Shard.run`.)
+ * Returns how far each shard may run (conservative parallel simulation). Another shard can send a
+ * message no earlier than its next event, and the message takes at least the lookahead. Replies to
+ * a shard's own messages are not covered here: `Shard.run` stops early for those.
  */
-export function limits(nextAt: readonly Ms[], lookahead: Ms, until: Ms): Ms[] {
-  const end = until + grain;
+export function shardRunLimits(nextAt: readonly Ms[], lookahead: Ms, until: Ms): Ms[] {
+  const end = until + timeResolution;
   return nextAt.map((_, i) => {
     const others = nextAt.filter((_at, j) => j !== i);
     return Math.min(end, Math.min(...others, Infinity) + lookahead);
   });
 }
 
-/** Runs shards that are all in this thread, window by window, up to and including `until`. */
+/** Runs shards in this thread, window by window, up to and including `until`. */
 export function runLockstep(shards: readonly Shard[], lookahead: Ms, until: Ms): void {
   for (;;) {
     const nextAt = shards.map((shard) => shard.queue.nextAt);
     if (Math.min(...nextAt) > until) break;
-    const bounds = limits(nextAt, lookahead, until);
-    const sent: Message[] = [];
+    const bounds = shardRunLimits(nextAt, lookahead, until);
+    const sent: ShardMessage[] = [];
     shards.forEach((shard, i) => {
       const limit = bounds[i] as Ms;
       if ((nextAt[i] as Ms) < limit) sent.push(...shard.run(limit));
@@ -31,7 +30,7 @@ export function runLockstep(shards: readonly Shard[], lookahead: Ms, until: Ms):
   for (const shard of shards) shard.now = Math.max(shard.now, until);
 }
 
-/** One hash of the whole history: of each site's, in the order of their names. */
+/** Combines the hashes of all sites, sorted by name, into one hash of the whole history. */
 export function historyHash(hashes: Readonly<Record<string, string>>): string {
   const names = Object.keys(hashes).toSorted();
   const folded = names.reduce(

@@ -1,9 +1,9 @@
 import { AssertionError } from './assert.ts';
 
 /**
- * What the language throws at input that nobody thought of, or a program's own refusal that it has
- * failed to catch. It ends the one program or request, as a panic would. A failed assertion, or a
- * bare `Error`, means that the world itself cannot go on, and ends that.
+ * Whether an error ends only the current program or request, like a Go panic. That covers runtime
+ * errors on unexpected input, and a program's own uncaught error classes. A failed assertion or a
+ * plain `Error` is not a panic: it stops the whole world.
  */
 export const isPanic = (problem: unknown): problem is Error =>
   problem instanceof Error && problem.constructor !== Error && !(problem instanceof AssertionError);

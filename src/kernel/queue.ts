@@ -1,34 +1,34 @@
 import type { Ms } from './time.ts';
 
 /**
- * An event that has yet to happen: data, never a closure, so that it can be shown.
- * The order is (at, origin, seq): the moment, then the site that caused it, then that site's count.
- * It depends on the history alone, never on which shard runs which site.
+ * A scheduled event. It is data, never a closure, so that it can be inspected. Events are ordered
+ * by (at, origin, seq): time, then the site that scheduled them, then that site's counter. This
+ * order depends only on the history, never on which shard runs which site.
  */
-export interface Pending {
+export interface ScheduledEvent {
   readonly at: Ms;
-  /** Index of the site that scheduled it; -1 is the world outside (inputs). */
+  /** The index of the site that scheduled the event, or -1 for an external input. */
   readonly origin: number;
   readonly seq: number;
-  /** Index of the site where it happens. */
+  /** The index of the site where the event is delivered. */
   readonly site: number;
-  /** The receiver on that site; `cancelled` when it shall not happen. */
+  /** The address of the receiver on that site, or `cancelled`. */
   to: number;
   readonly event: unknown;
 }
 
-/** No receiver has this number. */
+/** The address of a cancelled event. No receiver has it. */
 export const cancelled = -1;
 
 /** A binary heap of pending events, earliest first. */
-export class Queue {
-  private readonly heap: Pending[] = [];
+export class EventQueue {
+  private readonly heap: ScheduledEvent[] = [];
 
   get size(): number {
     return this.heap.length;
   }
 
-  /** The moment of the earliest event that will happen; Infinity when there is none. */
+  /** The time of the earliest event that is not cancelled, or Infinity if there is none. */
   get nextAt(): Ms {
     for (;;) {
       const first = this.heap[0];
@@ -38,21 +38,21 @@ export class Queue {
     }
   }
 
-  push(item: Pending): void {
+  push(item: ScheduledEvent): void {
     const heap = this.heap;
     let i = heap.length;
     heap.push(item);
     while (i > 0) {
       const parent = (i - 1) >> 1;
-      const above = heap[parent] as Pending;
-      if (!before(item, above)) break;
+      const above = heap[parent] as ScheduledEvent;
+      if (!isBefore(item, above)) break;
       heap[i] = above;
       i = parent;
     }
     heap[i] = item;
   }
 
-  pop(): Pending | undefined {
+  pop(): ScheduledEvent | undefined {
     const heap = this.heap;
     const first = heap[0];
     const last = heap.pop();
@@ -61,13 +61,13 @@ export class Queue {
     const half = heap.length >> 1;
     while (i < half) {
       let child = 2 * i + 1;
-      let least = heap[child] as Pending;
+      let least = heap[child] as ScheduledEvent;
       const right = heap[child + 1];
-      if (right !== undefined && before(right, least)) {
+      if (right !== undefined && isBefore(right, least)) {
         child += 1;
         least = right;
       }
-      if (!before(least, last)) break;
+      if (!isBefore(least, last)) break;
       heap[i] = least;
       i = child;
     }
@@ -75,19 +75,19 @@ export class Queue {
     return first;
   }
 
-  /** Forgets all others. Tickets of those that stay remain good. */
-  retain(isKept: (item: Pending) => boolean): void {
+  /** Removes all events that fail the predicate. Handles of the remaining events stay valid. */
+  retain(isKept: (item: ScheduledEvent) => boolean): void {
     const kept = this.items.filter(isKept);
     this.heap.length = 0;
     for (const item of kept) this.push(item);
   }
 
-  /** Everything that is due, in no order: for inspection. */
-  get items(): readonly Pending[] {
+  /** All events that are not cancelled, unordered. For inspection. */
+  get items(): readonly ScheduledEvent[] {
     return this.heap.filter((item) => item.to !== cancelled);
   }
 }
 
-const before = (a: Pending, b: Pending): boolean =>
+const isBefore = (a: ScheduledEvent, b: ScheduledEvent): boolean =>
   a.at < b.at ||
   (a.at === b.at && (a.origin < b.origin || (a.origin === b.origin && a.seq < b.seq)));

@@ -1,10 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { Queue } from './queue.ts';
-import { Chance, Shard, type Site, type TraceEntry, historyHash, runLockstep } from './index.ts';
+import { EventQueue } from './queue.ts';
+import {
+  SeededRandom,
+  Shard,
+  type Site,
+  type TraceEntry,
+  historyHash,
+  runLockstep,
+} from './index.ts';
 
 const plan = { seed: 7, sites: ['a', 'b', 'c', 'd', 'e'], lookahead: 0.25, epoch: 0 };
 
-/** Chatters: each passes what it hears on to somebody, after a while, and remembers. */
+/** Traces each message and forwards it to a random site after a random delay. */
 class Chatter {
   private readonly site: Site;
   private readonly address: number;
@@ -12,19 +19,19 @@ class Chatter {
   constructor(site: Site) {
     this.site = site;
     this.address = site.register(this);
-    site.after(site.chance.between(0, 3), this.address, { word: site.index, life: 60 });
+    site.after(site.random.between(0, 3), this.address, { word: site.index, life: 60 });
   }
 
   receive({ word, life }: { word: number; life: number }): void {
     const { site } = this;
     site.trace({ type: 'heard', word });
     if (life === 0) return;
-    const to = site.chance.below(plan.sites.length);
+    const to = site.random.below(plan.sites.length);
     const next = { word: (word * 31 + site.index) % 10_007, life: life - 1 };
-    const delay = site.chance.pick([0.25, 0.25, 0.5, 1.75, 0.3]);
-    if (to === site.index) site.after(site.chance.pick([0, 0.25, 1]), this.address, next);
+    const delay = site.random.pick([0.25, 0.25, 0.5, 1.75, 0.3]);
+    if (to === site.index) site.after(site.random.pick([0, 0.25, 1]), this.address, next);
     else site.send(to, Math.max(delay, 0.25), 1, next);
-    if (site.chance.below(20) === 0) site.after(0.5, this.address, { word, life: 3 });
+    if (site.random.below(20) === 0) site.after(0.5, this.address, { word, life: 3 });
   }
 }
 
@@ -48,10 +55,11 @@ function history(groups: readonly (readonly string[])[]): { hash: string; log: s
   return { hash: historyHash(hashes), log: lines.toSorted() };
 }
 
-describe('placement never changes history', () => {
+describe('the assignment of sites to shards does not change the history', () => {
   const alone = history([['a', 'b', 'c', 'd', 'e']]);
 
-  it('says a good deal', () => expect(alone.log.length).toBeGreaterThan(200));
+  it('the scenario produces enough trace records', () =>
+    expect(alone.log.length).toBeGreaterThan(200));
   it.each([
     [
       'two shards',
@@ -71,18 +79,18 @@ describe('placement never changes history', () => {
   ])('%s', (_, groups) => expect(history(groups)).toEqual(alone));
 });
 
-describe('the queue', () => {
-  it.each([1, 2, 3])('gives what a sorted list gives, SEED=%i', (seed) => {
-    const chance = new Chance(seed, 'queue');
+describe('EventQueue', () => {
+  it.each([1, 2, 3])('pops events in sorted order, SEED=%i', (seed) => {
+    const random = new SeededRandom(seed, 'queue');
     const items = Array.from({ length: 500 }, (_, seq) => ({
-      at: chance.below(50),
-      origin: chance.below(4),
+      at: random.below(50),
+      origin: random.below(4),
       seq,
       site: 0,
       to: 1,
       event: seq,
     }));
-    const queue = new Queue();
+    const queue = new EventQueue();
     for (const item of items) queue.push(item);
     const taken = items.map(() => queue.pop()?.event);
     const sorted = items.toSorted((a, b) => a.at - b.at || a.origin - b.origin || a.seq - b.seq);
@@ -90,7 +98,7 @@ describe('the queue', () => {
   });
 });
 
-it('a message to another site takes the lookahead or more', () => {
+it('rejects a message to another site that is faster than the lookahead', () => {
   const shard = new Shard(
     plan,
     () => true,

@@ -1,47 +1,49 @@
 import { assert } from './assert.ts';
 import { type RecordedChoices, Choices } from './choices.ts';
-import { type Pending, Queue, cancelled } from './queue.ts';
+import { type ScheduledEvent, EventQueue, cancelled } from './queue.ts';
 import { Site } from './site.ts';
 import type { Ms } from './time.ts';
 import type { TraceSink } from './trace.ts';
 
-/** What all shards of a world agree on. */
+/** The settings that all shards of a world share. */
 export interface ShardPlan {
   readonly seed: number;
-  /** All sites of the world, in the order that gives them their index. */
+  /** The names of all sites in the world. A site's index is its position here. */
   readonly sites: readonly string[];
-  /** The least time that a message between two sites takes, in ms. */
+  /** The minimum latency of a message between two sites, in ms. */
   readonly lookahead: Ms;
-  /** Milliseconds between 1970-01-01 UTC and the world's moment 0. */
+  /** The Unix time of simulated time 0, in milliseconds. */
   readonly epoch: number;
-  /** What was chosen when this history was played first, by another program. */
+  /**
+   * The random choices that were recorded when this history was first played, by another release.
+   */
   readonly book?: RecordedChoices;
 }
 
-/** A message to another site, on its way between shards: plain data. */
-export type Message = Readonly<Pending>;
+/** An event for a site in another shard. It is plain data. */
+export type ShardMessage = Readonly<ScheduledEvent>;
 
 /**
- * The kernel: one queue, one `now`, and the sites it runs. Shards meet only by messages, so the
- * same sites give the same history in one shard or in many.
+ * An event queue, a clock and the sites that they run. Shards interact only through messages, so
+ * the same sites produce the same history in one shard or in many.
  */
 export class Shard {
   now: Ms = 0;
-  /** Events taken so far. */
+  /** The number of events processed so far. */
   steps = 0;
   readonly plan: ShardPlan;
   readonly sites = new Map<number, Site>();
-  readonly queue = new Queue();
+  readonly queue = new EventQueue();
   readonly choices: Choices;
-  private outbox: Pending[] = [];
+  private outbox: ScheduledEvent[] = [];
   private outboxDue = Infinity;
 
-  /** @param mine says which of the plan's sites this shard runs. */
-  constructor(plan: ShardPlan, mine: (name: string) => boolean, sink: TraceSink) {
+  /** @param isMine whether this shard runs the named site. */
+  constructor(plan: ShardPlan, isMine: (name: string) => boolean, sink: TraceSink) {
     this.plan = plan;
     this.choices = new Choices(plan.book);
     plan.sites.forEach((name, index) => {
-      if (mine(name)) this.sites.set(index, new Site(this, index, name, sink));
+      if (isMine(name)) this.sites.set(index, new Site(this, index, name, sink));
     });
   }
 
@@ -51,8 +53,8 @@ export class Shard {
     return site;
   }
 
-  /** Puts an event where it will happen: in this queue, or in the outbox. */
-  post(item: Pending): void {
+  /** Adds an event to the queue, or to the outbox if its site is in another shard. */
+  post(item: ScheduledEvent): void {
     assert(item.at >= this.now, 'nothing is due in the past, but an event is at', item.at);
     if (this.sites.has(item.site)) {
       this.queue.push(item);
@@ -62,11 +64,11 @@ export class Shard {
     }
   }
 
-  /** Takes the earliest event, if it is before `limit`. */
+  /** Processes the earliest event if it is before `limit`. Returns whether there was one. */
   step(limit: Ms): boolean {
     for (;;) {
       if (this.queue.nextAt >= limit) return false;
-      const item = this.queue.pop() as Pending;
+      const item = this.queue.pop() as ScheduledEvent;
       if (item.to === cancelled) continue;
       this.now = item.at;
       this.steps += 1;
@@ -76,11 +78,10 @@ export class Shard {
   }
 
   /**
-   * Runs all events before `limit`; stops sooner when an answer to one of its own messages could
-   * arrive before that, or when `stop` says so after an event. Returns what it sent to sites of
-   * other shards.
+   * Processes all events before `limit`. Stops earlier if a reply to one of its own messages could
+   * arrive first, or if `stop` returns true after an event. Returns the messages for other shards.
    */
-  run(limit: Ms, stop?: () => boolean): readonly Message[] {
+  run(limit: Ms, stop?: () => boolean): readonly ShardMessage[] {
     const { lookahead } = this.plan;
     while (this.step(Math.min(limit, this.outboxDue + lookahead))) if (stop?.() === true) break;
     const sent = this.outbox;
@@ -89,29 +90,31 @@ export class Shard {
     return sent;
   }
 
-  /** Runs a world that is wholly here up to and including `until`, and sets the clock to it. */
+  /**
+   * Runs up to and including `until`, and sets the clock to it. All sites must be in this shard.
+   */
   runUntil(until: Ms): void {
     while (this.queue.nextAt <= until) this.step(Infinity);
     this.now = Math.max(this.now, until);
   }
 
   /**
-   * Gives sites up: other shards, which have come just as far, go on with them. Messages on their
-   * way to them are dropped, as those shards have them too.
+   * Drops the sites that other shards, at the same simulated time, take over. Queued events for
+   * those sites are dropped too, because the other shards also have them.
    */
-  narrow(isMine: (name: string) => boolean): void {
+  retainSites(isMine: (name: string) => boolean): void {
     for (const [index, { name }] of this.sites) if (!isMine(name)) this.sites.delete(index);
     this.queue.retain(({ site }) => this.sites.has(site));
   }
 
-  /** Messages of other shards; none may be due before what was already run. */
-  accept(messages: readonly Message[]): void {
+  /** Queues messages from other shards. None may be due before an event that has already run. */
+  accept(messages: readonly ShardMessage[]): void {
     for (const message of messages) {
       if (this.sites.has(message.site)) this.queue.push({ ...message });
     }
   }
 
-  /** Hash of the history of each site here, by name. */
+  /** The history hash of each site in this shard, by name. */
   get hashes(): Readonly<Record<string, string>> {
     return Object.fromEntries([...this.sites.values()].map((site) => [site.name, site.hash]));
   }

@@ -1,31 +1,31 @@
 import { assert } from './assert.ts';
-import { Chance } from './chance.ts';
+import { SeededRandom } from './random.ts';
 import type { Choices } from './choices.ts';
 import { RunningHash } from './hash.ts';
-import { type Pending, cancelled } from './queue.ts';
+import { type ScheduledEvent, cancelled } from './queue.ts';
 import type { Shard } from './shard.ts';
-import { type Ms, toGrain } from './time.ts';
+import { type Ms, roundTime } from './time.ts';
 import type { TraceRecord, TraceSink } from './trace.ts';
 
-/** Whoever takes events on a site. Events are plain data. */
-export interface Receiver {
+/** An object that receives events on a site. Events are plain data. */
+export interface EventReceiver {
   receive(event: never): void;
 }
 
-/** Names an event that is to come, so that it can be called off. */
-export type Ticket = Pending;
+/** Identifies a scheduled event, so that it can be cancelled. */
+export type TimerHandle = ScheduledEvent;
 
 /**
- * A place where things happen one after another: one simulated computer. Sites share nothing;
- * what passes between them is a message, and takes at least the plan's lookahead.
+ * One simulated computer, on which events happen in sequence. Sites share no state. They exchange
+ * messages, which take at least the plan's lookahead.
  */
 export class Site {
   readonly index: number;
   readonly name: string;
-  readonly chance: Chance;
+  readonly random: SeededRandom;
   private readonly shard: Shard;
   private readonly sink: TraceSink;
-  private readonly receivers = new Map<number, Receiver>();
+  private readonly receivers = new Map<number, EventReceiver>();
   private readonly running = new RunningHash();
   private count = 0;
   private lastReceiver = 0;
@@ -35,47 +35,47 @@ export class Site {
     this.index = index;
     this.name = name;
     this.sink = sink;
-    this.chance = new Chance(shard.plan.seed, name);
+    this.random = new SeededRandom(shard.plan.seed, name);
   }
 
   get now(): Ms {
     return this.shard.now;
   }
 
-  /** For what people may read and type again: names, addresses, ports. */
+  /** Records random values that users may read and type again: names, addresses, ports. */
   get choices(): Choices {
     return this.shard.choices;
   }
 
-  /** Simulated milliseconds since 1970-01-01 UTC: for timestamps. */
+  /** The simulated Unix time in milliseconds, for timestamps. */
   get clock(): number {
     return this.shard.plan.epoch + Math.floor(this.shard.now);
   }
 
-  /** Gives a receiver its number on this site. Numbers are never used again. */
-  register(receiver: Receiver): number {
+  /** Registers a receiver and returns its address on this site. Addresses are never reused. */
+  register(receiver: EventReceiver): number {
     this.lastReceiver += 1;
     this.receivers.set(this.lastReceiver, receiver);
     return this.lastReceiver;
   }
 
-  /** Events still due for it are dropped when their time comes. */
+  /** Removes a receiver. Events still scheduled for it are dropped when they are due. */
   unregister(address: number): void {
     this.receivers.delete(address);
   }
 
-  /** Everything that takes events here, oldest first: for the stage to look at. */
-  get live(): Iterable<Receiver> {
+  /** All registered receivers, oldest first. The cluster view inspects them. */
+  get activeReceivers(): Iterable<EventReceiver> {
     return this.receivers.values();
   }
 
   /** Schedules an event on this site, `delay` ms from now. */
-  after(delay: Ms, to: number, event: unknown): Ticket {
-    return this.put(this.index, delay, to, event);
+  after(delay: Ms, to: number, event: unknown): TimerHandle {
+    return this.schedule(this.index, delay, to, event);
   }
 
-  cancel(ticket: Ticket): void {
-    ticket.to = cancelled;
+  cancel(timer: TimerHandle): void {
+    timer.to = cancelled;
   }
 
   /** Sends plain data to a receiver on another site (or on this one). */
@@ -85,15 +85,15 @@ export class Site {
       'a message to another site takes the lookahead or more, not',
       delay,
     );
-    this.put(site, delay, to, event);
+    this.schedule(site, delay, to, event);
   }
 
-  /** Called by the shard only: an event's time has come. */
-  deliver(item: Pending): void {
+  /** Called by the shard when an event is due. */
+  deliver(item: ScheduledEvent): void {
     this.receivers.get(item.to)?.receive(item.event as never);
   }
 
-  /** Writes history. */
+  /** Appends a record to the trace and adds its scalar fields to the history hash. */
   trace(record: TraceRecord): void {
     const { running } = this;
     running.number(this.shard.now);
@@ -110,11 +110,11 @@ export class Site {
     return this.running.digest;
   }
 
-  private put(site: number, delay: Ms, to: number, event: unknown): Ticket {
+  private schedule(site: number, delay: Ms, to: number, event: unknown): TimerHandle {
     assert(delay >= 0, 'a delay is not negative:', delay);
     this.count += 1;
-    const at = this.shard.now + toGrain(delay);
-    const item: Pending = { at, origin: this.index, seq: this.count, site, to, event };
+    const at = this.shard.now + roundTime(delay);
+    const item: ScheduledEvent = { at, origin: this.index, seq: this.count, site, to, event };
     this.shard.post(item);
     return item;
   }

@@ -1,15 +1,16 @@
 import type { Ms } from './time.ts';
 
 /**
- * Something that happened, for the stage, the timeline, "why?" and the history hash. Scalar fields
- * are hashed; an object field (such as an API object) rides along by reference and is not.
+ * A record of something that happened. It feeds the cluster view, the timeline, "why?" and the
+ * history hash. Scalar fields are hashed. Object fields, such as an API object, are passed by
+ * reference and not hashed.
  */
 export interface TraceRecord {
   readonly type: string;
   readonly [field: string]: unknown;
 }
 
-/** A record with its moment and its place. */
+/** A trace record with its time and site. */
 export interface TraceEntry {
   readonly at: Ms;
   /** Index of the site. */

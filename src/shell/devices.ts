@@ -13,7 +13,7 @@ export function endlessText(
   const at = normal(path, cwd);
   if (at === '/dev/zero') return (bytes) => '\0'.repeat(bytes);
   if (!/^\/dev\/u?random$/.test(at)) return undefined;
-  const block = Uint8Array.from({ length: drawnBytes }, () => site.chance.below(256));
+  const block = Uint8Array.from({ length: drawnBytes }, () => site.random.below(256));
   const whole = textOf(block);
   return (bytes) =>
     whole.repeat(Math.floor(bytes / drawnBytes)) + textOf(block.subarray(0, bytes % drawnBytes));

@@ -23,7 +23,7 @@ export function changing(name: string, { line }: Facts, process: Process): strin
     case 'PWD':
       return process.cwd;
     case 'RANDOM':
-      return String(site.chance.below(32_768));
+      return String(site.random.below(32_768));
     default:
       return undefined;
   }

@@ -15,28 +15,34 @@ const entries: TarEntry[] = [
   { name: `d/${'long-'.repeat(30)}`, type: 'file', mode: 0o755, text: '', time: 1_700_000_000 },
 ];
 
-test('what is written is read', () => {
+test('reads back the entries that it wrote', () => {
   expect(readTar(writeTar(entries))).toEqual(entries);
 });
 
 const real = (args: readonly string[], input: Uint8Array) =>
   spawnSync('tar', args, { input, maxBuffer: 1 << 24, env: { ...process.env, LC_ALL: 'C.UTF-8' } });
 
-test.skipIf(spawnSync('tar', ['--version']).status !== 0)('the real tar reads it', () => {
-  const listed = real(['tf', '-', '--quoting-style=literal'], writeTar(entries)).stdout.toString();
-  expect(listed.split('\n').slice(0, -1)).toEqual(entries.map(({ name }) => name));
-  expect(Buffer.from(bytesOf(entries[1]?.text ?? ''))).toEqual(
-    real(['xOf', '-', 'd/bytes'], writeTar(entries)).stdout,
-  );
-});
+test.skipIf(spawnSync('tar', ['--version']).status !== 0)(
+  'writes an archive that the real tar can read',
+  () => {
+    const listed = real(
+      ['tf', '-', '--quoting-style=literal'],
+      writeTar(entries),
+    ).stdout.toString();
+    expect(listed.split('\n').slice(0, -1)).toEqual(entries.map(({ name }) => name));
+    expect(Buffer.from(bytesOf(entries[1]?.text ?? ''))).toEqual(
+      real(['xOf', '-', 'd/bytes'], writeTar(entries)).stdout,
+    );
+  },
+);
 
-test('what is cut, or is none, is none', () => {
+test('returns undefined for a truncated or invalid archive', () => {
   const whole = writeTar(entries);
   expect(readTar(whole.subarray(0, 700))).toBeUndefined();
   expect(readTar(bytesOf('x'.repeat(2000)))).toBeUndefined();
 });
 
-/** A command on a machine with one program, and what it did. */
+/** Runs a command on a single machine and returns its output, exit code and files. */
 function run(args: readonly string[], stdin = '', disk: Record<string, string> = {}) {
   const { shard, machine } = loneMachine({ '/tmp/keep': '', ...disk });
   let [out, err] = ['', ''];
@@ -52,7 +58,7 @@ function run(args: readonly string[], stdin = '', disk: Record<string, string> =
   return { out, err, code: process.exitCode, files: machine.files };
 }
 
-test('tar: there and back in a pipe, every form of the words', () => {
+test('tar: creates and extracts through a pipe, with every style of options', () => {
   const disk = { '/data/a': textOf(every), '/data/sub/b': 'b\n' };
   const made = run(['tar', 'cf', '-', '/data'], '', disk);
   expect(made).toMatchObject({ code: 0, err: "tar: removing leading '/' from member names\n" });
@@ -72,7 +78,7 @@ test('tar: there and back in a pipe, every form of the words', () => {
   expect(run(['tar', 'xvf', '-', 'data/sub'], made.out).out).toBe('data/sub/\ndata/sub/b\n');
 });
 
-test('tar: no archive writes beside its directory', () => {
+test('tar: does not extract outside the target directory', () => {
   const evil = writeTar([{ ...entries[2]!, name: '../../etc/passwd' }]);
   const { files } = run(['tar', 'xf', '-'], textOf(evil));
   expect(files.read('/etc/passwd')).toBeUndefined();
@@ -91,6 +97,6 @@ test.each([
     2,
     'tar: no: Cannot stat: No such file or directory\ntar: Exiting with failure status due to previous errors\n',
   ],
-])('tar: what is missing, in the words of %s', (_, disk, code, err) => {
+])('tar: reports a missing file as %s does', (_, disk, code, err) => {
   expect(run(['tar', 'cf', '/tmp/x', 'no'], '', disk)).toMatchObject({ code, err });
 });

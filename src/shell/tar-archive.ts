@@ -1,8 +1,8 @@
 /**
- * The tar format (POSIX ustar, with GNU's and pax's long names): what `tar` writes and reads, and
- * what kubectl's cp sends. Owners are root's; times are those of the writing.
+ * The tar format (POSIX ustar, with GNU and pax long names), used by `tar` and `kubectl cp`.
+ * Entries are owned by root and carry the time at which they were written.
  */
-import { bytesOf, joined, textOf } from '../kernel/bytes.ts';
+import { bytesOf, concatBytes, textOf } from '../kernel/bytes.ts';
 
 export interface TarEntry {
   readonly name: string;
@@ -16,10 +16,10 @@ export interface TarEntry {
 
 const block = 512;
 
-/** An archive, with the two empty blocks at its end. */
+/** Returns an archive of the entries, terminated by two empty blocks. */
 export function writeTar(entries: readonly TarEntry[]): Uint8Array {
   const pieces = entries.flatMap(piecesOf);
-  return joined([...pieces, new Uint8Array(2 * block)]);
+  return concatBytes([...pieces, new Uint8Array(2 * block)]);
 }
 
 function piecesOf(entry: TarEntry): Uint8Array[] {
@@ -27,7 +27,7 @@ function piecesOf(entry: TarEntry): Uint8Array[] {
   const content = bytesOf(entry.type === 'file' ? entry.text : '');
   const own = [headerOf(entry, name.subarray(0, 100), content.length), ...padded(content)];
   if (name.length <= 100) return own;
-  const long = joined([name, new Uint8Array(1)]);
+  const long = concatBytes([name, new Uint8Array(1)]);
   const link = { ...entry, name: '././@LongLink', type: 'file', mode: 0 } as const;
   return [headerOf(link, bytesOf(link.name), long.length, 'L'), ...padded(long), ...own];
 }
@@ -63,7 +63,7 @@ function headerOf(entry: TarEntry, name: Uint8Array, size: number, flag?: string
   return header;
 }
 
-/** The entries of an archive; undefined when it is none. */
+/** Parses an archive. Returns undefined if it is invalid. */
 export function readTar(bytes: Uint8Array): readonly TarEntry[] | undefined {
   const entries: TarEntry[] = [];
   let longName: string | undefined;
@@ -84,7 +84,7 @@ export function readTar(bytes: Uint8Array): readonly TarEntry[] | undefined {
       longName = undefined;
     }
   }
-  // An archive that was cut at a member's end is none either.
+  // An archive that is truncated at the end of an entry is invalid too.
   return undefined;
 }
 
@@ -104,7 +104,10 @@ function entryOf(
   return { name, type, mode, text, time };
 }
 
-/** `27 path=a/long/name\n`. */
+/**
+ * Extracts the path from a pax header such as `27 path=a/long/name\
+ * `.
+ */
 const paxPath = (text: string): string | undefined => /(?:^|\n)\d+ path=([^\n]*)\n/.exec(text)?.[1];
 
 function isHeader(header: Uint8Array): boolean {

@@ -2,7 +2,7 @@
  * Runs a session: plays it, stops it, takes it back, forks it, and tells the page what to show.
  * Everything that it knows of the world it has from history; it decides pacing, nothing else.
  */
-import { type TraceEntry, grain } from '../kernel/index.ts';
+import { type TraceEntry, timeResolution } from '../kernel/index.ts';
 import { defaultWorld, isRefusal, readSession, unknownWorld, worldByName } from '../world/bare.ts';
 import { Queries } from './queries/queries.ts';
 import { metBreakpoint } from './playback/breakpoints.ts';
@@ -178,14 +178,15 @@ export class SessionDirector extends Queries implements Director {
     await this.advancing;
     const { now, observer } = engine;
     // Just before the sentence that is the newest now.
-    if (direction === -1) return this.goTo((observer.story.newest?.at ?? now + grain) - grain);
+    if (direction === -1)
+      return this.goTo((observer.story.newest?.at ?? now + timeResolution) - timeResolution);
     await this.travel((isWanted) => toNextSentence(engine, this.going(isWanted, true)));
     this.played();
   }
 
   async undo(): Promise<TakenBack | undefined> {
     const taken = this.timeline.takeBack(this.engine?.now ?? 0);
-    if (taken !== undefined) await this.goTo(taken.at - grain);
+    if (taken !== undefined) await this.goTo(taken.at - timeResolution);
     return taken;
   }
 
@@ -304,7 +305,7 @@ export class SessionDirector extends Queries implements Director {
           break;
         }
       } catch (error) {
-        this.lastGood = Math.max(0, engine.now - grain);
+        this.lastGood = Math.max(0, engine.now - timeResolution);
         throw error;
       }
       this.install(engine);

@@ -108,7 +108,7 @@ export class World {
 
   /** Keeps these machines only: other shards, which have come just as far, have the others. */
   narrow(isMine: (machine: string) => boolean): void {
-    this.shard.narrow(isMine);
+    this.shard.retainSites(isMine);
     this.machines = new Map([...this.machines].filter(([name]) => isMine(name)));
   }
 

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { threadsOf } from '../../src/cli/threads.ts';
-import { grain } from '../../src/kernel/index.ts';
+import { timeResolution } from '../../src/kernel/index.ts';
 import { LockstepCoordinator, RemoteMember } from '../../src/worker/shards/lockstep-coordinator.ts';
 import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
 import { playerOf, play } from '../transcripts/play.ts';
@@ -28,7 +28,7 @@ describe.skipIf(BUILT === undefined)('the built worker', () => {
     const player = playerOf(text);
     // A replay takes an input before all else of its moment: that moment must not have begun.
     const enter = player.plan.bind(player);
-    player.plan = ({ at, input }) => enter({ at: at + grain, input });
+    player.plan = ({ at, input }) => enter({ at: at + timeResolution, input });
     play(text, player);
     const { definition, plan, now, hash } = player.world;
     await shard.replay({ ...plan, world: definition.name, inputs: player.inputs }, now);

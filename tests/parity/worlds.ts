@@ -22,7 +22,7 @@ import { descriptions } from '../../src/cli/descriptions.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
 import { Scripts } from '../../src/cli/scripts.ts';
 import type { ServerMessage } from '../../src/k8s/client/wire.ts';
-import { grain, type TraceEntry } from '../../src/kernel/index.ts';
+import { timeResolution, type TraceEntry } from '../../src/kernel/index.ts';
 import { kubectl } from '../../src/shell/kubectl/late.ts';
 import { type Answer, type Input, World, worldByName } from '../../src/world/index.ts';
 
@@ -52,7 +52,7 @@ export class ConsoleWorld {
   }
 
   enter(input: Input): void {
-    this.world.enter({ at: this.world.now + grain, input });
+    this.world.enter({ at: this.world.now + timeResolution, input });
   }
 
   file(name: string, text: string): void {

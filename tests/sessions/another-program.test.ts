@@ -4,14 +4,14 @@
  * places, how long everything takes. It tells the recorded stories all the same.
  */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { Chance } from '../../src/kernel/index.ts';
+import { SeededRandom } from '../../src/kernel/index.ts';
 import { migrateSession } from '../../src/worker/session-migration/migrate-session.ts';
 import { outcomeOf } from '../../tools/sessions/outcome.ts';
 import { comparable, readRecorded } from './recorded.ts';
 
 beforeAll(() => {
-  const { next } = Chance.prototype;
-  vi.spyOn(Chance.prototype, 'next').mockImplementation(function (this: Chance) {
+  const { next } = SeededRandom.prototype;
+  vi.spyOn(SeededRandom.prototype, 'next').mockImplementation(function (this: SeededRandom) {
     return (next.call(this) ^ 0x2545f491) >>> 0;
   });
 });

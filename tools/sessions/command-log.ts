@@ -1,6 +1,6 @@
 /** How the commands of a session ended: those that were typed, scripts, and requests of API clients. */
 import type { ClientMessage, ServerMessage } from '../../src/k8s/client/wire.ts';
-import { type TraceEntry, grain } from '../../src/kernel/index.ts';
+import { type TraceEntry, timeResolution } from '../../src/kernel/index.ts';
 import type { SessionFile, TimedInput } from '../../src/world/index.ts';
 
 interface Command {
@@ -101,7 +101,7 @@ export class CommandLog {
         (other) => other !== command && other.terminal === terminal && other.at === endedAt,
       );
       const input = { type: 'line', terminal, text: 'echo $?' } as const;
-      return isHurried ? [] : [{ at: endedAt + grain, input }];
+      return isHurried ? [] : [{ at: endedAt + timeResolution, input }];
     });
   }
 
@@ -110,7 +110,7 @@ export class CommandLog {
     for (const command of this.ended) {
       const answer = asked.commands.find(
         ({ at, terminal }) =>
-          terminal === command.terminal && at === (command.endedAt ?? 0) + grain,
+          terminal === command.terminal && at === (command.endedAt ?? 0) + timeResolution,
       );
       const [, status] = /^(\d+)$/m.exec(answer?.shown ?? '') ?? [];
       if (status !== undefined) command.status = Number(status);

@@ -62,7 +62,7 @@ export function machineSteps(bareMs: number): Figure {
   const steps = 500_000;
   const chart = new Chart(light);
   const ms = medianMs(5, () => {
-    const live = chart.begin(undefined, nowhere);
+    const live = chart.start(undefined, nowhere);
     for (let i = 0; i < steps; i += 1) chart.send(live, { type: 'go' }, nowhere);
     if (live.context.count < steps / 4) throw new Error('the machine did not move');
   });

@@ -3,7 +3,7 @@ import http, { type Server } from 'node:http';
 import net, { type AddressInfo, type Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { ApiRequest, ServerMessage } from '../../k8s/client/wire.ts';
-import { grain } from '../../kernel/index.ts';
+import { timeResolution } from '../../kernel/index.ts';
 import { World, worldByName } from '../../world/index.ts';
 import { makeBridge } from '../bridge/bridge.ts';
 import { admin } from '../bridge/authenticator.ts';
@@ -69,7 +69,10 @@ class Inside {
   send(client: number, request: ApiRequest): void {
     const whole = { credential: admin, ...request };
     const message = { type: 'request', id: (this.lastId += 1), request: whole };
-    this.world.enter({ at: this.world.now + grain, input: { type: 'api', client, message } });
+    this.world.enter({
+      at: this.world.now + timeResolution,
+      input: { type: 'api', client, message },
+    });
   }
 }
 

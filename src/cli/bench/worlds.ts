@@ -1,7 +1,7 @@
 /** Whole worlds: booting, a thousand Pods, idling. */
 import type { Deployment } from '../../api/types.gen.ts';
 import type { JsonObject } from '../../api/object.ts';
-import { grain, type TraceEntry } from '../../kernel/index.ts';
+import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { type TimedInput, World, type WorldDefinition, worldByName } from '../../world/index.ts';
 import { usualEpoch } from '../open-world.ts';
 import { type Figure, median, medianMs, timed } from './measure.ts';
@@ -97,7 +97,7 @@ export function thousandPods(bareMs: number, pods = 1_000, nodes = 100): readonl
       }
     });
     const start = world.now;
-    world.enter(request(start + grain, 1, 'POST', deployments, deployment('web', pods)));
+    world.enter(request(start + timeResolution, 1, 'POST', deployments, deployment('web', pods)));
     real.push(
       timed(() => {
         while (ready < pods) {

@@ -2,7 +2,7 @@
  * `kubarium replay`: a saved history once more. Its hash proves that it is the same; a command that
  * is run after it, or the console's text, shows what was done in it.
  */
-import { grain, type TraceSink } from '../../kernel/index.ts';
+import { timeResolution, type TraceSink } from '../../kernel/index.ts';
 import { playParallel } from '../../worker/shards/play-parallel.ts';
 import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
 import {
@@ -73,7 +73,7 @@ interface Look {
 function lookAfter(session: SessionFile, until: number, look: Look): number {
   const runs = session.inputs.map(({ input }) => (input.type === 'script' ? input.run : 0));
   const scripts = new Scripts(
-    (input) => world.enter({ at: world.now + grain, input }),
+    (input) => world.enter({ at: world.now + timeResolution, input }),
     runs.reduce((most, run) => Math.max(most, run), 0),
   );
   let text = '';

@@ -1,5 +1,5 @@
 /** `kubarium run`: a script on the console of a fresh world, as fast as it will go. */
-import { grain, type TraceEntry } from '../../kernel/index.ts';
+import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { asMeant } from '../../api/as-meant.ts';
 import { withRecord } from '../../worker/session-migration/with-record.ts';
 import type { TimedInput } from '../../world/index.ts';
@@ -21,7 +21,7 @@ export async function run(words: Words): Promise<number> {
   const sink = (entry: TraceEntry) => scripts.take(entry);
   const opening = { ...worldOf(words), epoch: usualEpoch, sink };
   const scripts: Scripts = new Scripts((input) => {
-    const timed = { at: world.now + grain, input };
+    const timed = { at: world.now + timeResolution, input };
     inputs.push(timed);
     world.enter(timed);
   });

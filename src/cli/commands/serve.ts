@@ -1,7 +1,7 @@
 /** `kubarium serve`: a world in real time, its API for real clients, and the app. */
 import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
 import { withRecord } from '../../worker/session-migration/with-record.ts';
-import { toGrain, type TraceEntry } from '../../kernel/index.ts';
+import { roundTime, type TraceEntry } from '../../kernel/index.ts';
 import { serveApp } from '../bridge/app-server.ts';
 import type { KeyPair } from '../bridge/certificates.ts';
 import { execPaths } from '../bridge/serve-exec.ts';
@@ -38,7 +38,7 @@ export async function run(words: Words): Promise<number> {
     past?.inputs,
   );
   // To open it has taken a while: its clock is to be ours. A saved one's stood still meanwhile.
-  world.runUntil(past?.until ?? toGrain(Date.now() - epoch));
+  world.runUntil(past?.until ?? roundTime(Date.now() - epoch));
   const file = textFlag(words, 'save');
   const speed = numberFlag(words, 'speed', 1);
   const paced = new PacedWorld(world, speed, file !== undefined, past?.inputs);

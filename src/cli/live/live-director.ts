@@ -4,7 +4,7 @@
  * from the history so far, in a director that the page alone looks at.
  */
 import { stuckIn } from '../../worker/queries/stuck.ts';
-import { grain } from '../../kernel/index.ts';
+import { timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
 import { inspect } from '../../worker/queries/inspect.ts';
 import { completeAt, filesAt, readFileAt } from '../../worker/queries/at-moment.ts';
@@ -108,7 +108,7 @@ export class LiveDirector implements Director {
   async step(direction: 1 | -1): Promise<void> {
     if (this.past !== undefined) return await this.past.director.step(direction);
     const { newest } = this.present.world.engine.observer.story;
-    if (direction === -1 && newest !== undefined) await this.goBack(newest.at - grain);
+    if (direction === -1 && newest !== undefined) await this.goBack(newest.at - timeResolution);
   }
 
   async undo(): Promise<undefined> {

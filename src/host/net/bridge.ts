@@ -48,12 +48,12 @@ export function attach(machine: BridgeHost, pod: PacketEnd, attachment: Attachme
     host.addDevice({ name: 'cni0', kind: 'bridge', mac: macFor(gateway), mtu });
     host.addAddress('cni0', gateway, prefixLength);
   }
-  const name = `veth${hex8(machine.site.chance.next())}`;
+  const name = `veth${hex8(machine.site.random.next())}`;
   const index = pod.nextIndex;
   const outside = host.addDevice({
     name,
     kind: 'veth',
-    mac: randomMac(machine.site.chance.next(), machine.site.chance.next()),
+    mac: randomMac(machine.site.random.next(), machine.site.random.next()),
     mtu,
     master: 'cni0',
     peer: { namespace: pod.name, device: 'eth0', index },

@@ -74,7 +74,7 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     super(() => stack.changed());
     this.stack = stack;
     this.name = name;
-    this.lastPort = firstEphemeral + stack.site.chance.below(lastEphemeral - firstEphemeral);
+    this.lastPort = firstEphemeral + stack.site.random.below(lastEphemeral - firstEphemeral);
   }
 
   get isHost(): boolean {

@@ -2,7 +2,7 @@
  * Who on the local network is there. ARP is asked only when a first packet has had no answer: while
  * all is well, nothing is to be seen of it. Linux asks three times, a second apart.
  */
-import type { Ticket } from '../../kernel/index.ts';
+import type { TimerHandle } from '../../kernel/index.ts';
 import { type FabricMachine, nicAddress } from './fabric.ts';
 import type { NetEvent } from './net-event.ts';
 import type { Packet } from './packet.ts';
@@ -16,7 +16,7 @@ interface Doubt {
   /** What waits for an answer, and will be told when there is none. */
   readonly packets: Packet[];
   asked: number;
-  ticket?: Ticket;
+  ticket?: TimerHandle;
 }
 
 export class Neighbours {

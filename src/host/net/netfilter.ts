@@ -221,7 +221,7 @@ export class Netfilter {
       const { value, mask, isNot = false } = rule.mark;
       if (((packet.mark & mask) === value) === isNot) return false;
     }
-    if (rule.probability !== undefined && this.site.chance.fraction() >= rule.probability) {
+    if (rule.probability !== undefined && this.site.random.fraction() >= rule.probability) {
       return false;
     }
     return rule.recent === undefined || this.matchesRecent(rule.recent, packet.src);

@@ -68,8 +68,8 @@ export class Nic {
     if (isCut || this.blocked.has(to.name)) {
       return this.drop(flight.id, isCut ? 'link down' : `blocked ${to.name}`);
     }
-    if (this.loss > 0 && site.chance.fraction() < this.loss) return this.drop(flight.id, 'lost');
-    const jitter = this.jitterMs > 0 ? site.chance.fraction() * this.jitterMs : 0;
+    if (this.loss > 0 && site.random.fraction() < this.loss) return this.drop(flight.id, 'lost');
+    const jitter = this.jitterMs > 0 ? site.random.fraction() * this.jitterMs : 0;
     const due = Math.max(
       site.now + this.fabric.latencyMs + this.extraDelayMs + jitter,
       this.lastDue.get(to.site) ?? 0,

@@ -101,7 +101,7 @@ export function* askServer(
   timeoutMs: number,
 ): Coroutine<DnsAnswer | undefined> {
   const inbox = new Inbox<DnsAnswer>();
-  const id = process.site.chance.below(65_536);
+  const id = process.site.random.below(65_536);
   const socket = process.net.openUdp(process, 0, ({ payload }) => {
     if (isDnsAnswer(payload) && payload.id === id) inbox.push(payload);
   });

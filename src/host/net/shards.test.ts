@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Message, Shard } from '../../kernel/index.ts';
+import { type ShardMessage, Shard } from '../../kernel/index.ts';
 import { Machine } from '../machine.ts';
 import { installNetwork } from './stack.ts';
 import type { NetStack } from './stack.ts';
@@ -86,7 +86,7 @@ function inShards(groups: readonly (readonly string[])[]): Record<string, string
     const next = Math.min(...shards.map(({ queue }) => queue.nextAt));
     if (next > end) break;
     const limit = Math.min(next + 0.25, end + 0.25);
-    const sent: Message[] = shards.flatMap((shard) => [...shard.run(limit)]);
+    const sent: ShardMessage[] = shards.flatMap((shard) => [...shard.run(limit)]);
     for (const shard of shards) shard.accept(structuredClone(sent));
   }
   return Object.assign({}, ...shards.map(({ hashes }) => hashes)) as Record<string, string>;

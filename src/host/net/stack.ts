@@ -1,4 +1,4 @@
-import { assert, type Site, type Ticket } from '../../kernel/index.ts';
+import { assert, type Site, type TimerHandle } from '../../kernel/index.ts';
 import { forwardingPath } from '../kernel-facts/forwarding.ts';
 import type { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
@@ -148,7 +148,7 @@ export class NetStack {
     return this.connections.values();
   }
 
-  timer(connection: number, id: string, ms: number): Ticket {
+  timer(connection: number, id: string, ms: number): TimerHandle {
     return this.site.after(ms, nicAddress, { type: 'timer', connection, id } satisfies NetEvent);
   }
 

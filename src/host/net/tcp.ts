@@ -1,4 +1,4 @@
-import type { ChartPort, ChartState, Site, Ticket } from '../../kernel/index.ts';
+import type { ChartPort, ChartState, Site, TimerHandle } from '../../kernel/index.ts';
 import type { Process } from '../process.ts';
 import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from '../socket.ts';
 import type { FabricMachine } from './fabric.ts';
@@ -20,7 +20,7 @@ export interface ConnectionStack {
   /** Gives it a number of its own on this machine, never used again. */
   adopt(connection: TcpConnection): number;
   dismiss(connection: TcpConnection): void;
-  timer(connection: number, id: string, ms: number): Ticket;
+  timer(connection: number, id: string, ms: number): TimerHandle;
   sendSegment(connection: TcpConnection, segment: Outgoing): void;
 }
 
@@ -74,7 +74,7 @@ export class TcpConnection implements Connection, TcpBook {
   readonly keepAlive: number;
   private handler: ConnectionHandler | undefined;
   private live!: ChartState<{ readonly book: TcpBook; readonly tries: number }>;
-  private readonly timers = new Map<string, Ticket>();
+  private readonly timers = new Map<string, TimerHandle>();
   private readonly port: ChartPort<TcpEffect>;
   private effects: TcpEffect[] = [];
   private isPerforming = false;
@@ -86,7 +86,7 @@ export class TcpConnection implements Connection, TcpBook {
   private silentSince = 0;
   private heardAt: number;
   private readonly life: typeof briefLife;
-  private deadline: Ticket | undefined;
+  private deadline: TimerHandle | undefined;
 
   /** Called by the stack only. @param id a number of its own on this machine, never used again. */
   constructor(namespace: ConnectionHome, owner: Process, ends: Ends, isBrief: boolean) {
@@ -115,7 +115,7 @@ export class TcpConnection implements Connection, TcpBook {
   /** Begins as the side that connects. */
   dial(handler: ConnectionHandler, options: ConnectOptions): void {
     this.handler = handler;
-    this.live = tcpChart.begin({ book: this, isServer: false }, this.port);
+    this.live = tcpChart.start({ book: this, isServer: false }, this.port);
     if (options.timeoutMs !== undefined) {
       this.deadline = this.namespace.stack.timer(this.id, 'deadline', options.timeoutMs);
     }
@@ -126,7 +126,7 @@ export class TcpConnection implements Connection, TcpBook {
   answer(syn: Packet, accept: (connection: Connection) => ConnectionHandler): void {
     this.peer = syn.from;
     this.peerSite = syn.site;
-    this.live = tcpChart.begin({ book: this, isServer: true }, this.port);
+    this.live = tcpChart.start({ book: this, isServer: true }, this.port);
     this.perform();
     // A brief handshake has no third packet.
     if (this.isBrief) this.step({ type: 'ack' });

@@ -116,8 +116,8 @@ export class Container {
     };
     if (!config.hasStdin) this.stdin.close();
     const timing = {
-      createMs: site.chance.between(25, 60),
-      startMs: site.chance.between(30, 80) + image.startMs,
+      createMs: site.random.between(25, 60),
+      startMs: site.random.between(30, 80) + image.startMs,
       graceMs: 0,
     };
     const { namespace, name } = sandbox.config;

@@ -75,7 +75,7 @@ function withTerminal({ HOME, ...env }: Readonly<Record<string, string>>): Recor
 }
 
 /** 64 hexadecimal digits. */
-function execId({ site: { chance } }: Machine): string {
+function execId({ site: { random: chance } }: Machine): string {
   let id = '';
   for (let i = 0; i < 8; i++) id += chance.next().toString(16).padStart(8, '0');
   return id;

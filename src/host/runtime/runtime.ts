@@ -249,8 +249,8 @@ export class ContainerRuntime {
     const size =
       resolved.ok && this.findImage(name) !== resolved.value ? resolved.value.sizeBytes : 0;
     const timing = {
-      resolveMs: reach.problem === 'timeout' ? dialTimeoutMs : site.chance.between(350, 700),
-      downloadMs: site.chance.jitter((size / this.bandwidth) * 1000, 0.3),
+      resolveMs: reach.problem === 'timeout' ? dialTimeoutMs : site.random.between(350, 700),
+      downloadMs: site.random.jitter((size / this.bandwidth) * 1000, 0.3),
     };
     const trace = (state: string) =>
       site.trace({
@@ -422,7 +422,7 @@ export class ContainerRuntime {
   }
 
   private newId(of: string): string {
-    const { chance, choices } = this.machine.site;
+    const { random: chance, choices } = this.machine.site;
     let id = '';
     for (let i = 0; i < 8; i++) id += chance.next().toString(16).padStart(8, '0');
     return choices.choose(`id ${of}`, id);

@@ -46,8 +46,8 @@ export class Sandbox {
     this.createdAt = site.clock;
     this.sharedMemory = new Files({}, () => site.clock);
     const timing = {
-      createMs: site.chance.between(120, 240),
-      stopMs: site.chance.between(20, 60),
+      createMs: site.random.between(120, 240),
+      stopMs: site.random.between(20, 60),
     };
     const subject = `sandbox ${config.namespace}/${config.name}`;
     this.actor = new Actor(site, sandboxChart, subject, timing, this.perform);

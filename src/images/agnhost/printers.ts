@@ -20,7 +20,7 @@ const alphabet = 'bcdfghjklmnpqrstvwxz2456789';
 const logsGenerator: Program = {
   name: 'agnhost',
   *main(process) {
-    const { chance } = process.site;
+    const { random: chance } = process.site;
     const pick = (words: readonly string[]) => words[chance.below(words.length)] ?? '';
     const total = Number(option(process, 'log-lines-total', option(process, 't', '0')));
     const duration = parseGoDuration(option(process, 'run-duration', '0s')) ?? 0;

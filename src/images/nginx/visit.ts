@@ -100,7 +100,7 @@ const known: Readonly<Record<string, (visit: Visit) => string>> = {
       ),
     ),
   request_id: ({ variables, process }) => {
-    const id = process.site.chance.uuid().replaceAll('-', '');
+    const id = process.site.random.uuid().replaceAll('-', '');
     variables.set('request_id', id);
     return id;
   },

@@ -127,7 +127,7 @@ class Script {
     const { env, site } = this.process;
     const [first = null, second = null] = args;
     const draw = (items: readonly Value[]) =>
-      operate('[]', items, int(site.chance.fraction() * items.length));
+      operate('[]', items, int(site.random.fraction() * items.length));
     switch (name) {
       case '[]':
         return args;
@@ -155,7 +155,7 @@ class Script {
       case 'time.time':
         return site.clock / 1000;
       case 'random.random':
-        return site.chance.fraction();
+        return site.random.fraction();
       case 'random.randint':
         return draw(range([first, int(second) + 1n]));
       case 'random.choice':

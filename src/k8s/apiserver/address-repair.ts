@@ -6,7 +6,7 @@
 import { StatusError } from '../../api/status.ts';
 import type { IPAddress, Service } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
-import { type Coroutine, CoroutineRunner, type Ticket, blocked } from '../../kernel/index.ts';
+import { type Coroutine, CoroutineRunner, type TimerHandle, blocked } from '../../kernel/index.ts';
 import type { CacheEvent } from './cacher.ts';
 import { ownContext } from './crd/own-context.ts';
 import type { Server, ServerRequest } from './request-context.ts';
@@ -23,7 +23,7 @@ export class AddressRepair {
   private readonly server: Server;
   private readonly address: number;
   private readonly due = new Set<string>();
-  private ticket: Ticket | undefined;
+  private ticket: TimerHandle | undefined;
   private runner: CoroutineRunner | undefined;
 
   constructor(server: Server) {

@@ -9,7 +9,7 @@ import type { ApiObject, JsonObject } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';
 import type { APIService, FlowSchema, ServiceCIDR } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { CoroutineRunner, type Coroutine, type Ticket, blocked } from '../../kernel/index.ts';
+import { CoroutineRunner, type Coroutine, type TimerHandle, blocked } from '../../kernel/index.ts';
 import { availabilityOf } from './aggregation.ts';
 import { isLeftOver, isUnjudged, localCondition, wantedApiServices } from './api-services.ts';
 import { bootstrapObjects, kubernetesEndpoints } from './bootstrap-objects.ts';
@@ -70,7 +70,7 @@ export class Bootstrap {
   isDone = false;
   private readonly server: Server;
   private readonly address: number;
-  private ticket: Ticket;
+  private ticket: TimerHandle;
   private runner: CoroutineRunner | undefined;
   private hasForeign = false;
   private isRunning = false;

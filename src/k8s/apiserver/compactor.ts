@@ -2,7 +2,7 @@
  * Every five minutes the API server has etcd forget what was overwritten before the last five.
  * Follows apiserver pkg/storage/etcd3/compact.go.
  */
-import type { Site, Ticket } from '../../kernel/index.ts';
+import type { Site, TimerHandle } from '../../kernel/index.ts';
 import type { EtcdClient } from './etcd-client.ts';
 
 const intervalMs = 300_000;
@@ -11,7 +11,7 @@ export class Compactor {
   private readonly site: Site;
   private readonly etcd: EtcdClient;
   private readonly address: number;
-  private ticket: Ticket;
+  private ticket: TimerHandle;
   private revision = 0;
 
   constructor(site: Site, etcd: EtcdClient) {

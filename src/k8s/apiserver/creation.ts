@@ -98,7 +98,7 @@ function newMetadata(
   const metadata: Record<string, unknown> = { name: generated ?? '' };
   if (base) metadata['generateName'] = base;
   if (resource.kind.namespaced) metadata['namespace'] = context.route.namespace;
-  metadata['uid'] = site.chance.uuid();
+  metadata['uid'] = site.random.uuid();
   metadata['creationTimestamp'] = formatTime(site.clock);
   for (const key in given) {
     if (!ownMetadata.has(key)) metadata[key] = given[key as keyof ObjectMeta];
@@ -112,12 +112,12 @@ function newName(
   base: string,
   isDryRun: boolean,
 ): string {
-  const { chance, choices } = context.server.site;
+  const { random: chance, choices } = context.server.site;
   const drawn = generateName(base, (bound) => chance.below(bound));
   if (isDryRun) return drawn;
   const what = `name ${kind.kind} ${context.route.namespace}/${base}`;
   const name = choices.choose(what, drawn);
-  context.reverts.push(() => choices.takeBack(what, name));
+  context.reverts.push(() => choices.release(what, name));
   return name;
 }
 

@@ -7,7 +7,7 @@ import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
 import type { Descriptions } from '../../api/open-api.ts';
 import { type Status, StatusError, badRequest, internalError } from '../../api/status.ts';
 import type { Process } from '../../host/index.ts';
-import type { Request, Site, Coroutine } from '../../kernel/index.ts';
+import type { CoroutineRequest, Site, Coroutine } from '../../kernel/index.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../client/wire.ts';
 import type {
   EtcdRequestBody,
@@ -112,7 +112,7 @@ export interface EtcdReply {
   readonly revision: number;
 }
 
-const asked = (request: ServerRequest): Request => request;
+const asked = (request: ServerRequest): CoroutineRequest => request;
 
 export function* ask(ask: EtcdRequestBody): Coroutine<EtcdReply> {
   const reply = (yield asked({ op: 'etcd', ask })) as EtcdReply;

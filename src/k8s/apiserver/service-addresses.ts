@@ -135,7 +135,7 @@ export class ServiceAddresses {
     // A change that has to be tried again keeps what it was given at first.
     const given = this.given.get(context);
     if (given !== undefined) return given;
-    const { chance, choices } = context.server.site;
+    const { random: chance, choices } = context.server.site;
     const what = `address Service ${claim.key}`;
     const tried = new Set<string>();
     const isTaken = (ip: string) => this.ips.has(ip) || tried.has(ip) || hasAddress(context, ip);
@@ -144,7 +144,7 @@ export class ServiceAddresses {
         const drawn = range.free((bound) => chance.below(bound), isTaken);
         if (drawn === undefined) break;
         const ip = choices.choose(what, drawn, (booked) => range.has(booked) && !isTaken(booked));
-        context.reverts.push(() => choices.takeBack(what, ip));
+        context.reverts.push(() => choices.release(what, ip));
         tried.add(ip);
         if (!(yield* this.claimIp(claim, ip))) continue;
         this.given.set(context, ip);
@@ -262,12 +262,12 @@ export class ServiceAddresses {
     const what = `port Service ${key}:${of}`;
     const isPossible = (booked: string) => !this.ports.has(Number(booked));
     const port = Number(choices.choose(what, String(this.drawnPort(context)), isPossible));
-    context.reverts.push(() => choices.takeBack(what, String(port)));
+    context.reverts.push(() => choices.release(what, String(port)));
     return port;
   }
 
   private drawnPort(context: RequestContext): number {
-    const { chance } = context.server.site;
+    const { random: chance } = context.server.site;
     const dynamic = this.portFirst + keptPorts(this.portLast - this.portFirst + 1);
     for (let turn = 0; turn < 200; turn++) {
       const port = dynamic + chance.below(this.portLast - dynamic + 1);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ApiObject, JsonObject } from '../../api/object.ts';
-import { Chance } from '../../kernel/index.ts';
+import { SeededRandom } from '../../kernel/index.ts';
 import type { WatchEvent } from '../client/wire.ts';
 import { type Rig, startRig } from './testing.ts';
 
@@ -196,7 +196,7 @@ describe('a list and the events after it are the list as it is now', () => {
   for (let seed = 1; seed <= 12; seed++) {
     it(`SEED=${seed}`, () => {
       const rig = startRig({ seed });
-      const chance = new Chance(seed, 'watching');
+      const chance = new SeededRandom(seed, 'watching');
       const watches = selections.map((query) => open(rig, query));
       for (let turn = 0; turn < 60; turn++) {
         change(rig, chance);
@@ -251,7 +251,7 @@ function follow(state: Map<string, ApiObject>, { type, object }: WatchEvent): vo
   else state.set(pod.metadata.uid, pod);
 }
 
-function change(rig: Rig, chance: Chance): void {
+function change(rig: Rig, chance: SeededRandom): void {
   const name = `p${chance.below(5)}`;
   const path = `${pods}/${name}`;
   const label = chance.pick(['web', 'db']);

@@ -1,4 +1,4 @@
-import type { Chance } from '../../kernel/index.ts';
+import type { SeededRandom } from '../../kernel/index.ts';
 
 /** How a back-off grows: client-go's wait.Backoff with jitter. All times in ms. */
 export interface BackoffRule {
@@ -23,11 +23,11 @@ export const reflectorBackoff: BackoffRule = {
 /** Growing delays between attempts. */
 export class Backoff {
   private readonly rule: BackoffRule;
-  private readonly chance: Chance;
+  private readonly chance: SeededRandom;
   private duration = 0;
   private lastAt = -Infinity;
 
-  constructor(rule: BackoffRule, chance: Chance) {
+  constructor(rule: BackoffRule, chance: SeededRandom) {
     this.rule = rule;
     this.chance = chance;
   }

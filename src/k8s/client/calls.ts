@@ -3,7 +3,7 @@
  * Upstream: client-go/rest/request.go, client-go/rest/with_retry.go.
  */
 import type { Endpoint, Process } from '../../host/index.ts';
-import type { Ticket } from '../../kernel/index.ts';
+import type { TimerHandle } from '../../kernel/index.ts';
 import { deadlineFailure, type Failure } from './failure.ts';
 import { Link, type LinkUser } from './link.ts';
 import type { ApiRequest, ApiResponse, ServerMessage, WatchEvent } from './wire.ts';
@@ -32,7 +32,7 @@ interface Call {
   retries: number;
   isSent: boolean;
   sentAt: number;
-  ticket: Ticket | undefined;
+  ticket: TimerHandle | undefined;
 }
 
 type ClientEvent =

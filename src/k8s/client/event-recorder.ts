@@ -236,7 +236,7 @@ export class EventRecorder {
     const { site } = this.client.process;
     if (status === 0 && pending.tries < triesMax) {
       // The first retry is spread, so that clients of a restarted server do not come at once.
-      const delay = pending.tries === 1 ? retryMs * site.chance.fraction() : retryMs;
+      const delay = pending.tries === 1 ? retryMs * site.random.fraction() : retryMs;
       site.after(delay, this.address, {});
       return;
     }

@@ -41,7 +41,7 @@ export class LeaderElection {
     this.name = name;
     this.callbacks = callbacks;
     const { process } = client;
-    this.identity = `${process.machine.name}_${process.site.chance.uuid()}`;
+    this.identity = `${process.machine.name}_${process.site.random.uuid()}`;
     this.recorder = new EventRecorder(client, { component: name });
     this.actor = new Actor(process.site, leaderChart, name, undefined, ({ type }) =>
       this.perform(type),
@@ -147,7 +147,7 @@ export class LeaderElection {
   }
 
   private denied(): void {
-    const { chance } = this.client.process.site;
+    const { random: chance } = this.client.process.site;
     this.actor.send({ type: 'denied', delayMs: chance.jitter(retryPeriodMs, jitterFactor) });
   }
 

@@ -63,7 +63,7 @@ export class Reflector implements StreamHandlers {
     this.selection = selection;
     this.target = target;
     const { process } = client;
-    this.backoff = new Backoff(reflectorBackoff, process.site.chance);
+    this.backoff = new Backoff(reflectorBackoff, process.site.random);
     const subject = `${process.program.name} ${resource.plural}`;
     this.actor = new Actor(process.site, reflectorChart, subject, undefined, ({ type }) =>
       type === 'list' ? this.list() : this.watch(),
@@ -135,7 +135,7 @@ export class Reflector implements StreamHandlers {
   }
 
   private watch(): void {
-    const { chance } = this.client.process.site;
+    const { random: chance } = this.client.process.site;
     const query = this.query({
       allowWatchBookmarks: 'true',
       resourceVersion: this.resourceVersion,

@@ -12,7 +12,7 @@ import {
   type Process,
   type Program,
 } from '../../host/index.ts';
-import { type Chance, Shard, type TraceEntry } from '../../kernel/index.ts';
+import { type SeededRandom, Shard, type TraceEntry } from '../../kernel/index.ts';
 import { freeze } from '../../api/freeze.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { randomSuffix } from '../../api/names.ts';
@@ -39,7 +39,7 @@ export class Rig {
     (entry) => this.trace.push(entry),
   );
   readonly site = this.shard.site('machine');
-  readonly server = new ToyServer(() => this.site.clock, this.site.chance);
+  readonly server = new ToyServer(() => this.site.clock, this.site.random);
   readonly machine: Machine;
   private readonly address: number;
 
@@ -166,9 +166,9 @@ export class ToyServer {
   isUp = true;
   revision = 100;
   private readonly clock: () => number;
-  private readonly chance: Chance;
+  private readonly chance: SeededRandom;
 
-  constructor(clock: () => number, chance: Chance) {
+  constructor(clock: () => number, chance: SeededRandom) {
     this.clock = clock;
     this.chance = chance;
   }

@@ -3,7 +3,7 @@
  * while in work runs again afterwards; failures come back later and later.
  * Upstream: client-go/util/workqueue (queue.go, delaying_queue.go, default_rate_limiters.go).
  */
-import { type Site, type Ticket, assert } from '../../kernel/index.ts';
+import { type Site, type TimerHandle, assert } from '../../kernel/index.ts';
 import { TokenBucket } from './token-bucket.ts';
 
 /** DefaultControllerRateLimiter: each key's own back-off, and one bucket for all. */
@@ -22,7 +22,7 @@ export class WorkQueue {
   private readonly waiting: string[] = [];
   private readonly dirty = new Set<string>();
   private readonly processing = new Set<string>();
-  private readonly due = new Map<string, Ticket>();
+  private readonly due = new Map<string, TimerHandle>();
   private readonly failures = new Map<string, number>();
   private readonly bucket = new TokenBucket(overallQps, overallBurst);
   private isPumping = false;

@@ -3,12 +3,12 @@
  * every lease with its full TTL, because it cannot know how much time has passed.
  */
 import type { Process } from '../../host/index.ts';
-import type { Ticket } from '../../kernel/index.ts';
+import type { TimerHandle } from '../../kernel/index.ts';
 
 export class Lessor {
   private readonly process: Process;
   private readonly expired: (lease: number) => void;
-  private readonly tickets = new Map<number, Ticket>();
+  private readonly tickets = new Map<number, TimerHandle>();
 
   constructor(process: Process, expired: (lease: number) => void) {
     this.process = process;

@@ -158,7 +158,7 @@ export class Replica {
   private tick(): void {
     this.tickIn(this.tickMs);
     this.transport.tick();
-    tick(this.raft, this.process.site.chance);
+    tick(this.raft, this.process.site.random);
     this.requests.tick();
   }
 
@@ -166,7 +166,7 @@ export class Replica {
     if (this.hasPeers) return;
     this.traceStatus = raftStatusTracer(this.process, this.raft);
     // Start at a random offset, so that machines do not tick at the same time.
-    this.tickIn(this.process.site.chance.between(0, this.tickMs));
+    this.tickIn(this.process.site.random.between(0, this.tickMs));
   }
 
   private configure(): void {

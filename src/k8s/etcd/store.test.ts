@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Chance } from '../../kernel/index.ts';
+import { SeededRandom } from '../../kernel/index.ts';
 import { type KeyValue, type StoreEvent, prefixEnd } from './protocol.ts';
 import { SortedKeys } from './sorted-keys.ts';
 import { RevisionError, Store } from './store.ts';
@@ -93,7 +93,7 @@ const pairs = (kvs: readonly KeyValue[]) => kvs.map(({ key, value }) => [key, va
 describe('Store matches a simple reference model', () => {
   for (let seed = 1; seed <= 40; seed++) {
     it(`SEED=${seed}`, () => {
-      const chance = new Chance(seed, 'store');
+      const chance = new SeededRandom(seed, 'store');
       const store = new Store();
       const oracle = new Oracle();
       const key = () => `/${chance.pick(['a', 'b', 'ab'])}/${chance.below(6)}`;
@@ -132,7 +132,7 @@ function replayed(store: Store, oracle: Oracle, revision: number, prefix: string
 describe('SortedKeys behaves like a sorted set', () => {
   for (let seed = 1; seed <= 5; seed++) {
     it(`SEED=${seed}`, () => {
-      const chance = new Chance(seed, 'keys');
+      const chance = new SeededRandom(seed, 'keys');
       const keys = new SortedKeys();
       const all = new Set<string>();
       for (let turn = 0; turn < 3_000; turn++) {

@@ -61,7 +61,7 @@ export class VxlanNetwork {
       name: deviceName,
       kind: 'vxlan',
       mtu: this.mtu,
-      mac: randomMac(site.chance.next(), site.chance.next()),
+      mac: randomMac(site.random.next(), site.random.next()),
       vxlan: { id: vni, local: self.ip, port: 8472, device: 'eth0' },
     }).mac;
   }

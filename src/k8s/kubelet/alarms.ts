@@ -1,5 +1,5 @@
 import type { Process } from '../../host/index.ts';
-import type { Coroutine, Ticket } from '../../kernel/index.ts';
+import type { Coroutine, TimerHandle } from '../../kernel/index.ts';
 import { wait } from './task.ts';
 
 /** An event of an alarm, as it lies in the kernel's queue: data. */
@@ -12,7 +12,7 @@ export interface AlarmEvent {
 
 interface Alarm {
   readonly ring: () => void;
-  readonly ticket: Ticket;
+  readonly ticket: TimerHandle;
 }
 
 /** Timers of a daemon; all are off when its process ends. */

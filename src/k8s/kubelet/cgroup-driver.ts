@@ -29,6 +29,6 @@ export function* stopPodsWithoutCgroup(
       }
       runtime.stopPodSandbox(id, () => undefined);
     }
-    yield* alarms.sleep(site.chance.between(1, timing.resyncInterval / 2), 'cgroups');
+    yield* alarms.sleep(site.random.between(1, timing.resyncInterval / 2), 'cgroups');
   }
 }

@@ -26,7 +26,7 @@ function walk<M extends AnyStateMachine>(
     disarm: (id) => timers.delete(id),
     effect: (effect) => ours.push(effect),
   };
-  const live = chart.begin(input as never, port);
+  const live = chart.start(input as never, port);
   actor.start();
   const agree = (where: string) => {
     const { value, context } = actor.getSnapshot() as { value: string; context: object };

@@ -256,7 +256,7 @@ export class PodWorker {
   private *sync(): Coroutine<Outcome> {
     if (this.pendingResize !== undefined) this.allocate();
     const { kubelet, pod, work } = this;
-    const { chance } = kubelet.machine.site;
+    const { random: chance } = kubelet.machine.site;
     if (kubelet.health.problem !== undefined) return { again: timing.runtimeStatusPeriod };
     const status = this.report('the kubelet synced the Pod');
     if (isFinal(status.phase)) return 'finished';
@@ -325,7 +325,7 @@ export class PodWorker {
     const { containers } = kubelet.runtime.recordsOf(this.uid);
     kubelet.probes.stopKilling(containers);
     while (!(yield* killPod(kubelet, work, this.graceSeconds))) {
-      const delay = kubelet.machine.site.chance.jitter(timing.backOffPeriod, 0.5);
+      const delay = kubelet.machine.site.random.jitter(timing.backOffPeriod, 0.5);
       yield* kubelet.alarms.sleep(delay, 'kill again');
     }
     kubelet.probes.remove(this.uid, containers);
@@ -333,7 +333,7 @@ export class PodWorker {
   }
 
   private *cleanUp(): Coroutine {
-    const { chance } = this.kubelet.machine.site;
+    const { random: chance } = this.kubelet.machine.site;
     yield* this.kubelet.alarms.sleep(chance.between(100, 300), 'unmount volumes');
   }
 }

@@ -2,9 +2,14 @@
  * Coroutines of the kubelet: a Pod's sync reads as upstream's does, one step after the other, though
  * each step takes simulated time. (Upstream: a goroutine a Pod worker, pkg/kubelet/pod_workers.go.)
  */
-import { blocked, type Request, type Coroutine, CoroutineRunner } from '../../kernel/index.ts';
+import {
+  blocked,
+  type CoroutineRequest,
+  type Coroutine,
+  CoroutineRunner,
+} from '../../kernel/index.ts';
 
-interface Wait extends Request {
+interface Wait extends CoroutineRequest {
   readonly op: 'wait';
   readonly begin: (done: (value: unknown) => void) => void;
 }
@@ -59,7 +64,7 @@ export function runTask<R>(
   return task;
 }
 
-function answer(request: Request, runner: CoroutineRunner): unknown {
+function answer(request: CoroutineRequest, runner: CoroutineRunner): unknown {
   let isWaiting = false;
   let early: { readonly value: unknown } | undefined;
   (request as Wait).begin((value) => {

@@ -117,7 +117,7 @@ export class KubeletRig {
     const pause = registry.resolve(this.runtime.sandboxImage);
     if (pause.ok) this.runtime.loadImage(pause.value);
     const { site } = machine;
-    this.server = new ToyServer(() => site.clock, site.chance);
+    this.server = new ToyServer(() => site.clock, site.random);
     this.server.intercept = (request) => this.patchStatus(request);
     machine.files.makeDirectory('/etc/cni/net.d');
     machine.files.makeDirectory('/etc/kubernetes/manifests');

@@ -145,7 +145,7 @@ export class Scheduler {
   private decide(queued: Queued): void {
     const { info } = queued;
     const { snapshot } = this.cache;
-    const { chance, choices } = this.process.site;
+    const { random: chance, choices } = this.process.site;
     const drawn = schedule(info, snapshot, this.view, this.nextStart, (n) => chance.below(n));
     const decision = asBooked(drawn, info.key, choices);
     const count = snapshot.nodes.length;

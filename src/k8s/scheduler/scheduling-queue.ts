@@ -5,7 +5,7 @@
  * the plugin that rejected and the kind of change, without upstream's finer QueueingHints.
  */
 import type { Pod } from '../../api/types.gen.ts';
-import type { Site, Ticket } from '../../kernel/index.ts';
+import type { Site, TimerHandle } from '../../kernel/index.ts';
 import { keyOf } from '../../api/object.ts';
 import { podInfo, type PodInfo } from './node-info.ts';
 import type { ClusterChange } from './plugin.ts';
@@ -37,7 +37,10 @@ export class SchedulingQueue {
   private readonly address: number;
   private readonly wake: () => void;
   private readonly active: Queued[] = [];
-  private readonly backoff = new Map<string, { readonly pod: Queued; readonly ticket: Ticket }>();
+  private readonly backoff = new Map<
+    string,
+    { readonly pod: Queued; readonly ticket: TimerHandle }
+  >();
   private readonly unschedulable = new Map<string, Queued>();
   /** Being decided on or bound: changes meanwhile are remembered for them. */
   private readonly inFlight = new Map<string, { readonly pod: Queued; readonly from: number }>();

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Chance } from '../chance.ts';
+import { SeededRandom } from '../random.ts';
 import { linearRegExp } from './linear.ts';
 
 const many = 'a'.repeat(5_000);
@@ -11,7 +11,9 @@ it.each([
   '^([a-z0-9]+[-.]?)+$',
   '.*a.*a.*a.*a.*a.*b',
   '^(a?){40}a{40}$',
-])('%s fails at once', (source) => expect(linearRegExp(source).test(`${many}!`)).toBe(false));
+])('rejects a long input quickly with %s', (source) =>
+  expect(linearRegExp(source).test(`${many}!`)).toBe(false),
+);
 
 it.each([
   ['(\\w+ ?)+', 'g', 'one two, three'],
@@ -21,7 +23,7 @@ it.each([
   ['(😀+|\\p{Lu})+', 'gu', 'a😀😀Äb'],
   ['(a|b)+\\1', 'g', 'abb ab'],
   ['(x|{)+', 'g', 'x{y'],
-])('/%s/%s is used as any other', (source, flags, text) => {
+])('/%s/%s behaves like a native RegExp in replace, split and matchAll', (source, flags, text) => {
   const uses = (pattern: RegExp) => [
     text.replace(pattern, '<$&|$1|$<word>>'),
     text.split(pattern),
@@ -30,19 +32,21 @@ it.each([
   expect(uses(linearRegExp(source, flags))).toEqual(uses(new RegExp(source, flags)));
 });
 
-it('finds what the engine finds', () => {
-  const chance = new Chance(1, 'regexp');
+it('finds the same matches as a native RegExp on random patterns', () => {
+  const random = new SeededRandom(1, 'regexp');
   const several = (most: number, one: () => string) =>
-    Array.from({ length: 1 + chance.below(most) }, one);
-  // Each way takes a character: of loops over nothing, JavaScript has a view of its own.
-  const way = (depth: number) =>
-    chance.pick(['a', 'b', '.']) + several(2, () => term(depth)).join('');
+    Array.from({ length: 1 + random.below(most) }, one);
+  // Each alternative consumes a character, because JavaScript treats empty loops specially.
+  const alternative = (depth: number) =>
+    random.pick(['a', 'b', '.']) + several(2, () => term(depth)).join('');
   const term = (depth: number): string =>
-    (depth === 0 ? chance.pick(['a', '[bc]']) : `(${several(2, () => way(depth - 1)).join('|')})`) +
-    chance.pick(['', '*', '+', '?', '*?', '+?', '{2}', '{0,2}']);
+    (depth === 0
+      ? random.pick(['a', '[bc]'])
+      : `(${several(2, () => alternative(depth - 1)).join('|')})`) +
+    random.pick(['', '*', '+', '?', '*?', '+?', '{2}', '{0,2}']);
   for (let round = 0; round < 2_000; round++) {
     const source = `(?:${term(2)}c|${term(1)}b)+`;
-    const text = several(14, () => chance.pick(['a', 'b', 'c'])).join('');
+    const text = several(14, () => random.pick(['a', 'b', 'c'])).join('');
     expect(text.match(linearRegExp(source, 'g')), `${source} in ${text}`).toEqual(
       text.match(new RegExp(source, 'g')),
     );

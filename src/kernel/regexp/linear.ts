@@ -1,16 +1,16 @@
 /**
- * Regular expressions that people bring. grep and Go answer `^(a+)+$` at once; the engine's own
- * would try for years, and the world would stand still meanwhile.
+ * Runs user-supplied regular expressions in linear time, as grep and Go do. JavaScript's own engine
+ * can take years on `^(a+)+$`, and would block the simulation meanwhile.
  */
 import { type Slots, match } from './match.ts';
-import { type Program, programOf } from './program.ts';
+import { type Program, compileRegExp } from './program.ts';
 
-/** With up to so many loops side by side the engine is always quick enough. */
+/** With at most this many non-nested loops, the native engine is always fast enough. */
 const harmlessLoops = 2;
-/** With more, while the ways to divide the text among them are fewer than this. */
+/** With more loops, the native engine is used up to this many ways to split the text among them. */
 const waysMax = 1e7;
 
-/** As `new RegExp`. What refers back to a group (`\1`) is the engine's in any case. */
+/** Like `new RegExp`. Patterns with backreferences (`\1`) always use the native engine. */
 export function linearRegExp(source: string, flags = ''): RegExp {
   const plain = new RegExp(source, flags);
   const repetitions = source.match(/[*+{]/g)?.length ?? 0;
@@ -18,18 +18,18 @@ export function linearRegExp(source: string, flags = ''): RegExp {
   return new LinearRegExp(source, flags);
 }
 
-/** `test`, `replace`, `split` and `matchAll` all ask `exec`. */
+/** Overrides only `exec`, which `test`, `replace`, `split` and `matchAll` all call. */
 class LinearRegExp extends RegExp {
-  private readonly program = programOf(this);
+  private readonly program = compileRegExp(this);
 
   override exec(text: string): RegExpExecArray | null {
     const { program } = this;
     if (program === undefined || isHarmless(program, text)) return super.exec(text);
-    const goesOn = this.global || this.sticky;
-    const from = goesOn ? this.lastIndex : 0;
+    const usesLastIndex = this.global || this.sticky;
+    const from = usesLastIndex ? this.lastIndex : 0;
     const last = this.sticky ? Math.min(from, text.length) : text.length;
     const slots = match(program, text, from, last);
-    if (goesOn) this.lastIndex = slots?.[1] ?? 0;
+    if (usesLastIndex) this.lastIndex = slots?.[1] ?? 0;
     return slots === undefined ? null : resultOf(program, text, slots);
   }
 }

@@ -1,10 +1,12 @@
 /**
- * Backtracking that never tries one choice twice at one place of the text, so its time is linear in
- * the text (Cox, "Regular Expression Matching in the Wild", 2010: RE2's "bit state").
+ * A backtracking matcher that never tries the same branch twice at the same position, so its time
+ * is linear in the text (Cox, "Regular Expression Matching in the Wild", 2010: RE2's "bit state").
  */
 import type { Program } from './program.ts';
 
-/** Where the match and each group begin and end; undefined for a group that took no part. */
+/**
+ * Start and end offsets of the match and of each group. Undefined for a group that did not match.
+ */
 export type Slots = readonly (number | undefined)[];
 
 interface Choice {
@@ -13,14 +15,14 @@ interface Choice {
   readonly slots: Slots;
 }
 
-/** The first match that begins between `from` and `last`. */
+/** Returns the first match that starts between `from` and `last`. */
 export function match(
   program: Program,
   text: string,
   from: number,
   last: number,
 ): Slots | undefined {
-  // What led nowhere from one beginning leads nowhere from the next.
+  // A state that failed for one start position also fails for the next.
   const tried = new Set<number>();
   for (let at = from; at <= last; at++) {
     const choices: Choice[] = [{ next: 0, at, slots: [at] }];
@@ -32,7 +34,7 @@ export function match(
   return undefined;
 }
 
-/** Goes one way to its end; those that it passes are left in `choices`. */
+/** Follows one path until it matches or fails. Pushes the alternatives it skips onto `choices`. */
 function follow(
   { instructions }: Program,
   text: string,

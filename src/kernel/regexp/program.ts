@@ -1,30 +1,32 @@
 /**
- * A regular expression as instructions for `match.ts`. Only its structure is read here: what stands
- * for one character, or for a place, is left to the engine, which cannot go astray in so little.
+ * Compiles a regular expression into instructions for `match.ts`. Only the structure is parsed
+ * here. Single characters and assertions are left to the native engine, which is safe for those.
  */
 
-/** Jumps count from the instruction's own place, so that a piece can be repeated by copying it. */
+/** Jumps are relative to the instruction, so that a fragment can be repeated by copying it. */
 export type Instruction =
   | { readonly op: 'atom'; readonly atom: RegExp }
-  /** Goes on at `first`; if that leads nowhere, at `second`. */
+  /** Continues at `first`, and at `second` if that fails. */
   | { readonly op: 'split'; readonly first: number; readonly second: number }
   | { readonly op: 'jump'; readonly by: number }
-  /** Group n begins at slot 2n and ends at 2n + 1. */
+  /** Group n starts at slot 2n and ends at slot 2n + 1. */
   | { readonly op: 'save'; readonly slot: number };
 
 export interface Program {
   readonly instructions: readonly Instruction[];
-  /** Of each group, from the first: its name, if it has one. */
+  /** The name of each capture group, from group 1. Undefined for unnamed groups. */
   readonly names: readonly (string | undefined)[];
-  /** How many repetitions without an upper bound it has. */
+  /** The number of repetitions without an upper bound. */
   readonly loops: number;
-  /** Whether something is repeated that has several ways to match: trying all of them takes ages. */
+  /**
+   * Whether a repeated fragment has several ways to match, which makes backtracking exponential.
+   */
   readonly isNested: boolean;
 }
 
-type Piece = readonly Instruction[];
+type Fragment = readonly Instruction[];
 
-/** `(a{1000}){1000}` is not written out. */
+/** Limits the expansion of patterns such as `(a{1000}){1000}`. */
 const instructionsMax = 20_000;
 
 const escape = String.raw`\\(?:[pPu]\{[^}]*\}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|c[A-Za-z]|[^])`;
@@ -34,17 +36,17 @@ const opening = String.raw`\((?:\?(?::|<?[=!]|<[^>]+>))?`;
 const token = new RegExp(`${escape}|${set}|${quantifier}|${opening}|[^]`, 'g');
 const wholeQuantifier = new RegExp(`^${quantifier}$`);
 
-/** Of an expression that the engine has accepted. Undefined where it refers back, or is too large. */
-export function programOf({ source, flags }: RegExp): Program | undefined {
+/** Compiles a RegExp. Returns undefined if it has backreferences or is too large. */
+export function compileRegExp({ source, flags }: RegExp): Program | undefined {
   const tokens = source.match(token) ?? [];
   if (tokens.some((each) => /^\\[1-9k]$/.test(each))) return undefined;
-  const reader = new Reader(tokens, `${flags.replace(/[dgy]/g, '')}y`);
-  const instructions = reader.alternatives();
-  const { names, loops, isNested, isTooLarge } = reader;
+  const parser = new RegExpParser(tokens, `${flags.replace(/[dgy]/g, '')}y`);
+  const instructions = parser.alternatives();
+  const { names, loops, isNested, isTooLarge } = parser;
   return isTooLarge ? undefined : { instructions, names, loops, isNested };
 }
 
-class Reader {
+class RegExpParser {
   readonly names: (string | undefined)[] = [];
   loops = 0;
   isNested = false;
@@ -58,50 +60,50 @@ class Reader {
     this.flags = flags;
   }
 
-  /** Up to the closing parenthesis, or the end. */
-  alternatives(): Piece {
-    const ways = [this.sequence()];
+  /** Parses alternatives up to the closing parenthesis or the end. */
+  alternatives(): Fragment {
+    const branches = [this.sequence()];
     while (this.tokens[this.at] === '|') {
       this.at += 1;
-      ways.push(this.sequence());
+      branches.push(this.sequence());
     }
     const whole: Instruction[] = [];
-    const end = ways.reduce((sum, way) => sum + way.length + 2, -2);
-    for (const way of ways) {
-      const isLast = whole.length + way.length === end;
-      if (!isLast) whole.push(split(1, way.length + 2));
-      for (const instruction of way) whole.push(instruction);
+    const end = branches.reduce((sum, branch) => sum + branch.length + 2, -2);
+    for (const branch of branches) {
+      const isLast = whole.length + branch.length === end;
+      if (!isLast) whole.push(split(1, branch.length + 2));
+      for (const instruction of branch) whole.push(instruction);
       if (!isLast) whole.push({ op: 'jump', by: end - whole.length });
     }
     return whole;
   }
 
-  private sequence(): Piece {
-    const pieces: Piece[] = [];
+  private sequence(): Fragment {
+    const pieces: Fragment[] = [];
     while (!/^[|)]$/.test(this.tokens[this.at] ?? ')')) pieces.push(this.repeated(this.term()));
     return pieces.flat();
   }
 
-  private term(): Piece {
+  private term(): Fragment {
     const from = this.at;
     const first = this.tokens[this.at++] as string;
     if (!first.startsWith('(')) return [this.atomFrom(from)];
-    const isLook = /[=!]$/.test(first);
-    const group = isLook || first === '(?:' ? 0 : this.names.push(/<(.+)>/.exec(first)?.[1]);
+    const isLookaround = /[=!]$/.test(first);
+    const group = isLookaround || first === '(?:' ? 0 : this.names.push(/<(.+)>/.exec(first)?.[1]);
     const inside = this.alternatives();
     this.at += 1;
-    if (isLook) return [this.atomFrom(from)];
+    if (isLookaround) return [this.atomFrom(from)];
     if (group === 0) return inside;
     return [{ op: 'save', slot: 2 * group }, ...inside, { op: 'save', slot: 2 * group + 1 }];
   }
 
   private atomFrom(from: number): Instruction {
-    // Half a pair of surrogates is no character where the flag `u` is set.
+    // With the `u` flag, a surrogate pair is one character.
     if (/^[\ud800-\udbff]$/.test(this.tokens[from] ?? '') && this.flags.includes('u')) this.at += 1;
     return { op: 'atom', atom: new RegExp(this.tokens.slice(from, this.at).join(''), this.flags) };
   }
 
-  private repeated(piece: Piece): Piece {
+  private repeated(piece: Fragment): Fragment {
     const text = this.tokens[this.at] ?? '';
     if (!wholeQuantifier.test(text)) return piece;
     this.at += 1;
@@ -112,12 +114,12 @@ class Reader {
     this.isTooLarge ||= copies * (piece.length + 2) > instructionsMax;
     if (this.isTooLarge) return [];
     const isLazy = text.length > 1 && text.endsWith('?');
-    const perhaps = (skip: number) => (isLazy ? split(skip, 1) : split(1, skip));
+    const optional = (skip: number) => (isLazy ? split(skip, 1) : split(1, skip));
     const step = piece.length + 1;
-    return Array.from({ length: copies }, (_, copy): Piece => {
+    return Array.from({ length: copies }, (_, copy): Fragment => {
       if (copy < least) return piece;
-      if (most < Infinity) return [perhaps((most - copy) * step), ...piece];
-      return [perhaps(step + 1), ...piece, { op: 'jump', by: -step }];
+      if (most < Infinity) return [optional((most - copy) * step), ...piece];
+      return [optional(step + 1), ...piece, { op: 'jump', by: -step }];
     }).flat();
   }
 }

@@ -26,7 +26,7 @@ const block = (name: string, body: string): string => {
   return [`-----BEGIN ${name}-----`, ...lines, `-----END ${name}-----`, ''].join('\n');
 };
 
-const letters = ({ site: { chance } }: Process, count: number): string =>
+const letters = ({ site: { random: chance } }: Process, count: number): string =>
   Array.from({ length: count }, () => String.fromCharCode(33 + chance.below(94))).join('');
 
 const keyText = (process: Process, bits: number): string =>
@@ -238,12 +238,12 @@ function* digest(call: Call): Coroutine<number> {
 
 function random(call: Call): number {
   const count = Number(call.last ?? 16);
-  const bytes = Array.from({ length: count }, () => call.process.site.chance.below(256));
+  const bytes = Array.from({ length: count }, () => call.process.site.random.below(256));
   if (call.has('-hex')) {
     return call.put(`${bytes.map((one) => one.toString(16).padStart(2, '0')).join('')}\n`);
   }
   const length = Math.ceil((count * 8) / 6);
-  const text = Array.from({ length }, () => base64Letters[call.process.site.chance.below(64)]).join(
+  const text = Array.from({ length }, () => base64Letters[call.process.site.random.below(64)]).join(
     '',
   );
   return call.put(`${text.padEnd(Math.ceil(count / 3) * 4, '=')}\n`);

@@ -167,7 +167,7 @@ const mktemp = command('mktemp', mktempOptions, function* (process, { operands, 
     value('p') ?? (given === undefined || has('t') ? (process.env['TMPDIR'] ?? '/tmp') : undefined);
   const template = `${folder === undefined ? '' : `${folder}/`}${given ?? 'tmp.XXXXXXXXXX'}${value('S') ?? ''}`;
   const name = template.replace(/X{3,}(?=[^X/]*$)/, (run) =>
-    Array.from(run, () => letters[process.site.chance.below(letters.length)]).join(''),
+    Array.from(run, () => letters[process.site.random.below(letters.length)]).join(''),
   );
   const path = normal(name, process.cwd);
   const { files } = process;

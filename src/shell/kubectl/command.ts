@@ -4,7 +4,7 @@
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
-import type { FlagType, Flag, FlagValue, GlobalFlags, Words } from './flag-types.ts';
+import type { FlagType, Flag, FlagValue, GlobalFlags, PositionalArgs } from './flag-types.ts';
 
 /** A command's texts and flags, as recorded from the real kubectl. */
 export interface Help {
@@ -30,14 +30,14 @@ export type AnyFlags = FlagsOf<Readonly<Record<string, never>>> & Readonly<Recor
 
 export interface Command {
   readonly help: Help;
-  readonly run?: (context: Context, words: Words, flags: never) => Coroutine<void>;
+  readonly run?: (context: Context, words: PositionalArgs, flags: never) => Coroutine<void>;
   readonly children?: readonly Command[];
 }
 
 /** A command that does something. */
 export const command = <H extends Help>(
   help: H,
-  run: (context: Context, words: Words, flags: FlagsOf<H['flags']>) => Coroutine<void>,
+  run: (context: Context, words: PositionalArgs, flags: FlagsOf<H['flags']>) => Coroutine<void>,
   children: readonly Command[] = [],
 ): Command => ({ help, run: run as NonNullable<Command['run']>, children });
 

@@ -193,7 +193,7 @@ function problemOf(text: string): string | undefined {
 
 function temporary(process: Process, extension: string): string {
   process.files.makeDirectory('/tmp');
-  return `/tmp/kubectl-edit-${process.site.chance.next()}${extension}`;
+  return `/tmp/kubectl-edit-${process.site.random.next()}${extension}`;
 }
 
 /** Runs KUBE_EDITOR, EDITOR or vi; one with quotes in it goes through a shell. */

@@ -1,4 +1,4 @@
-/** What a flag is, and which type its value has. */
+/** The type of a flag's value. */
 import type { globalFlags } from './help/flags.gen.ts';
 
 export type FlagType = 'boolean' | 'string' | 'int' | 'duration' | 'list' | 'array';
@@ -9,12 +9,14 @@ export interface Flag {
   readonly short?: string;
   readonly type: FlagType;
   readonly default: string | number | boolean | readonly string[];
-  /** The value of a flag that is given without one (`--dry-run`); other flags insist on one. */
+  /**
+   * The value used when the flag is given without one (`--dry-run`). Other flags require a value.
+   */
   readonly bare?: string;
   readonly usage: string;
 }
 
-/** A flag's value by its type. Durations are texts: commands read them when they use them. */
+/** The parsed value for each flag type. Durations stay strings, which commands parse on use. */
 export type FlagValue<T extends FlagType> = T extends 'boolean'
   ? boolean
   : T extends 'int'
@@ -27,8 +29,8 @@ export type GlobalFlags = {
   readonly [K in keyof typeof globalFlags]: FlagValue<(typeof globalFlags)[K]['type']>;
 };
 
-/** What was typed after the command: words, and where `--` stood among them (-1: nowhere). */
-export interface Words {
+/** The positional arguments of a command, and the index of `--` among them (-1 if absent). */
+export interface PositionalArgs {
   readonly args: readonly string[];
   readonly dash: number;
 }

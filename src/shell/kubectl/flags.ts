@@ -1,34 +1,34 @@
 /**
- * Command-line flags as pflag reads them: `--name=value`, `--name value`, clusters of one-letter
- * flags, `--`, and words between flags. Follows spf13/pflag flag.go.
+ * Parses command-line flags as pflag does: `--name=value`, `--name value`, combined one-letter
+ * flags, `--`, and positional arguments between flags. Follows spf13/pflag flag.go.
  */
 import { pushAll } from '../../kernel/lists.ts';
 import { CommandError } from './errors.ts';
-import type { Flag, Words } from './flag-types.ts';
+import type { Flag, PositionalArgs } from './flag-types.ts';
 import { goDurationProblem, parseGoDuration } from '../../api/go/duration.ts';
 import { parseBool, parseProblem } from '../../api/go/strconv.ts';
 
 export type FlagTable = Readonly<Record<string, Flag>>;
 
-/** What a command line came to. */
-export interface Parsed extends Words {
+/** A parsed command line. */
+export interface Parsed extends PositionalArgs {
   readonly flags: Readonly<Record<string, unknown>> & { readonly changed: ReadonlySet<string> };
   readonly wantsHelp: boolean;
 }
 
 /**
- * Reads words against a table of flags.
- * @param path the command in whose name errors speak, e.g. `kubectl get`.
+ * Parses arguments against a table of flags.
+ * @param path the command's name for error messages, such as `kubectl get`.
  */
 export function parseFlags(words: readonly string[], table: FlagTable, path: string): Parsed {
   return new FlagParser(table, path).parse(words);
 }
 
-/** The name of the flag that a letter stands for. */
+/** Returns the name of the flag with this one-letter form. */
 export const byLetter = (table: FlagTable, letter: string): string | undefined =>
   Object.keys(table).find((name) => table[name]?.short === letter);
 
-/** Whether a flag takes the next word as its value. */
+/** Whether a flag takes the next argument as its value. */
 export const takesValue = ({ type, bare }: Flag): boolean =>
   type !== 'boolean' && bare === undefined;
 
@@ -175,7 +175,7 @@ class FlagParser {
 const shown = (name: string, { short }: Flag): string =>
   short === undefined ? `"--${name}"` : `"-${short}, --${name}"`;
 
-/** A line of comma-separated values; double quotes keep a comma. */
+/** Splits comma-separated values. A comma inside double quotes does not split. */
 export function splitList(text: string): readonly string[] {
   if (text === '') return [];
   if (!text.includes('"')) return text.split(',');

@@ -1,6 +1,6 @@
-/** What cobra says of a command that it does not know. */
+/** Cobra's suggestions for an unknown command. */
 
-/** "Did you mean this?", where one of the names is like the word. */
+/** Returns the "Did you mean this?" text, or '' if no name is similar to the word. */
 export function suggestionsFor(word: string, names: readonly string[]): string {
   const similar = names.filter(
     (name) => distance(word, name) <= 2 || name.startsWith(word.toLowerCase()),
@@ -10,7 +10,7 @@ export function suggestionsFor(word: string, names: readonly string[]): string {
     : `\n\nDid you mean this?\n${similar.map((name) => `\t${name}\n`).join('')}`;
 }
 
-/** Levenshtein's distance, without regard to case. */
+/** Returns the case-insensitive Levenshtein distance. */
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (const [i, x] of [...a.toLowerCase()].entries()) {

@@ -11,7 +11,7 @@ it.each([
     '@@ -2,7 +2,7 @@\n 2\n 3\n 4\n-5\n+X\n 6\n 7\n 8\n',
   ],
   ['nothing', 'a\n', 'a\n', ''],
-  // As diffutils 3.8 answers: what comes again is the later one.
+  // As in diffutils 3.8, the second copy counts as the added one.
   [
     'an item twice',
     '- name: web\n  port: 80\n- name: log\n  port: 81\n',
@@ -29,7 +29,7 @@ it.each([
   expect(unifiedDiff(before, after)).toBe(expected);
 });
 
-it('long files without a line in common, and the same lines in another order', () => {
+it('handles long files with no common line, and with the same lines reversed', () => {
   const lines = Array.from({ length: 8_000 }, (_, i) => `line ${i}`);
   const text = (of: readonly string[]) => of.map((line) => `${line}\n`).join('');
   const other = unifiedDiff(text(lines), text(lines.map((line) => `${line}!`)));

@@ -1,15 +1,15 @@
-/** Two texts as `diff -u` shows them: hunks with three lines around each change. */
+/** Compares two texts as `diff -u` does, with three lines of context around each change. */
 import { pushAll } from '../../kernel/lists.ts';
 import { type Edit, editScript, linesOf } from '../edit-script.ts';
 
-/** The hunks, without the two lines that name the files. */
+/** Returns the hunks, without the two header lines that name the files. */
 export function unifiedDiff(before: string, after: string): string {
   return hunksOf(editScript(linesOf(before), linesOf(after)), 3)
     .map(hunkText)
     .join('');
 }
 
-/** Changes with so many lines around them; those that touch are one. */
+/** Groups edits into hunks with `around` lines of context. Hunks that touch are merged. */
 export function hunksOf(edits: readonly Edit[], around: number): readonly (readonly Edit[])[] {
   const changed = edits.flatMap(({ sign }, i) => (sign === ' ' ? [] : [i]));
   const hunks: Edit[][] = [];
@@ -24,7 +24,7 @@ export function hunksOf(edits: readonly Edit[], around: number): readonly (reado
   return hunks;
 }
 
-/** One hunk, from its `@@` on. */
+/** Formats one hunk, including its `@@` header. */
 export function hunkText(hunk: readonly Edit[]): string {
   const [first] = hunk;
   if (first === undefined) return '';

@@ -1,5 +1,5 @@
 /** What a branch is made of: inputs to its world and moves in its lesson, each at its moment. */
-import { type Ms, grain, toGrain } from '../../kernel/index.ts';
+import { type Ms, timeResolution, roundTime } from '../../kernel/index.ts';
 import type { TimedInput, TimedMove } from '../protocol.ts';
 
 export type Played = TimedInput | TimedMove;
@@ -52,4 +52,4 @@ export function scriptedAt(all: readonly Played[]): ReadonlySet<Ms> {
 }
 
 /** When what is done now happens: a little later than anything that any machine has done. */
-export const momentAfter = (reached: Ms): Ms => toGrain(reached) + grain;
+export const momentAfter = (reached: Ms): Ms => roundTime(reached) + timeResolution;

@@ -1,5 +1,5 @@
 /** The branches of a session: every history that was played, none forgotten. */
-import { type RecordedChoices, grain } from '../../kernel/index.ts';
+import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
 import { openingOf, worldByName } from '../../world/bare.ts';
 import { branchViews, isBeginningOf, partingOf, wordsOf } from './branches.ts';
 import type { EngineOptions } from '../engine.ts';
@@ -138,7 +138,9 @@ export class Timeline {
   /** How many inputs of the present branch have happened by a moment. */
   seenBy(now: number): number {
     const { inputs, until } = this.current;
-    return now >= until - grain ? inputs.length : inputs.filter(({ at }) => at <= now).length;
+    return now >= until - timeResolution
+      ? inputs.length
+      : inputs.filter(({ at }) => at <= now).length;
   }
 
   /** Whether something was done by a moment that can be taken back. */
@@ -152,7 +154,7 @@ export class Timeline {
     const done = this.lastDone(now);
     const last = left.inputs[done];
     if (last === undefined || isMove(last)) return undefined;
-    this.fork(last.at - grain, left.inputs.slice(0, done));
+    this.fork(last.at - timeResolution, left.inputs.slice(0, done));
     // What was left may live on as the beginning of another one only.
     const others = [...this.branches.values()].filter((branch) => branch !== this.current);
     const home = others.find((other) => other === left || isBeginningOf(left, other));

@@ -1,5 +1,5 @@
 /** Writes down what a branch is like, for whoever plays it later. */
-import { grain, minute } from '../../kernel/index.ts';
+import { timeResolution, minute } from '../../kernel/index.ts';
 import type { Engine } from '../engine.ts';
 import type { BranchState } from '../playback/timeline.ts';
 
@@ -17,7 +17,7 @@ export async function keepRecord(
 ): Promise<void> {
   const { inputs, until, record } = branch;
   const last = inputs.at(-1)?.at;
-  if (last === undefined || engine.now < until - grain || !engine.outcomes.isQuiet) return;
+  if (last === undefined || engine.now < until - timeResolution || !engine.outcomes.isQuiet) return;
   const isOld = record === undefined || record.mark.at <= last;
   if (!isOld && engine.now > last + soon) return;
   const mark = await markOf(engine);

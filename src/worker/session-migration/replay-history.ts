@@ -3,7 +3,7 @@
  * was typed then still needs those. So the history is played; where no object has a typed name, a book
  * of choices assigns it to one, and the history is played once more.
  */
-import { type RecordedChoices, type Ms, grain } from '../../kernel/index.ts';
+import { type RecordedChoices, type Ms, timeResolution } from '../../kernel/index.ts';
 import { InlineEngine, type AdvanceLimits, type EngineOptions } from '../engine.ts';
 import { inputsOf, isMove, type Played } from '../playback/played.ts';
 import type { Mark } from '../protocol.ts';
@@ -106,7 +106,7 @@ function* play(
     const { at, input } = played;
     const mine = typedWords(input);
     if (!dependsOnHistory(played)) continue;
-    yield* goTo(engine, at - grain, limits);
+    yield* goTo(engine, at - timeResolution, limits);
     for (const word of mine) {
       const place = names.indexOf(word);
       if (place !== undefined) proven = Math.max(proven, place + 1);

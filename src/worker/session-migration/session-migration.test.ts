@@ -1,14 +1,14 @@
 import '../deferred/late.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { Chance } from '../../kernel/index.ts';
+import { SeededRandom } from '../../kernel/index.ts';
 import type { SessionFile, SessionRecord } from '../protocol.ts';
 import { Bench } from '../testing.ts';
 import { migrateSession } from './migrate-session.ts';
 
 /** Another program: it draws one number more for each object. */
 function drawOneMore(): void {
-  const { uuid } = Chance.prototype;
-  vi.spyOn(Chance.prototype, 'uuid').mockImplementation(function (this: Chance) {
+  const { uuid } = SeededRandom.prototype;
+  vi.spyOn(SeededRandom.prototype, 'uuid').mockImplementation(function (this: SeededRandom) {
     this.next();
     return uuid.call(this);
   });

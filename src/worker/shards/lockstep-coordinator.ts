@@ -3,14 +3,14 @@
  * them. The history is the one that a single shard would have.
  */
 import {
-  type Message,
+  type ShardMessage,
   type Ms,
   type Shard,
   type TraceSink,
   assert,
-  grain,
+  timeResolution,
   historyHash,
-  limits,
+  shardRunLimits,
 } from '../../kernel/index.ts';
 import type { FromShard, Port, ToShard } from './lockstep-protocol.ts';
 import type { TimedInput } from '../protocol.ts';
@@ -23,7 +23,11 @@ export interface Member {
   readonly now: Ms;
   /** Whether its last window ended early, for what is worth seeing. */
   readonly isStopped: boolean;
-  window(limit: Ms, inbox: readonly Message[], stops: boolean): Promise<readonly Message[]>;
+  window(
+    limit: Ms,
+    inbox: readonly ShardMessage[],
+    stops: boolean,
+  ): Promise<readonly ShardMessage[]>;
   enter(input: TimedInput): Promise<void>;
   hashes(): Promise<Readonly<Record<string, string>>>;
   /** Nothing more is wanted of it: what is still asked fails. */
@@ -52,7 +56,11 @@ export class LocalMember implements Member {
     return this.shard.now;
   }
 
-  async window(limit: Ms, inbox: readonly Message[], stops: boolean): Promise<readonly Message[]> {
+  async window(
+    limit: Ms,
+    inbox: readonly ShardMessage[],
+    stops: boolean,
+  ): Promise<readonly ShardMessage[]> {
     this.shard.accept(inbox);
     this.isStopped = false;
     const stop = () => (this.isStopped ||= this.isNoticed());
@@ -96,7 +104,11 @@ export class RemoteMember implements Member {
     };
   }
 
-  async window(limit: Ms, inbox: readonly Message[], stops: boolean): Promise<readonly Message[]> {
+  async window(
+    limit: Ms,
+    inbox: readonly ShardMessage[],
+    stops: boolean,
+  ): Promise<readonly ShardMessage[]> {
     const answer = await this.ask({ type: 'window', limit, inbox, stops });
     assert(answer.type === 'window', 'a shard answers in order: a window, not', answer.type);
     this.nextAt = answer.nextAt;
@@ -145,7 +157,7 @@ export class LockstepCoordinator {
   private readonly lookahead: Ms;
   /** Site → index of the member that runs it. */
   private readonly homes: readonly number[];
-  private readonly inboxes: Message[][];
+  private readonly inboxes: ShardMessage[][];
 
   constructor(members: readonly Member[], homes: readonly number[], lookahead: Ms) {
     this.members = members;
@@ -171,7 +183,7 @@ export class LockstepCoordinator {
 
   /** Runs up to and including a moment. */
   async runUntil(until: Ms): Promise<void> {
-    await this.runBefore(until + grain, never);
+    await this.runBefore(until + timeResolution, never);
   }
 
   /** Runs all events before a moment, unless something stops it. */
@@ -179,7 +191,7 @@ export class LockstepCoordinator {
     for (;;) {
       const nextAt = this.members.map((member, i) => this.nextOf(member, i));
       if (Math.min(...nextAt) >= end || isOver()) return;
-      const bounds = limits(nextAt, this.lookahead, end - grain);
+      const bounds = shardRunLimits(nextAt, this.lookahead, end - timeResolution);
       const taking = this.members.filter((_, i) => (nextAt[i] as Ms) < (bounds[i] as Ms));
       const sent = await Promise.all(
         taking.map((member) => {

@@ -2,7 +2,7 @@
  * What passes between the coordinator and a shard's worker, window by window, over a MessagePort.
  * Plain data: it crosses as structured clones.
  */
-import type { RecordedChoices, Message, TraceEntry } from '../../kernel/index.ts';
+import type { RecordedChoices, ShardMessage, TraceEntry } from '../../kernel/index.ts';
 import type { Watch } from '../../world/watch-records.ts';
 import type { MachineQuery, MachineDetails } from '../queries/machine-query.ts';
 import type { SessionFile, TimedInput } from '../protocol.ts';
@@ -15,7 +15,7 @@ export type ToShard =
   | {
       readonly type: 'window';
       readonly limit: number;
-      readonly inbox: readonly Message[];
+      readonly inbox: readonly ShardMessage[];
       readonly stops: boolean;
     }
   /** An input of the learner: every shard is told each, in order. */
@@ -30,7 +30,7 @@ export type FromShard =
       readonly now: number;
       /** It stopped for what is worth seeing. */
       readonly isStopped: boolean;
-      readonly sent: readonly Message[];
+      readonly sent: readonly ShardMessage[];
       readonly trace: readonly TraceEntry[];
     }
   | { readonly type: 'input'; readonly nextAt: number }

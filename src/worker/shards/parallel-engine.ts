@@ -4,7 +4,7 @@
  * history is the one that that world would have had.
  */
 import type { Machine } from '../../host/index.ts';
-import { type Ms, type TraceEntry, grain } from '../../kernel/index.ts';
+import { type Ms, type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import type { WorldDefinition } from '../../world/bare.ts';
 import { LockstepCoordinator, LocalMember, RemoteMember } from './lockstep-coordinator.ts';
 import type { HistoryRecorder, Engine, InlineEngine, AdvanceLimits } from '../engine.ts';
@@ -121,7 +121,7 @@ export class ParallelEngine implements Engine {
     while (!this.isClosed) {
       if (this.show(until, limits)) return false;
       // What is to come, if it is earlier, is not known yet.
-      this.now = Math.max(this.now, Math.min(until, this.before - grain));
+      this.now = Math.max(this.now, Math.min(until, this.before - timeResolution));
       if (this.before > until) {
         this.now = Math.max(this.now, until);
         this.lesson?.reach(this.now);
@@ -179,7 +179,7 @@ export class ParallelEngine implements Engine {
         this.given += 1;
         if (isMove(next)) this.coming.push(next);
         else await coordinator.enter(next);
-      } else await coordinator.runBefore(isDue ? next.at : until + grain, limits);
+      } else await coordinator.runBefore(isDue ? next.at : until + timeResolution, limits);
     } catch (error) {
       if (!this.isClosed) throw error;
     }

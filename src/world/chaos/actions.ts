@@ -1,6 +1,6 @@
 /** What people do to a cluster: kubectl commands, drawn by lot. */
 import type { ApiObject } from '../../api/object.ts';
-import type { Chance, Ms } from '../../kernel/index.ts';
+import type { SeededRandom, Ms } from '../../kernel/index.ts';
 import type { ClusterView } from '../invariants/index.ts';
 import type { Input } from '../session-file.ts';
 
@@ -12,7 +12,7 @@ export interface Step {
 
 /** What an action may look at. */
 export interface Lot {
-  readonly chance: Chance;
+  readonly chance: SeededRandom;
   readonly view: ClusterView;
   /** A number that no other script of this run has. */
   script(): number;

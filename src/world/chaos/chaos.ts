@@ -4,7 +4,14 @@
  */
 import { isPodActive, isPodReady, isPodScheduled } from '../../api/kinds/pod/facts.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { Chance, type Ms, type TraceSink, grain, minute, toGrain } from '../../kernel/index.ts';
+import {
+  SeededRandom,
+  type Ms,
+  type TraceSink,
+  timeResolution,
+  minute,
+  roundTime,
+} from '../../kernel/index.ts';
 import type { WorldDefinition } from '../definition.ts';
 import {
   type Breach,
@@ -86,7 +93,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     },
   });
   const view = watchdog.attach(world);
-  const chance = new Chance(seed, 'chaos');
+  const chance = new SeededRandom(seed, 'chaos');
   const inputs: TimedInput[] = [];
   const note = (input: TimedInput): void => {
     inputs.push(input);
@@ -104,7 +111,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   const end = world.now + forMs;
   while (world.now < end) {
     enter(draw(chance, choice).steps(lot));
-    const next = Math.min(end, world.now + toGrain(chance.between(50, options.everyMs ?? 8_000)));
+    const next = Math.min(end, world.now + roundTime(chance.between(50, options.everyMs ?? 8_000)));
     pending = play(world, pending, next, note);
   }
   pending = [];
@@ -139,7 +146,7 @@ function notReady(view: ClusterView): string[] {
 }
 
 const timed = ({ now }: World, { afterMs, input }: Step): TimedInput => ({
-  at: now + toGrain(afterMs) + grain,
+  at: now + roundTime(afterMs) + timeResolution,
   input,
 });
 
@@ -160,7 +167,10 @@ function play(
 }
 
 /** What this run may do. Something to begin with is always there. */
-function choiceOf({ isSwarm, withFaults }: ChaosOptions, chance: Chance): readonly ChaosAction[] {
+function choiceOf(
+  { isSwarm, withFaults }: ChaosOptions,
+  chance: SeededRandom,
+): readonly ChaosAction[] {
   const broken = withFaults === false ? [] : faults;
   if (isSwarm !== true) return [...actions, ...broken];
   const [first, ...rest] = [
@@ -171,7 +181,7 @@ function choiceOf({ isSwarm, withFaults }: ChaosOptions, chance: Chance): readon
   return [first as ChaosAction, ...rest.filter(() => chance.below(2) === 0)];
 }
 
-function draw(chance: Chance, choice: readonly ChaosAction[]): ChaosAction {
+function draw(chance: SeededRandom, choice: readonly ChaosAction[]): ChaosAction {
   let at = chance.below(choice.reduce((sum, { weight }) => sum + weight, 0));
   for (const action of choice) {
     at -= action.weight;

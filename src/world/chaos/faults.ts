@@ -1,5 +1,5 @@
 /** What breaks in a cluster, drawn by lot; each fault that lasts is mended after a while. */
-import type { Chance, Ms } from '../../kernel/index.ts';
+import type { SeededRandom, Ms } from '../../kernel/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { isNode } from '../definition.ts';
 import type { Fault } from '../session-file.ts';
@@ -12,7 +12,7 @@ export const fault = (what: Fault, afterMs: Ms = 0): Step => ({
 });
 
 /** How long a fault lasts: mostly short, sometimes long enough to be noticed by the cluster. */
-const lasting = (chance: Chance): Ms => chance.pick([2_000, 15_000, 60_000, 400_000]);
+const lasting = (chance: SeededRandom): Ms => chance.pick([2_000, 15_000, 60_000, 400_000]);
 
 /** Breaks a machine, and mends it. */
 const forAWhile =

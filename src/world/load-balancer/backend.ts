@@ -1,7 +1,7 @@
 /** The servers behind a proxy: which of them are well, and whose turn it is. Upstream: src/check.c. */
 import type { CloseReason, Connection, Process } from '../../host/index.ts';
 import { httpRequest, type HttpResponse } from '../../host/net/http.ts';
-import type { Ticket } from '../../kernel/index.ts';
+import type { TimerHandle } from '../../kernel/index.ts';
 import type { Proxy, ServerConfiguration } from './configuration.ts';
 import { fromTls, overTls } from '../../k8s/client/tls-port.ts';
 
@@ -11,7 +11,8 @@ export interface Server extends ServerConfiguration {
   /** Checks in a row that have said otherwise. */
   doubts: number;
   check:
-    { readonly connection: Connection; readonly at: number; readonly limit: Ticket } | undefined;
+    | { readonly connection: Connection; readonly at: number; readonly limit: TimerHandle }
+    | undefined;
 }
 
 /** A server's next check is due, or the one that is under way is late. */
@@ -62,7 +63,7 @@ export class Backend {
     else this.judge(server, false, `Layer${server.check.connection.isOpen ? 7 : 4} timeout`);
   }
 
-  private wake(server: Server, ms: number): Ticket {
+  private wake(server: Server, ms: number): TimerHandle {
     return this.process.after(ms, { backend: this, server } satisfies CheckEvent);
   }
 

@@ -46,7 +46,7 @@ export const serviceAccount: Plugin = {
       spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true;
     if (!isMounted) return { ...pod, spec } as Pod;
     const suffix = () =>
-      randomSuffix((bound) => attributes.context.server.site.chance.below(bound));
+      randomSuffix((bound) => attributes.context.server.site.random.below(bound));
     return { ...pod, spec: withToken(spec, suffix) } as Pod;
   },
 };

@@ -111,7 +111,7 @@ function locateService(context: RequestContext, { scheme, name, port }: Named): 
   const wanted = /^[+-]?\d+$/.test(port) ? portName(context, name, Number(port)) : port;
   const { subsets = [] } = found<Endpoints>(context, 'endpoints', name);
   if (subsets.length === 0) throw noEndpoints(name);
-  const { chance } = context.server.site;
+  const { random: chance } = context.server.site;
   const first = chance.below(subsets.length);
   for (let i = 0; i < subsets.length; i++) {
     const { addresses = [], ports = [] } = subsets[(first + i) % subsets.length] ?? {};

@@ -55,7 +55,7 @@ export function* createToken(context: RequestContext): Coroutine<ApiResponse> {
     exp: now + lifetime,
     iat: now,
     iss: serviceAccountIssuer,
-    jti: context.server.site.chance.uuid(),
+    jti: context.server.site.random.uuid(),
     'kubernetes.io': {
       namespace,
       ...bound,

@@ -7,7 +7,7 @@ import { isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, Taint } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { Ticket } from '../../../kernel/index.ts';
+import type { TimerHandle } from '../../../kernel/index.ts';
 import {
   conditionPatch,
   type ControllerContext,
@@ -22,7 +22,7 @@ import { nodeEvents } from './events.ts';
 export const taintEviction: Loop = (context) => new TaintEviction(context).start();
 
 interface Scheduled {
-  readonly ticket: Ticket;
+  readonly ticket: TimerHandle;
   readonly since: number;
 }
 

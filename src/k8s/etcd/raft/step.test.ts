@@ -1,6 +1,6 @@
 /** Tests Raft with a network and disks that are far less reliable than a simulated cluster's. */
 import { describe, expect, it } from 'vitest';
-import { Chance, assert } from '../../../kernel/index.ts';
+import { SeededRandom, assert } from '../../../kernel/index.ts';
 import { sendSnapshot, transferLeadership } from './leader.ts';
 import { RaftLog } from './log.ts';
 import type { MessageBody, Configuration, Entry, Message } from './messages.ts';
@@ -26,7 +26,7 @@ function nextConfiguration({ voters, learners }: Configuration, id: string): Con
 
 /** Five members. Raft's safety properties are checked after every step. */
 class Group {
-  readonly chance: Chance;
+  readonly chance: SeededRandom;
   readonly members: Map<string, Raft>;
   readonly wire: Message[] = [];
   readonly cut = new Set<string>();
@@ -36,7 +36,7 @@ class Group {
   private readonly writes = new Map<string, DiskWrite>();
 
   constructor(seed: number, hasPreVote = true) {
-    this.chance = new Chance(seed, 'raft');
+    this.chance = new SeededRandom(seed, 'raft');
     this.members = new Map(ids.map((id) => [id, newMember(id, hasPreVote)]));
   }
 

@@ -5,7 +5,7 @@
  * Simplified: etcd's membership changes one member at a time (no joint consensus), and Raft
  * messages have no size limit.
  */
-import type { Chance } from '../../../kernel/index.ts';
+import type { SeededRandom } from '../../../kernel/index.ts';
 import { handleVoteRequest, campaign, poll, ignoresVote } from './election.ts';
 import { stepFollower } from './follower.ts';
 import {
@@ -74,7 +74,7 @@ function handleHigherTerm(raft: Raft, { from, term, body }: Message): boolean {
 }
 
 /** Advances the member's logical clock by one heartbeat interval. */
-export function tick(raft: Raft, chance: Chance): void {
+export function tick(raft: Raft, chance: SeededRandom): void {
   raft.elapsed += 1;
   if (raft.role === 'leader') return tickHeartbeat(raft);
   // The timeout is random, so that one member usually campaigns first.

@@ -324,7 +324,7 @@ export const shuf = command(
       if (high - low >= rangeMost) {
         // Too many to write down: one is drawn at a time.
         const count = countOf(process, words.value('n') ?? String(rangeMost), 'invalid line count');
-        const { chance } = process.site;
+        const { random: chance } = process.site;
         print(
           process,
           Array.from({ length: Math.min(count, rangeMost) }, () =>
@@ -338,7 +338,7 @@ export const shuf = command(
     if (lines === undefined) return 1;
     const count = countOf(process, words.value('n') ?? String(lines.length), 'invalid line count');
     const rest = [...lines];
-    const { chance } = process.site;
+    const { random: chance } = process.site;
     for (let i = 0; i < Math.min(count, rest.length); i++) {
       const at = i + chance.below(rest.length - i);
       [rest[i], rest[at]] = [rest[at] as string, rest[i] as string];

@@ -9,7 +9,7 @@ import { createHelp } from '../help/create.gen.ts';
 import { oneName, requireFlags } from '../pairs.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { fetchAll, metadataOf } from '../targets.ts';
-import type { Words } from '../flag-types.ts';
+import type { PositionalArgs } from '../flag-types.ts';
 
 const { children } = createHelp;
 const deployments = builtIn('apps/v1', 'Deployment', 'deployments');
@@ -17,7 +17,7 @@ const jobs = builtIn('batch/v1', 'Job', 'jobs');
 const cronJobs = builtIn('batch/v1', 'CronJob', 'cronjobs');
 
 /** The name, and the words after `--`. */
-function split({ args, dash }: Words, path: string) {
+function split({ args, dash }: PositionalArgs, path: string) {
   const before = dash < 0 ? args : args.slice(0, dash);
   const after = dash < 0 ? [] : args.slice(dash);
   // Without dashes the words after the name are the command, too.

@@ -21,7 +21,7 @@ import { type Info, fetchAll } from '../targets.ts';
 import { withoutNulls } from '../three-way.ts';
 import { watchUntil } from '../waiting.ts';
 import { printLogs } from './logs.ts';
-import type { Words } from '../flag-types.ts';
+import type { PositionalArgs } from '../flag-types.ts';
 
 type DebugFlags = FlagsOf<(typeof debugHelp)['flags']>;
 
@@ -34,7 +34,7 @@ interface Debugging {
   readonly custom: Partial<Container> | undefined;
 }
 
-export const debug = command(debugHelp, function* (context, { args, dash }: Words, flags) {
+export const debug = command(debugHelp, function* (context, { args, dash }: PositionalArgs, flags) {
   const isSplit = dash >= 0 && args.length > dash;
   const names = isSplit ? args.slice(0, dash) : args;
   const typed = isSplit ? args.slice(dash) : [];
@@ -362,7 +362,7 @@ const letters = 'bcdfghjklmnpqrstvwxz2456789';
 
 const suffix = ({
   process: {
-    site: { chance },
+    site: { random: chance },
   },
 }: Context): string =>
   Array.from({ length: 5 }, () => letters[chance.below(letters.length)]).join('');

@@ -10,7 +10,7 @@ import { execHelp } from '../help/exec.gen.ts';
 import { usageError } from '../pairs.ts';
 import { execIn } from '../streams.ts';
 import { fetchAll } from '../targets.ts';
-import type { Words } from '../flag-types.ts';
+import type { PositionalArgs } from '../flag-types.ts';
 
 export const exec = command(execHelp, function* (context, words, flags) {
   const { target, typed } = split(words, flags.filename.length > 0);
@@ -37,7 +37,7 @@ export const exec = command(execHelp, function* (context, words, flags) {
   );
 });
 
-function split({ args, dash }: Words, hasFile: boolean) {
+function split({ args, dash }: PositionalArgs, hasFile: boolean) {
   const before = dash < 0 ? args : args.slice(0, dash);
   const after = dash < 0 ? [] : args.slice(dash);
   const [target] = before;

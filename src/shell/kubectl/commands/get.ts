@@ -23,7 +23,7 @@ import {
   listPages,
   metadataOf,
 } from '../targets.ts';
-import type { Words } from '../flag-types.ts';
+import type { PositionalArgs } from '../flag-types.ts';
 
 type GetFlags = FlagsOf<(typeof getHelp)['flags']>;
 
@@ -59,7 +59,7 @@ export const get = command(getHelp, function* (context, words, flags) {
   throwAll(errors);
 });
 
-function check(context: Context, words: Words, flags: GetFlags): void {
+function check(context: Context, words: PositionalArgs, flags: GetFlags): void {
   const { args } = words;
   const isNothing = args.length === 0 && flags.filename.length === 0 && flags.kustomize === '';
   if (isNothing && flags.raw === '' && !flags.watch && !flags['watch-only']) {
@@ -83,7 +83,7 @@ function check(context: Context, words: Words, flags: GetFlags): void {
 }
 
 /** `--raw` goes without everything that shapes a request or its answer. */
-function checkRaw({ args }: Words, flags: GetFlags): void {
+function checkRaw({ args }: PositionalArgs, flags: GetFlags): void {
   if (args.length > 0) throw failed('arguments may not be passed when --raw is specified');
   if (flags.watch || flags['watch-only'] || flags.selector !== '') {
     throw failed(
@@ -93,7 +93,7 @@ function checkRaw({ args }: Words, flags: GetFlags): void {
   if (flags.output !== '') throw failed('--raw and --output are mutually exclusive');
 }
 
-const selectionOf = ({ args }: Words, flags: GetFlags) => ({
+const selectionOf = ({ args }: PositionalArgs, flags: GetFlags) => ({
   args,
   filenames: flags.filename,
   isRecursive: flags.recursive,
@@ -256,7 +256,7 @@ function tablesText(printables: readonly Printable[], flags: GetFlags): string {
   return text;
 }
 
-function* watch(context: Context, words: Words, flags: GetFlags): Coroutine {
+function* watch(context: Context, words: PositionalArgs, flags: GetFlags): Coroutine {
   if (flags['sort-by'] !== '') {
     context.printError(
       flags.watch

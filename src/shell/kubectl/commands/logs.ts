@@ -14,7 +14,7 @@ import { CommandError, bareMessage, failed, isNotFound } from '../errors.ts';
 import { pods } from '../generate.ts';
 import { logsHelp } from '../help/logs.gen.ts';
 import { fetchAll } from '../targets.ts';
-import type { Words } from '../flag-types.ts';
+import type { PositionalArgs } from '../flag-types.ts';
 import { parseGoDuration } from '../../../api/go/duration.ts';
 
 type LogsFlags = FlagsOf<(typeof logsHelp)['flags']>;
@@ -53,7 +53,7 @@ const usage =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n" +
   'POD or TYPE/NAME is a required argument for the logs command';
 
-function check({ args }: Words, flags: LogsFlags) {
+function check({ args }: PositionalArgs, flags: LogsFlags) {
   const wrong = (message: string) =>
     new CommandError(`error: ${message}\nSee 'kubectl logs -h' for help and examples`);
   let { container } = flags;

@@ -168,7 +168,7 @@ class Forwarder {
     for (let tries = 0; tries < 100; tries += 1) {
       const number =
         isFree && port.local === 0
-          ? ephemeral.first + process.site.chance.below(ephemeral.count)
+          ? ephemeral.first + process.site.random.below(ephemeral.count)
           : port.local;
       if (process.net.listen(process, number, accept, options) !== undefined) {
         port.local = number;

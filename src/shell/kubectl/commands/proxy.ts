@@ -92,7 +92,7 @@ function listen(
 ): number {
   const options = address === '0.0.0.0' ? {} : { ip: address };
   for (let tries = 0; tries < 100; tries += 1) {
-    const port = wanted === 0 ? 32_768 + process.site.chance.below(28_232) : wanted;
+    const port = wanted === 0 ? 32_768 + process.site.random.below(28_232) : wanted;
     const listener = process.net.listen(
       process,
       port,

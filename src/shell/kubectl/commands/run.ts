@@ -26,7 +26,7 @@ import { attachIn } from '../attaching.ts';
 import { withMetadata } from '../targets.ts';
 import { watchUntil } from '../waiting.ts';
 import { printLogs } from './logs.ts';
-import type { Words } from '../flag-types.ts';
+import type { PositionalArgs } from '../flag-types.ts';
 import { parseGoDuration } from '../../../api/go/duration.ts';
 
 type RunFlags = FlagsOf<(typeof runHelp)['flags']>;
@@ -60,7 +60,7 @@ export const run = command(runHelp, function* (context, words, flags) {
   });
 });
 
-function checked({ args, dash }: Words, flags: RunFlags, isDry: boolean): string {
+function checked({ args, dash }: PositionalArgs, flags: RunFlags, isDry: boolean): string {
   const [name] = args;
   if (name === undefined || dash === 0) throw usageError('NAME is required for run', 'run');
   if (!['Always', 'OnFailure', 'Never', ''].includes(flags.restart)) {
@@ -91,7 +91,12 @@ function checked({ args, dash }: Words, flags: RunFlags, isDry: boolean): string
   return name;
 }
 
-function podOf(context: Context, name: string, { args }: Words, flags: RunFlags): JsonObject {
+function podOf(
+  context: Context,
+  name: string,
+  { args }: PositionalArgs,
+  flags: RunFlags,
+): JsonObject {
   const rest = args.slice(1);
   const labels: Labels =
     flags.labels === ''

@@ -1,6 +1,6 @@
-/** Go's text/template as trees: actions, pipelines, variables, blocks. */
+/** Parses Go's text/template syntax into a tree of actions, pipelines, variables and blocks. */
 
-/** What is wrong with a template, and where. */
+/** A template error, with its position. */
 export class TemplateError extends Error {
   readonly at: number | undefined;
   readonly source: string | undefined;
@@ -19,7 +19,7 @@ export type Operand =
   | { readonly type: 'variable'; readonly name: string }
   | { readonly type: 'pipeline'; readonly pipeline: Pipeline };
 
-/** An operand and the fields below it: `.metadata.name`, `$x.name`, `(index .a 0).b`. */
+/** An operand with its field accesses: `.metadata.name`, `$x.name`, `(index .a 0).b`. */
 export interface Term {
   readonly operand: Operand;
   readonly fields: readonly string[];
@@ -80,12 +80,13 @@ type Piece =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'action'; readonly text: string; readonly at: number };
 
-/** Parses a whole template. */
 export const parseTemplate = (text: string): ParsedTemplate =>
-  new TemplateParser(pieces(text)).parse();
+  new TemplateParser(splitTemplate(text)).parse();
 
-/** Texts and actions, with the spaces that `{{-` and `-}}` eat gone, and without comments. */
-function pieces(text: string): readonly Piece[] {
+/**
+ * Splits a template into text and actions. Applies `{{-` and `-}}` trimming, and drops comments.
+ */
+function splitTemplate(text: string): readonly Piece[] {
   const found: Piece[] = [];
   let at = 0;
   let trims = false;
@@ -97,7 +98,7 @@ function pieces(text: string): readonly Piece[] {
     if (open >= 0 && /^\{\{-\s/.test(text.slice(open))) plain = plain.trimEnd();
     if (plain !== '') found.push({ type: 'text', text: plain });
     if (open < 0) return found;
-    const close = closing(text, open + 2);
+    const close = findActionEnd(text, open + 2);
     if (close < 0) throw new TemplateError('unclosed action');
     let inner = text.slice(open + 2, close);
     let start = open + 2;
@@ -113,8 +114,8 @@ function pieces(text: string): readonly Piece[] {
   }
 }
 
-/** Where the action ends: braces within quotes do not count. */
-function closing(text: string, from: number): number {
+/** Returns the index of the action's closing `}}`, ignoring braces inside quotes. */
+function findActionEnd(text: string, from: number): number {
   let quote = '';
   for (let i = from; i < text.length; i += 1) {
     const char = text[i] ?? '';
@@ -130,14 +131,14 @@ function closing(text: string, from: number): number {
 interface Token {
   readonly text: string;
   readonly at: number;
-  /** Whether a space stood before it. */
-  readonly isApart: boolean;
+  /** Whether white space precedes the token. */
+  readonly hasSpaceBefore: boolean;
 }
 
 const tokenPattern =
   /("(?:[^"\\]|\\.)*"|`[^`]*`|'(?:[^'\\]|\\.)*'|:=|\$?\.?[\p{L}_][\p{L}\p{N}_]*|\$|[-+]?\d[\w.]*|[().|,=])/uy;
 
-function tokens(text: string, base: number): readonly Token[] {
+function tokenize(text: string, base: number): readonly Token[] {
   const found: Token[] = [];
   for (let at = 0; at < text.length;) {
     const space = /^\s+/.exec(text.slice(at))?.[0].length ?? 0;
@@ -154,7 +155,7 @@ function tokens(text: string, base: number): readonly Token[] {
     const isWord = /[\p{L}\p{N}_]$/u.test(previous?.text ?? '') && space === 0;
     if (isWord && /^["$`]/.test(match))
       throw new TemplateError(`bad character ${runeText(match[0] ?? '')}`);
-    found.push({ text: match, at: base + at, isApart: space > 0 || found.length === 0 });
+    found.push({ text: match, at: base + at, hasSpaceBefore: space > 0 || found.length === 0 });
     at += match.length;
   }
   return found;
@@ -178,7 +179,7 @@ class TemplateParser {
     return { nodes, defined: this.defined };
   }
 
-  /** Nodes up to an `end` or `else`. */
+  /** Parses nodes up to an `end` or `else`. */
   private list(): { nodes: readonly TemplateNode[]; end: string | undefined } {
     const nodes: TemplateNode[] = [];
     while (this.at < this.pieces.length) {
@@ -188,7 +189,7 @@ class TemplateParser {
         nodes.push(piece);
         continue;
       }
-      const words = tokens(piece.text, piece.at);
+      const words = tokenize(piece.text, piece.at);
       const [first] = words;
       if (first === undefined) throw new TemplateError('missing value for command');
       if (first.text === 'end' || first.text === 'else') {
@@ -234,9 +235,9 @@ class TemplateParser {
     if (end === undefined) throw new TemplateError('unexpected EOF');
     if (end === 'end') return { type, pipeline, body, otherwise: [] };
     if (end !== 'else') {
-      // `else if x` is an if of its own within the else, and shares its end.
+      // `else if x` is an `if` nested in the `else` branch, and shares its `end`.
       const piece = this.pieces[this.at - 1] as Piece & { type: 'action' };
-      const again = tokens(piece.text, piece.at).slice(1);
+      const again = tokenize(piece.text, piece.at).slice(1);
       const [kind] = again;
       return {
         type,
@@ -267,12 +268,12 @@ function parsePipeline(words: readonly Token[], context: string): Pipeline {
     rest = words.slice(sign + 1);
   }
   if (rest.length === 0) throw new TemplateError(`missing value for ${context}`);
-  const reader = new PipelineReader(rest);
+  const reader = new PipelineParser(rest);
   const commands = reader.commands();
   return { variables, isAssignment, commands };
 }
 
-class PipelineReader {
+class PipelineParser {
   private readonly words: readonly Token[];
   private at = 0;
 
@@ -307,7 +308,7 @@ class PipelineReader {
     let source = word.text;
     for (;;) {
       const next = this.words[this.at];
-      if (next === undefined || next.isApart || !/^\.[\p{L}_]/u.test(next.text)) break;
+      if (next === undefined || next.hasSpaceBefore || !/^\.[\p{L}_]/u.test(next.text)) break;
       fields.push(next.text.slice(1));
       source += next.text;
       this.at += 1;

@@ -15,7 +15,7 @@ import { sprintf } from './sprintf.ts';
 
 type Value = Json | undefined;
 type Scope = Map<string, Value>[];
-class Jump extends Error {
+class LoopControlError extends Error {
   readonly kind: 'break' | 'continue';
   constructor(kind: 'break' | 'continue') {
     super(kind);
@@ -54,7 +54,7 @@ export class TemplateRunner {
       }
       case 'break':
       case 'continue':
-        throw new Jump(node.type);
+        throw new LoopControlError(node.type);
       case 'template': {
         const nodes = this.template.defined.get(node.name);
         if (nodes === undefined)
@@ -95,7 +95,7 @@ export class TemplateRunner {
       try {
         this.nodes(node.body, value, [...scope, inner]);
       } catch (error) {
-        if (!(error instanceof Jump)) throw error;
+        if (!(error instanceof LoopControlError)) throw error;
         if (error.kind === 'break') return;
       }
     }
@@ -180,7 +180,7 @@ export class TemplateRunner {
   }
 
   private field(value: Value, field: string, { at: start, fields, source }: Term): Value {
-    // Go gives a chain of fields the place of its second one.
+    // Go reports a chain of fields at the position of its second field.
     const at = fields.length > 1 ? start + (fields[0]?.length ?? 0) + 1 : start;
     if (value === undefined || value === null) return undefined;
     if (typeof value !== 'object' || isList(value)) {
@@ -293,7 +293,7 @@ function sliceOf([value, from = 0, to]: readonly Value[]): Value {
   return value.slice(Number(from), to === undefined ? undefined : Number(to));
 }
 
-/** Go's Sprint: spaces only between operands of which neither is a text. */
+/** Like Go's Sprint: adds a space between operands when neither is a string. */
 function printArgs(args: readonly Value[]): string {
   return args
     .map((arg, i) => {

@@ -1,5 +1,5 @@
 /**
- * Text in columns: cells end at tabs; neighbouring lines that share a column get its width.
+ * Aligns tab-separated cells in columns. Adjacent lines that share a column get the same width.
  * Follows Go's text/tabwriter and its liggitt variant, which remembers widths between flushes.
  */
 import { largest } from '../../../kernel/lists.ts';
@@ -11,9 +11,9 @@ export interface TabSettings {
   readonly remembers?: boolean;
 }
 
-/** `kubectl get`'s tables. */
+/** The settings for `kubectl get`. */
 export const tableTabs: TabSettings = { minWidth: 6, padding: 3, remembers: true };
-/** `kubectl describe`. */
+/** The settings for `kubectl describe`. */
 export const describeTabs: TabSettings = { minWidth: 0, padding: 2 };
 
 export class TabWriter {
@@ -29,7 +29,7 @@ export class TabWriter {
     this.text += text;
   }
 
-  /** What was written, in columns. */
+  /** Returns the buffered text aligned in columns, and clears the buffer. */
   flush(): string {
     const { text } = this;
     this.text = '';
@@ -40,11 +40,13 @@ export class TabWriter {
     return lines.map((line) => pad(line, widths.get(line) ?? [])).join('\n');
   }
 
-  forget(): void {
+  resetWidths(): void {
     this.remembered = [];
   }
 
-  /** A column is a run of lines that all have a cell there which a tab ends. */
+  /**
+   * Computes the cell widths. A column is a run of lines that all have a tab-terminated cell there.
+   */
   private measure(lines: readonly string[][], widths: Map<string[], number[]>): void {
     const most = largest(lines.map((line) => line.length));
     for (let column = 0; column < most - 1; column += 1) {
@@ -72,8 +74,8 @@ export class TabWriter {
   }
 }
 
-// A column's block lies inside one block of the column before it, as Go's recursion has it; since
-// a line with cell n also has all cells before n, runs of consecutive lines say the same.
+// Go's recursion nests a column's block inside a block of the previous column. A line with cell n
+// also has all earlier cells, so runs of consecutive lines are equivalent.
 const continues = (
   lines: readonly string[][],
   start: number,
@@ -90,7 +92,7 @@ function pad(line: readonly string[], widths: readonly number[]): string {
     .join('');
 }
 
-/** Runes, not UTF-16 units. */
+/** Counts runes, not UTF-16 code units. */
 const lengthOf = (cell: string): number => {
   let length = 0;
   for (const _ of cell) length += 1;

@@ -32,7 +32,7 @@ const shapes = new WeakMap<AnyStateMachine, Shape>();
 /** The charts that live on a site and whose subject is one of those wanted, oldest first. */
 export function chartsOf(site: Site, isWanted: (subject: string) => boolean): ChartView[] {
   const views: ChartView[] = [];
-  for (const receiver of site.live) {
+  for (const receiver of site.activeReceivers) {
     if (!(receiver instanceof Actor) || receiver.isDone || !isWanted(receiver.subject)) continue;
     views.push(chartView(receiver as AnyActor));
   }

@@ -40,7 +40,7 @@ export function reflectorTable(machine: Machine, daemon: string): Table {
   const own = ownSubjects(machine.name, daemon);
   const isCache = isCacheOf(daemon);
   const rows: string[][] = [];
-  for (const receiver of machine.site.live) {
+  for (const receiver of machine.site.activeReceivers) {
     if (!(receiver instanceof Actor)) continue;
     const { subject, value } = receiver as Actor<never>;
     if (!isCache(subject) || own.includes(subject)) continue;

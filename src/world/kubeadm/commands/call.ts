@@ -99,7 +99,7 @@ export class Call {
 
   /** A name that no other run has. */
   temporaryFolder(purpose: string): string {
-    return `/etc/kubernetes/tmp/kubeadm-${purpose}${this.process.site.chance.below(1e9)}`;
+    return `/etc/kubernetes/tmp/kubeadm-${purpose}${this.process.site.random.below(1e9)}`;
   }
 
   say(line: string): void {

@@ -38,7 +38,7 @@ export const certificateKeyOf = ({
 
 /** 32 bytes, in hex. */
 export const randomCertificateKey = ({ process }: Call): string =>
-  Array.from({ length: 64 }, () => process.site.chance.below(16).toString(16)).join('');
+  Array.from({ length: 64 }, () => process.site.random.below(16).toString(16)).join('');
 
 /** Every letter moves by what the key says: who has the key can move it back. */
 function cipher(text: string, key: string, direction: 1 | -1 = 1): string {

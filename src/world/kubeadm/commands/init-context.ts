@@ -31,7 +31,7 @@ const keyLength = 64;
 
 /** Chance that nobody guesses. */
 export const privateKey = ({ process }: Call): string =>
-  Array.from({ length: keyLength }, () => process.site.chance.pick(letters)).join('');
+  Array.from({ length: keyLength }, () => process.site.random.pick(letters)).join('');
 
 /** An authority that can sign. @throws Refusal when its certificate or its key is not there. */
 function signerAt(call: Call, path: string): Certificate {

@@ -47,7 +47,7 @@ function* makeCertificate(context: InitContext, spec: CertificateSpec): Coroutin
     );
     return;
   }
-  yield* sleep(call.process.site.chance.between(leastKeyMs, mostKeyMs));
+  yield* sleep(call.process.site.random.between(leastKeyMs, mostKeyMs));
   const authority = certificates.find(({ phase }) => phase === spec.authority);
   if (authority && call.read(`${folder}/${authority.file}.crt`) === undefined)
     throw new Refusal(

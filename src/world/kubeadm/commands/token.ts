@@ -19,7 +19,7 @@ const letters = [...'abcdefghijklmnopqrstuvwxyz0123456789'];
 
 export function randomToken({ site }: Process): string {
   const some = (count: number) =>
-    Array.from({ length: count }, () => site.chance.pick(letters)).join('');
+    Array.from({ length: count }, () => site.random.pick(letters)).join('');
   return `${some(6)}.${some(16)}`;
 }
 

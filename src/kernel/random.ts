@@ -1,11 +1,17 @@
-/** Seeded chance (sfc32). Each site has its own, so that placement never changes a draw. */
-export class Chance {
+/**
+ * A seeded random number generator (sfc32). Each site has its own, so the numbers do not depend on
+ * which shard runs the site.
+ */
+export class SeededRandom {
   private a: number;
   private b: number;
   private c: number;
   private d = 1;
 
-  /** @param seed the world's seed. @param stream a name: each name draws its own numbers. */
+  /**
+   * @param seed the world's seed.
+   * @param stream a name that selects an independent sequence.
+   */
   constructor(seed: number, stream: string) {
     let mix = seed >>> 0;
     for (let i = 0; i < stream.length; i++) {
@@ -17,7 +23,7 @@ export class Chance {
     for (let i = 0; i < 12; i++) this.next();
   }
 
-  /** An unsigned 32-bit number. */
+  /** Returns a random unsigned 32-bit integer. */
   next(): number {
     const t = (((this.a + this.b) | 0) + this.d) | 0;
     this.d = (this.d + 1) | 0;
@@ -28,22 +34,25 @@ export class Chance {
     return t >>> 0;
   }
 
-  /** In [0, 1). */
+  /** Returns a random number in [0, 1). */
   fraction(): number {
     return this.next() / 0x1_0000_0000;
   }
 
-  /** A whole number in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   below(bound: number): number {
     return Math.floor(this.fraction() * bound);
   }
 
-  /** In [low, high). */
+  /** Returns a random number in [low, high). */
   between(low: number, high: number): number {
     return low + this.fraction() * (high - low);
   }
 
-  /** `duration` to `duration × (1 + factor)`: client-go's wait.Jitter. */
+  /**
+   * Returns a duration between `duration` and `duration × (1 + factor)`, like client-go's
+   * wait.Jitter.
+   */
   jitter(duration: number, factor: number): number {
     return duration * (1 + this.fraction() * factor);
   }
@@ -52,7 +61,7 @@ export class Chance {
     return items[this.below(items.length)] as T;
   }
 
-  /** A version-4 UUID, lower case. */
+  /** Returns a random version 4 UUID in lower case. */
   uuid(): string {
     const hex = (n: number, digits: number) => n.toString(16).padStart(digits, '0');
     const a = this.next();
