@@ -3,7 +3,7 @@
  * Follows apimachinery pkg/util/managedfields/internal/conflict.go.
  */
 import { pathsOf, type FieldSet } from './field-sets.ts';
-import { goQuote } from './go/text.ts';
+import { goQuote } from '../lib/go/text.ts';
 import type { ManagedFieldsEntry } from './object.ts';
 import { applyConflict, type Status, type StatusCause } from './status.ts';
 

@@ -2,7 +2,7 @@
  * A cron schedule: its fields, or what is wrong with it, in the words of robfig/cron v3 (parser.go,
  * ParseStandard), which upstream uses.
  */
-import { goDurationProblem, parseGoDuration } from './go/duration.ts';
+import { goDurationProblem, parseGoDuration } from '../lib/go/duration.ts';
 
 /** The values that a field allows. */
 export interface CronField {

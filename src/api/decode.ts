@@ -4,9 +4,9 @@
  * show them. Follows apimachinery pkg/runtime/serializer/json and sigs.k8s.io/json (v0.33).
  */
 import { formatMicroTime, formatTime, parseTime } from '../kernel/calendar.ts';
-import { goQuote } from './go/text.ts';
+import { goQuote } from '../lib/go/text.ts';
 import type { Json, JsonObject } from './object.ts';
-import { ParseError } from './parse-error.ts';
+import { ParseError } from '../lib/parse-error.ts';
 import { canonicalQuantity } from './quantity.ts';
 import { fieldsOf, toSchema, type Definition, type Schema } from './schema.ts';
 import { goTimeProblem, goTypeOf, restoreProblem } from './go/types.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { humanDuration, shortHumanDuration } from './duration.ts';
-import { formatGoDuration, parseGoDuration } from './go/duration.ts';
+import { formatGoDuration, parseGoDuration } from '../lib/go/duration.ts';
 
 const [s, m, h, d] = [1_000, 60_000, 3_600_000, 86_400_000];
 const y = 365 * d;

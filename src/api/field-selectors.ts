@@ -2,8 +2,8 @@
  * Field selectors: `status.phase=Running,spec.nodeName!=a`. Each kind says which fields it knows.
  * Follows apimachinery pkg/fields/selector.go.
  */
-import { goQuote } from './go/text.ts';
-import { ParseError } from './parse-error.ts';
+import { goQuote } from '../lib/go/text.ts';
+import { ParseError } from '../lib/parse-error.ts';
 
 export interface FieldTerm {
   readonly field: string;

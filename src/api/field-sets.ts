@@ -4,7 +4,7 @@
  * the set itself if it is empty or has the key `.`. Nodes are shared and never changed.
  * Follows sigs.k8s.io/structured-merge-diff fieldpath.
  */
-import { goQuote } from './go/text.ts';
+import { goQuote } from '../lib/go/text.ts';
 import type { Json, JsonObject } from './object.ts';
 
 /** A node of the tree; at the root the whole set. */

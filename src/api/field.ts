@@ -2,7 +2,7 @@
  * Field errors as the API server words them.
  * Follows apimachinery pkg/util/validation/field/errors.go.
  */
-import { goQuote, showValue, type Shown } from './go/text.ts';
+import { goQuote, showValue, type Shown } from '../lib/go/text.ts';
 import type { Json } from './object.ts';
 
 export type FieldErrorType =

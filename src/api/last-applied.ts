@@ -1,5 +1,5 @@
 /** The annotation in which `kubectl apply` keeps what was applied. */
-import { compactJson } from './go/json.ts';
+import { compactJson } from '../lib/go/json.ts';
 import type { JsonObject } from './object.ts';
 
 export const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration';

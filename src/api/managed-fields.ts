@@ -15,7 +15,7 @@ import {
   type FieldSet,
 } from './field-sets.ts';
 import { compareObjects, fieldSetOf, mergeApplied, removeDropped } from './field-walk.ts';
-import { compactJson } from './go/json.ts';
+import { compactJson } from '../lib/go/json.ts';
 import { conflictStatus, type Conflict } from './apply-conflict.ts';
 import type { ApiObject, Json, JsonObject, ManagedFieldsEntry } from './object.ts';
 import { toSchema, type Schema } from './schema.ts';

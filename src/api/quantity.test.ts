@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ParseError } from './parse-error.ts';
+import { ParseError } from '../lib/parse-error.ts';
 import {
   addQuantities,
   canonicalQuantity,

@@ -2,7 +2,7 @@
  * Quantities: `500m`, `1.5Gi`, `1e3`. Exact: whole numbers of 10⁻⁹ in a BigInt.
  * Follows apimachinery pkg/api/resource/quantity.go.
  */
-import { ParseError } from './parse-error.ts';
+import { ParseError } from '../lib/parse-error.ts';
 
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
 

@@ -1,6 +1,6 @@
 /** JSON that somebody may have edited, or copied out of a chat. */
 import { otherSpaces, unfenced, unseen } from './as-meant.ts';
-import { jsonMistake } from './go/json-syntax.ts';
+import { jsonMistake } from '../lib/go/json-syntax.ts';
 
 /** Why a text is no JSON, and where: lines and columns count from 1. */
 export interface JsonMistake {

@@ -4,7 +4,7 @@
  */
 import { fieldErrorText, invalid } from './field.ts';
 import { isQualifiedName } from './name-rules.ts';
-import { ParseError } from './parse-error.ts';
+import { ParseError } from '../lib/parse-error.ts';
 import type { Operator, Requirement } from './selectors.ts';
 
 type TokenType =

@@ -6,7 +6,7 @@ import {
   matchesFields,
   parseFieldSelector,
 } from './field-selectors.ts';
-import { ParseError } from './parse-error.ts';
+import { ParseError } from '../lib/parse-error.ts';
 import {
   formatLabelSelector,
   formatSelector,

@@ -11,9 +11,9 @@ import {
   forbidden,
   type FieldError,
 } from './field.ts';
-import { goQuote, goText } from './go/text.ts';
+import { goQuote, goText } from '../lib/go/text.ts';
 import { isLabelValue, isQualifiedName } from './name-rules.ts';
-import { ParseError } from './parse-error.ts';
+import { ParseError } from '../lib/parse-error.ts';
 import { parseRequirements } from './selector-parser.ts';
 import { validateLabelName, validateLabels } from './validation/object-meta.ts';
 

@@ -11,7 +11,7 @@ import {
   tooMany,
   type FieldError,
 } from './field.ts';
-import { goQuote, goStringMap, goText } from './go/text.ts';
+import { goQuote, goStringMap, goText } from '../lib/go/text.ts';
 import {
   alreadyExists,
   attemptText,

@@ -3,7 +3,7 @@
  * Follows apimachinery pkg/api/errors/errors.go and apiserver responsewriters/errors.go.
  */
 import { aggregateText, fieldErrorText, type FieldError } from './field.ts';
-import { goQuote } from './go/text.ts';
+import { goQuote } from '../lib/go/text.ts';
 
 export type StatusReason =
   | 'Unauthorized'

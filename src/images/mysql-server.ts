@@ -1,6 +1,6 @@
 /** MySQL's server as its official image starts it: the entry point makes the databases, once. */
 import { type Daemon, type Process, type Program, parentOf } from '../host/index.ts';
-import { sha256 } from '../api/sha256.ts';
+import { sha256 } from '../lib/sha256.ts';
 import { formatMicroTime, formatTime } from '../kernel/calendar.ts';
 import type { ProblemKind, SqlProblem } from './sql/problem.ts';
 import { answer, serveSql, type SqlServer } from './sql/server.ts';

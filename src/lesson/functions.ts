@@ -1,6 +1,6 @@
 /** The functions that a lesson's expressions have beside those of Kubernetes' CEL. */
 import type { Environment } from '@marcbachmann/cel-js';
-import { decodeBase64, encodeBase64 } from '../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../lib/base64.ts';
 import { toCel } from '../api/cel/index.ts';
 import type { PermissionQuery } from '../world/permissions.ts';
 import { yamlDocuments } from '../world/yaml-documents.ts';

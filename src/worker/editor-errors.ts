@@ -3,7 +3,7 @@
  * The editor's own parser accepts some texts that kubectl rejects, and the reverse.
  */
 import { type Document, YAMLParseError } from 'yaml';
-import { readYaml, YamlProblem } from '../api/yaml/index.ts';
+import { readYaml, YamlProblem } from '../lib/yaml/index.ts';
 import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
 
 /** Replaces the documents' parse errors with kubectl's error for the text, if any. */

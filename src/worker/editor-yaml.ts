@@ -12,7 +12,7 @@ import {
   type SchemaOptions,
   type Tags,
 } from 'yaml';
-import { type Scalar, scalarOf } from '../api/yaml/index.ts';
+import { type Scalar, scalarOf } from '../lib/yaml/index.ts';
 import { useKubectlErrors } from './editor-errors.ts';
 
 interface ComposerInternals {

@@ -5,7 +5,7 @@
 import { kinds } from '../api/kinds/index.ts';
 import { CommandError } from '../shell/kubectl/errors.ts';
 import { findCommand } from '../shell/kubectl/find-command.ts';
-import { parseFlags } from '../shell/kubectl/flags.ts';
+import { parseFlags } from '../lib/flags.ts';
 import { globalFlags } from '../shell/kubectl/help/flags.gen.ts';
 
 export interface CommandMeaning {

@@ -1,4 +1,4 @@
-import { parseGoDuration } from '../api/go/duration.ts';
+import { parseGoDuration } from '../lib/go/duration.ts';
 
 /** A command as lessons and transcripts write it, `kubectl get pods -w  # ^C after 20s`, in its two parts. */
 export function interruptionIn(written: string): { text: string; afterMs: number | undefined } {

@@ -3,7 +3,7 @@ import type { TraceSink } from '../kernel/index.ts';
 import { faultOf } from './fault-words.ts';
 import { type Input, type TimedInput, World, worldByName } from './index.ts';
 import { interruptionIn } from './interruption.ts';
-import { parseGoDuration } from '../api/go/duration.ts';
+import { parseGoDuration } from '../lib/go/duration.ts';
 
 /** The most that a command may take: simulated time after which it is said to be running. */
 const patienceMs = 20 * 60_000;

@@ -4,10 +4,10 @@
  * record-documentation.mjs); their text is made when it is asked for.
  */
 import type { JsonObject } from '../api/object.ts';
-import { hexDigest } from '../api/sha256.ts';
+import { hexDigest } from '../lib/sha256.ts';
 import { executable } from '../host/index.ts';
 import { bytesOf } from '../kernel/bytes.ts';
-import { yamlText } from '../shell/kubectl/printers/yaml.ts';
+import { yamlText } from '../lib/yaml/print.ts';
 import { flannelObjects } from './flannel-manifest.ts';
 import documentation from './documentation.json' with { type: 'json' };
 import { ingressNginxManifest } from './ingress-nginx-manifest.ts';

@@ -1,6 +1,6 @@
 /** Parses a file of manifests as kubectl splits it. */
 import type { Json } from '../api/object.ts';
-import { readYaml, YamlProblem } from '../api/yaml/index.ts';
+import { readYaml, YamlProblem } from '../lib/yaml/index.ts';
 import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
 
 /** Returns the documents that are not empty; none if the text is not valid YAML. */

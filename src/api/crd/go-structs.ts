@@ -1,5 +1,5 @@
 /** Go's `%#v` of what the definition's errors show of it (pkg/apis/apiextensions/types.go). */
-import { type Shown, goQuote, goText } from '../go/text.ts';
+import { type Shown, goQuote, goText } from '../../lib/go/text.ts';
 import type { CustomResourceDefinitionVersion } from '../types.gen.ts';
 import type { ValidationRule } from './json-schema.ts';
 

@@ -13,7 +13,7 @@ import {
   required,
   tooMany,
 } from '../field.ts';
-import { goText } from '../go/text.ts';
+import { goText } from '../../lib/go/text.ts';
 import type {
   CustomResourceDefinitionSpec,
   CustomResourceDefinitionVersion,

@@ -1,5 +1,5 @@
 /** Go's names of types, and Go's words on times, where error texts show them. */
-import { goQuote } from './text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { Json } from '../object.ts';
 import type { Schema } from '../schema.ts';
 

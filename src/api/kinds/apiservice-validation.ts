@@ -1,6 +1,6 @@
 /** Follows kube-aggregator pkg/apis/apiregistration/validation/validation.go. */
 import { type FieldError, invalid, required } from '../field.ts';
-import { goQuote } from '../go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import { isDns1035Label, isDnsSubdomain } from '../names.ts';
 import type { APIService } from '../types.gen.ts';
 import { validateMetadata } from './metadata.ts';

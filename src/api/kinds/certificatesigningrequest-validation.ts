@@ -2,9 +2,9 @@
  * Follows pkg/apis/certificates/validation/validation.go. What is inside the request (ASN.1, its
  * signature) and inside a certificate is not looked at.
  */
-import { decodeBase64 } from '../base64.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
 import { duplicate, forbidden, invalid, notSupported, required, tooLong } from '../field.ts';
-import { goQuote, goText } from '../go/text.ts';
+import { goQuote, goText } from '../../lib/go/text.ts';
 import type { WriteContext } from '../kind.ts';
 import { isDnsLabel, isDnsSubdomain } from '../names.ts';
 import type { CertificateSigningRequest as Request } from '../types.gen.ts';

@@ -6,7 +6,7 @@ import { parseTime } from '../../kernel/calendar.ts';
 import { humanDuration } from '../duration.ts';
 import type { Cell, Column, ColumnContext } from '../kind.ts';
 import type { ApiObject } from '../object.ts';
-import { ParseError } from '../parse-error.ts';
+import { ParseError } from '../../lib/parse-error.ts';
 import {
   formatLabels as formatPairs,
   formatSelector as formatSelectorText,

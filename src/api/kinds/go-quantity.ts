@@ -3,7 +3,7 @@
  * to the message.
  */
 import { insideOf } from '../go/quantity.ts';
-import { type GoText, goQuote, goText } from '../go/text.ts';
+import { type GoText, goQuote, goText } from '../../lib/go/text.ts';
 
 /** @param text in canonical form. */
 export function goQuantity(text: string): GoText {

@@ -4,7 +4,7 @@
  */
 import { at, child, duplicate, invalid, required } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
-import { goQuote, goText } from '../go/text.ts';
+import { goQuote, goText } from '../../lib/go/text.ts';
 import { isQualifiedName } from '../names.ts';
 import type {
   JobSpec,

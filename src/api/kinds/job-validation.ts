@@ -6,7 +6,7 @@ import { child, invalid, notSupported, required } from '../field.ts';
 import { parseCron } from '../cron.ts';
 import { podTemplateSyntax } from '../go/diff/pod-spec.ts';
 import { goValue } from '../go/syntax.ts';
-import { goStringMap, goText } from '../go/text.ts';
+import { goStringMap, goText } from '../../lib/go/text.ts';
 import { isDnsLabel, nameIsDnsSubdomain } from '../names.ts';
 import { timeZone } from '../time-zones.ts';
 import type { CronJob, Job, JobSpec, PodSpec } from '../types.gen.ts';

@@ -1,7 +1,7 @@
 /**
  * What a label selector in an object must look like, and whom it selects.
  */
-import { ParseError } from '../parse-error.ts';
+import { ParseError } from '../../lib/parse-error.ts';
 import { matches, toSelector, validateLabelSelector } from '../selectors.ts';
 import type { LabelSelector } from '../types.gen.ts';
 import type { Errors } from './checks.ts';

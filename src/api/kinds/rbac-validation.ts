@@ -3,7 +3,7 @@
  */
 import { isDeepEqual } from '../equal.ts';
 import { at, child, invalid, notSupported, required } from '../field.ts';
-import { goQuote, goText } from '../go/text.ts';
+import { goQuote, goText } from '../../lib/go/text.ts';
 import { isDnsSubdomain, nameIsPathSegment } from '../names.ts';
 import type {
   ClusterRole,

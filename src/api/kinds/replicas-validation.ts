@@ -5,7 +5,7 @@
 import { isDeepEqual } from '../equal.ts';
 import { child, invalid } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
-import type { GoText } from '../go/text.ts';
+import type { GoText } from '../../lib/go/text.ts';
 import { isPercent } from '../names.ts';
 import type { LabelSelector } from '../types.gen.ts';
 import { immutableMessage } from '../validation/object-meta.ts';

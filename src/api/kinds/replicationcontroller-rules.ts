@@ -3,7 +3,7 @@
  * pkg/apis/core/validation/validation.go (ValidateReplicationController).
  */
 import { invalid, required } from '../field.ts';
-import { goStringMap, goText } from '../go/text.ts';
+import { goStringMap, goText } from '../../lib/go/text.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
 import { matchesPairs } from '../selectors.ts';
 import type { ReplicationController } from '../types.gen.ts';

@@ -3,7 +3,7 @@
  * Follows pkg/apis/core/helper/helpers.go and validation.go (validateResourceName and its kin).
  */
 import { invalid } from '../field.ts';
-import { goText } from '../go/text.ts';
+import { goText } from '../../lib/go/text.ts';
 import { isQualifiedName } from '../names.ts';
 import { checkRule, type Errors } from './checks.ts';
 

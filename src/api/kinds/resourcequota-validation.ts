@@ -1,6 +1,6 @@
 /** Follows pkg/apis/core/validation/validation.go (ValidateResourceQuota and its kin). */
 import { at, invalid, required } from '../field.ts';
-import { type GoText, goQuote, goText } from '../go/text.ts';
+import { type GoText, goQuote, goText } from '../../lib/go/text.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
 import { parseQuantity, quantityProblem } from '../quantity.ts';
 import type { ResourceQuota, ScopedResourceSelectorRequirement } from '../types.gen.ts';

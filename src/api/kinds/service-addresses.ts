@@ -4,7 +4,7 @@
  * validateServicePort).
  */
 import { at, child, duplicate, forbidden, invalid, notSupported, required } from '../field.ts';
-import { goText } from '../go/text.ts';
+import { goText } from '../../lib/go/text.ts';
 import { isDnsLabel, isPortNumber, isQualifiedName } from '../names.ts';
 import type { ServicePort, ServiceSpec } from '../types.gen.ts';
 import {

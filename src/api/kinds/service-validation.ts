@@ -3,7 +3,7 @@
  */
 import { isDeepEqual } from '../equal.ts';
 import { at, forbidden, invalid, required } from '../field.ts';
-import { goText } from '../go/text.ts';
+import { goText } from '../../lib/go/text.ts';
 import { isDnsSubdomain, isQualifiedName, nameIsDns1035Label } from '../names.ts';
 import type { Service, ServiceSpec } from '../types.gen.ts';
 import { validateImmutable, validateLabels } from '../validation/object-meta.ts';

@@ -1,7 +1,7 @@
 /** Ranges of Services' addresses. Follows pkg/apis/networking/validation/validation.go. */
 import { isDeepEqual } from '../equal.ts';
 import { type FieldError, at, child, invalid, required } from '../field.ts';
-import { goText } from '../go/text.ts';
+import { goText } from '../../lib/go/text.ts';
 import { isDnsSubdomain, nameIsDnsSubdomain } from '../names.ts';
 import type { IPAddress, ServiceCIDR } from '../types.gen.ts';
 import { isCidr, isIp } from './checks.ts';

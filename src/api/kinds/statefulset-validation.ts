@@ -4,7 +4,7 @@
 import { isDeepEqual } from '../equal.ts';
 import { forbidden, invalid, required } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
-import { goText } from '../go/text.ts';
+import { goText } from '../../lib/go/text.ts';
 import { isDnsLabel, nameIsDnsLabel } from '../names.ts';
 import type { StatefulSet, StatefulSetSpec } from '../types.gen.ts';
 import { checkAmong, checkNotNegative, checkRule, type Errors } from './checks.ts';

@@ -4,7 +4,7 @@
  * see only those of malformed patches.
  */
 import { isDeepEqual } from '../equal.ts';
-import { goQuote } from '../go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { Json, JsonObject } from '../object.ts';
 import { PatchError } from './patch-error.ts';
 

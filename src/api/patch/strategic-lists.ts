@@ -5,7 +5,7 @@
  */
 import type { Json, JsonObject } from '../object.ts';
 import { PatchError } from './patch-error.ts';
-import { goPlain } from '../go/text.ts';
+import { goPlain } from '../../lib/go/text.ts';
 
 export type List = readonly Json[];
 

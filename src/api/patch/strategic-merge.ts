@@ -20,7 +20,7 @@ import {
   retainKeysDirective,
   type List,
 } from './strategic-lists.ts';
-import { goPlain } from '../go/text.ts';
+import { goPlain } from '../../lib/go/text.ts';
 
 /** Joining two patches keeps their directives and nulls; applying one to an object obeys them. */
 export type MergeMode = 'apply' | 'join';

@@ -13,7 +13,7 @@ import {
   tooLong,
   type FieldError,
 } from '../field.ts';
-import { goStrings, goText, type Shown, goTimeText } from '../go/text.ts';
+import { goStrings, goText, type Shown, goTimeText } from '../../lib/go/text.ts';
 import { isLabelValue, isQualifiedName, nameIsDnsLabel, type NameRule } from '../names.ts';
 import type { Json, ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../object.ts';
 import { byteLength } from '../../kernel/bytes.ts';

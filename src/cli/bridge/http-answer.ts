@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { constants, gzip } from 'node:zlib';
 import type { ApiResponse, WatchEvent } from '../../k8s/client/wire.ts';
 import { bytesOf as bytesOfText } from '../../kernel/bytes.ts';
-import { yamlText } from '../../shell/kubectl/printers/yaml.ts';
+import { yamlText } from '../../lib/yaml/print.ts';
 import type { Listener } from './api-link.ts';
 import { statusOf, writable } from './http-head.ts';
 import { type Form, formOf } from './negotiate.ts';

@@ -5,7 +5,7 @@
 import { kinds } from '../../api/kinds/index.ts';
 import { unrecognized } from '../../k8s/apiserver/yaml.ts';
 import type { ApiRequest } from '../../k8s/client/wire.ts';
-import { goJsonError } from '../../api/go/json-syntax.ts';
+import { goJsonError } from '../../lib/go/json-syntax.ts';
 
 /** The message of the BadRequest for a broken body of this media type. */
 export function jsonProblem(request: ApiRequest, type: string, text: string): string {

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { asMeant } from '../../api/as-meant.ts';
-import { readYaml } from '../../api/yaml/index.ts';
+import { readYaml } from '../../lib/yaml/index.ts';
 import { Mistake } from '../command.ts';
 import { readText, reasonOf } from '../files.ts';
 import type { KeyPair } from './certificates.ts';

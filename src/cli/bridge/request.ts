@@ -1,7 +1,7 @@
 /** From an HTTP request's bytes to the wire's request. */
 import type { IncomingMessage } from 'node:http';
-import { isTooDeep } from '../../api/depth.ts';
-import { repeatedFields } from '../../api/go/json-repeats.ts';
+import { isTooDeep } from '../../lib/depth.ts';
+import { repeatedFields } from '../../lib/go/json-repeats.ts';
 import type { Json } from '../../api/object.ts';
 import type { ApiRequest, Credential, Method } from '../../k8s/client/wire.ts';
 import { readable } from './http-head.ts';

@@ -12,7 +12,7 @@ import { httpRequest, isHttpResponse } from '../../host/net/http.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { option } from './options.ts';
-import { parseGoDuration } from '../../api/go/duration.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 
 const limitMs = 5000;
 const linuxLimitMs = 127_000;

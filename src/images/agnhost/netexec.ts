@@ -11,7 +11,7 @@ import { pathOf, queryOf, serveHttp } from '../http-server.ts';
 import { goTime } from '../../host/go-time.ts';
 import { dialHttp, dialUdp } from './dial.ts';
 import { hostname, log, option } from './options.ts';
-import { parseGoDuration } from '../../api/go/duration.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 
 interface Visit {
   readonly process: Process;

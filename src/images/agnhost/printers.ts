@@ -3,7 +3,7 @@ import { type FileError, type Process, type Program, sleep } from '../../host/in
 import { resolverConfig } from '../../host/net/resolver.ts';
 import { klogHead } from '../../k8s/client/klog.ts';
 import { option } from './options.ts';
-import { parseGoDuration } from '../../api/go/duration.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 
 const printer = (text: (process: Process) => string): Program => ({
   name: 'agnhost',

@@ -4,7 +4,7 @@
  * Upstream: apiserver pkg/audit (policy/checker.go, request.go), plugin/pkg/audit/log.
  */
 import type { Json } from '../../api/object.ts';
-import type { YamlProblem } from '../../api/yaml/index.ts';
+import type { YamlProblem } from '../../lib/yaml/index.ts';
 import type { Files, Process } from '../../host/index.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { readYaml } from '../client/read-yaml.ts';

@@ -2,7 +2,7 @@
  * Bootstrap tokens: a Secret of kube-system for each, with which a new machine may ask for what
  * its groups may have. Upstream: plugin/pkg/auth/authenticator/token/bootstrap.
  */
-import { decodeBase64 } from '../../api/base64.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
 import type { Secret } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { Server, User } from './request-context.ts';

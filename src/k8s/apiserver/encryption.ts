@@ -3,8 +3,8 @@
  * was written can be read with any configuration; KMS plugins are not here.
  * Upstream: apiserver pkg/server/options/encryptionconfig, pkg/apis/apiserver/validation.
  */
-import { bytesOfBase64 } from '../../api/base64.ts';
-import type { YamlProblem } from '../../api/yaml/index.ts';
+import { bytesOfBase64 } from '../../lib/base64.ts';
+import type { YamlProblem } from '../../lib/yaml/index.ts';
 import { readYaml } from '../client/read-yaml.ts';
 
 interface Key {

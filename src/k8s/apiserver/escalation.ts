@@ -3,7 +3,7 @@
  * Follows pkg/registry/rbac/{role,rolebinding}/policybased and pkg/registry/rbac/validation.
  */
 import { isDeepEqual } from '../../api/equal.ts';
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import { forbiddenAction, notFound, StatusError } from '../../api/status.ts';
 import type { ClusterRole, PolicyRule, RoleBinding } from '../../api/types.gen.ts';
 import type { Attributes } from './admission/plugin.ts';

@@ -6,7 +6,7 @@
 import type { JsonObject } from '../../api/object.ts';
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { encodeCertificate } from '../../api/x509/certificate.ts';
+import { encodeCertificate } from '../../lib/x509/certificate.ts';
 
 const configMap = (name: string, data: JsonObject): JsonObject => ({
   apiVersion: 'v1',

@@ -4,7 +4,7 @@
  */
 import type { ApiRequest } from '../client/wire.ts';
 import type { Registry, Resource } from './resource.ts';
-import { parseBool } from '../../api/go/strconv.ts';
+import { parseBool } from '../../lib/go/strconv.ts';
 
 export type Verb =
   'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';

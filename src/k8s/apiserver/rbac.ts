@@ -3,7 +3,7 @@
  * user says so. Follows plugin/pkg/auth/authorizer/rbac/rbac.go and pkg/registry/rbac/validation.
  */
 import { aggregateText } from '../../api/field.ts';
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { PolicyRule, Role, RoleBinding } from '../../api/types.gen.ts';
 import type { Attempted } from './authorization.ts';
 import type { User } from './request-context.ts';

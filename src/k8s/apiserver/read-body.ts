@@ -3,10 +3,10 @@
  * Follows apiserver pkg/endpoints/handlers/{create,update,rest}.go and runtime/serializer.
  */
 import { cannotHandle, decode, strictDecodingError } from '../../api/decode.ts';
-import { repeatedFields } from '../../api/go/json-repeats.ts';
-import { goJsonError } from '../../api/go/json-syntax.ts';
-import { jsonKind } from '../../api/go/json.ts';
-import { goQuote } from '../../api/go/text.ts';
+import { repeatedFields } from '../../lib/go/json-repeats.ts';
+import { goJsonError } from '../../lib/go/json-syntax.ts';
+import { jsonKind } from '../../lib/go/json.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
 import { type Status, StatusError, badRequest, unsupportedMediaType } from '../../api/status.ts';
 import { parseYaml, unrecognized } from './yaml.ts';

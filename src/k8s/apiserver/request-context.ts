@@ -23,7 +23,7 @@ import { type Route, first } from './paths.ts';
 import type { Registry, Resource } from './resource.ts';
 import type { AuditLog } from './audit.ts';
 import type { EntryReader } from './stored.ts';
-import { parseProblem } from '../../api/go/strconv.ts';
+import { parseProblem } from '../../lib/go/strconv.ts';
 
 /** Who asks, once the server believes it (authentication.k8s.io UserInfo). */
 export interface User {

@@ -6,7 +6,7 @@ import { fieldSelectorProblem, parseFieldSelector } from '../../api/field-select
 import type { FieldSelector } from '../../api/field-selectors.ts';
 import { type FieldError, forbidden, notSupported } from '../../api/field.ts';
 import type { ApiObject } from '../../api/object.ts';
-import { ParseError } from '../../api/parse-error.ts';
+import { ParseError } from '../../lib/parse-error.ts';
 import { type Requirement, parseSelector } from '../../api/selectors.ts';
 import { StatusError, badRequest, invalidObject } from '../../api/status.ts';
 import type { ServerOptions } from './options.ts';
@@ -14,7 +14,7 @@ import { type RequestContext, intParam, param } from './request-context.ts';
 import { isTrue } from './paths.ts';
 import type { Resource } from './resource.ts';
 import type { Interest } from './watchers.ts';
-import { parseProblem } from '../../api/go/strconv.ts';
+import { parseProblem } from '../../lib/go/strconv.ts';
 
 /** The interest of a list or watch request. Throws the Status of a bad selector. */
 export function interestOf(context: RequestContext, resource: Resource): Interest {

@@ -6,7 +6,7 @@
 import type { Files } from '../../host/index.ts';
 import { missingFile } from '../client/start-up.ts';
 import { pluginNames } from './admission/index.ts';
-import { decodeCertificate, isKeyOf } from '../../api/x509/certificate.ts';
+import { decodeCertificate, isKeyOf } from '../../lib/x509/certificate.ts';
 
 type Flags = ReadonlyMap<string, string>;
 

@@ -3,10 +3,10 @@
  * Simplified: a handshake has no messages of its own: a connection's first request says what its client
  * would check. Programs in Pods check no certificate, and curl only this one and etcd's.
  */
-import { type Certificate, decodeCertificate, publicKeyOf } from '../../api/x509/certificate.ts';
+import { type Certificate, decodeCertificate, publicKeyOf } from '../../lib/x509/certificate.ts';
 import type { Failure } from '../client/failure.ts';
 import type { Trust } from '../client/wire.ts';
-import { expiryProblem, handshakeProblem, signerProblem } from '../../api/x509/verify.ts';
+import { expiryProblem, handshakeProblem, signerProblem } from '../../lib/x509/verify.ts';
 import type { Server } from './request-context.ts';
 
 /** Each server's decoded certificates, by text: a file that came with the disk has no lasting entry. */

@@ -4,7 +4,7 @@
  * in Secrets have the claims of old.
  */
 import type { Json } from '../../api/object.ts';
-import { decodeBase64Url } from '../../api/base64.ts';
+import { decodeBase64Url } from '../../lib/base64.ts';
 import { isSigned } from '../client/service-account-token.ts';
 import { readBootstrapToken } from './bootstrap-tokens.ts';
 import type { Server, User } from './request-context.ts';

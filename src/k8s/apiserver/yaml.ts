@@ -3,10 +3,10 @@
  * bits are stored rounded; kubectl prints those of a local file exactly.
  * Upstream: sigs.k8s.io/yaml.
  */
-import { isTooDeep } from '../../api/depth.ts';
+import { isTooDeep } from '../../lib/depth.ts';
 import type { Json } from '../../api/object.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
-import { readYaml, YamlProblem } from '../../api/yaml/index.ts';
+import { readYaml, YamlProblem } from '../../lib/yaml/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 
 /**

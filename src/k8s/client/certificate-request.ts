@@ -2,8 +2,8 @@
  * The subject of a certificate request (PEM): of a real one (PKCS #10) the values of CN and O, found
  * by their attribute types; or in our machines' own words, as certificates have them.
  */
-import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../api/base64.ts';
-import type { CertificateSubject } from '../../api/x509/certificate.ts';
+import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import type { CertificateSubject } from '../../lib/x509/certificate.ts';
 
 const block = /-----BEGIN CERTIFICATE REQUEST-----([A-Za-z0-9+/=\s]+)-----END/;
 /** OBJECT IDENTIFIER 2.5.4, as DER; then which attribute. */

@@ -2,7 +2,7 @@
  * Command lines of Kubernetes' programs: which flags there are, and what pflag says of the others.
  * Upstream: github.com/spf13/pflag (flag.go), component-base/cli/flag.
  */
-import { goDurationProblem, parseGoDuration } from '../../api/go/duration.ts';
+import { goDurationProblem, parseGoDuration } from '../../lib/go/duration.ts';
 
 /** Lines of `type name name …`. Types are pflag's; `text` stands for all that take any words. */
 export interface FlagList {

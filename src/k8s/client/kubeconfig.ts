@@ -2,17 +2,17 @@
  * kubeconfig files: which server, as whom, in which namespace. The real format; certificates are
  * `certificate.ts`'s. Follows client-go/tools/clientcmd (api/v1/types.go, client_config.go).
  */
-import { writeSortedYaml } from '../../api/yaml/write.ts';
+import { writeSortedYaml } from '../../lib/yaml/write.ts';
 import type { Endpoint } from '../../host/index.ts';
-import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import {
   type Certificate,
   decodeCertificate,
   encodeCertificate,
-} from '../../api/x509/certificate.ts';
+} from '../../lib/x509/certificate.ts';
 import { readYaml } from './read-yaml.ts';
 import type { Credential, Trust } from './wire.ts';
-import { trustIn, issuerOf } from '../../api/x509/verify.ts';
+import { trustIn, issuerOf } from '../../lib/x509/verify.ts';
 
 export interface KubeconfigCluster {
   /** `https://172.30.0.10:6443`. */

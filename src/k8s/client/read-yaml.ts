@@ -3,7 +3,7 @@
  * read once (a tenth of a node's boot otherwise). A pure memory: it changes no answer.
  */
 import { freeze } from '../../api/freeze.ts';
-import { readYaml as read } from '../../api/yaml/index.ts';
+import { readYaml as read } from '../../lib/yaml/index.ts';
 
 const known = new Map<string, unknown>();
 const knownMax = 200;

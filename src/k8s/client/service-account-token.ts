@@ -3,7 +3,7 @@
  * the controller manager have it. The shape is the real one's (pkg/serviceaccount/jwt.go), but what
  * stands for the signature is a hash: nobody in the simulation can forge what it cannot read.
  */
-import { encodeBase64Url } from '../../api/base64.ts';
+import { encodeBase64Url } from '../../lib/base64.ts';
 import { fnv32a } from '../../api/names.ts';
 import type { JsonObject } from '../../api/object.ts';
 

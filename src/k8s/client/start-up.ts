@@ -2,7 +2,7 @@
  * How a component of the control plane begins, or does not: it reads its command line, looks for the
  * files that it names, and says in its log why it cannot go on. Upstream: component-base/cli/run.go.
  */
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { Daemon, Files, Process } from '../../host/index.ts';
 import { type FlagList, readCommandLine } from './command-line.ts';
 import { klog } from './klog.ts';

@@ -4,7 +4,7 @@
  * does. The HTTP bridge turns the same data into bytes for real clients.
  */
 import type { Json, JsonObject } from '../../api/object.ts';
-import type { Trust } from '../../api/x509/verify.ts';
+import type { Trust } from '../../lib/x509/verify.ts';
 
 /** Who a client says it is: what a TLS client certificate or a bearer token would carry. */
 export type Credential =

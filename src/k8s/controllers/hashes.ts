@@ -1,7 +1,7 @@
 /** The hashes in names and labels that tell one template's Pods from another's: a real cluster's own. */
 import { dump } from '../../api/go/dump.ts';
 import { valueOf } from '../../api/go/value.ts';
-import { compactJson } from '../../api/go/json.ts';
+import { compactJson } from '../../lib/go/json.ts';
 import { fnv32, fnv32a, safeEncodeString } from '../../api/names.ts';
 import type { JsonObject } from '../../api/object.ts';
 import type { PodTemplateSpec } from '../../api/types.gen.ts';

@@ -3,7 +3,7 @@
  * removes those whose account is not there. Upstream: pkg/controller/serviceaccount/
  * tokens_controller.go; simplified: no clean-up of tokens that nobody used for a year.
  */
-import { encodeBase64 } from '../../api/base64.ts';
+import { encodeBase64 } from '../../lib/base64.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Secret } from '../../api/types.gen.ts';
 import {

@@ -13,7 +13,7 @@ import { ClusterCache } from './cluster-cache.ts';
 import { parseCorefile, type ServerBlock } from './corefile.ts';
 import { corednsChart, type corednsMachine } from './coredns-chart.ts';
 import { DnsServer, describeAnswer } from './server.ts';
-import { parseGoDuration } from '../../api/go/duration.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 
 export const coredns: Program = {
   name: 'coredns',

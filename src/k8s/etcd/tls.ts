@@ -2,7 +2,7 @@
  * Mutual TLS between etcd and its clients. As with the API server, the first request on a
  * connection carries the handshake's data. Upstream: client/pkg/transport, Go's crypto/tls.
  */
-import { type Certificate, decodeCertificate, isKeyOf } from '../../api/x509/certificate.ts';
+import { type Certificate, decodeCertificate, isKeyOf } from '../../lib/x509/certificate.ts';
 import {
   expiryProblem,
   handshakeProblem,
@@ -10,7 +10,7 @@ import {
   signerProblem,
   type Trust,
   trustIn,
-} from '../../api/x509/verify.ts';
+} from '../../lib/x509/verify.ts';
 import { normal, type Process } from '../../host/index.ts';
 import type { EtcdFlags } from './start-up.ts';
 import { partsOf } from './urls.ts';

@@ -8,7 +8,7 @@
 import { type Daemon, type Process, type Program, type Signal } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
-import { decodeBase64 } from '../../api/base64.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { EndpointSlice, Ingress } from '../../api/types.gen.ts';
 import {

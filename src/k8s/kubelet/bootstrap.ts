@@ -4,7 +4,7 @@
  * certificate ends it asks for the next in the same way.
  * Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go, client-go/util/certificate.
  */
-import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import type { Process } from '../../host/index.ts';
 import type { CertificateSigningRequest } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';

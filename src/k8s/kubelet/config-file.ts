@@ -3,8 +3,8 @@
  * a line in the log; values of a wrong type are not.
  * Upstream: pkg/kubelet/kubeletconfig (configfiles.go, codec.go), kubelet/config/v1beta1/types.go.
  */
-import { goQuote } from '../../api/go/text.ts';
-import type { YamlProblem } from '../../api/yaml/index.ts';
+import { goQuote } from '../../lib/go/text.ts';
+import type { YamlProblem } from '../../lib/yaml/index.ts';
 import type { Files } from '../../host/index.ts';
 import { readYaml } from '../client/read-yaml.ts';
 import type { NodeTaint } from './config.ts';

@@ -17,7 +17,7 @@ import { BackOff } from './back-off.ts';
 import { events } from './events.ts';
 import type { StartFailure } from './status.ts';
 import { wait } from './task.ts';
-import { formatGoDuration } from '../../api/go/duration.ts';
+import { formatGoDuration } from '../../lib/go/duration.ts';
 
 type Done = (outcome: Outcome<Pulled>) => void;
 

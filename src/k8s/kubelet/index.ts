@@ -1,5 +1,5 @@
 /** The kubelet. */
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';

@@ -5,7 +5,7 @@
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ContainerStatus, PodStatus } from '../../api/types.gen.ts';
 import { type ContainerLog, type LogLine, nanoTime } from '../../host/runtime/index.ts';
-import { parseBool } from '../../api/go/strconv.ts';
+import { parseBool } from '../../lib/go/strconv.ts';
 
 export interface LogOptions {
   readonly isPrevious: boolean;

@@ -3,7 +3,7 @@
  * cannot be read any more costs its Pod's life only when the whole folder is listed, every 20 s.
  * Upstream: pkg/kubelet/config/file.go, file_linux.go.
  */
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { timing } from './config.ts';

@@ -2,7 +2,7 @@
  * The node's sign of life: a lease that is renewed every ten seconds.
  * Upstream: component-helpers/apimachinery/lease/controller.go.
  */
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { Json } from '../../api/object.ts';
 import type { Node } from '../../api/types.gen.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
@@ -14,7 +14,7 @@ import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
 import { failedCall } from './failed-call.ts';
 import { leaseChart, type leaseMachine, retryDelay } from './lease-chart.ts';
-import { formatGoDuration } from '../../api/go/duration.ts';
+import { formatGoDuration } from '../../lib/go/duration.ts';
 
 const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 const maxUpdateRetries = 5;

@@ -7,7 +7,7 @@ import type { Pod } from '../../api/types.gen.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
 import type { StatusManager } from './status-manager.ts';
-import { formatGoDuration } from '../../api/go/duration.ts';
+import { formatGoDuration } from '../../lib/go/duration.ts';
 
 /** What the pages are about. */
 export interface PagesContext extends Pick<NodeContext, 'config'> {

@@ -2,7 +2,7 @@
  * The node's own object: registered, then kept up to date. Upstream: pkg/kubelet/kubelet_node_status.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { Json } from '../../api/object.ts';
 import type { Node, NodeStatus } from '../../api/types.gen.ts';
 import type { ApiClient } from '../client/api-client.ts';

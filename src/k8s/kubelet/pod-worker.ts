@@ -3,7 +3,7 @@
  * coroutines that do it. Upstream: pkg/kubelet/pod_workers.go, kubelet.go (SyncPod, SyncTerminatingPod,
  * SyncTerminatedPod).
  */
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { Pod, PodStatus } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import { Actor, type Coroutine } from '../../kernel/index.ts';

@@ -3,11 +3,11 @@
  * a minute without an answer says that the runtime is down. Until that is over, it leaves its Pods
  * alone. Upstream: pkg/kubelet/runtime.go, kubelet.go (updateRuntimeUp, syncLoop), pkg/kubelet/pleg.
  */
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import { rpcText, unavailable } from '../../host/runtime/index.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
-import { formatGoDuration } from '../../api/go/duration.ts';
+import { formatGoDuration } from '../../lib/go/duration.ts';
 
 export class RuntimeHealth {
   private readonly kubelet: NodeContext;

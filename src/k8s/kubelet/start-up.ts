@@ -12,7 +12,7 @@ import { readCommandLine } from '../client/command-line.ts';
 import { type ClientConfig, clientConfig, parseKubeconfig } from '../client/kubeconfig.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
-import { validityOf } from '../../api/x509/verify.ts';
+import { validityOf } from '../../lib/x509/verify.ts';
 import { type KubeletConfiguration, readConfigFile } from './config-file.ts';
 import { type KubeletConfig, kubeletConfig, type NodeTaint } from './config.ts';
 import { kubeletFlags } from './flags.ts';

@@ -6,7 +6,7 @@ import { freeze } from '../../api/freeze.ts';
 import { pod as podKind } from '../../api/kinds/pod.ts';
 import { fnv32a } from '../../api/names.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import type { YamlProblem } from '../../api/yaml/index.ts';
+import type { YamlProblem } from '../../lib/yaml/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Machine } from '../../host/index.ts';
 import { readYaml } from '../client/read-yaml.ts';

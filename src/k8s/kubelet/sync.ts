@@ -3,7 +3,7 @@
  * Upstream: pkg/kubelet/kubelet.go (SyncPod, SyncTerminatingPod) and
  * pkg/kubelet/kuberuntime/kuberuntime_manager.go (SyncPod), kuberuntime_container.go.
  */
-import { goQuote } from '../../api/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import type { Container as ContainerSpec, EphemeralContainer, Pod } from '../../api/types.gen.ts';
 import {
   type Container,
@@ -29,7 +29,7 @@ import type { StartFailure } from './status.ts';
 import { all, type Task, wait } from './task.ts';
 import { type ContainerKill, podActions, PodView, type ProbeFindings } from './view.ts';
 import type { MountedVolume, PodDisk } from './volumes.ts';
-import { formatGoDuration } from '../../api/go/duration.ts';
+import { formatGoDuration } from '../../lib/go/duration.ts';
 
 /** What a sync asks of the kubelet. */
 export interface SyncContext extends PodContext {

@@ -2,7 +2,7 @@
  * The API of metrics.k8s.io/v1beta1: usage of nodes and of Pods, computed for each request.
  * Upstream: metrics-server pkg/api (node.go, pod.go).
  */
-import { formatGoDuration } from '../../api/go/duration.ts';
+import { formatGoDuration } from '../../lib/go/duration.ts';
 import type { Json, JsonObject } from '../../api/object.ts';
 import { matches, parseSelector } from '../../api/selectors.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';

@@ -15,7 +15,7 @@ import {
 } from '../../host/index.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { httpResponse } from '../../host/net/http.ts';
-import { parseGoDuration } from '../../api/go/duration.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Node } from '../../api/types.gen.ts';
 import { ApiClient, InformerFactory, isOk, klog, parseFlags } from '../client/index.ts';
 import { inClusterConfig } from '../client/in-cluster.ts';

@@ -14,7 +14,7 @@ import {
   parseDocument,
 } from 'yaml';
 import { nearest, type Place, type Problems } from './problems.ts';
-import { parseGoDuration } from '../../api/go/duration.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 
 /** How ids are written: they stand in links and headings for good. */
 const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;

@@ -1,5 +1,5 @@
 /** The forms of `diff` beside the unified one: normal, with context, side by side. */
-import type { Edit } from '../edit-script.ts';
+import type { Edit } from '../../lib/edit-script.ts';
 
 /** Lines that stay, or lines that change, one after the other. */
 function runsOf(edits: readonly Edit[]): readonly (readonly Edit[])[] {

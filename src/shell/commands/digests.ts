@@ -1,7 +1,7 @@
 /** cksum, md5sum, sha1sum, sha256sum: digests of files, and whether files still have them. */
 import type { Process, Program } from '../../host/index.ts';
-import { md5, sha1 } from '../../api/digests.ts';
-import { hexDigest } from '../../api/sha256.ts';
+import { md5, sha1 } from '../../lib/digests.ts';
+import { hexDigest } from '../../lib/sha256.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, splitLines, readOperand } from '../command.ts';

@@ -1,6 +1,6 @@
 /** Commands that make and remove files and directories, and those about their names. */
 import { type Process, type Program, normal, parentOf } from '../../host/index.ts';
-import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { command, failWith, readOperand } from '../command.ts';
 import { fileProblem } from '../streams.ts';
 import { copying } from './copying.ts';

@@ -1,10 +1,10 @@
 /**
  * openssl, as far as certificates of users and of Ingresses need it: keys, requests, certificates
  * that sign themselves, and a look into one. Keys are letters by chance; a certificate names its
- * subject (api/x509/certificate.ts).
+ * subject (lib/x509/certificate.ts).
  */
-import { base64Letters, decodeBase64, encodeBase64 } from '../../api/base64.ts';
-import { sha256 } from '../../api/sha256.ts';
+import { base64Letters, decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { sha256 } from '../../lib/sha256.ts';
 import { normal, type Process, type Program, sleep, take } from '../../host/index.ts';
 import { hex } from '../../host/machine-id.ts';
 import {

@@ -8,7 +8,7 @@ import { failWith, readInput } from '../command.ts';
 import { isGnu } from './gnu.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { fileProblem } from '../streams.ts';
-import { readTar, type TarEntry, writeTar } from '../tar-archive.ts';
+import { readTar, type TarEntry, writeTar } from '../../lib/tar-archive.ts';
 
 interface TarWords {
   readonly letters: ReadonlySet<string>;

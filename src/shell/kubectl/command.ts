@@ -4,7 +4,13 @@
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
-import type { FlagType, Flag, FlagValue, GlobalFlags, PositionalArgs } from './flag-types.ts';
+import type {
+  FlagType,
+  Flag,
+  FlagValue,
+  GlobalFlags,
+  PositionalArgs,
+} from '../../lib/flag-types.ts';
 
 /** A command's texts and flags, as recorded from the real kubectl. */
 export interface Help {

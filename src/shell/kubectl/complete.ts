@@ -10,7 +10,7 @@ import { commands } from './commands/index.ts';
 import { type NameSource, serverNames } from './completion-names.ts';
 import { Context, type FetchUrl } from './context.ts';
 import { CommandError } from './errors.ts';
-import { byLetter, parseFlags, takesValue, type FlagTable } from './flags.ts';
+import { byLetter, parseFlags, takesValue, type FlagTable } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
 import { loadConfig } from './kubeconfig.ts';
 import { findCommand } from './find-command.ts';

@@ -2,7 +2,7 @@
  * The wire between kubectl and an API server: requests, answers that go on, and what kubectl says
  * when the server is not there.
  */
-import { withoutDigits } from '../../api/long-integers.ts';
+import { withoutDigits } from '../../lib/long-integers.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Process, take } from '../../host/index.ts';
 import {

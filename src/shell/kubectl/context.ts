@@ -16,8 +16,8 @@ import { askedOf, ConnectionError, errorOf, failed } from './errors.ts';
 import { type ClientSettings, clientSettings, configPaths, homeOf } from './kubeconfig.ts';
 import { withCause } from './record.ts';
 import { logRequest, logResponse, logStart } from './verbose.ts';
-import type { GlobalFlags } from './flag-types.ts';
-import { parseGoDuration } from '../../api/go/duration.ts';
+import type { GlobalFlags } from '../../lib/flag-types.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 
 /** Manifests that stand for URLs: what a world without an internet can still download. */
 export type FetchUrl = (url: string) => string | undefined;

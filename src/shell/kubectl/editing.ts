@@ -14,10 +14,10 @@ import { runExternal } from './external.ts';
 import { decodeDocuments, decodeYaml, headProblem } from './manifest/decode.ts';
 import { compactJson, isList, prettyJson } from './printers/json.ts';
 import { Reporter } from './printers/output.ts';
-import { yamlText } from './printers/yaml.ts';
+import { yamlText } from '../../lib/yaml/print.ts';
 import { type Info, infoOf, metadataOf, withMetadata } from './targets.ts';
 import { lastAppliedKey, patchBetween, patchType, withLastApplied } from './three-way.ts';
-import { goSyntax } from '../../api/go/text.ts';
+import { goSyntax } from '../../lib/go/text.ts';
 
 /** What becomes of the edited objects: patched, created, or kept as what was last applied. */
 export type EditMode = 'normal' | 'create' | 'apply';

@@ -2,9 +2,9 @@
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { CommandError } from './errors.ts';
-import { type FlagTable, byLetter, parseFlags, takesValue } from './flags.ts';
+import { type FlagTable, byLetter, parseFlags, takesValue } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
-import { suggestionsFor } from './suggestions.ts';
+import { suggestionsFor } from '../../lib/suggestions.ts';
 
 interface Found {
   /** Undefined: `kubectl` alone. */

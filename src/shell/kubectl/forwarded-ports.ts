@@ -4,7 +4,7 @@
  */
 import type { Pod, Service } from '../../api/types.gen.ts';
 import { failed } from './errors.ts';
-import { parseProblem } from '../../api/go/strconv.ts';
+import { parseProblem } from '../../lib/go/strconv.ts';
 
 /** `local` is 0 until a free one is found. */
 export interface Port {

@@ -11,7 +11,7 @@ import {
   emptyConfig,
   readConfig,
 } from './kubeconfig.ts';
-import { yamlText } from './printers/yaml.ts';
+import { yamlText } from '../../lib/yaml/print.ts';
 
 export type ListName = 'clusters' | 'contexts' | 'users';
 

@@ -4,7 +4,7 @@
  */
 import type { Json, JsonObject } from '../../api/object.ts';
 import { type Process, normal } from '../../host/index.ts';
-import { decodeBase64 } from '../../api/base64.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
 import {
   certificateCredential,
   type Credential,
@@ -14,8 +14,8 @@ import {
 } from '../../k8s/client/index.ts';
 import { CommandError, failed } from './errors.ts';
 import { decodeYaml } from './manifest/decode.ts';
-import type { GlobalFlags } from './flag-types.ts';
-import { parseGoDuration } from '../../api/go/duration.ts';
+import type { GlobalFlags } from '../../lib/flag-types.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 
 /** A named entry of a kubeconfig's clusters, contexts or users, as it stands in the file. */
 export interface NamedEntry {

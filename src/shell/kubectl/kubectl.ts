@@ -11,14 +11,14 @@ import { commands } from './commands/index.ts';
 import { complete } from './complete.ts';
 import { Context, type FetchUrl } from './context.ts';
 import { CommandError, failed } from './errors.ts';
-import { parseFlags } from './flags.ts';
+import { parseFlags } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
 import { runPlugin } from './plugins.ts';
 import { changeCause, recordFlag, recordWarning } from './record.ts';
 import { helpText, rootHelp, rootUsage } from './usage.ts';
 import { findCommand } from './find-command.ts';
-import type { GlobalFlags } from './flag-types.ts';
-import { ParseError } from '../../api/parse-error.ts';
+import type { GlobalFlags } from '../../lib/flag-types.ts';
+import { ParseError } from '../../lib/parse-error.ts';
 
 /** kubectl with what it finds at URLs. */
 export const kubectlWith = (fetchUrl: FetchUrl): Program => ({

@@ -2,7 +2,7 @@
  * The ten characters that follow a generated ConfigMap's name: the start of a SHA-256 digest with
  * the letters exchanged that could make words. Follows kubectl pkg/util/hash/hash.go.
  */
-import { sha256 } from '../../api/sha256.ts';
+import { sha256 } from '../../lib/sha256.ts';
 
 const exchanged: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
 

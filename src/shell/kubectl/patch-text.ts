@@ -3,8 +3,8 @@
  * JSON and stays as it is. As YAML, `{spec:{replicas:3}}`, of which a shell has eaten the quotes, would
  * be an object with one strange key, and the patch would change nothing and report success.
  */
-import { isTooDeep } from '../../api/depth.ts';
-import { goJsonError } from '../../api/go/json-syntax.ts';
+import { isTooDeep } from '../../lib/depth.ts';
+import { goJsonError } from '../../lib/go/json-syntax.ts';
 import type { Json, JsonObject } from '../../api/object.ts';
 import { failed } from './errors.ts';
 import { decodeYaml } from './manifest/decode.ts';

@@ -4,7 +4,7 @@
  * Simplified: the annotation rides on each write; `scale` makes a write of its own for it.
  */
 import type { JsonObject } from '../../api/object.ts';
-import type { FlagTable } from './flags.ts';
+import type { FlagTable } from '../../lib/flags.ts';
 
 /** Commands that have the flag, as kubectl 1.33 has it. */
 const recorders = new Set([

@@ -4,7 +4,7 @@
 import type { Command, Help } from './command.ts';
 import { groups } from './help/groups.gen.ts';
 import { globalFlags } from './help/flags.gen.ts';
-import type { Flag } from './flag-types.ts';
+import type { Flag } from '../../lib/flag-types.ts';
 
 const footer =
   'Use "kubectl options" for a list of global command-line options ' + '(applies to all commands).';

@@ -1,5 +1,5 @@
 /** What a server sent in a form that a page can be made of: text as text, images as data URLs. */
-import { encodeBase64 } from '../../api/base64.ts';
+import { encodeBase64 } from '../../lib/base64.ts';
 import { byteLength, bytesOf } from '../../kernel/bytes.ts';
 import type { Part, Received } from '../../world/browser/record.ts';
 import type { Content, PartView } from '../queries/browser-view.ts';

@@ -5,7 +5,7 @@
  */
 import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
 import { minute } from '../../kernel/index.ts';
-import { yamlText } from '../../shell/kubectl/printers/yaml.ts';
+import { yamlText } from '../../lib/yaml/print.ts';
 import { type SessionFile, worldByName } from '../../world/bare.ts';
 import { InlineEngine } from '../engine.ts';
 import { momentAfter, type Played } from '../playback/played.ts';

@@ -5,7 +5,7 @@
 import { since } from '../../api/kinds/columns.ts';
 import { type ApiObject, type Json } from '../../api/object.ts';
 import type { Event, Pod } from '../../api/types.gen.ts';
-import { yamlText } from '../../shell/kubectl/printers/yaml.ts';
+import { yamlText } from '../../lib/yaml/print.ts';
 import type { Engine } from '../engine.ts';
 import { objectTables } from './inspect/object-tables.ts';
 import { podTables } from './inspect/tables.ts';

@@ -3,7 +3,7 @@
  * take what they write. Defaults are kubeadm 1.33's (cmd/kubeadm/app/apis/kubeadm/v1beta4/defaults.go).
  */
 import type { JsonObject } from '../../api/object.ts';
-import { writeSortedYaml } from '../../api/yaml/write.ts';
+import { writeSortedYaml } from '../../lib/yaml/write.ts';
 import { versions } from './versions.ts';
 
 /** One argument of a component, as v1beta4 lists them. */

@@ -6,8 +6,8 @@
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { CommandError } from '../../shell/kubectl/errors.ts';
-import { parseFlags } from '../../shell/kubectl/flags.ts';
-import { suggestionsFor } from '../../shell/kubectl/suggestions.ts';
+import { parseFlags } from '../../lib/flags.ts';
+import { suggestionsFor } from '../../lib/suggestions.ts';
 import type { KubeadmEvent } from '../setup-records.ts';
 import { Call, Refusal } from './commands/call.ts';
 import { randomCertificateKey } from './commands/certificates-secret.ts';

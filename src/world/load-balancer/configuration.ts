@@ -1,5 +1,5 @@
 /** Reads haproxy.cfg, as far as a proxy of TCP connections needs it. See HAProxy's configuration.txt. */
-import { parseGoDuration } from '../../api/go/duration.ts';
+import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Endpoint } from '../../host/index.ts';
 
 export interface ServerConfiguration {

@@ -3,7 +3,7 @@
  * cmp/report_compare.go, report_reflect.go and report_slices.go (of the latter: long texts on one
  * line).
  */
-import { goQuote } from '../text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import { insideOf } from '../quantity.ts';
 import { type Named, type Value, isZero, typeName } from '../value.ts';
 import { type Node, type Record, compare, keyMark } from './compare.ts';

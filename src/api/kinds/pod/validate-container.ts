@@ -3,7 +3,7 @@
  * Follows pkg/apis/core/validation/validation.go (validateContainerCommon and what it calls).
  */
 import { at, child, duplicate, invalid, notSupported, required } from '../../field.ts';
-import { goText } from '../../go/text.ts';
+import { goText } from '../../../lib/go/text.ts';
 import {
   isConfigMapKey,
   isDnsLabel,

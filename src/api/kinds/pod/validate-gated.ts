@@ -5,7 +5,7 @@
 import { isDeepEqual } from '../../equal.ts';
 import { at, invalid } from '../../field.ts';
 import { goValue } from '../../go/syntax.ts';
-import { goStringMap, goText } from '../../go/text.ts';
+import { goStringMap, goText } from '../../../lib/go/text.ts';
 import { matchesPairs } from '../../selectors.ts';
 import type { PodSpec } from '../../types.gen.ts';
 import type { Errors } from '../checks.ts';

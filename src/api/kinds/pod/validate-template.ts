@@ -4,7 +4,7 @@
  * (ValidatePodTemplateSpecForReplicaSet).
  */
 import { at, child, forbidden, invalid, notSupported, required } from '../../field.ts';
-import { goQuote, goStringMap, goStrings, goText } from '../../go/text.ts';
+import { goQuote, goStringMap, goStrings, goText } from '../../../lib/go/text.ts';
 import { validateLabelSelector } from '../../selectors.ts';
 import type { LabelSelector, PodTemplateSpec } from '../../types.gen.ts';
 import { validateAnnotations, validateLabels } from '../../validation/object-meta.ts';

@@ -2,7 +2,7 @@
  * What the server warns of in Pods and templates: deprecated, doubled, without effect.
  * Follows pkg/api/pod/warnings.go.
  */
-import { goQuote } from '../../go/text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import { isDnsLabel } from '../../names.ts';
 import type { ApiObject } from '../../object.ts';
 import type {

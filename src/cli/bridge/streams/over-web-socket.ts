@@ -5,7 +5,7 @@
  */
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { ApiRequest } from '../../../k8s/client/wire.ts';
-import { parseProblem } from '../../../api/go/strconv.ts';
+import { parseProblem } from '../../../lib/go/strconv.ts';
 import { type Form, offeredBy, plain, type Upgrade } from './form.ts';
 import { taken } from './over-spdy.ts';
 import type { Carrier } from './spdy.ts';

@@ -3,9 +3,9 @@
  * Follows plugin/pkg/admission/certificates (approval, signing, subjectrestriction, util.go).
  * Simplified: of a request's subject only its organizations are read.
  */
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
-import { goQuote } from '../../../api/go/text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
 import { organizationsOfRequest } from '../../client/certificate-request.ts';
 import { isAllowed } from '../authorization.ts';

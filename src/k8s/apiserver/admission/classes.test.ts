@@ -1,6 +1,6 @@
 /** Default classes, claims that grow, runtime classes, signers. */
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import type { ApiObject, JsonObject } from '../../../api/object.ts';
 import type { Ingress, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
 import { startRig } from '../testing.ts';

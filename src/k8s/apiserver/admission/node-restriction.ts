@@ -4,7 +4,7 @@
  * node authorizer's business alone, and a claim's status may be written whole.
  */
 import type { ApiObject } from '../../../api/object.ts';
-import { goQuote } from '../../../api/go/text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { Node, Pod } from '../../../api/types.gen.ts';
 import { nodeOf } from '../node-authorizer.ts';

@@ -3,7 +3,7 @@
  * Follows plugin/pkg/admission/runtimeclass/admission.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
-import { goQuote } from '../../../api/go/text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import { canonicalResources } from '../../../api/kinds/resource-list.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { Pod, RuntimeClass, Toleration } from '../../../api/types.gen.ts';

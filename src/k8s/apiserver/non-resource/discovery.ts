@@ -9,7 +9,7 @@ import type { Json, JsonObject } from '../../../api/object.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { foreignResources, foreignVersions, unreachable } from '../aggregation.ts';
 import { type RequestContext, header } from '../request-context.ts';
-import { base64Letters } from '../../../api/base64.ts';
+import { base64Letters } from '../../../lib/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
 import { groupOrder, subresourceInfo, virtualResources } from './discovery-facts.ts';
 

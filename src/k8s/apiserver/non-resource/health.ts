@@ -2,7 +2,7 @@
  * /healthz, /livez, /readyz. Follows apiserver pkg/server/healthz/healthz.go and
  * pkg/server/genericapiserver.go.
  */
-import { goQuote } from '../../../api/go/text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { EtcdError, type RequestContext, ask } from '../request-context.ts';

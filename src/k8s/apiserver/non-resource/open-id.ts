@@ -3,7 +3,7 @@
  * The key is a likeness: tokens are not signed with RSA here.
  * Follows pkg/serviceaccount/openidmetadata.go and pkg/routes/openidmetadata.go.
  */
-import { base64UrlLetters } from '../../../api/base64.ts';
+import { base64UrlLetters } from '../../../lib/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { RequestContext } from '../request-context.ts';

@@ -4,7 +4,7 @@
  */
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Json, JsonObject } from '../../../api/object.ts';
-import { goQuote } from '../../../api/go/text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import { required } from '../../../api/field.ts';
 import { StatusError, badRequest, conflict, invalidObject } from '../../../api/status.ts';
 import type { Pod, PodCondition } from '../../../api/types.gen.ts';

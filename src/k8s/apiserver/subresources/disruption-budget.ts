@@ -3,7 +3,7 @@
  * Follows pkg/registry/core/pod/storage/eviction.go (checkAndDecrement, getPodDisruptionBudgets).
  */
 import { type Labels, matches, toSelector } from '../../../api/selectors.ts';
-import { ParseError } from '../../../api/parse-error.ts';
+import { ParseError } from '../../../lib/parse-error.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import {
   type Status,

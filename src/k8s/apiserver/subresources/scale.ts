@@ -28,7 +28,7 @@ import type { Entry } from '../stored.ts';
 import { findEntry } from '../verbs/get.ts';
 import { type WriteOptions, writeOptions } from '../write-options.ts';
 import { type Changed, updateObject } from '../updating.ts';
-import { jsonKind } from '../../../api/go/json.ts';
+import { jsonKind } from '../../../lib/go/json.ts';
 
 const schema = 'io.k8s.api.autoscaling.v1.Scale';
 

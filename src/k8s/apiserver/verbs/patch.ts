@@ -1,9 +1,9 @@
 /** The four kinds of patch. Follows apiserver pkg/endpoints/handlers/patch.go. */
 import { cannotHandle, decode } from '../../../api/decode.ts';
-import { jsonKind } from '../../../api/go/json.ts';
+import { jsonKind } from '../../../lib/go/json.ts';
 import { applyManaged } from '../../../api/managed-fields.ts';
 import type { ApiObject, Json, JsonObject } from '../../../api/object.ts';
-import { ParseError } from '../../../api/parse-error.ts';
+import { ParseError } from '../../../lib/parse-error.ts';
 import {
   PatchError,
   jsonPatch,
@@ -21,8 +21,8 @@ import {
   unsupportedMediaType,
 } from '../../../api/status.ts';
 import { invalid, required } from '../../../api/field.ts';
-import { goJsonError } from '../../../api/go/json-syntax.ts';
-import { goPlain } from '../../../api/go/text.ts';
+import { goJsonError } from '../../../lib/go/json-syntax.ts';
+import { goPlain } from '../../../lib/go/text.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { beforeUpdate } from '../changes.ts';

@@ -1,7 +1,7 @@
 /** May they? Follows pkg/registry/authorization. */
 import type { JsonObject } from '../../../api/object.ts';
 import { type FieldError, invalid } from '../../../api/field.ts';
-import { goQuote, goText } from '../../../api/go/text.ts';
+import { goQuote, goText } from '../../../lib/go/text.ts';
 import { StatusError, badRequest, invalidObject, methodNotAllowed } from '../../../api/status.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';

@@ -2,8 +2,8 @@
  * A detached JSON Web Signature (RFC 7515, appendix F), HMAC with SHA-256.
  * Upstream: cluster-bootstrap token/jws.
  */
-import { base64UrlOfBytes, encodeBase64Url } from '../../../api/base64.ts';
-import { sha256OfBytes } from '../../../api/sha256.ts';
+import { base64UrlOfBytes, encodeBase64Url } from '../../../lib/base64.ts';
+import { sha256OfBytes } from '../../../lib/sha256.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 
 /** `header..signature` of a text by the token `id.secret`. */

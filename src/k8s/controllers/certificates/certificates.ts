@@ -5,7 +5,7 @@
  * Upstream: pkg/controller/certificates (approver/sarapprove.go, signer/signer.go,
  * cleaner/cleaner.go).
  */
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import {

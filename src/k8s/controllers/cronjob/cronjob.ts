@@ -3,7 +3,7 @@
  * nothing. Upstream: pkg/controller/cronjob/cronjob_controllerv2.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
-import { goQuote } from '../../../api/go/text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import { timeZone } from '../../../api/time-zones.ts';
 import type { CronJob, CronJobStatus, Job, ObjectReference } from '../../../api/types.gen.ts';

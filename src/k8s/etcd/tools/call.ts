@@ -1,5 +1,5 @@
 /** One run of etcdctl or etcdutl: its words and flags, its server, its ways to print. */
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { type Process } from '../../../host/index.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

@@ -2,7 +2,7 @@
  * `etcdctl endpoint …` and `move-leader`, which query each member separately. Upstream:
  * ep_command.go.
  */
-import { formatGoDuration } from '../../../api/go/duration.ts';
+import { formatGoDuration } from '../../../lib/go/duration.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type MemberStatus, etcdErrors } from '../protocol.ts';
 import { type Call, type Command, Misuse, Refusal } from './call.ts';

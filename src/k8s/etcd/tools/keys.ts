@@ -1,5 +1,5 @@
 /** `etcdctl get`, `put` and `del`. Upstream: etcdctl/ctlv3/command. */
-import { sha256 } from '../../../api/sha256.ts';
+import { sha256 } from '../../../lib/sha256.ts';
 import { textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type KeyValue, prefixEnd } from '../protocol.ts';

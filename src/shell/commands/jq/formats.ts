@@ -1,6 +1,6 @@
 /** `@base64`, `@csv` and their like: a value as a text for somewhere else. */
 import type { Json } from '../../../api/object.ts';
-import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { JqError, isList, shown } from './values.ts';
 
 const plain = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));

@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import { normal, type Process } from '../../../host/index.ts';
 import { secondsIn } from '../../numbers.ts';
 import { readInput } from '../../command.ts';

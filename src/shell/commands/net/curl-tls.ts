@@ -1,6 +1,6 @@
 /** curl's certificates, and its words for a handshake that fails (lib/vtls/openssl.c). */
-import { decodeCertificate, isKeyOf } from '../../../api/x509/certificate.ts';
-import { publicTrust, trustIn } from '../../../api/x509/verify.ts';
+import { decodeCertificate, isKeyOf } from '../../../lib/x509/certificate.ts';
+import { publicTrust, trustIn } from '../../../lib/x509/verify.ts';
 import { normal, type Process } from '../../../host/index.ts';
 import type { CurlOptions } from './curl-options.ts';
 import type { Handshake } from './secure.ts';

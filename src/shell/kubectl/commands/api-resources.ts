@@ -7,7 +7,7 @@ import { failed } from '../errors.ts';
 import { apiResourcesHelp } from '../help/api-resources.gen.ts';
 import { apiVersionsHelp } from '../help/api-versions.gen.ts';
 import { usageError } from '../pairs.ts';
-import { TabWriter, tableTabs } from '../printers/tab-writer.ts';
+import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 
 export const apiResources = command(apiResourcesHelp, function* (context, { args }, flags) {
   if (args.length > 0)

@@ -9,7 +9,7 @@ import { failed, throwAll } from '../errors.ts';
 import { applyHelp } from '../help/apply.gen.ts';
 import { compactJson, prettyJson } from '../printers/json.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 import { editObjects } from '../editing.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 import { lastAppliedKey, patchBetween, patchType } from '../three-way.ts';

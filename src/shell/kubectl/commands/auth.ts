@@ -7,7 +7,7 @@ import { findResource } from '../discovery.ts';
 import { CommandError, failed, silently } from '../errors.ts';
 import { authHelp } from '../help/auth.gen.ts';
 import { printerFor } from '../printers/output.ts';
-import { TabWriter, tableTabs } from '../printers/tab-writer.ts';
+import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { reconcile } from './auth-reconcile.ts';
 
 const { children } = authHelp;

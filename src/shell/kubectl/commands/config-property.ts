@@ -1,5 +1,5 @@
 /** `kubectl config set` and `unset`: one property by its path. Follows kubectl pkg/cmd/config/set.go. */
-import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import type { Json } from '../../../api/object.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
@@ -8,7 +8,7 @@ import { configHelp } from '../help/config.gen.ts';
 import type { Kubeconfig } from '../kubeconfig.ts';
 import { type ListName, entryFields, saveConfig } from '../kubeconfig-file.ts';
 import { helpError, loadLenient } from './config-shared.ts';
-import { parseBool, parseProblem } from '../../../api/go/strconv.ts';
+import { parseBool, parseProblem } from '../../../lib/go/strconv.ts';
 
 const { children } = configHelp;
 

@@ -1,7 +1,7 @@
 /** `kubectl config`: what the files hold, and which context counts. Follows kubectl pkg/cmd/config. */
 import type { Json, JsonObject } from '../../../api/object.ts';
 import { normal } from '../../../host/index.ts';
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { CommandError, failed } from '../errors.ts';
@@ -16,7 +16,7 @@ import {
 } from '../kubeconfig-file.ts';
 import { usageError } from '../pairs.ts';
 import { printerFor } from '../printers/output.ts';
-import { TabWriter, tableTabs } from '../printers/tab-writer.ts';
+import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { configSet, configUnset } from './config-property.ts';
 import { setCluster, setContext, setCredentials } from './config-set.ts';
 import { helpError, loadLenient, shownDefault } from './config-shared.ts';

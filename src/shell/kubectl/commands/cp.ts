@@ -7,7 +7,7 @@ import { Inbox, type Process, normal, parentOf } from '../../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { inboxOf } from '../../streams.ts';
-import { type TarEntry, readTar, writeTar } from '../../tar-archive.ts';
+import { type TarEntry, readTar, writeTar } from '../../../lib/tar-archive.ts';
 import { command } from '../command.ts';
 import { defaultContainer } from '../containers.ts';
 import type { Context } from '../context.ts';

@@ -16,7 +16,7 @@ import {
 import { createHelp } from '../help/create.gen.ts';
 import { oneName, requireFlags } from '../pairs.ts';
 import { printerFor } from '../printers/output.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 const { children } = createHelp;
 const rbac = 'rbac.authorization.k8s.io/v1';

@@ -2,7 +2,7 @@
 import { isConfigMapKey, isEnvName } from '../../../api/name-rules.ts';
 import type { JsonObject } from '../../../api/object.ts';
 import { type Process, normal } from '../../../host/index.ts';
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { failed } from '../errors.ts';

@@ -8,7 +8,7 @@ import { create, givenNamespace, intOrString, metadata, objectOf, services } fro
 import type { Help } from '../command.ts';
 import { createHelp } from '../help/create.gen.ts';
 import { oneName, requireFlags } from '../pairs.ts';
-import { parseProblem } from '../../../api/go/strconv.ts';
+import { parseProblem } from '../../../lib/go/strconv.ts';
 
 const help = createHelp.children.service;
 

@@ -9,7 +9,7 @@ import { createHelp } from '../help/create.gen.ts';
 import { oneName, requireFlags } from '../pairs.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { fetchAll, metadataOf } from '../targets.ts';
-import type { PositionalArgs } from '../flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 const { children } = createHelp;
 const deployments = builtIn('apps/v1', 'Deployment', 'deployments');

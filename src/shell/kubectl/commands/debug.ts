@@ -21,7 +21,7 @@ import { type Info, fetchAll } from '../targets.ts';
 import { withoutNulls } from '../three-way.ts';
 import { watchUntil } from '../waiting.ts';
 import { printLogs } from './logs.ts';
-import type { PositionalArgs } from '../flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 type DebugFlags = FlagsOf<(typeof debugHelp)['flags']>;
 

@@ -12,7 +12,7 @@ import { type Info, type Source, findSources, fetchInfos } from '../targets.ts';
 import { watchUntil } from '../waiting.ts';
 import { sourced } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 type DeleteFlags = FlagsOf<(typeof deleteHelp)['flags']>;
 

@@ -11,10 +11,10 @@ import { pathOf } from '../discovery.ts';
 import { CommandError, bareMessage, isNotFound, silently } from '../errors.ts';
 import { diffHelp } from '../help/diff.gen.ts';
 import { withoutManagedFields } from '../printers/output.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 import { patchToApply, patchType, withoutNulls } from '../three-way.ts';
-import { unifiedDiff } from '../unified-diff.ts';
+import { unifiedDiff } from '../../../lib/unified-diff.ts';
 
 type DiffFlags = FlagsOf<(typeof diffHelp)['flags']>;
 

@@ -11,7 +11,7 @@ import { drainHelp } from '../help/drain.gen.ts';
 import { type DryRun, Reporter, dryRunOf } from '../printers/output.ts';
 import { itemsOf } from '../targets.ts';
 import { findNodes, setSchedulable } from './cordon.ts';
-import { formatGoDuration, parseGoDuration } from '../../../api/go/duration.ts';
+import { formatGoDuration, parseGoDuration } from '../../../lib/go/duration.ts';
 
 type DrainFlags = FlagsOf<(typeof drainHelp)['flags']>;
 

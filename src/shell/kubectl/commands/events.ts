@@ -10,7 +10,7 @@ import { CommandError, failed } from '../errors.ts';
 import { eventsHelp } from '../help/events.gen.ts';
 import { goSort } from '../go-sort.ts';
 import { printerFor, wrongFormat } from '../printers/output.ts';
-import { TabWriter, tableTabs } from '../printers/tab-writer.ts';
+import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { itemsOf } from '../targets.ts';
 
 export const events = command(eventsHelp, function* (context, _words, flags) {

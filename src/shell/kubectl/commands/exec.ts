@@ -10,7 +10,7 @@ import { execHelp } from '../help/exec.gen.ts';
 import { usageError } from '../pairs.ts';
 import { execIn } from '../streams.ts';
 import { fetchAll } from '../targets.ts';
-import type { PositionalArgs } from '../flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 export const exec = command(execHelp, function* (context, words, flags) {
   const { target, typed } = split(words, flags.filename.length > 0);

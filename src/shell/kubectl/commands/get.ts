@@ -12,7 +12,7 @@ import { getHelp } from '../help/get.gen.ts';
 import { printerFor } from '../printers/output.ts';
 import { rawRequest } from './raw.ts';
 import { sortObjects } from '../printers/sort.ts';
-import { TabWriter, tableTabs } from '../printers/tab-writer.ts';
+import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { type Table, TablePrinter, isTable, plainTable, readTable } from '../printers/table.ts';
 import {
   type Source,
@@ -23,7 +23,7 @@ import {
   listPages,
   metadataOf,
 } from '../targets.ts';
-import type { PositionalArgs } from '../flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 type GetFlags = FlagsOf<(typeof getHelp)['flags']>;
 

@@ -7,7 +7,7 @@ import { failed } from '../errors.ts';
 import { kustomizeHelp } from '../help/kustomize.gen.ts';
 import { type Place, build } from '../kustomize/build.ts';
 import { Resource, effectiveNamespace } from '../kustomize/resource.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 
 // oxlint-disable-next-line require-yield -- files only
 export const kustomize = command(kustomizeHelp, function* (context, { args }, flags) {

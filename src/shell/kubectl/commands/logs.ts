@@ -14,8 +14,8 @@ import { CommandError, bareMessage, failed, isNotFound } from '../errors.ts';
 import { pods } from '../generate.ts';
 import { logsHelp } from '../help/logs.gen.ts';
 import { fetchAll } from '../targets.ts';
-import type { PositionalArgs } from '../flag-types.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 type LogsFlags = FlagsOf<(typeof logsHelp)['flags']>;
 

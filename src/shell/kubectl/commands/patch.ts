@@ -18,7 +18,7 @@ import { watchUntil } from '../waiting.ts';
 import { sourced } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
 import { checkValidate, fieldValidation } from '../validate-flag.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 type PatchFlags = FlagsOf<(typeof patchHelp)['flags']>;
 

@@ -14,7 +14,7 @@ import { failed, throwAll } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { printerFor } from '../printers/output.ts';
-import { TabWriter, describeTabs } from '../printers/tab-writer.ts';
+import { TabWriter, describeTabs } from '../../../lib/go/tab-writer.ts';
 import { type Info, itemsOf, metadataOf } from '../targets.ts';
 import { rolledOut } from './rollout-targets.ts';
 

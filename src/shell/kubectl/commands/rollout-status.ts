@@ -6,7 +6,7 @@ import { failed, throwAll } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { watchUntil } from '../waiting.ts';
 import { rolledOut } from './rollout-targets.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 const help = rolloutHelp.children.status;
 

@@ -26,8 +26,8 @@ import { attachIn } from '../attaching.ts';
 import { withMetadata } from '../targets.ts';
 import { watchUntil } from '../waiting.ts';
 import { printLogs } from './logs.ts';
-import type { PositionalArgs } from '../flag-types.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 type RunFlags = FlagsOf<(typeof runHelp)['flags']>;
 

@@ -10,7 +10,7 @@ import { scaleHelp } from '../help/scale.gen.ts';
 import { requireFlags } from '../pairs.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 type ScaleFlags = FlagsOf<(typeof scaleHelp)['flags']>;
 

@@ -12,7 +12,7 @@ import type { Context } from '../context.ts';
 import { failed } from '../errors.ts';
 import { topHelp } from '../help/top.gen.ts';
 import { usageError } from '../pairs.ts';
-import { tableTabs, TabWriter } from '../printers/tab-writer.ts';
+import { tableTabs, TabWriter } from '../../../lib/go/tab-writer.ts';
 
 const root = '/apis/metrics.k8s.io/v1beta1';
 /** Upstream's metricsCreationDelay. */

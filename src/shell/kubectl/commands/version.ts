@@ -4,7 +4,7 @@ import { buildOf } from '../../../k8s/client/index.ts';
 import { command } from '../command.ts';
 import { failed } from '../errors.ts';
 import { versionHelp } from '../help/version.gen.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 
 const newest = {
   major: '1',

@@ -12,8 +12,8 @@ import { PathError } from '../printers/json-path-parse.ts';
 import { Reporter } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
 import { watchUntil } from '../waiting.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
-import { goPlain } from '../../../api/go/text.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
+import { goPlain } from '../../../lib/go/text.ts';
 
 type WaitFlags = FlagsOf<(typeof waitHelp)['flags']>;
 const week = 604_800_000;

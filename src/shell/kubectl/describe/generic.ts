@@ -5,7 +5,7 @@ import { type Describer, eventsOf } from './describer.ts';
 import { writeEvents } from './events.ts';
 import { writeAnnotations, writeLabels } from './metadata.ts';
 import type { DescribeWriter } from './writer.ts';
-import { goPlain } from '../../../api/go/text.ts';
+import { goPlain } from '../../../lib/go/text.ts';
 
 const skipped = new Set([
   '.metadata.managedFields',

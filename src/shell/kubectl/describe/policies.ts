@@ -9,7 +9,7 @@ import { writeEvents } from './events.ts';
 import { writeAnnotations, writeLabels } from './metadata.ts';
 import { selectorText } from './workloads.ts';
 import { type DescribeWriter, orNone } from './writer.ts';
-import { goTimeText } from '../../../api/go/text.ts';
+import { goTimeText } from '../../../lib/go/text.ts';
 
 type PolicySpec = NonNullable<NetworkPolicy['spec']>;
 type IngressRule = NonNullable<PolicySpec['ingress']>[number];

@@ -1,7 +1,7 @@
 /** What `kubectl describe` writes into: levels of indentation, columns at tabs. */
 import { humanDuration } from '../../../api/duration.ts';
 import { civilTime, parseTime, monthNames } from '../../../kernel/calendar.ts';
-import { TabWriter, describeTabs } from '../printers/tab-writer.ts';
+import { TabWriter, describeTabs } from '../../../lib/go/tab-writer.ts';
 
 export class DescribeWriter {
   /** Simulated now, in milliseconds since 1970: ages are relative to it. */

@@ -9,7 +9,7 @@ import type { Files } from '../../../host/index.ts';
 import type { FetchUrl } from '../context.ts';
 import { CommandError, bareMessage, failed } from '../errors.ts';
 import { decodeYaml } from '../manifest/decode.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 import { malformed, readObjects } from './documents.ts';
 import { tablesOfCrds } from './crds.ts';
 import { type Tables, defaultTables, withTables } from './field-tables.ts';

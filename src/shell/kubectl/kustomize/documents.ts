@@ -3,7 +3,7 @@
  * apart. Follows kustomize api/resource/factory.go, kyaml/kio/byteio_reader.go.
  */
 import type { Json, JsonObject } from '../../../api/object.ts';
-import { type Scalar, readYaml, scalarOf, YamlProblem } from '../../../api/yaml/index.ts';
+import { type Scalar, readYaml, scalarOf, YamlProblem } from '../../../lib/yaml/index.ts';
 import { failed } from '../errors.ts';
 import { isList } from '../printers/json.ts';
 

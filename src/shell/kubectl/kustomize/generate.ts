@@ -2,14 +2,14 @@
  * ConfigMaps and Secrets made of literals, files and environment files.
  * Follows kustomize api/internal/generators, api/kv/kv.go.
  */
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import { isConfigMapKey } from '../../../api/name-rules.ts';
 import type { Json, JsonObject } from '../../../api/object.ts';
 import { CommandError, bareMessage, failed } from '../errors.ts';
 import type { Generator, GeneratorOptions } from './kustomization.ts';
 import type { Loader } from './loader.ts';
 import { type Behavior, Resource } from './resource.ts';
-import { compactJson } from '../../../api/go/json.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 
 type Pair = readonly [key: string, value: string];
 type Texts = Readonly<Record<string, string>>;

@@ -7,7 +7,7 @@ import type { Json, JsonObject } from '../../../api/object.ts';
 import { type Schema, childOf } from '../../../api/schema.ts';
 import { failed } from '../errors.ts';
 import { isList } from '../printers/json.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 
 type List = readonly Json[];
 const directiveKey = '$patch';

@@ -6,7 +6,7 @@
 import type { Json, JsonObject } from '../../../api/object.ts';
 import { failed } from '../errors.ts';
 import { isList } from '../printers/json.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 import { changeField } from './field-spec.ts';
 import type { NameReference } from './field-tables.ts';
 import {

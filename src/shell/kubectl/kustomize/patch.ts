@@ -7,7 +7,7 @@ import { PatchError, jsonPatch } from '../../../api/patch/index.ts';
 import { hasDefinition, schemaOf } from '../../../api/schema.ts';
 import { CommandError, bareMessage, failed } from '../errors.ts';
 import { isList } from '../printers/json.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 import { readObjects, readScalars } from './documents.ts';
 import type { Kustomization, Patch, Selector } from './kustomization.ts';
 import type { Loader } from './loader.ts';

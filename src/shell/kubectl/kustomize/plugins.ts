@@ -5,7 +5,7 @@
  */
 import type { Json } from '../../../api/object.ts';
 import { CommandError, bareMessage, failed } from '../errors.ts';
-import { yamlText } from '../printers/yaml.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 import type { FieldSpec } from './field-spec.ts';
 import type { Tables } from './field-tables.ts';
 import { generate } from './generate.ts';
@@ -24,7 +24,7 @@ import {
   setReplicas,
   setImages,
 } from './transform.ts';
-import { compactJson } from '../../../api/go/json.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 
 type Texts = Readonly<Record<string, string>>;
 

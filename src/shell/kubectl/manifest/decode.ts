@@ -1,6 +1,6 @@
 /** The objects of a manifest as kubectl takes them, and its words for those that are none. */
 import type { Json, JsonObject } from '../../../api/object.ts';
-import { readYaml, YamlProblem, type YamlReading } from '../../../api/yaml/index.ts';
+import { readYaml, YamlProblem, type YamlReading } from '../../../lib/yaml/index.ts';
 import { CommandError, failed } from '../errors.ts';
 import { compactJson, isList } from '../printers/json.ts';
 import { documentsOf } from './documents.ts';

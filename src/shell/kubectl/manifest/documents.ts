@@ -1,5 +1,5 @@
 /** Where one document of a stream ends. Follows apimachinery pkg/util/yaml/decoder.go (YAMLReader). */
-import { YamlProblem } from '../../../api/yaml/index.ts';
+import { YamlProblem } from '../../../lib/yaml/index.ts';
 
 /**
  * The documents of a text, one by one. Throws a `YamlProblem` at a separator that is none: then those

@@ -4,8 +4,8 @@ import { CommandError, failed } from '../errors.ts';
 import { isList } from './json.ts';
 import { type PathFinder, pathFinder, relaxedPath } from './json-path.ts';
 import { PathError } from './json-path-parse.ts';
-import { TabWriter, tableTabs } from './tab-writer.ts';
-import { goPlain } from '../../../api/go/text.ts';
+import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
+import { goPlain } from '../../../lib/go/text.ts';
 
 interface CustomColumn {
   readonly header: string;

@@ -2,9 +2,9 @@
 import type { Json } from '../../../api/object.ts';
 import { CommandError, failed } from '../errors.ts';
 import { compactJson } from './json.ts';
-import { TemplateRunner } from './go-template-run.ts';
-import { TemplateError, parseTemplate } from './go-template-parse.ts';
-import { goPlain } from '../../../api/go/text.ts';
+import { TemplateRunner } from '../../../lib/go/template-runner.ts';
+import { TemplateError, parseTemplate } from '../../../lib/go/template-parser.ts';
+import { goPlain } from '../../../lib/go/text.ts';
 
 export function goTemplate(template: string, allowMissingKeys: boolean): (data: Json) => string {
   let parsed: ReturnType<typeof parseTemplate>;

@@ -4,7 +4,7 @@ import { pushAll } from '../../../kernel/lists.ts';
 import { CommandError, failed } from '../errors.ts';
 import { compactJson, isList, keysOf, prettyJson } from './json.ts';
 import { type Bounds, type PathNode, PathError, parsePath } from './json-path-parse.ts';
-import { goPlain, goSyntax } from '../../../api/go/text.ts';
+import { goPlain, goSyntax } from '../../../lib/go/text.ts';
 
 /** Finds what a template's actions mean: one list of values for each piece of output. */
 export type PathFinder = (data: Json) => readonly (readonly Json[])[];

@@ -1,6 +1,6 @@
 /** JSON as Go writes it: keys in order, `<`, `>` and `&` escaped, four spaces of indent. */
-import { compactJson, goJsonString, keysOf } from '../../../api/go/json.ts';
-import { digitsAt } from '../../../api/long-integers.ts';
+import { compactJson, goJsonString, keysOf } from '../../../lib/go/json.ts';
+import { digitsAt } from '../../../lib/long-integers.ts';
 import type { Json, JsonObject } from '../../../api/object.ts';
 
 export { compactJson, goJsonString, keysOf };

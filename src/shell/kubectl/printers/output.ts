@@ -13,8 +13,8 @@ import { customColumns } from './custom-columns.ts';
 import { goTemplate } from './go-template.ts';
 import { prettyJson, typedJson } from './json.ts';
 import { jsonPath, jsonPathAsJson } from './json-path.ts';
-import { yamlText } from './yaml.ts';
-import type { Flag } from '../flag-types.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
+import type { Flag } from '../../../lib/flag-types.ts';
 
 /** Writes one object, or a list. */
 export type Printer = (object: JsonObject) => string;

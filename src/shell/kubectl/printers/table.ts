@@ -3,7 +3,7 @@
  * kind, labels and event types. Follows cli-runtime pkg/printers/tableprinter.go.
  */
 import type { Json, JsonObject, ObjectMeta } from '../../../api/object.ts';
-import type { TabWriter } from './tab-writer.ts';
+import type { TabWriter } from '../../../lib/go/tab-writer.ts';
 
 export interface TableColumn {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** Facts of an object that no machine runs: its row as `kubectl get` has it, and what it holds. */
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { kindByGvk } from '../../../api/kinds/index.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { ConfigMap, Ingress, IngressBackend, Secret } from '../../../api/types.gen.ts';

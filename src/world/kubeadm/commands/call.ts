@@ -1,5 +1,5 @@
 /** What every command of `kubeadm` has at hand: its words, the machine, and the API as somebody. */
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import { normal, parentOf, type Process, take } from '../../../host/index.ts';
 import {
@@ -14,8 +14,8 @@ import {
   releaseOf,
 } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { Parsed } from '../../../shell/kubectl/flags.ts';
-import { yamlText } from '../../../shell/kubectl/printers/yaml.ts';
+import type { Parsed } from '../../../lib/flags.ts';
+import { yamlText } from '../../../lib/yaml/print.ts';
 import type { KubeadmEvent } from '../../setup-records.ts';
 import { defaultTimeouts, type NodeSettings } from './node-settings.ts';
 

@@ -2,9 +2,9 @@
  * The phase `upload-certs`: what all control planes must have in common goes into a Secret, which
  * one key opens and which is gone after two hours. Follows cmd/kubeadm/app/phases/copycerts.
  */
-import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import type { JsonObject } from '../../../api/object.ts';
-import { sha256 } from '../../../api/sha256.ts';
+import { sha256 } from '../../../lib/sha256.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type ClientConfig, credentialPaths } from '../../../k8s/client/index.ts';
 import { tokenSecret } from '../phases/bootstrap-token.ts';

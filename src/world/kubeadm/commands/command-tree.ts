@@ -1,5 +1,5 @@
 /** The outline as a tree, and the way down it that a command line takes. Follows spf13/cobra. */
-import { byLetter, takesValue } from '../../../shell/kubectl/flags.ts';
+import { byLetter, takesValue } from '../../../lib/flags.ts';
 import { allFlags } from './flags.ts';
 import { outline } from './outline.ts';
 

@@ -1,6 +1,6 @@
 /** `kubeadm config`: its defaults, its images. Follows cmd/kubeadm/app/cmd/config.go. */
-import { formatGoDuration } from '../../../api/go/duration.ts';
-import { writeSortedYaml } from '../../../api/yaml/write.ts';
+import { formatGoDuration } from '../../../lib/go/duration.ts';
+import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { clusterYaml, defaultCluster, imagesOf } from '../configuration.ts';
 import { type BootstrapToken, defaultToken, documentedToken } from '../phases/bootstrap-token.ts';

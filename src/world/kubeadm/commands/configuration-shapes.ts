@@ -1,5 +1,5 @@
 /** The fields of kubeadm.k8s.io/v1beta4 with their types, and a document held against them as Go does. */
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { Refusal } from './call.ts';
 import { partsOfToken } from './validation.ts';
 

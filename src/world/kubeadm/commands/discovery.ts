@@ -3,8 +3,8 @@
  * may, checks its signature with the token's secret, and the CA in it by its fingerprint.
  * Or it is handed a kubeconfig that names both. Follows cmd/kubeadm/app/discovery.
  */
-import { decodeBase64 } from '../../../api/base64.ts';
-import { publicTrust } from '../../../api/x509/verify.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
+import { publicTrust } from '../../../lib/x509/verify.ts';
 import { sleep } from '../../../host/index.ts';
 import {
   type Credential,

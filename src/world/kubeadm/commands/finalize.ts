@@ -2,7 +2,7 @@
  * The phase `kubelet-finalize`: the kubelet's certificate goes into a file of its own, which it
  * renews by itself; until now it stood in its kubeconfig.
  */
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { certificateFileOf, credentialPaths, pointingToFile } from '../../../k8s/client/index.ts';
 import { startKubelet, stopKubelet } from './init-files.ts';
 import type { InitContext } from './init-context.ts';

@@ -1,5 +1,5 @@
 /** The flags of all of kubeadm's commands: what each takes, and what it is for. */
-import type { FlagTable } from '../../../shell/kubectl/flags.ts';
+import type { FlagTable } from '../../../lib/flags.ts';
 
 /** `name,letter type: usage`; one without a type takes a text. */
 const described = (): string => `

@@ -5,7 +5,7 @@ import {
   decodeCertificate,
   signatureOf,
 } from '../../../k8s/client/index.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { ClusterConfiguration, ControlPlaneMachine } from '../configuration.ts';
 import type { BootstrapToken } from '../phases/bootstrap-token.ts';
 import type { Seal } from '../phases/certificates.ts';

@@ -1,5 +1,5 @@
 /** The phases of `kubeadm init` that write files: certificates, kubeconfigs, static Pods, the kubelet's. */
-import { signerProblem, trustIn } from '../../../api/x509/verify.ts';
+import { signerProblem, trustIn } from '../../../lib/x509/verify.ts';
 import { Inbox, select, sleep } from '../../../host/index.ts';
 import { systemdOf } from '../../../host/systemd.ts';
 import { decodeCertificate } from '../../../k8s/client/index.ts';

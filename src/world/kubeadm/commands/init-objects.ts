@@ -1,6 +1,6 @@
 /** The phases of `kubeadm init` that speak with the new API server. */
 import type { JsonObject } from '../../../api/object.ts';
-import { writeSortedYaml } from '../../../api/yaml/write.ts';
+import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import type { ClientConfig } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { serverUrlOf } from '../configuration.ts';

@@ -1,5 +1,5 @@
 /** `kubeadm init`: makes a machine the first of a cluster. Follows cmd/kubeadm/app/cmd/init.go. */
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type ClusterConfiguration } from '../configuration.ts';
 import { bootstrappers, type BootstrapToken, defaultToken } from '../phases/bootstrap-token.ts';

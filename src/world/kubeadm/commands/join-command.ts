@@ -1,5 +1,5 @@
 /** The words with which another machine joins, and the fingerprint of the CA that it shall trust. */
-import { sha256 } from '../../../api/sha256.ts';
+import { sha256 } from '../../../lib/sha256.ts';
 import { decodeCertificate, publicKeyOf } from '../../../k8s/client/index.ts';
 import {
   type ClusterConfiguration,

@@ -1,9 +1,9 @@
 /** Tables, and `--output`. Follows cmd/kubeadm/app/util/output. */
 import type { JsonObject } from '../../../api/object.ts';
-import { writeSortedYaml } from '../../../api/yaml/write.ts';
+import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { goTemplate } from '../../../shell/kubectl/printers/go-template.ts';
 import { jsonPath, jsonPathAsJson } from '../../../shell/kubectl/printers/json-path.ts';
-import { TabWriter } from '../../../shell/kubectl/printers/tab-writer.ts';
+import { TabWriter } from '../../../lib/go/tab-writer.ts';
 import { type Call, Refusal } from './call.ts';
 
 /** Columns as kubeadm sets them. */

@@ -1,7 +1,7 @@
 /** `--patches`: files called `target[suffix][+type].yaml` change what kubeadm writes. Follows cmd/kubeadm/app/util/patches. */
 import type { JsonObject } from '../../../api/object.ts';
 import { jsonPatch, mergePatch, PatchError, strategicMerge } from '../../../api/patch/index.ts';
-import { writeSortedYaml } from '../../../api/yaml/write.ts';
+import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { normal } from '../../../host/index.ts';
 import { type Call, Refusal } from './call.ts';
 import { parsed } from './configuration-file.ts';

@@ -2,7 +2,7 @@
  * A certificate anew: the same subject and names, another key, and its whole life before it.
  * Follows cmd/kubeadm/app/phases/certs/renewal.
  */
-import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import {
   type Certificate,
   decodeCertificate,

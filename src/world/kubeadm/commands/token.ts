@@ -1,7 +1,7 @@
 /** `kubeadm token`: with these words machines join. Follows cmd/kubeadm/app/cmd/token.go. */
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { shortHumanDuration } from '../../../api/duration.ts';
-import { parseGoDuration } from '../../../api/go/duration.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { Secret } from '../../../api/types.gen.ts';
 import type { Process } from '../../../host/index.ts';
 import { isOk } from '../../../k8s/client/index.ts';

@@ -3,7 +3,7 @@
  * Follows cmd/kubeadm/app/phases/upgrade/staticpods.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
-import { formatGoDuration } from '../../../api/go/duration.ts';
+import { formatGoDuration } from '../../../lib/go/duration.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { sleep } from '../../../host/index.ts';
 import { credentialPaths } from '../../../k8s/client/index.ts';

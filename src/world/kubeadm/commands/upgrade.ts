@@ -5,7 +5,7 @@
  */
 import { type ClientConfig, credentialPaths, isOk, releaseOf } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { unifiedDiff } from '../../../shell/kubectl/unified-diff.ts';
+import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
 import { tokenRights } from '../phases/bootstrap-token.ts';
 import { uploadedConfig } from '../phases/upload-config.ts';

@@ -2,7 +2,7 @@
  * How kubeadm waits: first for the kubelet, then for the three components of the control plane, all
  * at once. Follows cmd/kubeadm/app/util/apiclient/wait.go.
  */
-import { formatGoDuration } from '../../../api/go/duration.ts';
+import { formatGoDuration } from '../../../lib/go/duration.ts';
 import { type Endpoint, sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ControlPlaneMachine } from '../configuration.ts';

@@ -2,7 +2,7 @@
  * The phase `bootstrap-token`: a token with which machines join for a day, what it is good for, and
  * cluster-info for those who know nothing yet. Follows cmd/kubeadm/app/phases/bootstraptoken.
  */
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import type { JsonObject } from '../../../api/object.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import { clusterBinding, clusterRole, configMap, group, reader, user } from './objects.ts';

@@ -1,9 +1,9 @@
 /**
  * The phase `certs`: who is who on a control plane. Follows cmd/kubeadm/app/phases/certs; what
- * certificates are here is said in api/x509/certificate.ts.
+ * certificates are here is said in lib/x509/certificate.ts.
  */
-import { encodeBase64 } from '../../../api/base64.ts';
-import { publicHalf } from '../../../api/x509/certificate.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
+import { publicHalf } from '../../../lib/x509/certificate.ts';
 import type { FileTable } from '../../../host/index.ts';
 import {
   type Certificate,

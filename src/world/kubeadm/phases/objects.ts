@@ -1,8 +1,8 @@
 /** Short ways to write the API objects that kubeadm and flannel's manifest create. */
 import type { JsonObject } from '../../../api/object.ts';
 import { mergePatch } from '../../../api/patch/index.ts';
-import { sha256 } from '../../../api/sha256.ts';
-import { writeSortedYaml } from '../../../api/yaml/write.ts';
+import { sha256 } from '../../../lib/sha256.ts';
+import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { readYaml } from '../../../k8s/client/index.ts';
 
 const rbac = 'rbac.authorization.k8s.io';

@@ -2,7 +2,7 @@
  * The phases `control-plane` and `etcd`: the static Pods in /etc/kubernetes/manifests.
  * Follows cmd/kubeadm/app/phases/{controlplane,etcd}.
  */
-import { writeSortedYaml } from '../../../api/yaml/write.ts';
+import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import {
   type Argument,
   type ClusterConfiguration,

@@ -3,7 +3,7 @@
  * their ids, which is the order of the refusal's words.
  * Follows pod-security-admission policy/check_*.go.
  */
-import { goQuote } from '../../../../api/go/text.ts';
+import { goQuote } from '../../../../lib/go/text.ts';
 import type { SELinuxOptions } from '../../../../api/types.gen.ts';
 import {
   badSetters,

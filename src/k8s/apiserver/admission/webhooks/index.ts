@@ -5,7 +5,7 @@
  * after the other, and of calls that fail and are ignored nothing is logged.
  */
 import type { ApiObject } from '../../../../api/object.ts';
-import { goQuote } from '../../../../api/go/text.ts';
+import { goQuote } from '../../../../lib/go/text.ts';
 import { StatusError, badRequest, internalError } from '../../../../api/status.ts';
 import type { ValidatingWebhookConfiguration } from '../../../../api/types.gen.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';

@@ -1,5 +1,5 @@
 /** OpenPGP keys of repositories: a line that names the key, where real ones have numbers. */
-import { decodeBase64, encodeBase64 } from '../../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../../lib/base64.ts';
 
 export interface SigningKey {
   /** Of the key, or the subkey, that signs. */

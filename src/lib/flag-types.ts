@@ -1,5 +1,5 @@
 /** The type of a flag's value. */
-import type { globalFlags } from './help/flags.gen.ts';
+import type { globalFlags } from '../shell/kubectl/help/flags.gen.ts';
 
 export type FlagType = 'boolean' | 'string' | 'int' | 'duration' | 'list' | 'array';
 

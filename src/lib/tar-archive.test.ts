@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { bytesOf, textOf } from '../kernel/bytes.ts';
 import { loneMachine } from '../host/testing.ts';
-import { commands } from './commands/index.ts';
-import { inboxOf } from './streams.ts';
+import { commands } from '../shell/commands/index.ts';
+import { inboxOf } from '../shell/streams.ts';
 import { readTar, type TarEntry, writeTar } from './tar-archive.ts';
 
 const every = Uint8Array.from({ length: 1000 }, (_, i) => i % 256);

@@ -1,7 +1,7 @@
 /** Runs Go templates. Follows Go's text/template exec.go and funcs.go. */
-import type { Json } from '../../../api/object.ts';
-import { decodeBase64 } from '../../../api/base64.ts';
-import { isList, keysOf } from './json.ts';
+import type { Json } from '../../api/object.ts';
+import { decodeBase64 } from '../base64.ts';
+import { isList, keysOf } from '../../shell/kubectl/printers/json.ts';
 import {
   type Command,
   type ParsedTemplate,
@@ -9,8 +9,8 @@ import {
   TemplateError,
   type TemplateNode,
   type Term,
-} from './go-template-parse.ts';
-import { goPlain } from '../../../api/go/text.ts';
+} from './template-parser.ts';
+import { goPlain } from './text.ts';
 import { sprintf } from './sprintf.ts';
 
 type Value = Json | undefined;

@@ -2,7 +2,7 @@
  * Aligns tab-separated cells in columns. Adjacent lines that share a column get the same width.
  * Follows Go's text/tabwriter and its liggitt variant, which remembers widths between flushes.
  */
-import { largest } from '../../../kernel/lists.ts';
+import { largest } from '../../kernel/lists.ts';
 
 export interface TabSettings {
   readonly minWidth: number;

@@ -1,6 +1,6 @@
 /** Compares two texts as `diff -u` does, with three lines of context around each change. */
-import { pushAll } from '../../kernel/lists.ts';
-import { type Edit, editScript, linesOf } from '../edit-script.ts';
+import { pushAll } from '../kernel/lists.ts';
+import { type Edit, editScript, linesOf } from './edit-script.ts';
 
 /** Returns the hunks, without the two header lines that name the files. */
 export function unifiedDiff(before: string, after: string): string {

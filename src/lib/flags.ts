@@ -2,11 +2,11 @@
  * Parses command-line flags as pflag does: `--name=value`, `--name value`, combined one-letter
  * flags, `--`, and positional arguments between flags. Follows spf13/pflag flag.go.
  */
-import { pushAll } from '../../kernel/lists.ts';
-import { CommandError } from './errors.ts';
+import { pushAll } from '../kernel/lists.ts';
+import { CommandError } from '../shell/kubectl/errors.ts';
 import type { Flag, PositionalArgs } from './flag-types.ts';
-import { goDurationProblem, parseGoDuration } from '../../api/go/duration.ts';
-import { parseBool, parseProblem } from '../../api/go/strconv.ts';
+import { goDurationProblem, parseGoDuration } from './go/duration.ts';
+import { parseBool, parseProblem } from './go/strconv.ts';
 
 export type FlagTable = Readonly<Record<string, Flag>>;
 

@@ -3,10 +3,10 @@
  * folded after 80 columns, `|` blocks, quotes where a plain text would be read as something else.
  * Follows sigs.k8s.io/yaml (goyaml.v2: encode.go, resolve.go, sorter.go, emitterc.go).
  */
-import { digitsAt } from '../../../api/long-integers.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
-import { isList } from './json.ts';
-import { goNumber } from '../../../api/go/text.ts';
+import { digitsAt } from '../long-integers.ts';
+import type { Json, JsonObject } from '../../api/object.ts';
+import { isList } from '../../shell/kubectl/printers/json.ts';
+import { goNumber } from '../go/text.ts';
 
 const foldAfter = 80;
 
