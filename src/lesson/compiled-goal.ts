@@ -1,25 +1,29 @@
-/** A goal with its expressions compiled, and with what can change it. */
+/** Compiles a goal's expressions, and finds the kinds that it depends on. */
 import { type CompiledRule, compileRule } from './command-goal.ts';
 import type { AnswerRule, Goal, PartialObject, Traffic } from './lesson.ts';
-import { callKind, type Judge, type LessonScope, lineKind } from './scope.ts';
+import { callKind, type CompiledExpression, type LessonScope, lineKind } from './scope.ts';
 
 export interface CompiledGoal {
   readonly id: string;
-  readonly test: Test;
-  /** Ends what must hold always, or never. */
-  readonly until: Judge | undefined;
+  readonly test: GoalTest;
+  /** Ends the period that an `always` or `never` goal covers. */
+  readonly until: CompiledExpression | undefined;
   readonly holdForMs: number;
   readonly needs: readonly string[];
-  /** Kinds of things whose changes can change it. */
+  /** The kinds whose changes can affect the goal. */
   readonly kinds: ReadonlySet<string>;
 }
 
-export type Test =
-  | { readonly type: 'cel' | 'always' | 'never' | 'eventually'; readonly judge: Judge }
+export type GoalTest =
+  | { readonly type: 'cel' | 'always' | 'never' | 'eventually'; readonly expr: CompiledExpression }
   | { readonly type: 'assert' | 'error'; readonly part: PartialObject }
   | { readonly type: 'traffic'; readonly traffic: Traffic }
   | { readonly type: 'history'; readonly rule: CompiledRule }
-  | { readonly type: 'answer'; readonly asks: AnswerRule['type']; readonly judge: Judge };
+  | {
+      readonly type: 'answer';
+      readonly asks: AnswerRule['type'];
+      readonly expr: CompiledExpression;
+    };
 
 export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
   const test = compileTest(scope, goal);
@@ -34,25 +38,25 @@ export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
   };
 }
 
-function compileTest(scope: LessonScope, goal: Goal): Test {
+function compileTest(scope: LessonScope, goal: Goal): GoalTest {
   const { assert, error, traffic, history, answer } = goal;
   if (assert !== undefined) return { type: 'assert', part: assert };
   if (error !== undefined) return { type: 'error', part: error };
   if (traffic !== undefined) return { type: 'traffic', traffic };
   if (history !== undefined) return { type: 'history', rule: compileRule(history) };
   if (answer !== undefined) {
-    return { type: 'answer', asks: answer.type, judge: scope.compile(answer.cel) };
+    return { type: 'answer', asks: answer.type, expr: scope.compile(answer.cel) };
   }
   for (const type of ['always', 'never', 'eventually'] as const) {
     const expression = goal[type];
-    if (expression !== undefined) return { type, judge: scope.compile(expression) };
+    if (expression !== undefined) return { type, expr: scope.compile(expression) };
   }
-  return { type: 'cel', judge: scope.compile(goal.cel ?? 'false') };
+  return { type: 'cel', expr: scope.compile(goal.cel ?? 'false') };
 }
 
-function kindsOf(test: Test): Iterable<string> {
-  if ('judge' in test) return test.judge.kinds;
+function kindsOf(test: GoalTest): Iterable<string> {
+  if ('expr' in test) return test.expr.kinds;
   if ('part' in test) return [test.part.kind];
-  // The address that was called is one of the target's.
+  // The target's addresses decide which calls count.
   return test.type === 'traffic' ? [callKind, test.traffic.to.kind] : [lineKind];
 }

@@ -1,23 +1,26 @@
-/** Cues and faults of a step with their expressions compiled. */
+/** Compiles the expressions of a step's camera cues and scripted faults. */
 import type { Cue, ScriptedFault, Step } from './lesson.ts';
-import type { Judge, LessonScope } from './scope.ts';
+import type { CompiledExpression, LessonScope } from './scope.ts';
 
 export interface CompiledScene {
   readonly cues: readonly {
     readonly cue: Cue;
-    readonly when: Judge;
-    readonly pauseOn: Judge | undefined;
+    readonly when: CompiledExpression;
+    readonly pauseOn: CompiledExpression | undefined;
   }[];
-  readonly faults: readonly { readonly fault: ScriptedFault; readonly when: Judge | undefined }[];
+  readonly faults: readonly {
+    readonly fault: ScriptedFault;
+    readonly when: CompiledExpression | undefined;
+  }[];
 }
 
 export function compileScene(
   scope: LessonScope,
   { camera = [], faults = [] }: Step,
 ): CompiledScene {
-  const compiled = (expression: string | undefined): Judge | undefined =>
+  const compiled = (expression: string | undefined): CompiledExpression | undefined =>
     expression === undefined ? undefined : scope.compile(expression);
-  // Its marks come and go with Pods, though no expression asks for them.
+  // The highlights depend on Pods, even if no expression mentions them.
   if (camera.some(({ depth }) => depth === 'pods')) scope.kinds.add('Pod');
   return {
     cues: camera.map((cue) => ({

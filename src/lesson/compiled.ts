@@ -1,34 +1,34 @@
-/** A lesson with its expressions compiled: once, however many engines play it. */
+/** Compiles a lesson's expressions. The result is cached and shared by all engines. */
 import type { Watch } from '../world/watch-records.ts';
 import { type CompiledGoal, compileGoal } from './compiled-goal.ts';
 import { type CompiledScene, compileScene } from './compiled-scene.ts';
 import type { Hint, Lesson, Prediction, Quiz, Step } from './lesson.ts';
-import { callKind, containerKind, type Judge, LessonScope } from './scope.ts';
+import { callKind, containerKind, type CompiledExpression, LessonScope } from './scope.ts';
 
 export interface CompiledLesson {
   readonly lesson: Lesson;
-  readonly until: Judge | undefined;
-  /** In their order: a later one may use those before it. */
-  readonly names: readonly { readonly name: string; readonly judge: Judge }[];
+  readonly until: CompiledExpression | undefined;
+  /** The lesson's names, in order: a later one may use earlier ones. */
+  readonly names: readonly { readonly name: string; readonly expr: CompiledExpression }[];
   readonly steps: readonly CompiledStep[];
-  /** Kinds of things whose changes matter to it: all others can be passed over. */
+  /** The kinds that the lesson depends on. Changes to other kinds are ignored. */
   readonly kinds: ReadonlySet<string>;
   /** Kinds that its expressions read through `custom`. */
   readonly customKinds: readonly string[];
-  /** What the world must report for it beside the trace; undefined if nothing. */
+  /** The extra reports that the lesson needs from the world besides the trace, if any. */
   readonly watch: Watch | undefined;
 }
 
 export interface CompiledStep {
   readonly id: string;
   /** The `until` of its setup. */
-  readonly until: Judge | undefined;
+  readonly until: CompiledExpression | undefined;
   readonly goals: readonly CompiledGoal[];
   readonly questions: readonly Quiz[];
   readonly prediction: CompiledPrediction | undefined;
-  /** Hints that come by themselves. */
-  readonly advice: readonly { readonly id: string; readonly when: Judge }[];
-  /** Those that are asked for. */
+  /** Hints that appear automatically. */
+  readonly advice: readonly { readonly id: string; readonly when: CompiledExpression }[];
+  /** The ids of the hints that are shown on request, in order. */
   readonly ladder: readonly string[];
   readonly quiz: Quiz | undefined;
   readonly scene: CompiledScene;
@@ -36,22 +36,22 @@ export interface CompiledStep {
 
 export interface CompiledPrediction {
   readonly id: string;
-  readonly done: Judge;
+  readonly done: CompiledExpression;
   readonly afterMs: number;
-  readonly options: readonly { readonly id: string; readonly judge: Judge }[];
+  readonly options: readonly { readonly id: string; readonly expr: CompiledExpression }[];
 }
 
 const compiled = new WeakMap<Lesson, CompiledLesson>();
 
-/** Throws when an expression is wrong: `problemsOf` has found that before. */
-export function compile(lesson: Lesson): CompiledLesson {
-  const kept = compiled.get(lesson);
-  if (kept !== undefined) return kept;
+/** Compiles a lesson. Throws on an invalid expression, which the checker reports beforehand. */
+export function compileLesson(lesson: Lesson): CompiledLesson {
+  const cached = compiled.get(lesson);
+  if (cached !== undefined) return cached;
   const scope = new LessonScope(Object.keys(lesson.names));
   const names = Object.entries(lesson.names).map(([name, expression]) => {
-    const judge = scope.compile(expression);
-    scope.name(name, judge);
-    return { name, judge };
+    const expr = scope.compile(expression);
+    scope.defineName(name, expr);
+    return { name, expr };
   });
   const until = lesson.setup.until === undefined ? undefined : scope.compile(lesson.setup.until);
   const steps = lesson.steps.map((step) => compileStep(scope, step));
@@ -65,13 +65,13 @@ export function compile(lesson: Lesson): CompiledLesson {
     hasSsh: steps.some(({ goals }) => goals.some(({ test }) => test.type === 'history')),
   };
   const isWatched = watch.paths.length > 0 || watch.hasContainers || watch.hasHttp || watch.hasSsh;
-  const made = {
+  const result = {
     ...{ lesson, names, until, steps, kinds },
     customKinds: [...scope.customKinds],
     watch: isWatched ? watch : undefined,
   };
-  compiled.set(lesson, made);
-  return made;
+  compiled.set(lesson, result);
+  return result;
 }
 
 const compileStep = (scope: LessonScope, step: Step): CompiledStep => ({
@@ -92,7 +92,7 @@ const compilePrediction = (scope: LessonScope, predict: Prediction): CompiledPre
   afterMs: predict.afterMs,
   options: Object.entries(predict.options).map(([id, expression]) => ({
     id,
-    judge: scope.compile(expression),
+    expr: scope.compile(expression),
   })),
 });
 

@@ -1,4 +1,4 @@
-/** The order of lessons, and what a list of them needs to say. */
+/** Types for courses, the catalogue and the cheat sheet. */
 import type { ToldObject } from '../world/session-file.ts';
 import type { Difficulty, Lesson, LessonKind, Topic } from './lesson.ts';
 import type { LessonWords, Recap, Span, Term } from './words.ts';
@@ -7,9 +7,9 @@ export interface Course {
   readonly id: string;
   readonly title: { readonly en: string; readonly zh: string };
   readonly lessons: readonly CourseEntry[];
-  /** What somebody shows to a class. */
+  /** Demos that a teacher presents to a class. */
   readonly demos: readonly CourseEntry[];
-  /** Clusters to play with. */
+  /** Clusters for free experiments. */
   readonly sandboxes: readonly CourseEntry[];
 }
 
@@ -20,10 +20,10 @@ export interface CourseEntry {
   readonly about: { readonly en: string; readonly zh: string };
 }
 
-/** Something that a learner does. Names of objects stand in braces. */
+/** An action of a learner. Object names appear in braces. */
 export type LearnerAction =
   | { readonly command: string }
-  /** In the words of `faultOf`. */
+  /** A fault, in the syntax of `faultOf`. */
   | { readonly fault: string }
   | { readonly waitMs: number }
   | { readonly write: string; readonly text: string }
@@ -31,13 +31,13 @@ export type LearnerAction =
   | { readonly visit: string }
   /** Answers a question of a question-only step. */
   | { readonly quiz: string; readonly choice: readonly string[] }
-  /** What a goal asks for: typed, or clicked on the stage. */
+  /** Answers a goal, by typing or by clicking an object in the cluster view. */
   | { readonly tell: string; readonly answer: string | ToldObject };
 
-/** Ways to solve a lesson, each step by step: fetched when one is to be shown. */
+/** A lesson's solutions, each with its actions by step. Fetched for "Show me". */
 export type Solutions = readonly Readonly<Record<string, readonly LearnerAction[]>>[];
 
-/** A lesson with its words: what a page fetches when one is opened. */
+/** A lesson with its texts. The page fetches this when the lesson is opened. */
 export interface LessonModule {
   readonly lesson: Lesson;
   readonly words: { readonly en: LessonWords; readonly zh: LessonWords };
@@ -50,7 +50,7 @@ export interface Bilingual<Text = string> {
   readonly zh: Text;
 }
 
-/** What the catalogue shows and searches of a lesson, a challenge, a demo or a sandbox. */
+/** The catalogue's data on a lesson, a challenge, a demo or a sandbox. */
 export interface CatalogueEntry extends CourseEntry {
   readonly kind: LessonKind;
   readonly topic?: Topic;

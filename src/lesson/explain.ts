@@ -1,11 +1,11 @@
-/** Why an expression is not true (or is, and must not be): the first part that is to blame. */
+/** Explains why an expression has the wrong value, by finding the first subexpression at fault. */
 import type { Shortfall } from './lesson.ts';
-import type { Judge, LookUp } from './scope.ts';
-import { nothing, shown } from './shown-value.ts';
+import type { CompiledExpression, LookUp } from './scope.ts';
+import { noValue, formatValue } from './format-value.ts';
 
 type Untrue = Shortfall & { readonly is: 'untrue' };
 
-/** What a comparison says when it must not hold. */
+/** The negation of each comparison operator. */
 const opposite: Readonly<Record<string, string>> = {
   '==': '!=',
   '!=': '==',
@@ -16,55 +16,62 @@ const opposite: Readonly<Record<string, string>> = {
 };
 
 /**
- * @param wanted what it should come to.
- * @param names the lesson's own, whose values are told.
+ * Returns the subexpression at fault, with its actual and expected values.
+ * @param wanted the value that the expression should have.
+ * @param names the lesson's names, whose values are reported too.
  */
 export function explain(
-  judge: Judge,
+  expr: CompiledExpression,
   wanted: boolean,
   lookUp: LookUp,
   names: readonly string[],
 ): Untrue {
-  const split = judge.split();
+  const split = expr.split();
   const [left, right] = split?.sides ?? [];
   if (split !== undefined && left !== undefined) {
     const { operator } = split;
     if (operator === '!_') return explain(left, !wanted, lookUp, names);
     if (operator === (wanted ? 'all' : 'exists')) {
-      // Those that keep it from being so: of a map, their names.
+      // Report the elements at fault; for a map, its keys.
       return {
-        ...partOf(judge, lookUp, names),
-        actual: shown(left.value(lookUp)),
-        want: nothing,
+        ...partOf(expr, lookUp, names),
+        actual: formatValue(left.value(lookUp)),
+        want: noValue,
       };
     }
     if (right !== undefined && operator === (wanted ? '&&' : '||')) {
-      // Read from left to right: what comes first has to be mended first.
+      // Report the left operand first: the learner has to fix it first.
       const isLeft = (left.value(lookUp) === true) !== wanted;
       return explain(isLeft ? left : right, wanted, lookUp, names);
     }
     if (right !== undefined && operator in opposite) {
       const relation = wanted ? operator : opposite[operator];
-      const want = shown(right.value(lookUp));
+      const want = formatValue(right.value(lookUp));
       return {
-        ...partOf(judge, lookUp, names),
-        actual: shown(left.value(lookUp)),
+        ...partOf(expr, lookUp, names),
+        actual: formatValue(left.value(lookUp)),
         want: relation === '==' ? want : `${relation} ${want}`,
       };
     }
   }
-  const value = judge.value(lookUp);
+  const value = expr.value(lookUp);
   return {
-    ...partOf(judge, lookUp, names),
-    actual: value === undefined ? nothing : shown(value),
+    ...partOf(expr, lookUp, names),
+    actual: value === undefined ? noValue : formatValue(value),
     want: String(wanted),
   };
 }
 
-const partOf = ({ expression, variables }: Judge, lookUp: LookUp, names: readonly string[]) => ({
+const partOf = (
+  { expression, variables }: CompiledExpression,
+  lookUp: LookUp,
+  names: readonly string[],
+) => ({
   is: 'untrue' as const,
   expression,
   values: Object.fromEntries(
-    variables.filter((name) => names.includes(name)).map((name) => [name, shown(lookUp(name))]),
+    variables
+      .filter((name) => names.includes(name))
+      .map((name) => [name, formatValue(lookUp(name))]),
   ),
 });

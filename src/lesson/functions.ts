@@ -1,4 +1,4 @@
-/** The functions that a lesson's expressions have beside those of Kubernetes' CEL. */
+/** The functions that lesson expressions can use in addition to those of Kubernetes' CEL. */
 import type { Environment } from '@marcbachmann/cel-js';
 import { decodeBase64, encodeBase64 } from '../lib/base64.ts';
 import { toCel } from '../api/cel/index.ts';

@@ -1,33 +1,33 @@
-/** One goal of a step, from the moment on at which it is looked at. */
+/** Tracks one goal of a step, from the time when it becomes active. */
 import type { Ms } from '../kernel/index.ts';
 import { commandShortfall } from './command-goal.ts';
 import type { CompiledGoal } from './compiled-goal.ts';
 import { explain } from './explain.ts';
 import type { GoalView, PartialObject, Shortfall } from './lesson.ts';
-import { matches, nearestTo } from './match.ts';
-import type { Judge, LookUp } from './scope.ts';
-import { nothing, shown } from './shown-value.ts';
-import type { Sight } from './sight.ts';
-import { isTold, type Told, toldValue } from './told.ts';
+import { matches, findClosest } from './match.ts';
+import type { CompiledExpression, LookUp } from './scope.ts';
+import { noValue, formatValue } from './format-value.ts';
+import type { GoalContext } from './goal-context.ts';
+import { isAnswer, type Answer, answerValue } from './answer.ts';
 import { TrafficCount } from './traffic-count.ts';
 
 export class GoalProgress {
   readonly goal: CompiledGoal;
-  private readonly sight: Sight;
+  private readonly context: GoalContext;
   private readonly count: TrafficCount | undefined;
-  /** Since when it has been met, without a break; undefined while it is not. */
+  /** The time since which the goal has been met; undefined while it is not. */
   private metAt: Ms | undefined;
-  /** When it broke for good, and why. */
+  /** When and why the goal failed permanently. */
   private broken: { readonly at: Ms; readonly why: Shortfall } | undefined;
-  /** Since when its condition has held, without a break. */
+  /** The time since which its condition has been true without interruption. */
   private heldSince: Ms | undefined;
-  /** What had to hold until something came has held until then. */
+  /** Whether `until` has become true, which ends an `always` or `never` goal. */
   private isOver = false;
-  private told: Told | undefined;
+  private answer: Answer | undefined;
 
-  constructor(goal: CompiledGoal, sight: Sight) {
+  constructor(goal: CompiledGoal, context: GoalContext) {
     this.goal = goal;
-    this.sight = sight;
+    this.context = context;
     if (goal.test.type === 'traffic') this.count = new TrafficCount(goal.test.traffic);
   }
 
@@ -35,36 +35,38 @@ export class GoalProgress {
     return this.metAt !== undefined;
   }
 
-  /** When it counts, if nothing changes; undefined: it does already, or it does not hold. */
+  /**
+   * When the goal will be met if nothing changes. Undefined if it is met or its condition is false.
+   */
   get dueAt(): Ms | undefined {
     if (this.metAt !== undefined || this.heldSince === undefined) return undefined;
     return this.heldSince + this.goal.holdForMs;
   }
 
-  /** Something may have changed it. */
-  look(now: Ms): void {
-    // What has come once is not taken back.
+  /** Evaluates the goal again after a change. */
+  evaluate(now: Ms): void {
+    // An `eventually` goal stays met.
     if (this.goal.test.type === 'eventually' && this.isMet) return;
     const holds = this.holds(now);
     this.heldSince = holds ? (this.heldSince ?? now) : undefined;
     if (!holds) this.metAt = undefined;
-    this.pass(now);
+    this.advanceTo(now);
   }
 
-  /** Time has passed: perhaps it has held for long enough. */
-  pass(now: Ms): void {
+  /** Marks the goal as met if its condition has held long enough by `now`. */
+  advanceTo(now: Ms): void {
     const { dueAt } = this;
     if (dueAt !== undefined && dueAt <= now) this.metAt = dueAt;
   }
 
-  tell(now: Ms, answer: Told): void {
-    if (this.goal.test.type !== 'answer' || !isTold(answer)) return;
-    this.told = answer;
-    this.look(now);
+  submitAnswer(now: Ms, answer: Answer): void {
+    if (this.goal.test.type !== 'answer' || !isAnswer(answer)) return;
+    this.answer = answer;
+    this.evaluate(now);
   }
 
   get view(): GoalView {
-    const { broken, dueAt, told, isMet } = this;
+    const { broken, dueAt, answer, isMet } = this;
     const { id, test } = this.goal;
     const view = {
       id,
@@ -72,110 +74,123 @@ export class GoalProgress {
       ...(broken === undefined ? {} : { brokenAt: broken.at }),
       ...(dueAt === undefined ? {} : { heldUntil: dueAt }),
       ...(test.type === 'answer' ? { asks: test.asks } : {}),
-      ...(told === undefined ? {} : { answer: told }),
+      ...(answer === undefined ? {} : { answer }),
     };
     return isMet || dueAt !== undefined ? view : { ...view, why: this.why };
   }
 
   private holds(now: Ms): boolean {
-    const { sight, goal, count } = this;
+    const { context, goal, count } = this;
     const { test } = goal;
     switch (test.type) {
       case 'cel':
       case 'eventually':
-        return this.isTrue(test.judge);
+        return this.isTrue(test.expr);
       case 'always':
       case 'never':
-        return this.lasts(now, test.judge, test.type === 'always');
+        return this.holdsThroughout(now, test.expr, test.type === 'always');
       case 'assert':
       case 'error':
-        return (this.found(test.part) !== undefined) === (test.type === 'assert');
+        return (this.findMatch(test.part) !== undefined) === (test.type === 'assert');
       case 'answer':
-        return this.told !== undefined && this.isTrue(test.judge);
+        return this.answer !== undefined && this.isTrue(test.expr);
       case 'history':
-        return commandShortfall(test.rule, sight) === undefined;
+        return commandShortfall(test.rule, context) === undefined;
       case 'traffic':
-        return sight.calls !== undefined && count?.look(sight.calls, sight.objectsOf) === true;
+        return (
+          context.calls !== undefined && count?.evaluate(context.calls, context.objectsOf) === true
+        );
     }
   }
 
-  /** @param wanted what the expression must come to at each moment. */
-  private lasts(now: Ms, judge: Judge, wanted: boolean): boolean {
+  /**
+   * Evaluates an `always` or `never` goal.
+   * @param wanted the value that the expression must have at all times.
+   */
+  private holdsThroughout(now: Ms, expr: CompiledExpression, wanted: boolean): boolean {
     const { until } = this.goal;
     if (this.broken !== undefined) return false;
     this.isOver ||= until !== undefined && this.isTrue(until);
     if (this.isOver) return true;
-    if (this.isTrue(judge) === wanted) return until === undefined;
-    this.broken = { at: now, why: this.explain(judge, wanted) };
+    if (this.isTrue(expr) === wanted) return until === undefined;
+    this.broken = { at: now, why: this.explain(expr, wanted) };
     return false;
   }
 
   private get why(): Shortfall {
-    const { goal, sight, count, broken } = this;
+    const { goal, context, count, broken } = this;
     const { test, until } = goal;
     if (broken !== undefined) return broken.why;
     switch (test.type) {
       case 'assert':
-        return missingIn(test.part, sight);
+        return explainMismatch(test.part, context);
       case 'error': {
-        const { kind, metadata } = this.found(test.part) ?? { kind: test.part.kind };
-        const name = metadata?.name ?? nothing;
-        return { is: 'present', kind, name, actual: name, want: nothing };
+        const { kind, metadata } = this.findMatch(test.part) ?? { kind: test.part.kind };
+        const name = metadata?.name ?? noValue;
+        return { is: 'present', kind, name, actual: name, want: noValue };
       }
       case 'traffic': {
         const { requests = 0, failed = 0, share = 0 } = count ?? {};
         const { is, than } = test.traffic.success;
-        const actual = requests === 0 ? nothing : percent(share);
+        const actual = requests === 0 ? noValue : percent(share);
         return { is: 'traffic', requests, failed, actual, want: `${is} ${percent(than)}` };
       }
       case 'history':
         return (
-          commandShortfall(test.rule, sight) ?? { is: 'unused', actual: nothing, want: nothing }
+          commandShortfall(test.rule, context) ?? { is: 'unused', actual: noValue, want: noValue }
         );
       case 'answer': {
-        const { told } = this;
-        const actual = typeof told === 'object' ? told.name : shown(told);
-        return { is: told === undefined ? 'unanswered' : 'wrong', actual, want: nothing };
+        const { answer } = this;
+        const actual = typeof answer === 'object' ? answer.name : formatValue(answer);
+        return { is: answer === undefined ? 'unanswered' : 'wrong', actual, want: noValue };
       }
       default:
-        return this.explain(until ?? test.judge, true);
+        return this.explain(until ?? test.expr, true);
     }
   }
 
-  private explain(judge: Judge, wanted: boolean): Shortfall {
-    return explain(judge, wanted, this.lookUp, this.sight.names);
+  private explain(expr: CompiledExpression, wanted: boolean): Shortfall {
+    return explain(expr, wanted, this.lookUp, this.context.names);
   }
 
   private readonly lookUp: LookUp = (name) => {
     const { test } = this.goal;
-    if (name !== 'answer') return this.sight.lookUp(name);
-    if (test.type !== 'answer' || this.told === undefined) return null;
-    return toldValue(test.asks, this.told, this.sight.objectsOf);
+    if (name !== 'answer') return this.context.lookUp(name);
+    if (test.type !== 'answer' || this.answer === undefined) return null;
+    return answerValue(test.asks, this.answer, this.context.objectsOf);
   };
 
-  private isTrue({ value }: Judge): boolean {
+  private isTrue({ value }: CompiledExpression): boolean {
     return value(this.lookUp) === true;
   }
 
-  private found(part: PartialObject) {
-    for (const object of this.sight.objectsOf(part.kind)) if (matches(part, object)) return object;
+  private findMatch(part: PartialObject) {
+    for (const object of this.context.objectsOf(part.kind))
+      if (matches(part, object)) return object;
     return undefined;
   }
 }
 
 const percent = (share: number): string => `${Math.round(share * 1000) / 10}%`;
 
-/** What keeps the object that comes nearest from being the one that is wanted. */
-function missingIn(part: PartialObject, { objectsOf }: Sight): Shortfall {
+/** Explains how the closest object differs from the expected one. */
+function explainMismatch(part: PartialObject, { objectsOf }: GoalContext): Shortfall {
   const { kind } = part;
-  const nearest = nearestTo(part, objectsOf(kind));
+  const nearest = findClosest(part, objectsOf(kind));
   const [first] = nearest?.differences ?? [];
   if (nearest === undefined || first === undefined) {
     const { name } = (part['metadata'] ?? {}) as { readonly name?: string };
     const want = name ?? kind;
-    return { is: 'missing', kind, ...(name === undefined ? {} : { name }), actual: nothing, want };
+    return { is: 'missing', kind, ...(name === undefined ? {} : { name }), actual: noValue, want };
   }
   const { field, actual, want } = first;
   const { name } = nearest.object.metadata;
-  return { is: 'different', kind, name, field, actual: shown(actual), want: shown(want) };
+  return {
+    is: 'different',
+    kind,
+    name,
+    field,
+    actual: formatValue(actual),
+    want: formatValue(want),
+  };
 }

@@ -1,4 +1,4 @@
-/** Each kind of goal, over one history: what is met when, and why it is not. */
+/** Tests each kind of goal: when it is met, and the reason given when it is not. */
 import { describe, expect, test } from 'vitest';
 import { ClusterState } from '../world/cluster-state.ts';
 import { Player } from '../world/player.ts';
@@ -11,8 +11,8 @@ const world = { name: 'nodes-1', seed: 1 };
 const base = { id: 'all', minutes: 1, world, setup };
 const names = { web: 'pods.filter(p, p.metadata.name != "caller")' };
 
-/** One world for all of them: each lesson watches the same history from its own first step on. */
-class Watched {
+/** One world shared by all tests. Each lesson follows it from its own first step. */
+class SharedWorld {
   readonly player: Player;
   private readonly cluster = new ClusterState();
   private readonly all: Progress[] = [];
@@ -21,9 +21,9 @@ class Watched {
     this.player = new Player({
       ...{ world: 'nodes-1', seed: 1, epoch: 0 },
       sink: (entry) => {
-        for (const one of this.all) one.reach(entry.at);
+        for (const one of this.all) one.advanceTo(entry.at);
         this.cluster.follow(entry);
-        for (const one of this.all) one.take(entry);
+        for (const one of this.all) one.handleEntry(entry);
       },
     });
   }
@@ -44,21 +44,21 @@ class Watched {
 
   wait(ms: number): void {
     this.player.advance(ms);
-    for (const one of this.all) one.reach(this.player.world.now);
+    for (const one of this.all) one.advanceTo(this.player.world.now);
   }
 }
 
 const goal = ({ view }: Progress, id = 'it'): GoalView => view.goals.find((one) => one.id === id)!;
 const it = (rest: Omit<Goal, 'id'>, id = 'it'): Goal => ({ id, ...rest });
 
-/** Keeps a step from being solved. */
+/** A goal that is never met, to keep a step unsolved. */
 const open = it({ cel: 'false' }, 'open');
 
 describe('goals', () => {
-  const watched = new Watched();
+  const watched = new SharedWorld();
   const begin = (...goals: Goal[]) => watched.begin({ goals });
 
-  test('over time', () => {
+  test('time-based goals follow a Deployment as it is scaled', () => {
     const web = { kind: 'Deployment', metadata: { name: 'web' } };
     const ready = 'deploy["web"].status.readyReplicas';
     watched.run('kubectl create deployment web --image=nginx --replicas=2', 15_000);
@@ -85,7 +85,7 @@ describe('goals', () => {
     const field = { field: 'status.readyReplicas', actual: '2', want: '1' };
     expect(goal(all.assert).why).toEqual({ is: 'different', ...named, ...field });
     expect(goal(all.none).why).toEqual({ is: 'present', ...named, actual: 'web', want: '–' });
-    // Who is to blame has a name.
+    // The reason names the Pods at fault.
     expect(goal(all.free).why).toMatchObject({ want: '–' });
     expect(goal(all.free).why?.actual).toMatch(/^web-\w+-\w+, web-\w+-\w+$/);
     expect(goal(all.cel).why).toEqual({
@@ -105,14 +105,14 @@ describe('goals', () => {
     const { heldUntil = 0 } = goal(all.held);
     watched.wait(5_000);
     expect(goal(all.held).isMet).toBe(true);
-    // At the very moment, however late somebody looked.
+    // The solve time is exact, however late the goal was evaluated.
     expect(all.held.view.steps[0]?.solvedAt).toBe(heldUntil);
     watched.run('kubectl scale deployment web --replicas=2', 5_000);
-    // A step that is solved stays so, and the others follow the cluster.
+    // A solved step stays solved; the others follow the cluster.
     expect(met()).toEqual(['eventually', 'until', 'held', 'assert', 'cel', 'owned']);
   });
 
-  test('over commands', () => {
+  test('history goals check which commands were used', () => {
     const rules = {
       used: begin(it({ history: { used: ['kubectl scale deployment'], notUsed: [] } })),
       not: begin(it({ history: { used: [], notUsed: ['kubectl delete pod --force'] } }), open),
@@ -120,7 +120,7 @@ describe('goals', () => {
       only: begin(it({ history: { used: [], notUsed: [], only: ['kubectl scale'] } }), open),
     };
     expect(goal(rules.used).why).toMatchObject({ is: 'unused', want: 'kubectl scale deployment' });
-    // Looking is free, and what fails has not been used.
+    // Read-only commands are free, and a failed command does not count as used.
     watched.run('kubectl get pods; kubectl scale deploy nowhere --replicas=3');
     watched.run('echo kubectl scale deployments');
     expect(goal(rules.used).isMet).toBe(false);
@@ -133,7 +133,7 @@ describe('goals', () => {
     expect(goal(rules.few).why).toMatchObject({ is: 'too-many', actual: '2', want: '<= 1' });
   });
 
-  test('over requests', () => {
+  test('traffic goals count successful and failed requests', () => {
     watched.run('kubectl expose deployment web --port=80');
     watched.run('kubectl run caller --image=busybox -- sleep 9999', 15_000);
     const to = { kind: 'Service', name: 'web' } as const;
@@ -153,13 +153,13 @@ describe('goals', () => {
     watched.run('kubectl scale deployment web --replicas=0', 5_000);
     watched.run(ask);
     expect(goal(some).why).toMatchObject({ requests: 3, failed: 2, actual: '33.3%' });
-    // Without the Service its name has no address.
+    // Without the Service, its name does not resolve.
     watched.run('kubectl delete service web');
     watched.run(ask);
     expect(goal(some).why).toMatchObject({ requests: 4, failed: 3 });
   });
 
-  test('over answers', () => {
+  test('answer goals accept numbers, text and clicked objects', () => {
     watched.run('kubectl scale deployment web --replicas=2', 5_000);
     const now = () => watched.player.world.now;
     const one = begin(
@@ -173,7 +173,7 @@ describe('goals', () => {
     };
     expect(goal(one, 'number')).toMatchObject({ asks: 'number', why: { is: 'unanswered' } });
     expect(tell('number', '2')).toMatchObject({ answer: '2', why: { is: 'wrong', actual: '2' } });
-    // A session that somebody made by hand.
+    // A hand-edited session may contain anything.
     expect(tell('number', null as unknown as string).answer).toBe('2');
     expect(tell('number', '３').isMet).toBe(true);
     expect(tell('text', ' Nginx ').isMet).toBe(true);
@@ -185,10 +185,10 @@ describe('goals', () => {
 });
 
 describe('a step', () => {
-  const watched = new Watched();
+  const watched = new SharedWorld();
   const solved: Goal = { id: 'two', cel: 'deploy["web"].status.readyReplicas == 2' };
 
-  test('has cues, faults, and what it has cost', () => {
+  test('reports its cues, its due faults and its cost', () => {
     const progress = watched.begin({
       goals: [solved],
       camera: [
@@ -236,7 +236,7 @@ describe('a step', () => {
     expect(progress.faults).toEqual([]);
   });
 
-  test('a cue marks the Pods of what it follows, as they come', () => {
+  test('a cue highlights the Pods of the followed object, including new ones', () => {
     watched.run('kubectl expose deployment web --port=80');
     const cue = { id: 'cue', when: 'true', view: 'all', depth: 'pods', highlight: [] } as const;
     const all = ['deploy/web', 'svc/web', 'machine/worker-1', 'svc/kubernetes'].map((follow) =>
@@ -248,10 +248,10 @@ describe('a step', () => {
     expect(marked()).toEqual([2, 3, 3, 0]);
   });
 
-  test('`now` has each second, though nothing happens in it', () => {
+  test('`now` takes the value of every second, even without events', () => {
     const progress = watched.begin({ goals: [it({ cel: 'now == 7' })] });
     const { begunAt = 0 } = progress.view.steps[0] ?? {};
-    progress.reach(begunAt + 60_000);
+    progress.advanceTo(begunAt + 60_000);
     expect(progress.view.steps[0]?.solvedAt).toBe(begunAt + 7_000);
   });
 
@@ -261,11 +261,11 @@ describe('a step', () => {
     [{ allow: ['kubectl scale'] }, 'kubectl get pods | grep web', undefined],
     [{ allow: ['kubectl scale'] }, 'kubectl scale deploy/web --replicas 2', undefined],
     [{ allow: ['kubectl scale'] }, 'cat x | kubectl apply -f -', 'kubectl apply'],
-  ])('%j refuses of %j: %s', (permissions, line, refused) => {
+  ])('with %j, the line %j is refused for: %s', (permissions, line, refused) => {
     const progress = watched.begin({ goals: [it({ cel: 'now > 0' })], ...permissions });
-    expect(progress.refusedIn(line)).toBe(refused);
+    expect(progress.forbiddenCommandIn(line)).toBe(refused);
     watched.wait(1_000);
-    expect(progress.refusedIn(line)).toBeUndefined();
+    expect(progress.forbiddenCommandIn(line)).toBeUndefined();
   });
 
   test.each<[Omit<Quiz, 'id'>, readonly (readonly string[])[], number]>([
@@ -284,7 +284,7 @@ describe('a step', () => {
       ],
       2,
     ],
-  ])('asks: %j', (quiz, answers, tries) => {
+  ])('grades the quiz %j', (quiz, answers, tries) => {
     const progress = watched.begin({ goals: [solved], quiz: { id: 'q', ...quiz } });
     const isRight = answers.map((answer) => {
       progress.move(watched.player.world.now, { do: 'quiz', quiz: 'q', answer });
@@ -292,7 +292,7 @@ describe('a step', () => {
     });
     expect([isRight.filter(Boolean).length, isRight.at(-1)]).toEqual([1, true]);
     expect(progress.view.quiz?.tries).toBe(tries);
-    // The right order is not the one in which they are shown.
+    // The options are not shown in the correct order.
     if (quiz.type === 'order') expect(progress.view.quiz?.options).toEqual(['b', 'a']);
     if (quiz.type === 'match') expect(progress.view.quiz?.partners).toEqual(['y', 'x']);
   });

@@ -1,31 +1,31 @@
-/** How far a learner has come at one moment of history. Everything by id: the page has the words. */
-import type { Cost, Quiz } from './lesson.ts';
+/** A learner's progress at one point in history. It contains only ids; the page has the texts. */
+import type { StepCost, Quiz } from './lesson.ts';
 
 export interface LessonView {
   readonly id: string;
-  /** Of the whole lesson, in order. Those to come have not begun. */
+  /** All steps of the lesson, in order, including those that have not started. */
   readonly steps: readonly StepView[];
-  /** The step that this moment belongs to; undefined while the lesson is being set up. */
+  /** The current step; undefined while the lesson is being set up. */
   readonly step?: string;
-  /** It is only being shown: it is not the learner who solves it. */
+  /** Set if "Show me" solves the step instead of the learner. */
   readonly isShown?: true;
-  /** Not every command is taken now: the console asks before it hands a line over. */
+  /** Set if the step forbids some commands, so the console must check each line first. */
   readonly isRestricted?: true;
-  /** Of that step. */
+  /** The goals of the current step. */
   readonly goals: readonly GoalView[];
   readonly prediction?: PredictionView;
   readonly quiz?: QuizView;
-  /** Of a question-only step, in order. Each is answered with the move `quiz`. */
+  /** The questions of a question-only step, in order. Each is answered with the move `quiz`. */
   readonly questions?: readonly QuizView[];
-  /** On request, one after the other. */
+  /** The hints that are shown on request, in order. */
   readonly hints: readonly string[];
-  /** Those that have come by themselves, the newest last. */
+  /** The hints that appeared automatically, newest last. */
   readonly advice: readonly string[];
-  /** Where to look: the newest that has come in this step. */
+  /** The newest camera cue of this step. */
   readonly cue?: CueView;
-  /** When something broke that the lesson had prepared, in any step: it was not the learner. */
+  /** The times of the lesson's scripted faults in all steps. The learner did not cause these. */
   readonly troubleAt?: readonly number[];
-  /** What the names in commands stand for now: `{stray}` → `web-7f8c-x2k9p`. */
+  /** The current value of each name used in commands: `{stray}` → `web-7f8c-x2k9p`. */
   readonly names: Readonly<Record<string, string>>;
 }
 
@@ -33,89 +33,89 @@ export interface StepView {
   readonly id: string;
   readonly begunAt?: number;
   readonly solvedAt?: number;
-  /** What it has cost, once it is solved: to be compared with the par. */
-  readonly effort?: Cost;
+  /** The cost of the solved step, to be compared with its par. */
+  readonly effort?: StepCost;
 }
 
 export interface GoalView {
   readonly id: string;
   readonly isMet: boolean;
-  /** For what must hold always, or never: the moment at which it broke. */
+  /** When an `always` or `never` goal was violated. */
   readonly brokenAt?: number;
-  /** It holds, and counts when it has gone on until then. */
+  /** Set while the condition is true but must stay true until this time. */
   readonly heldUntil?: number;
-  /** What the learner is to type or click, and what was given last. */
+  /** The type of answer that the goal asks for. `answer` is the last one given. */
   readonly asks?: 'text' | 'number' | 'object';
   readonly answer?: string | ObjectName;
   /**
-   * While it is not met: what is there instead of what is wanted; of a broken one, what was there at
-   * that moment. One that only has to go on holding has none.
+   * Why the goal is not met; for a violated goal, the reason at that time. Absent if the goal only
+   * has to keep holding.
    */
   readonly why?: Shortfall;
 }
 
 /**
- * Why a goal is not met. `actual` and `want` say it in any case, in the language of the cluster: they
- * stand for `{actual}` and `{want}` in the author's own sentence (`### fail ID`).
+ * The reason why a goal is not met. `actual` and `want` are always set, and are not translated.
+ * They replace `{actual}` and `{want}` in the author's own message (`### fail ID`).
  */
 export type Shortfall = { readonly actual: string; readonly want: string } & (
   | {
-      /** Nothing of this kind (and name) is there. */
+      /** No object of this kind (and name) exists. */
       readonly is: 'missing';
       readonly kind: string;
       readonly name?: string;
     }
   | {
-      /** The object that comes nearest differs in a field: `status.readyReplicas`. */
+      /** The closest object differs in a field, such as `status.readyReplicas`. */
       readonly is: 'different';
       readonly kind: string;
       readonly name: string;
       readonly field: string;
     }
   | {
-      /** This object is there, and must not be. */
+      /** This object exists but must not. */
       readonly is: 'present';
       readonly kind: string;
       readonly name: string;
     }
   | {
-      /** This part of an expression is not true; with what the names in it stand for. */
+      /** This subexpression is false. `values` has the values of the names in it. */
       readonly is: 'untrue';
       readonly expression: string;
       readonly values: Readonly<Record<string, string>>;
     }
-  /** Requests that have come to their end, and those of them that failed. */
+  /** The number of finished requests, and how many of them failed. */
   | { readonly is: 'traffic'; readonly requests: number; readonly failed: number }
-  /** A command that is still to be used, one that was used, too many of them. */
+  /** A required command was not used, a forbidden one was, or there were too many. */
   | { readonly is: 'unused' | 'used' | 'too-many' }
-  /** Nothing was answered yet; or something that is not right. */
+  /** There is no answer yet, or the answer is wrong. */
   | { readonly is: 'unanswered' | 'wrong' }
-  /** Another goal comes first. */
+  /** Another goal must be met first. */
   | { readonly is: 'waiting'; readonly goal: string }
 );
 
 export interface PredictionView {
   readonly id: string;
   readonly options: readonly string[];
-  /** Whether one can still guess. */
+  /** Whether the learner can still guess. */
   readonly isOpen: boolean;
-  /** What the learner guessed. */
+  /** The option that the learner chose. */
   readonly answer?: string;
-  /** What came true. */
+  /** The option that came true. */
   readonly outcome?: string;
 }
 
 export interface QuizView {
   readonly id: string;
   readonly type: Quiz['type'];
-  /** In the order in which they are shown. */
+  /** The options, in display order. */
   readonly options: readonly string[];
-  /** Of `match`: what the options can be paired with, in the order in which they are shown. */
+  /** For `match`: the items that options can be paired with, in display order. */
   readonly partners?: readonly string[];
-  /** What was answered last, as in the move; each answer can be followed by another one. */
+  /** The last answer, as in the move. The learner may answer again. */
   readonly answer?: readonly string[];
   readonly isRight?: boolean;
-  /** How many answers were given. */
+  /** The number of answers given. */
   readonly tries: number;
 }
 
@@ -126,15 +126,15 @@ export interface CueView {
   readonly view: 'near' | 'all';
   readonly highlight: readonly ObjectName[];
   readonly speed?: number;
-  /** When time is to stand still for it; that moment may be past. */
+  /** The time at which the cue pauses the simulation. It may be in the past. */
   readonly pausedAt?: number;
 }
 
-/** Something on the stage. Machines have the kind `machine`. */
+/** Identifies an object in the cluster view. Machines have the kind `machine`. */
 export interface ObjectName {
   readonly kind: string;
   readonly name: string;
   readonly namespace?: string;
-  /** While it exists, and the API knows it. */
+  /** Set while the object exists in the API. */
   readonly uid?: string;
 }

@@ -1,16 +1,16 @@
-/** A lesson as data: what there is to do, and how history shows that it was done. No code, no prose. */
+/** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
 export type { LessonMove } from '../world/session-file.ts';
 export type * from './lesson-view.ts';
 
 /** A boolean over the cluster in the Common Expression Language: see `scope.ts`. */
 export type Expression = string;
 
-/** Part of a Kubernetes object: some object must have at least this. */
+/** A partial Kubernetes object. An object matches if it has at least these fields. */
 export type PartialObject = Readonly<Record<string, unknown>> & { readonly kind: string };
 
 /**
- * Step by step with words; a broken cluster with goals alone; shown by somebody who has notes; a cluster
- * to play with, whose one step has no goal.
+ * A lesson has guided steps; a challenge is a broken cluster with only goals; a demo has notes for
+ * a presenter; a sandbox has one step without goals.
  */
 export type LessonKind = 'lesson' | 'challenge' | 'demo' | 'sandbox';
 
@@ -28,7 +28,7 @@ export type Topic =
 
 export type Difficulty = 'beginner' | 'intermediate' | 'advanced';
 
-/** Where a lesson stands among others. */
+/** A lesson's classification and prerequisites. */
 export interface Syllabus {
   readonly topic?: Topic;
   readonly difficulty?: Difficulty;
@@ -36,16 +36,16 @@ export interface Syllabus {
   readonly bullets?: readonly string[];
   /** Lessons that it builds on. */
   readonly requires?: readonly string[];
-  /** Notions, such as `deployment.rolling-update`. */
+  /** The concepts that it teaches, such as `deployment.rolling-update`. */
   readonly teaches?: readonly string[];
-  /** Domains that it touches, by exam: see `read/syllabus.ts`. */
+  /** The exam domains that it covers, by exam: see `read/syllabus.ts`. */
   readonly curriculum?: Readonly<Record<string, readonly string[]>>;
 }
 
 export interface Lesson extends Syllabus {
-  /** A permanent slug; the order of lessons is the course's business. */
+  /** A permanent slug. The course defines the order of lessons. */
   readonly id: string;
-  /** `lesson` without it. */
+  /** Defaults to `lesson`. */
   readonly kind?: LessonKind;
   readonly minutes: number;
   readonly world: { readonly name: string; readonly seed: number };
@@ -60,7 +60,7 @@ export interface StarterFile {
   /** Absolute, or relative to the home directory. */
   readonly path: string;
   readonly text: string;
-  /** The laptop without it. */
+  /** Defaults to the laptop. */
   readonly machine?: string;
 }
 
@@ -69,19 +69,19 @@ export interface Setup {
   readonly files?: readonly StarterFile[];
   /** Files in the learner's home directory, which are applied. */
   readonly apply: readonly { readonly path: string; readonly text: string }[];
-  /** What is done after that, where no learner sees it. */
+  /** Actions that run after that, hidden from the learner. */
   readonly run?: readonly SetupAction[];
   /** The lesson or step begins when this is true. */
   readonly until?: Expression;
 }
 
-/** A command of a shell, a fault in the words of `faultOf`, or time that passes before the next. */
+/** A shell command, a fault in the syntax of `faultOf`, or a wait. */
 export type SetupAction =
   { readonly command: string } | { readonly fault: string } | { readonly waitMs: number };
 
 export interface Step extends Permissions {
   readonly id: string;
-  /** The edition of the lesson that added this step; 1 without it. */
+  /** The edition of the lesson that added this step. Defaults to 1. */
   readonly edition?: number;
   readonly setup?: Setup;
   /** The manifest that the step is about: the editor opens it. Relative to the learner's home. */
@@ -93,15 +93,15 @@ export interface Step extends Permissions {
   readonly questions?: readonly Quiz[];
   readonly hints: readonly Hint[];
   readonly quiz?: Quiz;
-  /** Where to look when something happens. */
+  /** Cues that move the camera when something happens. */
   readonly camera?: readonly Cue[];
-  /** Trouble that comes by itself. */
+  /** Faults that the step injects automatically. */
   readonly faults?: readonly ScriptedFault[];
 }
 
-/** Which commands the console takes until the step is solved, written as in a `CommandRule`. */
+/** The commands that the console accepts until the step is solved, written as in `CommandRule`. */
 export interface Permissions {
-  /** Of the programs that these name, nothing else. Looking is free. */
+  /** The only allowed uses of these programs. Read-only commands are always allowed. */
   readonly allow?: readonly string[];
   readonly deny?: readonly string[];
 }
@@ -109,42 +109,42 @@ export interface Permissions {
 /** A question that the simulation answers. */
 export interface Prediction {
   readonly id: string;
-  /** When what was asked about has been done: from then on nobody can guess any more. */
+  /** True once the learner has done the action in question. Guessing ends then. */
   readonly done: Expression;
-  /** Simulated ms from then on until the answer is seen. */
+  /** Simulated ms from then until the outcome is evaluated. */
   readonly afterMs: number;
-  /** One of these comes true. */
+  /** The possible outcomes. One of them comes true. */
   readonly options: Readonly<Record<string, Expression>>;
 }
 
-/** What is judged: exactly one of these. */
+/** The condition of a goal. Exactly one field is set. */
 export interface Condition {
-  /** There is such an object. */
+  /** A matching object exists. */
   readonly assert?: PartialObject;
-  /** There is no such object. */
+  /** No matching object exists. */
   readonly error?: PartialObject;
   readonly cel?: Expression;
-  /** Holds at each moment since the step began. */
+  /** True at all times since the step started. */
   readonly always?: Expression;
-  /** Holds at no moment since the step began. */
+  /** Never true since the step started. */
   readonly never?: Expression;
-  /** Has held at some moment since the step began. */
+  /** True at some time since the step started. */
   readonly eventually?: Expression;
-  /** What became of requests since the step began. */
+  /** The success rate of requests since the step started. */
   readonly traffic?: Traffic;
-  /** Which commands were used since the step began. */
+  /** The commands used since the step started. */
   readonly history?: CommandRule;
-  /** Something that the learner types or clicks. */
+  /** An answer that the learner types or clicks. */
   readonly answer?: AnswerRule;
 }
 
 export interface Goal extends Condition {
   readonly id: string;
-  /** Of `always` and `never`: they must hold until this does, and it has to come. */
+  /** For `always` and `never`: the condition must hold until this is true, which must happen. */
   readonly until?: Expression;
-  /** Simulated ms for which it must hold without a break before it counts. */
+  /** Simulated ms for which the condition must hold without interruption. */
   readonly holdForMs?: number;
-  /** Goals that must have been met before this one is looked at. */
+  /** Goals that must have been met before this one is evaluated. */
   readonly needs?: readonly string[];
 }
 
@@ -161,11 +161,11 @@ export interface Traffic {
     | { readonly machine: string }
     | { readonly pod: string }
     | { readonly label: string; readonly value: string };
-  /** An answer is a success only if its body contains this. */
+  /** A response is a success only if its body contains this. */
   readonly body?: string;
-  /** The share that is answered, from 0 to 1: `{is: '>=', than: 0.99}`. */
+  /** The required success rate, from 0 to 1: `{is: '>=', than: 0.99}`. */
   readonly success: Comparison;
-  /** So many must have come to their end before anything can be said. */
+  /** The minimum number of finished requests. */
   readonly least: number;
 }
 
@@ -175,21 +175,23 @@ export interface Comparison {
 }
 
 /**
- * Commands as they are typed, compared by what they mean: `kubectl delete pod --force` stands for
- * `kubectl delete --force=true po/web`, too.
+ * A rule about commands, which are compared by meaning: `kubectl delete pod --force` also matches
+ * `kubectl delete --force=true po/web`.
  */
 export interface CommandRule {
-  /** Each of these worked, in any order. */
+  /** Each of these must have succeeded, in any order. */
   readonly used: readonly string[];
-  /** None of these was tried. */
+  /** None of these may have been tried. */
   readonly notUsed: readonly string[];
-  /** Of the programs that these name, nothing else was tried. Looking is free. */
+  /** The only allowed uses of these programs. Read-only commands are always allowed. */
   readonly only?: readonly string[];
-  /** The most commands that change something: looking is free. */
+  /** The maximum number of commands that change something. */
   readonly max?: number;
 }
 
-/** `cel` sees it as `answer`: a text, a number, or the object as it is now (null when it is gone). */
+/**
+ * `cel` gets the answer as `answer`: a string, a number, or the current object (null if deleted).
+ */
 export interface AnswerRule {
   readonly type: 'text' | 'number' | 'object';
   readonly cel: Expression;
@@ -197,55 +199,55 @@ export interface AnswerRule {
 
 export interface Hint {
   readonly id: string;
-  /** It comes by itself when this is so; without it, it is given on request, in its turn. */
+  /** Shows the hint automatically when true. Without it, the hint is shown on request, in order. */
   readonly when?: Expression;
 }
 
-/** A question that the lesson itself answers, when its step is solved. */
+/** A question with a fixed answer, asked when its step is solved. */
 export interface Quiz {
   readonly id: string;
-  /** One is right; all that are right; the right order; each with its partner. */
+  /** Choose one option, choose several, put them in order, or match pairs. */
   readonly type: 'single' | 'multi' | 'order' | 'match';
   readonly options: readonly string[];
   /**
-   * The right ones; for `order`, all of them in order; for `match`, the partner of each option, in the
-   * options' order.
+   * The correct options. For `order`: all options in order. For `match`: the partner of each
+   * option, in the order of the options.
    */
   readonly answer: readonly string[];
 }
 
-/** Where to look when something happens, with words for those who do not see it. */
+/** Moves the camera when something happens. Its text describes this for screen readers. */
 export interface Cue {
   readonly id: string;
-  /** It comes when this becomes true, once a step. */
+  /** Triggers the cue when it becomes true, once per step. */
   readonly when: Expression;
-  /** `deploy/web`, `machine/worker-1`, or a name of the lesson's: `{stray}`. */
+  /** `deploy/web`, `machine/worker-1`, or one of the lesson's names: `{stray}`. */
   readonly follow?: string;
-  /** With the Pods that it owns, selects or runs. */
+  /** Also highlights the Pods that the followed object owns, selects or runs. */
   readonly depth?: 'pods';
-  /** `near` goes there; `all` shows the whole stage. */
+  /** `near` zooms to the object; `all` shows the whole cluster view. */
   readonly view: 'near' | 'all';
-  /** What else is marked, written as in `follow`. */
+  /** Further objects to highlight, written as in `follow`. */
   readonly highlight: readonly string[];
-  /** Simulated seconds a second while it is the newest cue. */
+  /** Simulated seconds per real second while this is the newest cue. */
   readonly speed?: number;
-  /** Time stands still when this becomes true. */
+  /** Pauses the simulation when it becomes true. */
   readonly pauseOn?: Expression;
 }
 
-/** Something breaks by itself, once a step: when this is true, or so long after the step began. */
+/** A fault injected once per step: when `when` is true, or `afterMs` after the step started. */
 export interface ScriptedFault {
   readonly when?: Expression;
   readonly afterMs?: number;
-  /** In the words of `faultOf`, with the lesson's names: `power-off {home}`. */
+  /** In the syntax of `faultOf`, with the lesson's names: `power-off {home}`. */
   readonly fault: string;
 }
 
-/** What somebody needed to solve a step. */
-export interface Cost {
-  /** Commands and actions of the hand that changed something. */
+/** The cost of solving a step. */
+export interface StepCost {
+  /** The number of commands and faults that changed something. */
   readonly actions: number;
-  /** Objects that were written: one `apply` can hide many. */
+  /** The number of objects written. One `apply` can write many. */
   readonly objects: number;
   /** Simulated seconds from the first action until it was solved. */
   readonly seconds: number;

@@ -1,4 +1,4 @@
-/** A machine as expressions see it. As with objects, what was never told is there, and zero. */
+/** A machine as expressions see it. As in objects, unknown fields have their zero value. */
 import type { MachineState } from '../world/cluster-state.ts';
 import type { MachineFacts } from '../world/machine-facts.ts';
 import type { InventoryRecord } from '../world/setup-records.ts';

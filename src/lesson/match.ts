@@ -1,9 +1,9 @@
-/** Whether an object has at least what a part of one says, and in what it differs. */
+/** Matches objects against a partial object, and lists the differences. */
 import type { ApiObject, Json, JsonObject } from '../api/object.ts';
 import type { PartialObject } from './lesson.ts';
 import { namespace } from './resources.ts';
 
-/** A field that is not as it should be. */
+/** A field with an unexpected value. */
 export interface Difference {
   /** `status.readyReplicas`, `spec.containers[0].image` */
   readonly field: string;
@@ -11,32 +11,34 @@ export interface Difference {
   readonly want: Json;
 }
 
-/** Of an object in another namespace, the part has to say so. */
-function isElsewhere(part: PartialObject, { metadata }: ApiObject): boolean {
+/**
+ * Whether the object is outside `default`, in a namespace that the partial object does not name.
+ */
+function isInOtherNamespace(part: PartialObject, { metadata }: ApiObject): boolean {
   if (metadata.namespace === undefined || metadata.namespace === namespace) return false;
   const asked = part['metadata'] as JsonObject | undefined;
   return asked?.['namespace'] !== metadata.namespace;
 }
 
 export const matches = (part: PartialObject, object: ApiObject): boolean =>
-  !isElsewhere(part, object) && has(object as unknown as Json, part as Json);
+  !isInOtherNamespace(part, object) && contains(object as unknown as Json, part as Json);
 
-/** In what an object differs from what is wanted, in the order of what is wanted. */
+/** Returns the fields in which an object differs, in the order of the partial object. */
 export function differencesOf(part: PartialObject, object: ApiObject): readonly Difference[] {
   const found: Difference[] = [];
   compare(object as unknown as Json, part as Json, '', found);
   return found;
 }
 
-/** The object that comes nearest, of those that a part can be about: of a name, only that one. */
-export function nearestTo(
+/** Returns the object with the fewest differences. If `part` has a name, only that name counts. */
+export function findClosest(
   part: PartialObject,
   objects: Iterable<ApiObject>,
 ): { readonly object: ApiObject; readonly differences: readonly Difference[] } | undefined {
   const asked = part['metadata'] as JsonObject | undefined;
-  let nearest: ReturnType<typeof nearestTo>;
+  let nearest: ReturnType<typeof findClosest>;
   for (const object of objects) {
-    if (isElsewhere(part, object)) continue;
+    if (isInOtherNamespace(part, object)) continue;
     if (asked?.['name'] !== undefined && asked['name'] !== object.metadata.name) continue;
     const differences = differencesOf(part, object);
     const least = nearest?.differences.length ?? Infinity;
@@ -49,22 +51,22 @@ export function nearestTo(
   return nearest;
 }
 
-/** Of lists: each wanted item is there, in any order, beside others; `[]` is an empty one. */
-function has(found: Json | undefined, wanted: Json | undefined): boolean {
+/** Whether `found` contains `wanted`. Lists match in any order; `[]` matches only an empty list. */
+function contains(found: Json | undefined, wanted: Json | undefined): boolean {
   if (Array.isArray(wanted)) {
     const items = (Array.isArray(found) ? found : []) as readonly Json[];
     if (wanted.length === 0) return items.length === 0;
-    return (wanted as readonly Json[]).every((one) => items.some((item) => has(item, one)));
+    return (wanted as readonly Json[]).every((one) => items.some((item) => contains(item, one)));
   }
   if (typeof wanted === 'object' && wanted !== null) {
     const fields = wanted as JsonObject;
     const object = (found ?? {}) as JsonObject;
     return (
       typeof object === 'object' &&
-      Object.keys(fields).every((key) => has(object[key], fields[key]))
+      Object.keys(fields).every((key) => contains(object[key], fields[key]))
     );
   }
-  // What is zero is not written.
+  // Zero values are omitted from objects.
   return (found ?? null) === wanted || (found === undefined && isZero(wanted));
 }
 
@@ -74,7 +76,7 @@ function compare(
   field: string,
   differences: Difference[],
 ): void {
-  if (wanted === undefined || has(found, wanted)) return;
+  if (wanted === undefined || contains(found, wanted)) return;
   if (Array.isArray(wanted) && Array.isArray(found) && wanted.length > 0) {
     for (const one of wanted as readonly Json[]) {
       compareItem(found as readonly Json[], one, field, differences);
@@ -87,7 +89,7 @@ function compare(
   } else differences.push({ field, actual: found, want: wanted });
 }
 
-/** The item that comes nearest is the one that was meant. */
+/** Compares `wanted` with the closest item of a list. */
 function compareItem(
   items: readonly Json[],
   wanted: Json,
@@ -95,7 +97,7 @@ function compareItem(
   differences: Difference[],
 ): void {
   let least: Difference[] = [{ field, actual: items as Json, want: wanted }];
-  if (items.some((item) => has(item, wanted))) return;
+  if (items.some((item) => contains(item, wanted))) return;
   for (const [i, item] of items.entries()) {
     const own: Difference[] = [];
     if (isMap(item) && isMap(wanted)) compare(item, wanted, `${field}[${i}]`, own);

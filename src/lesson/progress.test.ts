@@ -45,9 +45,9 @@ function begin(of = lesson) {
   const player = new Player({
     ...{ world: 'three-nodes', seed: 1, epoch: 0 },
     sink(entry) {
-      progress.reach(entry.at);
+      progress.advanceTo(entry.at);
       cluster.follow(entry);
-      progress.take(entry);
+      progress.handleEntry(entry);
     },
   });
   const type = (line: string) => player.command('console', line);
@@ -56,8 +56,8 @@ function begin(of = lesson) {
   return { player, progress, type, move, met };
 }
 
-describe('the progress of a learner', () => {
-  test('is read out of what the cluster did', () => {
+describe("a learner's progress", () => {
+  test("is derived from the cluster's history", () => {
     const { player, progress, type, move, met } = begin();
     expect(progress.isReady).toBe(false);
     expect(progress.view).toMatchObject({
@@ -76,12 +76,12 @@ describe('the progress of a learner', () => {
     const closed = progress.view.prediction;
     expect(closed).toMatchObject({ isOpen: false, answer: 'three' });
     expect(closed).not.toHaveProperty('outcome');
-    // Too late: it has been seen.
+    // Too late: the action has been done.
     progress.move(player.world.now, { do: 'answer', prediction: 'how-many', option: 'four' });
     player.advance(15_000);
     expect(progress.view.prediction).toMatchObject({ answer: 'three', outcome: 'four' });
     expect(progress.view.steps[0]?.solvedAt).toBeGreaterThan(0);
-    // The name stays with its Pod, though it no longer is what it was found by.
+    // The name stays bound to its Pod, although the Pod no longer matches the expression.
     expect(progress.view.names['web']).toBe(web);
     move('next');
     expect(met()).toEqual([]);
@@ -89,7 +89,7 @@ describe('the progress of a learner', () => {
     expect(met()).toEqual(['off']);
   });
 
-  test('knows what must not have happened, and gives advice once it lasts', () => {
+  test('detects a violated goal, and shows a hint once its condition has lasted', () => {
     const { player, progress, type, move, met } = begin();
     type('kubectl create deployment web --image nginx --replicas 3');
     player.advance(20_000);
@@ -110,7 +110,7 @@ describe('the progress of a learner', () => {
     expect(met()).toEqual(['ready', 'no-service']);
   });
 
-  test('takes advice back when it no longer holds, after it could be read', () => {
+  test('hides a hint when its condition ends, after time to read it', () => {
     const hints = [{ id: 'exists', when: '"web" in po' }];
     const goals: Goal[] = [{ id: 'never', cel: 'false' }];
     const { player, progress, type, move } = begin({

@@ -1,51 +1,50 @@
 /**
- * How far a learner has come, read out of history: a fold over its entries and the learner's own
- * moves. What was typed is not judged, only what the cluster did. It changes nothing, so a lesson
- * can be rewound, forked and replayed like everything else.
+ * Computes a learner's progress as a fold over the trace entries and the learner's moves. It never
+ * changes the world, so a lesson can be rewound, forked and replayed like any session.
  */
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import type { ClusterState } from '../world/cluster-state.ts';
 import type { MachineFacts } from '../world/machine-facts.ts';
 import { type HistoryRecord, recordOf } from '../world/records.ts';
 import { type Watch, watchRecordOf } from '../world/watch-records.ts';
-import { refusedIn } from './command-goal.ts';
-import { type CompiledLesson, compile } from './compiled.ts';
-import { Effort } from './effort.ts';
+import { findForbiddenCommand } from './command-goal.ts';
+import { type CompiledLesson, compileLesson } from './compiled.ts';
+import { EffortMeter } from './effort-meter.ts';
 import type { Lesson, LessonMove, LessonView, Permissions } from './lesson.ts';
 import { namesIn, withNames } from './read/names.ts';
-import { Requests } from './requests.ts';
+import { RequestLog } from './requests.ts';
 import { callKind, clockKind, containerKind, lineKind, machineKind } from './scope.ts';
 import { StepProgress } from './step-progress.ts';
 import { UsedCommands } from './used-commands.ts';
 import { Variables } from './variables.ts';
 
-/** The number of a setup's script. No script of the command line has it. */
+/** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;
 
 export class Progress {
-  /** Whether what the lesson needs is there, so that its first step can begin. */
+  /** Whether the lesson's setup is complete, so that its first step can start. */
   isReady: boolean;
   private readonly compiled: CompiledLesson;
   private readonly variables: Variables;
   private readonly cluster: ClusterState;
-  /** In the order of the lesson: those that have begun. */
+  /** The steps that have started, in order. */
   private steps: StepProgress[] = [];
-  /** What was known of each machine when it was last looked at. */
-  private readonly judged = new Map<string, MachineFacts | undefined>();
-  private seen: LessonView | undefined;
+  /** The facts of each machine at the last evaluation. */
+  private readonly lastFacts = new Map<string, MachineFacts | undefined>();
+  private cachedView: LessonView | undefined;
   /** The step whose setup has started and which has not begun. */
   private preparing: { readonly step: string; hasScriptEnded: boolean } | undefined;
 
-  /** @param cluster what history has come to: someone else lets it follow. */
+  /** @param cluster the current cluster state, which the caller keeps up to date. */
   constructor(lesson: Lesson, cluster: ClusterState) {
     this.cluster = cluster;
-    this.compiled = compile(lesson);
+    this.compiled = compileLesson(lesson);
     this.variables = new Variables(cluster, this.compiled);
     const { until } = this.compiled;
     this.isReady = until === undefined || until.value(this.variables.lookUp) === true;
   }
 
-  /** What the world must report for this lesson: see `World.watch`. */
+  /** The reports that this lesson needs from the world: see `World.watch`. */
   get watch(): Watch | undefined {
     return this.compiled.watch;
   }
@@ -63,22 +62,22 @@ export class Progress {
     return until === undefined || until.value(this.variables.lookUp) === true;
   }
 
-  /** Called before an entry is followed: what was due by then is judged as things were. */
-  reach(at: Ms): void {
+  /** Advances time. Call it before an entry is applied, so that deadlines see the earlier state. */
+  advanceTo(at: Ms): void {
     const hasClock = this.compiled.kinds.has(clockKind);
     for (const step of this.steps) {
-      if (hasClock && step.tick(at)) this.seen = undefined;
-      if (step.pass(at)) this.seen = undefined;
+      if (hasClock && step.tick(at)) this.cachedView = undefined;
+      if (step.advanceTo(at)) this.cachedView = undefined;
     }
   }
 
-  /** Takes an entry that the cluster's state has followed. */
-  take(entry: TraceEntry): void {
-    const hasCalled = this.steps.at(-1)?.watch(entry) === true;
+  /** Processes an entry that has already been applied to the cluster state. */
+  handleEntry(entry: TraceEntry): void {
+    const hasCalled = this.steps.at(-1)?.handleEntry(entry) === true;
     const watched = watchRecordOf(entry);
     if (watched?.type === 'watched-ssh') return this.change(entry.at, lineKind);
     if (watched?.type === 'watched-machine') {
-      this.variables.see(watched);
+      this.variables.updateMachine(watched);
       for (const kind of [machineKind, containerKind]) this.change(entry.at, kind);
       return;
     }
@@ -86,12 +85,14 @@ export class Progress {
       this.preparing.hasScriptEnded = true;
     }
     const record = recordOf(entry);
-    const kind = hasCalled ? callKind : record && (changedBy(record) ?? this.newsIn(record));
+    const kind = hasCalled
+      ? callKind
+      : record && (kindChangedBy(record) ?? this.detectMachineChange(record));
     if (record?.type === 'input') this.variables.type(record.what);
     if (kind !== undefined) this.change(entry.at, kind);
   }
 
-  /** Evaluates again what depends on a kind. */
+  /** Re-evaluates everything that depends on a kind. */
   private change(at: Ms, kind: string): void {
     if (!this.compiled.kinds.has(kind)) return;
     this.variables.change(kind);
@@ -99,22 +100,22 @@ export class Progress {
     if (!this.isReady && until?.kinds.has(kind) === true) {
       this.isReady = until.value(this.variables.lookUp) === true;
     }
-    for (const step of this.steps) step.judge(at, kind);
-    this.seen = undefined;
+    for (const step of this.steps) step.evaluate(at, kind);
+    this.cachedView = undefined;
   }
 
-  /** Most records about a machine change nothing that a lesson sees of it. */
-  private newsIn(record: HistoryRecord): string | undefined {
+  /** Returns `machineKind` if a record changed its machine's facts. Most records do not. */
+  private detectMachineChange(record: HistoryRecord): string | undefined {
     if (!('machine' in record)) return undefined;
     const facts = this.cluster.facts.get(record.machine);
-    if (facts === this.judged.get(record.machine)) return undefined;
-    this.judged.set(record.machine, facts);
+    if (facts === this.lastFacts.get(record.machine)) return undefined;
+    this.lastFacts.set(record.machine, facts);
     return machineKind;
   }
 
   move(at: Ms, move: LessonMove): void {
-    this.seen = undefined;
-    const present = this.steps.at(-1);
+    this.cachedView = undefined;
+    const current = this.steps.at(-1);
     switch (move.do) {
       case 'begin':
         return this.begin(at, move.step);
@@ -122,22 +123,22 @@ export class Progress {
         this.preparing = { step: move.step, hasScriptEnded: false };
         return;
       case 'show':
-        if (present !== undefined) present.isShown = true;
+        if (current !== undefined) current.isShown = true;
         return;
       case 'answer':
         return this.steps
           .find(({ step }) => step.prediction?.id === move.prediction)
           ?.guess(move.option);
       case 'quiz':
-        if (present?.answerQuestion(at, move.quiz, move.answer) === true) return;
-        return this.steps.find(({ step }) => step.quiz?.id === move.quiz)?.choose(move.answer);
+        if (current?.answerQuestion(at, move.quiz, move.answer) === true) return;
+        return this.steps.find(({ step }) => step.quiz?.id === move.quiz)?.answerQuiz(move.answer);
       case 'tell':
-        return present?.tell(at, move.goal, move.answer);
+        return current?.submitAnswer(at, move.goal, move.answer);
       case 'fault':
-        if (present?.step.id === move.step) present.scene.enter(move.fault, at);
+        if (current?.step.id === move.step) current.scene.markInjected(move.fault, at);
         return;
       default:
-      // What a later program knows of changes nothing here.
+      // Ignore moves from a later release.
     }
   }
 
@@ -147,25 +148,25 @@ export class Progress {
     if (step === undefined) return;
     const { cluster } = this;
     this.preparing = undefined;
-    const sight = {
+    const context = {
       lookUp: this.variables.begin(),
       objectsOf: (kind: string) => cluster.of(kind).values(),
       names: this.compiled.names.map(({ name }) => name),
-      effort: new Effort(at, cluster),
+      effort: new EffortMeter(at, cluster),
       commands: new UsedCommands(),
-      calls: this.compiled.kinds.has(callKind) ? new Requests(cluster) : undefined,
+      calls: this.compiled.kinds.has(callKind) ? new RequestLog(cluster) : undefined,
     };
-    this.steps = [...this.steps.slice(0, number), new StepProgress(step, at, sight)];
+    this.steps = [...this.steps.slice(0, number), new StepProgress(step, at, context)];
   }
 
-  /** The lesson's own trouble that is to come now, in the words of `faultOf`. */
+  /** The scripted faults that are due now, in the syntax of `faultOf`. */
   get faults(): readonly { readonly move: LessonMove; readonly fault: string }[] {
-    const present = this.steps.at(-1);
-    const due = present?.solvedAt === undefined ? (present?.scene.faults ?? []) : [];
+    const current = this.steps.at(-1);
+    const due = current?.solvedAt === undefined ? (current?.scene.faults ?? []) : [];
     if (due.length === 0) return [];
-    const { id: step = '' } = present?.step ?? {};
+    const { id: step = '' } = current?.step ?? {};
     const { texts } = this.variables;
-    // What has no name yet cannot be broken: it is waited for.
+    // A fault waits until all names in it have a value.
     return due
       .filter(({ fault }) => namesIn(fault).every((name) => name in texts))
       .map(({ number, fault }) => ({
@@ -174,9 +175,9 @@ export class Progress {
       }));
   }
 
-  /** The command of a line that the console is not to take now. */
-  refusedIn(line: string): string | undefined {
-    return refusedIn(line, this.permissions);
+  /** Returns the command in a line that the console must refuse now, if any. */
+  forbiddenCommandIn(line: string): string | undefined {
+    return findForbiddenCommand(line, this.permissions);
   }
 
   private get permissions(): Permissions {
@@ -185,20 +186,20 @@ export class Progress {
     return this.compiled.lesson.steps.find(({ id }) => id === step?.id) ?? {};
   }
 
-  /** The same object until something has changed. */
+  /** The current view. It is the same object until something changes. */
   get view(): LessonView {
-    this.seen ??= this.look();
-    return this.seen;
+    this.cachedView ??= this.buildView();
+    return this.cachedView;
   }
 
-  private look(): LessonView {
+  private buildView(): LessonView {
     const { steps } = this;
-    const present = steps.at(-1);
-    const prediction = present?.prediction;
-    const quiz = present?.quiz;
-    const questions = present?.questions ?? [];
+    const current = steps.at(-1);
+    const prediction = current?.prediction;
+    const quiz = current?.quiz;
+    const questions = current?.questions ?? [];
     const { allow, deny } = this.permissions;
-    const cue = present?.scene.cue;
+    const cue = current?.scene.cue;
     const troubleAt = steps.flatMap(({ scene }) => scene.troubleAt);
     return {
       id: this.compiled.lesson.id,
@@ -212,15 +213,15 @@ export class Progress {
           ...(effort === undefined ? {} : { effort }),
         };
       }),
-      ...(present === undefined ? {} : { step: present.step.id }),
-      ...(present?.isShown === true ? { isShown: true } : {}),
+      ...(current === undefined ? {} : { step: current.step.id }),
+      ...(current?.isShown === true ? { isShown: true } : {}),
       ...((allow ?? deny) === undefined ? {} : { isRestricted: true }),
-      goals: present?.goals ?? [],
+      goals: current?.goals ?? [],
       ...(prediction === undefined ? {} : { prediction }),
       ...(quiz === undefined ? {} : { quiz }),
       ...(questions.length === 0 ? {} : { questions }),
-      hints: present?.step.ladder ?? [],
-      advice: present?.advice ?? [],
+      hints: current?.step.ladder ?? [],
+      advice: current?.advice ?? [],
       ...(cue === undefined ? {} : { cue }),
       ...(troubleAt.length === 0 ? {} : { troubleAt }),
       names: this.variables.texts,
@@ -229,15 +230,15 @@ export class Progress {
 }
 
 /**
- * How far somebody comes in a lesson. The page's first file needs no more than this: a function that did
- * not run in a first visit comes later, with all that it alone uses.
+ * Creates a `Progress`. Going through a function keeps the class out of the first download:
+ * functions that did not run in a first visit are loaded later, with the code that only they use.
  */
-export function progressIn(lesson: Lesson, cluster: ClusterState): Progress {
+export function createProgress(lesson: Lesson, cluster: ClusterState): Progress {
   return new Progress(lesson, cluster);
 }
 
-/** The kind of thing that a record is about, if a lesson can ask for it. */
-function changedBy(record: HistoryRecord): string | undefined {
+/** Returns the kind that a record changes, if lessons can depend on it. */
+function kindChangedBy(record: HistoryRecord): string | undefined {
   switch (record.type) {
     case 'write':
       return record.object.kind;

@@ -1,4 +1,4 @@
-/** A quiz of a step: what was answered, and whether that is right. */
+/** Tracks the answers to a quiz, and grades them. */
 import type { Quiz, QuizView } from './lesson.ts';
 
 export class QuizProgress {
@@ -10,9 +10,9 @@ export class QuizProgress {
     this.quiz = quiz;
   }
 
-  /** Takes an answer with the right form; another one may follow. */
-  take(answer: readonly string[]): void {
-    // A session may come from anywhere.
+  /** Records an answer if it is well-formed. The learner may answer again. */
+  submit(answer: readonly string[]): void {
+    // Session files are untrusted.
     if (!Array.isArray(answer)) return;
     const { type, options, answer: right } = this.quiz;
     const known = type === 'match' ? right : options;
@@ -47,14 +47,14 @@ function isRight({ type, answer: right }: Quiz, answer: readonly string[]): bool
   return given.length === wanted.length && given.every((one, i) => one === wanted[i]);
 }
 
-/** Another order than the right one, and the same each time: by the hash of each id. */
+/** Returns a stable order that differs from the given one, by the hash of each id. */
 function shuffled(ids: readonly string[]): readonly string[] {
-  const mixed = ids.toSorted((a, b) => weight(a) - weight(b) || (a < b ? -1 : 1));
+  const mixed = ids.toSorted((a, b) => hashOf(a) - hashOf(b) || (a < b ? -1 : 1));
   const isSame = mixed.every((id, i) => id === ids[i]);
   return isSame ? [...mixed.slice(1), ...mixed.slice(0, 1)] : mixed;
 }
 
-function weight(id: string): number {
+function hashOf(id: string): number {
   let sum = id.length;
   for (let i = 0; i < id.length; i++) sum = Math.imul(sum ^ id.charCodeAt(i), 0x01000193);
   return sum;

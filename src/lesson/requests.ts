@@ -3,12 +3,12 @@ import type { Pod, Service } from '../api/types.gen.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import type { ClusterState } from '../world/cluster-state.ts';
 import { matchIngress } from '../world/ingress-match.ts';
-import { type Call, Calls } from './calls.ts';
+import { type NetworkCall, CallTracker } from './call-tracker.ts';
 
 /** Expressions see at most this many, the newest. */
 const maxVisible = 500;
 
-/** A request as expressions see it. What does not apply is empty or 0. */
+/** A request as expressions see it. Fields that do not apply are empty or 0. */
 export const emptyRequest = {
   /** The name of the Pod or machine that sent it. */
   from: '',
@@ -25,44 +25,44 @@ export const emptyRequest = {
   ingress: '',
   /** The Pod that received it; the ingress controller, if it went through one. */
   pod: '',
-  /** Of the Ingress, or else of the Service, or else of the Pod. */
+  /** The namespace of the Ingress, or else of the Service, or else of the Pod. */
   namespace: '',
 };
 
 export interface EndedRequest {
-  readonly call: Call;
+  readonly call: NetworkCall;
   readonly value: typeof emptyRequest;
-  /** Of the Pod that sent it. */
+  /** The labels of the sending Pod. */
   readonly fromLabels: Readonly<Record<string, string>>;
 }
 
-export class Requests {
+export class RequestLog {
   /** In the order in which they ended, including calls that are not HTTP. */
   readonly ended: EndedRequest[] = [];
   /** The value of `requests`: HTTP requests, and connections that could not be opened. */
   readonly visible: (typeof emptyRequest)[] = [];
-  private readonly calls = new Calls();
+  private readonly calls = new CallTracker();
   private readonly cluster: ClusterState;
 
   constructor(cluster: ClusterState) {
     this.cluster = cluster;
   }
 
-  /** Returns whether a request has ended with this entry. */
-  take(entry: TraceEntry): boolean {
-    return this.calls.take(entry) && this.collect();
+  /** Processes a trace entry. Returns whether a request finished. */
+  handleEntry(entry: TraceEntry): boolean {
+    return this.calls.handleEntry(entry) && this.collect();
   }
 
-  /** Returns whether a request has timed out by this moment. */
-  reach(now: Ms): boolean {
-    return this.calls.reach(now) && this.collect();
+  /** Returns whether a request has timed out by `now`. */
+  advanceTo(now: Ms): boolean {
+    return this.calls.advanceTo(now) && this.collect();
   }
 
   private collect(): true {
     for (const call of this.calls.ended.splice(0)) {
       const request = this.describe(call);
       this.ended.push(request);
-      // A resolver tries several suffixes: a name without an address is no request yet.
+      // A resolver tries several suffixes, so a failed lookup is not a request.
       const isUnopened = call.hasSent !== true && call.to.includes(':');
       if (call.request !== undefined || isUnopened) this.visible.push(request.value);
       if (this.visible.length > maxVisible) this.visible.shift();
@@ -70,7 +70,7 @@ export class Requests {
     return true;
   }
 
-  private describe(call: Call): EndedRequest {
+  private describe(call: NetworkCall): EndedRequest {
     const { request, response } = call;
     const sender = this.podAt(call.fromIp);
     const receiver = this.podAt(call.receiverIp);

@@ -1,14 +1,14 @@
 /**
- * The objects of a cluster as variables: each kind as a list under its plural name (`pods`), and as
- * a map by name under kubectl's short name (`po["web"]`). Of namespaced kinds, those in `default`;
- * `allPods` has those of every namespace.
+ * Exposes the cluster's objects as CEL variables: each kind as a list under its plural name
+ * (`pods`), and as a map by name under kubectl's short name (`po["web"]`). They contain only the
+ * `default` namespace; `allPods` contains every namespace.
  */
 import type { Kind } from '../api/kind.ts';
 import { kinds } from '../api/kinds/index.ts';
 import type { ApiObject } from '../api/object.ts';
-import { valueOf } from './values.ts';
+import { toCelObject } from './values.ts';
 
-/** Where a lesson happens. */
+/** The namespace in which lessons take place. */
 export const namespace = 'default';
 
 interface Variable {
@@ -18,7 +18,7 @@ interface Variable {
 }
 
 const variables = new Map<string, Variable>();
-// Backwards, so that the first kind that has a name keeps it, as with kubectl.
+// In reverse, so that the first kind with a name keeps it, as in kubectl.
 for (const kind of kinds.toReversed()) {
   for (const name of kind.shortNames) variables.set(name, { kind, isMap: true });
   variables.set(kind.plural, { kind, isMap: false });
@@ -31,17 +31,17 @@ export const resourceTypes: Readonly<Record<string, string>> = Object.fromEntrie
   [...variables].map(([name, { isMap }]) => [name, isMap ? 'map<string, dyn>' : 'list<dyn>']),
 );
 
-/** The kind that a word stands for: `pod`, `po` and `pods` alike. */
-export const kindCalled = (word: string): string | undefined =>
+/** Returns the kind for a resource name such as `pod`, `po` or `pods`. */
+export const resolveKindName = (word: string): string | undefined =>
   (kinds.find(({ kind }) => kind.toLowerCase() === word) ?? variables.get(word)?.kind)?.kind;
 
-/** The kind that a variable is about. */
+/** Returns the kind of a variable's objects. */
 export const kindOfVariable = (name: string): string | undefined => variables.get(name)?.kind.kind;
 
-/** What there is of a kind, in any order. */
+/** Returns all objects of a kind, in any order. */
 export type ObjectsOf = (kind: string) => Iterable<ApiObject>;
 
-/** The value of one variable. */
+/** Returns the value of a variable. */
 export function resourceValue(name: string, objectsOf: ObjectsOf): unknown {
   const variable = variables.get(name);
   if (variable === undefined) return undefined;
@@ -51,11 +51,11 @@ export function resourceValue(name: string, objectsOf: ObjectsOf): unknown {
   );
   objects.sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   return isMap
-    ? Object.fromEntries(objects.map((object) => [object.metadata.name, valueOf(object)]))
-    : objects.map(valueOf);
+    ? Object.fromEntries(objects.map((object) => [object.metadata.name, toCelObject(object)]))
+    : objects.map(toCelObject);
 }
 
-/** All variables of one moment, each made when it is first looked at. */
+/** Returns all variables, each computed lazily. */
 export function resourcesOf(objectsOf: ObjectsOf): Readonly<Record<string, unknown>> {
   const values: Record<string, unknown> = {};
   for (const name of variables.keys()) {

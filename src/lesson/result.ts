@@ -1,17 +1,17 @@
 /**
- * What a learner hands in: the history itself, and who played it. What the file says was reached is a
- * claim; a replay shows whether it is so.
+ * The result that a learner hands in: the session and the learner's name. The steps that it lists
+ * are only a claim, which a replay verifies.
  */
 import type { SessionFile } from '../world/session-file.ts';
 
 export interface LessonResult {
-  /** As the learner wrote it; may be empty. */
+  /** The name that the learner entered; may be empty. */
   readonly name: string;
-  /** When it was handed over, on the learner's clock: `2026-03-01T09:30:00.000Z`. */
+  /** When it was handed in, by the learner's clock: `2026-03-01T09:30:00.000Z`. */
   readonly at: string;
   /** Steps that were solved, by id. */
   readonly reached: readonly string[];
-  /** The edition of the lesson that was taken; 1 without it. */
+  /** The edition of the lesson that was taken. Defaults to 1. */
   readonly edition?: number;
 }
 
@@ -19,8 +19,8 @@ export interface ResultFile extends SessionFile {
   readonly result: LessonResult;
 }
 
-/** The steps that a learner has solved; what was only shown is nobody's. */
-export function reachedIn(view: {
+/** Returns the steps that the learner solved. A step solved by "Show me" does not count. */
+export function solvedStepsOf(view: {
   readonly isShown?: true;
   readonly step?: string;
   readonly steps: readonly { readonly id: string; readonly solvedAt?: number }[];
@@ -31,7 +31,7 @@ export function reachedIn(view: {
     .map(({ id }) => id);
 }
 
-/** What a file says; undefined when it is a session that nobody handed in. */
+/** Returns the result in a session file, or undefined if it has none. */
 export function resultOf(session: unknown): LessonResult | undefined {
   const { result } = session as { readonly result?: Partial<LessonResult> };
   if (typeof result !== 'object' || result === null) return undefined;

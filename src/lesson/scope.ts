@@ -1,12 +1,12 @@
-/** The expressions of a lesson, compiled: which variables there are, and what each depends on. */
+/** Compiles a lesson's expressions: declares their variables, and finds what each depends on. */
 import { CelScope } from '../api/cel/index.ts';
 import { rbacKinds } from '../world/permissions.ts';
 import { addLessonFunctions, type PermissionCheck } from './functions.ts';
 import type { Expression } from './lesson.ts';
 import { kindOfVariable, resourceTypes } from './resources.ts';
 
-/** Variables beside the objects of the cluster and the lesson's own names. */
-const others = {
+/** Variables other than the cluster's objects and the lesson's names. */
+const builtInTypes = {
   start: 'dyn',
   now: 'int',
   machines: 'map<string, dyn>',
@@ -14,7 +14,7 @@ const others = {
   answer: 'dyn',
 } as const;
 
-/** Variables that a lesson's own name may hide: lessons older than these stay valid. */
+/** Variables that a lesson's name may shadow, so that older lessons stay valid. */
 export const hideableTypes = {
   files: 'map<string, dyn>',
   containers: 'list<dyn>',
@@ -25,29 +25,32 @@ export const hideableTypes = {
 /** The key under which a `LookUp` returns its `PermissionCheck`; no variable can have this name. */
 export const permissionsKey = 'can()';
 
-/** Gives the value of a variable. */
+/** Returns the value of a variable. */
 export type LookUp = (variable: string) => unknown;
 
-export interface Judge {
+export interface CompiledExpression {
   readonly expression: Expression;
-  /** What it comes to: `bool`, `dyn`. */
+  /** The CEL type of the result: `bool`, `dyn`. */
   readonly type: string;
-  /** The variables that it names. */
+  /** The variables that it uses. */
   readonly variables: readonly string[];
-  /** Kinds of things whose changes can change it. */
+  /** The kinds whose changes can affect its value. */
   readonly kinds: ReadonlySet<string>;
-  /** Undefined when it cannot be said: a key is missing, something is null. */
+  /** Evaluates it. Returns undefined on an error, such as a missing key or a null. */
   readonly value: (lookUp: LookUp) => unknown;
-  /** What stands at its top, such as `&&` with both sides; undefined for a call, a field, a value. */
-  readonly split: () => { readonly operator: string; readonly sides: readonly Judge[] } | undefined;
+  /**
+   * Returns the top-level operator and its operands; undefined for a call, a field or a literal.
+   */
+  readonly split: () =>
+    { readonly operator: string; readonly sides: readonly CompiledExpression[] } | undefined;
 }
 
-/** What is no kind of the API and changes all the same: machines, what was typed, the time. */
+/** Pseudo-kinds for what changes outside the API: machines, typed lines, time and containers. */
 export const machineKind = 'machine';
 export const lineKind = 'line';
 export const clockKind = 'clock';
 export const containerKind = 'container';
-/** A request has ended; see `calls.ts`. */
+/** The pseudo-kind for a finished request; see `calls.ts`. */
 export const callKind = 'call';
 
 /** Returns the paths in `files["PATH"]` and `"PATH" in x.files`. Only these files are watched. */
@@ -62,19 +65,19 @@ export const customKindsIn = (expression: Expression): string[] =>
 export const customUse = /\bcustom\[["'](\w+)["']\]/g;
 
 export class LessonScope {
-  /** Of all that was compiled. */
+  /** The kinds, files and custom kinds that the compiled expressions depend on. */
   readonly kinds = new Set<string>();
   readonly paths = new Set<string>();
   readonly customKinds = new Set<string>();
   private readonly cel: CelScope;
-  /** That of the expression that is being evaluated: functions get no variables. */
+  /** The `LookUp` of the expression being evaluated. CEL functions cannot read variables. */
   private lookUp: LookUp | undefined;
   private readonly known: readonly string[];
   private readonly names = new Map<string, ReadonlySet<string>>();
 
-  /** @param names the lesson's own, in their order. */
+  /** @param names the lesson's names, in order. */
   constructor(names: readonly string[]) {
-    const types: Record<string, string> = { ...resourceTypes, ...others, ...hideableTypes };
+    const types: Record<string, string> = { ...resourceTypes, ...builtInTypes, ...hideableTypes };
     for (const name of names) types[name] = 'dyn';
     this.known = Object.keys(types);
     this.cel = new CelScope(
@@ -86,22 +89,22 @@ export class LessonScope {
     );
   }
 
-  /** Whether a name is taken by something that every lesson has. */
-  static isTaken(name: string): boolean {
-    return name in resourceTypes || name in others;
+  /** Returns whether a name is reserved for a built-in variable. */
+  static isReserved(name: string): boolean {
+    return name in resourceTypes || name in builtInTypes;
   }
 
-  /** A changed object can change what a name stands for, and so all that uses it. */
-  name(name: string, judge: Judge): void {
-    this.names.set(name, judge.kinds);
+  /** Defines a name. Expressions that use it inherit the kinds that it depends on. */
+  defineName(name: string, expr: CompiledExpression): void {
+    this.names.set(name, expr.kinds);
   }
 
-  /** Says in cel-go's words what is wrong with an expression. */
+  /** Returns the compile error of an expression in cel-go's wording, if any. */
   problemOf(expression: Expression): string | undefined {
     return this.cel.compile(expression).problem;
   }
 
-  compile(expression: Expression): Judge {
+  compile(expression: Expression): CompiledExpression {
     const { program, problem } = this.cel.compile(expression);
     if (program === undefined) throw new Error(problem);
     const variables = this.known.filter((name) => program.uses(name));
@@ -147,7 +150,7 @@ export class LessonScope {
   }
 }
 
-/** Compiling takes longer than all else that is done with a part. */
+/** Caches the result of `make`. Compiling subexpressions is expensive. */
 function once<Value>(make: () => Value): () => Value {
   let made: { readonly value: Value } | undefined;
   return () => (made ??= { value: make() }).value;

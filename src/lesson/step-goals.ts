@@ -1,82 +1,85 @@
-/** The goals of a step: which of them are looked at, and when all are met at one moment. */
+/** Tracks which goals of a step are active, and when all are met at the same time. */
 import type { Ms } from '../kernel/index.ts';
 import type { CompiledGoal } from './compiled-goal.ts';
 import { GoalProgress } from './goal-progress.ts';
 import type { GoalView } from './lesson.ts';
-import { nothing } from './shown-value.ts';
-import type { Sight } from './sight.ts';
-import type { Told } from './told.ts';
+import { noValue } from './format-value.ts';
+import type { GoalContext } from './goal-context.ts';
+import type { Answer } from './answer.ts';
 
 export class StepGoals {
   solvedAt: Ms | undefined;
   private readonly all: readonly GoalProgress[];
-  /** How many are looked at: a goal waits until what it needs has been met once. */
-  private readonly open = new Set<GoalProgress>();
+  /** The active goals. A goal becomes active once each goal that it needs has been met. */
+  private readonly active = new Set<GoalProgress>();
   private readonly wasMet = new Set<string>();
 
-  constructor(goals: readonly CompiledGoal[], sight: Sight) {
-    this.all = goals.map((goal) => new GoalProgress(goal, sight));
+  constructor(goals: readonly CompiledGoal[], context: GoalContext) {
+    this.all = goals.map((goal) => new GoalProgress(goal, context));
   }
 
   get views(): readonly GoalView[] {
-    return this.all.map((one) => (this.open.has(one) ? one.view : this.waiting(one.goal)));
+    return this.all.map((progress) =>
+      this.active.has(progress) ? progress.view : this.waiting(progress.goal),
+    );
   }
 
   private waiting({ id, needs }: CompiledGoal): GoalView {
     const goal = needs.find((need) => !this.wasMet.has(need)) ?? '';
-    return { id, isMet: false, why: { is: 'waiting', goal, actual: nothing, want: goal } };
+    return { id, isMet: false, why: { is: 'waiting', goal, actual: noValue, want: goal } };
   }
 
-  /** Looks at what a change of this kind can have changed; without a kind, at everything. */
-  look(now: Ms, kind?: string): void {
+  /** Evaluates the goals that depend on a kind, or all goals if no kind is given. */
+  evaluate(now: Ms, kind?: string): void {
     if (this.solvedAt !== undefined) return;
-    for (const one of this.open) {
-      const { kinds, test } = one.goal;
-      // What changes something may be one command too many.
-      if (kind === undefined || kinds.has(kind) || test.type === 'history') one.look(now);
+    for (const progress of this.active) {
+      const { kinds, test } = progress.goal;
+      // Any change may exceed a rule's maximum number of commands.
+      if (kind === undefined || kinds.has(kind) || test.type === 'history') progress.evaluate(now);
     }
-    this.conclude(now);
+    this.updateSolved(now);
   }
 
   /**
-   * What had to hold for a while has done so: one after the other, each at its own moment. Gives
-   * whether there was such a goal.
+   * Completes the goals that have held long enough by `now`, in time order. Returns whether there
+   * were any.
    */
-  pass(now: Ms): boolean {
+  advanceTo(now: Ms): boolean {
     let isChanged = false;
     for (let next = this.next; next !== undefined; next = this.next) {
       const { dueAt = now } = next;
       if (dueAt > now || this.solvedAt !== undefined) break;
-      next.pass(dueAt);
-      this.conclude(dueAt);
+      next.advanceTo(dueAt);
+      this.updateSolved(dueAt);
       isChanged = true;
     }
     return isChanged;
   }
 
-  tell(now: Ms, id: string, answer: Told): void {
+  submitAnswer(now: Ms, id: string, answer: Answer): void {
     if (this.solvedAt !== undefined) return;
-    for (const one of this.open) if (one.goal.id === id) one.tell(now, answer);
-    this.conclude(now);
+    for (const progress of this.active)
+      if (progress.goal.id === id) progress.submitAnswer(now, answer);
+    this.updateSolved(now);
   }
 
-  /** The one whose time comes first. */
+  /** The goal that is due first. */
   private get next(): GoalProgress | undefined {
     let first: GoalProgress | undefined;
-    for (const one of this.open) {
-      if ((one.dueAt ?? Infinity) < (first?.dueAt ?? Infinity)) first = one;
+    for (const progress of this.active) {
+      if ((progress.dueAt ?? Infinity) < (first?.dueAt ?? Infinity)) first = progress;
     }
     return first;
   }
 
-  /** Opens what waited for a goal that is met now; what a goal needs stands before it. */
-  private conclude(now: Ms): void {
-    for (const one of this.all) {
-      if (!this.open.has(one) && one.goal.needs.every((id) => this.wasMet.has(id))) {
-        this.open.add(one);
-        one.look(now);
+  /** Activates goals whose prerequisites are met. Prerequisites come earlier in the list. */
+  private updateSolved(now: Ms): void {
+    for (const progress of this.all) {
+      if (!this.active.has(progress) && progress.goal.needs.every((id) => this.wasMet.has(id))) {
+        this.active.add(progress);
+        progress.evaluate(now);
       }
-      if (one.isMet) this.wasMet.add(one.goal.id);
+      if (progress.isMet) this.wasMet.add(progress.goal.id);
     }
     if (this.all.length > 0 && this.all.every(({ isMet }) => isMet)) this.solvedAt = now;
   }

@@ -1,27 +1,27 @@
-/** One step of a lesson, from the moment at which the learner began it. */
+/** Tracks one step of a lesson, from the time when the learner started it. */
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import { recordOf } from '../world/records.ts';
 import { watchRecordOf } from '../world/watch-records.ts';
 import type { CompiledStep } from './compiled.ts';
-import type { GoalView, Cost, PredictionView, QuizView } from './lesson.ts';
+import type { GoalView, StepCost, PredictionView, QuizView } from './lesson.ts';
 import { QuizProgress } from './quiz-progress.ts';
-import { callKind, clockKind, type Judge } from './scope.ts';
-import type { Sight } from './sight.ts';
+import { callKind, clockKind, type CompiledExpression } from './scope.ts';
+import type { GoalContext } from './goal-context.ts';
 import { StepGoals } from './step-goals.ts';
 import { StepScene } from './step-scene.ts';
-import type { Told } from './told.ts';
+import type { Answer } from './answer.ts';
 
-/** A wrong turn has to last before one hears of it, and advice stays long enough to be read. */
-const comesAfter: Ms = 2_000;
-const staysFor: Ms = 20_000;
+/** A hint appears once its condition has lasted a while, and stays long enough to be read. */
+const hintDelayMs: Ms = 2_000;
+const hintLingerMs: Ms = 20_000;
 
-interface Advice {
+interface AutomaticHint {
   readonly id: string;
-  readonly when: Judge;
-  isSo: boolean;
-  /** Since when that has been so. */
+  readonly when: CompiledExpression;
+  isActive: boolean;
+  /** When the condition last changed. */
   since: Ms;
-  /** When it came; undefined while it is not shown. */
+  /** When the hint appeared; undefined while it is hidden. */
   shownAt: Ms | undefined;
 }
 
@@ -29,51 +29,53 @@ export class StepProgress {
   readonly step: CompiledStep;
   readonly begunAt: Ms;
   isShown = false;
-  private readonly sight: Sight;
-  private readonly watched: StepGoals;
+  private readonly context: GoalContext;
+  private readonly stepGoals: StepGoals;
   readonly scene: StepScene;
-  /** Until it was solved. */
-  effort: Cost | undefined;
-  private readonly quizzing: QuizProgress | undefined;
-  /** Of a question-only step, by id. */
-  private readonly asked: ReadonlyMap<string, QuizProgress>;
+  /** The cost of the step, set when it is solved. */
+  effort: StepCost | undefined;
+  private readonly quizProgress: QuizProgress | undefined;
+  /** The questions of a question-only step, by id. */
+  private readonly questionProgress: ReadonlyMap<string, QuizProgress>;
   /** When the last of them was answered correctly. */
   private answeredAt: Ms | undefined;
-  private readonly advised: Advice[];
+  private readonly automaticHints: AutomaticHint[];
   private answer: string | undefined;
   private doneAt: Ms | undefined;
   private outcome: string | undefined;
-  /** Whole seconds since it began: the `now` of its expressions. */
+  /** Whole seconds since the step started: `now` in its expressions. */
   private seconds = 0;
 
-  constructor(step: CompiledStep, begunAt: Ms, given: Sight) {
+  constructor(step: CompiledStep, begunAt: Ms, given: GoalContext) {
     const lookUp = (name: string): unknown => {
       if (name === 'now') return BigInt(this.seconds);
       if (name === 'requests' && !given.names.includes(name)) return given.calls?.visible;
       return given.lookUp(name);
     };
-    const sight = { ...given, lookUp };
+    const context = { ...given, lookUp };
     this.step = step;
     this.begunAt = begunAt;
-    this.sight = sight;
-    this.advised = step.advice.map((advice) => ({
+    this.context = context;
+    this.automaticHints = step.advice.map((advice) => ({
       ...advice,
-      isSo: false,
+      isActive: false,
       since: begunAt,
       shownAt: undefined,
     }));
-    this.quizzing = step.quiz && new QuizProgress(step.quiz);
-    this.asked = new Map(step.questions.map((each) => [each.id, new QuizProgress(each)]));
-    this.watched = new StepGoals(step.goals, sight);
-    this.scene = new StepScene(step.scene, begunAt, sight);
-    this.judge(begunAt);
+    this.quizProgress = step.quiz && new QuizProgress(step.quiz);
+    this.questionProgress = new Map(
+      step.questions.map((each) => [each.id, new QuizProgress(each)]),
+    );
+    this.stepGoals = new StepGoals(step.goals, context);
+    this.scene = new StepScene(step.scene, begunAt, context);
+    this.evaluate(begunAt);
   }
 
   get solvedAt(): Ms | undefined {
-    return this.watched.solvedAt ?? this.answeredAt;
+    return this.stepGoals.solvedAt ?? this.answeredAt;
   }
 
-  /** Whether a guess still counts: what was asked about has not been done. */
+  /** Whether the learner can still guess, because the predicted action has not been done. */
   get isOpen(): boolean {
     return this.doneAt === undefined;
   }
@@ -88,88 +90,91 @@ export class StepProgress {
     if (isOne && this.isOpen) this.answer = option;
   }
 
-  /** Takes an entry before it is judged; gives whether a request has come to its end with it. */
-  watch(entry: TraceEntry): boolean {
-    const { effort, commands, calls } = this.sight;
-    // A prediction may still ask for requests when the goals are met.
-    if (this.solvedAt !== undefined) return this.isPredicting && calls?.take(entry) === true;
+  /** Records an entry before evaluation. Returns whether a request finished. */
+  handleEntry(entry: TraceEntry): boolean {
+    const { effort, commands, calls } = this.context;
+    // A prediction may still depend on requests after the goals are met.
+    if (this.solvedAt !== undefined) return this.isPredicting && calls?.handleEntry(entry) === true;
     const watched = watchRecordOf(entry);
     if (watched?.type === 'watched-ssh') commands.end(watched);
-    effort.take(entry);
+    effort.handleEntry(entry);
     const record = recordOf(entry);
-    if (record !== undefined) commands.take(record);
-    return calls?.take(entry) === true;
+    if (record !== undefined) commands.handleRecord(record);
+    return calls?.handleEntry(entry) === true;
   }
 
-  /** Looks at what a change of this kind can have changed; without a kind, at everything. */
-  judge(now: Ms, kind?: string): void {
-    const concerns = ({ kinds }: Judge) => kind === undefined || kinds.has(kind);
+  /** Evaluates whatever depends on a kind, or everything if no kind is given. */
+  evaluate(now: Ms, kind?: string): void {
+    const concerns = ({ kinds }: CompiledExpression) => kind === undefined || kinds.has(kind);
     const { prediction } = this.step;
     if (prediction !== undefined && this.isOpen && concerns(prediction.done)) {
       if (this.isTrue(prediction.done)) this.doneAt = now;
     }
     if (this.solvedAt !== undefined) return;
-    for (const advice of this.advised) {
-      if (concerns(advice.when)) this.notice(advice, now);
+    for (const advice of this.automaticHints) {
+      if (concerns(advice.when)) this.updateHint(advice, now);
     }
-    this.scene.look(now, kind);
-    this.watched.look(now, kind);
-    this.conclude();
+    this.scene.evaluate(now, kind);
+    this.stepGoals.evaluate(now, kind);
+    this.recordCost();
   }
 
-  /** Takes what a goal asked for. */
-  tell(now: Ms, goal: string, answer: Told): void {
-    this.watched.tell(now, goal, answer);
-    this.conclude();
+  /** Submits an answer to a goal. */
+  submitAnswer(now: Ms, goal: string, answer: Answer): void {
+    this.stepGoals.submitAnswer(now, goal, answer);
+    this.recordCost();
   }
 
-  /** Takes an answer to the quiz. */
-  choose(answer: readonly string[]): void {
-    this.quizzing?.take(answer);
+  /** Submits an answer to the quiz. */
+  answerQuiz(answer: readonly string[]): void {
+    this.quizProgress?.submit(answer);
   }
 
-  /** Takes an answer to a question of a question-only step; returns false if it has no such question. */
+  /**
+   * Submits an answer to a question of a question-only step. Returns false if there is no such one.
+   */
   answerQuestion(now: Ms, id: string, answer: readonly string[]): boolean {
-    const question = this.asked.get(id);
+    const question = this.questionProgress.get(id);
     if (question === undefined) return false;
-    if (!question.isRight) question.take(answer);
-    if ([...this.asked.values()].every(({ isRight }) => isRight)) this.answeredAt ??= now;
-    this.conclude();
+    if (!question.isRight) question.submit(answer);
+    if ([...this.questionProgress.values()].every(({ isRight }) => isRight))
+      this.answeredAt ??= now;
+    this.recordCost();
     return true;
   }
 
-  /** Judges each whole second up to a moment, however seldom it is called; gives whether there was one. */
+  /** Evaluates every whole second up to `now`. Returns whether there was one. */
   tick(now: Ms): boolean {
     const before = this.seconds;
     for (let at = this.begunAt + (before + 1) * 1_000; at <= now; at += 1_000) {
-      this.pass(at);
+      this.advanceTo(at);
       this.seconds += 1;
-      this.judge(at, clockKind);
+      this.evaluate(at, clockKind);
     }
     return this.seconds > before;
   }
 
-  /** Time has passed and nothing else; gives whether that changed something. */
-  pass(now: Ms): boolean {
+  /** Advances time without other changes. Returns whether the view changed. */
+  advanceTo(now: Ms): boolean {
     const wasAnswered = this.outcome !== undefined;
     const { prediction } = this.step;
     const dueAt = (this.doneAt ?? Infinity) + (prediction?.afterMs ?? 0);
     if (!wasAnswered && dueAt <= now) {
-      this.outcome = prediction?.options.find(({ judge }) => this.isTrue(judge))?.id;
+      this.outcome = prediction?.options.find(({ expr }) => this.isTrue(expr))?.id;
     }
     let isChanged = !wasAnswered && this.outcome !== undefined;
     if (this.solvedAt !== undefined) return isChanged;
-    this.scene.pass(now);
-    if (this.sight.calls?.reach(now) === true) {
-      this.judge(now, callKind);
+    this.scene.advanceTo(now);
+    if (this.context.calls?.advanceTo(now) === true) {
+      this.evaluate(now, callKind);
       isChanged = true;
     }
-    if (this.watched.pass(now)) isChanged = true;
-    this.conclude();
-    for (const advice of this.advised) {
+    if (this.stepGoals.advanceTo(now)) isChanged = true;
+    this.recordCost();
+    for (const advice of this.automaticHints) {
       const isShown = advice.shownAt !== undefined;
-      if (advice.isSo === isShown) continue;
-      if (now - advice.since < (isShown ? staysFor : comesAfter)) continue;
+      if (advice.isActive === isShown) continue;
+      if (now - advice.since < (isShown ? hintLingerMs : hintDelayMs)) continue;
       advice.shownAt = isShown ? undefined : now;
       isChanged = true;
     }
@@ -177,15 +182,15 @@ export class StepProgress {
   }
 
   get goals(): readonly GoalView[] {
-    return this.watched.views;
+    return this.stepGoals.views;
   }
 
   get quiz(): QuizView | undefined {
-    return this.quizzing?.view;
+    return this.quizProgress?.view;
   }
 
   get questions(): readonly QuizView[] {
-    return [...this.asked.values()].map(({ view }) => view);
+    return [...this.questionProgress.values()].map(({ view }) => view);
   }
 
   get prediction(): PredictionView | undefined {
@@ -201,26 +206,26 @@ export class StepProgress {
     };
   }
 
-  /** Hints that have come by themselves, the newest last. */
+  /** The hints that appeared automatically, newest last. */
   get advice(): readonly string[] {
     if (this.solvedAt !== undefined) return [];
-    const shown = this.advised.filter(({ shownAt }) => shownAt !== undefined);
+    const shown = this.automaticHints.filter(({ shownAt }) => shownAt !== undefined);
     return shown.sort((a, b) => (a.shownAt ?? 0) - (b.shownAt ?? 0)).map(({ id }) => id);
   }
 
-  private conclude(): void {
+  private recordCost(): void {
     const { solvedAt } = this;
-    if (solvedAt !== undefined) this.effort ??= this.sight.effort.until(solvedAt);
+    if (solvedAt !== undefined) this.effort ??= this.context.effort.costAt(solvedAt);
   }
 
-  private isTrue(judge: Judge): boolean {
-    return judge.value(this.sight.lookUp) === true;
+  private isTrue(expr: CompiledExpression): boolean {
+    return expr.value(this.context.lookUp) === true;
   }
 
-  private notice(advice: Advice, now: Ms): void {
-    const isSo = this.isTrue(advice.when);
-    if (isSo === advice.isSo) return;
-    advice.isSo = isSo;
+  private updateHint(advice: AutomaticHint, now: Ms): void {
+    const isActive = this.isTrue(advice.when);
+    if (isActive === advice.isActive) return;
+    advice.isActive = isSo;
     advice.since = now;
   }
 }

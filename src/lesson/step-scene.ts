@@ -1,85 +1,89 @@
-/** What happens by itself in a step: cues for the camera, and trouble that the lesson makes. */
+/** Tracks the automatic events of a step: camera cues and scripted faults. */
 import type { Ms } from '../kernel/index.ts';
 import type { CompiledScene } from './compiled-scene.ts';
 import type { CueView } from './lesson.ts';
-import type { Judge } from './scope.ts';
-import type { Sight } from './sight.ts';
-import { podsOf, stageTarget } from './stage-target.ts';
+import type { CompiledExpression } from './scope.ts';
+import type { GoalContext } from './goal-context.ts';
+import { podsOfTarget, resolveCueTarget } from './cue-target.ts';
 
 export class StepScene {
   private readonly scene: CompiledScene;
   private readonly begunAt: Ms;
-  private readonly sight: Sight;
-  /** When each cue has come, and when time was to stand still for it. */
-  private readonly cameAt = new Map<number, Ms>();
+  private readonly context: GoalContext;
+  /** When each cue was triggered, and when it paused the simulation. */
+  private readonly triggeredAt = new Map<number, Ms>();
   private readonly pausedAt = new Map<number, Ms>();
-  /** Faults whose time has come, and those of them that were entered. */
+  /** The faults that are due, and when each was injected. */
   private readonly due = new Set<number>();
-  private readonly entered = new Map<number, Ms>();
+  private readonly injectedAt = new Map<number, Ms>();
 
-  constructor(scene: CompiledScene, begunAt: Ms, sight: Sight) {
+  constructor(scene: CompiledScene, begunAt: Ms, context: GoalContext) {
     this.scene = scene;
     this.begunAt = begunAt;
-    this.sight = sight;
+    this.context = context;
   }
 
-  /** Looks at what a change of this kind can have changed; without a kind, at everything. */
-  look(now: Ms, kind?: string): void {
-    const isSo = (judge: Judge | undefined): boolean =>
-      judge !== undefined &&
-      (kind === undefined || judge.kinds.has(kind)) &&
-      judge.value(this.sight.lookUp) === true;
+  /** Evaluates whatever depends on a kind, or everything if no kind is given. */
+  evaluate(now: Ms, kind?: string): void {
+    const isTrue = (expr: CompiledExpression | undefined): boolean =>
+      expr !== undefined &&
+      (kind === undefined || expr.kinds.has(kind)) &&
+      expr.value(this.context.lookUp) === true;
     for (const [i, { when, pauseOn }] of this.scene.cues.entries()) {
-      if (!this.cameAt.has(i) && isSo(when)) this.cameAt.set(i, now);
-      if (this.cameAt.has(i) && !this.pausedAt.has(i) && isSo(pauseOn)) this.pausedAt.set(i, now);
+      if (!this.triggeredAt.has(i) && isTrue(when)) this.triggeredAt.set(i, now);
+      if (this.triggeredAt.has(i) && !this.pausedAt.has(i) && isTrue(pauseOn))
+        this.pausedAt.set(i, now);
     }
     for (const [i, { when }] of this.scene.faults.entries()) {
-      if (!this.due.has(i) && isSo(when)) this.due.add(i);
+      if (!this.due.has(i) && isTrue(when)) this.due.add(i);
     }
   }
 
-  /** Time has passed: faults come by the clock, too. */
-  pass(now: Ms): void {
+  /** Marks the timed faults that are due by `now`. */
+  advanceTo(now: Ms): void {
     for (const [i, { fault }] of this.scene.faults.entries()) {
       if (now - this.begunAt >= (fault.afterMs ?? Infinity)) this.due.add(i);
     }
   }
 
-  enter(fault: number, now: Ms): void {
-    this.entered.set(fault, now);
+  markInjected(fault: number, now: Ms): void {
+    this.injectedAt.set(fault, now);
   }
 
-  /** When trouble came that the lesson itself had made. */
+  /** The times at which scripted faults were injected. */
   get troubleAt(): readonly Ms[] {
-    return [...this.entered.values()];
+    return [...this.injectedAt.values()];
   }
 
-  /** Faults that are to come now: whoever plays enters each as an input, and says so by a move. */
+  /** The faults that are due. The caller injects each as an input, and records that with a move. */
   get faults(): readonly { readonly number: number; readonly fault: string }[] {
     return [...this.due]
-      .filter((number) => !this.entered.has(number))
+      .filter((number) => !this.injectedAt.has(number))
       .map((number) => ({ number, fault: this.scene.faults[number]?.fault.fault ?? '' }));
   }
 
-  /** The newest; of one moment, the last in the lesson's order. */
+  /** The newest cue. On a tie, the last one in the lesson. */
   get cue(): CueView | undefined {
     let newest = -1;
-    for (const [i, at] of this.cameAt) {
-      const best = this.cameAt.get(newest) ?? -1;
+    for (const [i, at] of this.triggeredAt) {
+      const best = this.triggeredAt.get(newest) ?? -1;
       if (at > best || (at === best && i > newest)) newest = i;
     }
     const cue = this.scene.cues[newest]?.cue;
     if (cue === undefined) return undefined;
     const { id, follow, depth, view, highlight, speed } = cue;
-    const target = follow === undefined ? undefined : stageTarget(follow, this.sight);
-    const pods = target !== undefined && depth === 'pods' ? podsOf(target, this.sight) : [];
+    const target = follow === undefined ? undefined : resolveCueTarget(follow, this.context);
+    const pods = target !== undefined && depth === 'pods' ? podsOfTarget(target, this.context) : [];
     const pausedAt = this.pausedAt.get(newest);
     return {
       id,
-      at: this.cameAt.get(newest) ?? 0,
+      at: this.triggeredAt.get(newest) ?? 0,
       ...(target === undefined ? {} : { follow: target }),
       view,
-      highlight: [...pods, ...highlight.flatMap((one) => stageTarget(one, this.sight) ?? [])],
+      highlight: [
+        ...pods,
+        ...highlight.flatMap((one) => resolveCueTarget(one, this.context) ?? []),
+      ],
       ...(speed === undefined ? {} : { speed }),
       ...(pausedAt === undefined ? {} : { pausedAt }),
     };

@@ -1,9 +1,9 @@
-/** How many requests to a Service, a Pod or an Ingress were answered since a step began. */
+/** Counts the requests to a Service, a Pod or an Ingress since a step started, and the failures. */
 import type { ApiObject } from '../api/object.ts';
 import type { Comparison, Traffic } from './lesson.ts';
-import type { EndedRequest, Requests } from './requests.ts';
+import type { EndedRequest, RequestLog } from './requests.ts';
 
-/** What is looked at of whoever is called. */
+/** The fields of the target that hold its addresses. */
 interface Target {
   readonly metadata: ApiObject['metadata'];
   readonly spec?: {
@@ -21,7 +21,7 @@ export class TrafficCount {
   requests = 0;
   failed = 0;
   private readonly traffic: Traffic;
-  /** All ends that it has had: `10.96.3.7:80`, `:30080` on any node, `10.244.1.2:`. */
+  /** Every address that the target has had: `10.96.3.7:80`, `:30080` on any node, `10.244.1.2:`. */
   private readonly ends = new Set<string>();
   private counted = 0;
 
@@ -31,13 +31,13 @@ export class TrafficCount {
     if (kind === 'Service') this.ends.add(`${name}.${namespace}.svc.cluster.local`);
   }
 
-  /** Takes what has come to its end since the last look; gives whether the goal is met. */
-  look(calls: Requests, objectsOf: (kind: string) => Iterable<ApiObject>): boolean {
+  /** Counts the requests that finished since the last call. Returns whether the goal is met. */
+  evaluate(calls: RequestLog, objectsOf: (kind: string) => Iterable<ApiObject>): boolean {
     const { to, success, least, body = '' } = this.traffic;
     for (const object of to.kind === 'Ingress' ? [] : objectsOf(to.kind)) {
       const { name, namespace } = object.metadata;
       if (name !== to.name || namespace !== (to.namespace ?? 'default')) continue;
-      for (const end of endsOf(object as unknown as Target)) this.ends.add(end);
+      for (const end of addressesOf(object as unknown as Target)) this.ends.add(end);
     }
     for (; this.counted < calls.ended.length; this.counted += 1) {
       const request = calls.ended[this.counted];
@@ -48,7 +48,7 @@ export class TrafficCount {
     return this.requests >= Math.max(1, least) && holds(this.share, success);
   }
 
-  /** Of those that have come to their end, from 0 to 1. */
+  /** The success rate of the finished requests, from 0 to 1. */
   get share(): number {
     return this.requests === 0 ? 0 : (this.requests - this.failed) / this.requests;
   }
@@ -71,7 +71,7 @@ export class TrafficCount {
   }
 }
 
-function* endsOf({ spec, status }: Target): Iterable<string> {
+function* addressesOf({ spec, status }: Target): Iterable<string> {
   if (status?.podIP !== undefined) yield `${status.podIP}:`;
   const balancers = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? []);
   for (const { port, nodePort } of spec?.ports ?? []) {

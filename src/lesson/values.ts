@@ -1,7 +1,6 @@
 /**
- * API objects as the expressions of a lesson see them: as Go does. A field that is not written
- * because it is zero is there and zero, so that nobody has to guard against it; only what Go holds
- * by a pointer can be absent.
+ * Converts API objects to CEL values with Go's semantics. An omitted field has its zero value, so
+ * expressions need no guards. Only fields that are pointers in Go can be absent.
  */
 import { toCel } from '../api/cel/index.ts';
 import { kindByGvk } from '../api/kinds/index.ts';
@@ -10,13 +9,13 @@ import { type Schema, fieldsOf, schemaOf } from '../api/schema.ts';
 
 type Value = unknown;
 
-/** An object does not change: a newer version is another one. */
+/** A cache of converted objects. Objects are immutable. */
 const converted = new WeakMap<object, Value>();
 
-/** An object of the API as a CEL value. */
-export function valueOf(object: ApiObject): Value {
-  const kept = converted.get(object);
-  if (kept !== undefined) return kept;
+/** Returns an API object as a CEL value. */
+export function toCelObject(object: ApiObject): Value {
+  const cached = converted.get(object);
+  if (cached !== undefined) return cached;
   const name = kindByGvk(object.apiVersion, object.kind)?.schema;
   const value = read(name ? schemaOf(name) : undefined, object as unknown as Json);
   converted.set(object, value);
@@ -57,7 +56,7 @@ function readObject(schema: Schema, object: JsonObject): Value {
   return found;
 }
 
-/** What an absent field is in Go; undefined for nil pointers and for moments that never were. */
+/** Returns Go's zero value for a field; undefined for nil pointers and zero times. */
 function zeroOf(field: Schema): Value {
   if (field.type === 'list') return [];
   if (field.type === 'map') return {};

@@ -1,4 +1,4 @@
-/** What the expressions of a lesson can look at, at the moment that history has come to. */
+/** The current values of the variables that a lesson's expressions can read. */
 import type { ApiObject } from '../api/object.ts';
 import type { ClusterState } from '../world/cluster-state.ts';
 import { isPermitted } from '../world/permissions.ts';
@@ -8,16 +8,16 @@ import type { PermissionCheck } from './functions.ts';
 import { machineValue } from './machine-value.ts';
 import { kindOfVariable, resourceValue, resourcesOf } from './resources.ts';
 import { type LookUp, machineKind, permissionsKey } from './scope.ts';
-import { valueOf } from './values.ts';
+import { toCelObject } from './values.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 
 export class Variables {
   private readonly cluster: ClusterState;
   private readonly names: CompiledLesson['names'];
-  /** Made for the present state; what has changed is made anew when it is looked at. */
-  private readonly kept = new Map<string, unknown>();
-  /** uid of the object that a name stands for: it keeps its name as long as it exists. */
+  /** Cached values. A changed variable is recomputed when it is next read. */
+  private readonly cache = new Map<string, unknown>();
+  /** The uid bound to each name. An object keeps its name for as long as it exists. */
   private readonly bound = new Map<string, string>();
   private readonly named = new Map<string, unknown>();
   /** Lines that were typed since the last step began. */
@@ -32,7 +32,7 @@ export class Variables {
     this.cluster = cluster;
     this.names = names;
     for (const { name } of names) this.named.set(name, null);
-    for (const { name, judge } of names) this.named.set(name, this.nameNow(name, judge.value));
+    for (const { name, expr } of names) this.named.set(name, this.resolveName(name, expr.value));
   }
 
   readonly lookUp: LookUp = (name) => {
@@ -42,15 +42,15 @@ export class Variables {
     if (name === 'files') return this.laptopFiles();
     if (name === 'containers') return this.containers();
     if (name === 'custom') return this.custom();
-    let value = this.kept.get(name);
+    let value = this.cache.get(name);
     if (value === undefined) {
       value = name === 'machines' ? this.machines() : resourceValue(name, this.objectsOf);
-      this.kept.set(name, value);
+      this.cache.set(name, value);
     }
     return value;
   };
 
-  /** A step begins: what it looks at has this moment as its `start`. */
+  /** Starts a step. Returns a `LookUp` whose `start` is a snapshot of the current state. */
   begin(): LookUp {
     const objects = new Map<string, ApiObject[]>();
     for (const object of this.cluster.objects.values()) {
@@ -73,23 +73,23 @@ export class Variables {
     this.typed = [...this.typed, line];
   }
 
-  /** Takes a machine's report; `change` must follow. */
-  see(machine: WatchedMachine): void {
+  /** Stores a machine's report. The caller must call `change` next. */
+  updateMachine(machine: WatchedMachine): void {
     this.watched.set(machine.name, machine);
-    this.kept.delete('machines');
+    this.cache.delete('machines');
   }
 
-  /** Something of a kind has changed. */
+  /** Invalidates the values that depend on a kind. */
   change(kind: string): void {
-    for (const name of this.kept.keys()) {
-      if ((kindOfVariable(name) ?? machineKind) === kind) this.kept.delete(name);
+    for (const name of this.cache.keys()) {
+      if ((kindOfVariable(name) ?? machineKind) === kind) this.cache.delete(name);
     }
-    for (const { name, judge } of this.names) {
-      if (judge.kinds.has(kind)) this.named.set(name, this.nameNow(name, judge.value));
+    for (const { name, expr } of this.names) {
+      if (expr.kinds.has(kind)) this.named.set(name, this.resolveName(name, expr.value));
     }
   }
 
-  /** What the names stand for, as they are written in a command. */
+  /** The value of each name, as it is substituted into commands. */
   get texts(): Readonly<Record<string, string>> {
     const texts: Record<string, string> = {};
     for (const [name, value] of this.named) {
@@ -130,13 +130,13 @@ export class Variables {
 
   private custom(): Values {
     return Object.fromEntries(
-      this.customKinds.map((kind) => [kind, [...this.objectsOf(kind)].map(valueOf)]),
+      this.customKinds.map((kind) => [kind, [...this.objectsOf(kind)].map(toCelObject)]),
     );
   }
 
-  private nameNow(name: string, evaluate: (lookUp: LookUp) => unknown): unknown {
+  private resolveName(name: string, evaluate: (lookUp: LookUp) => unknown): unknown {
     const known = this.cluster.objects.get(this.bound.get(name) ?? '');
-    if (known !== undefined) return valueOf(known);
+    if (known !== undefined) return toCelObject(known);
     const found = evaluate(this.lookUp);
     const value = (Array.isArray(found) ? (found as readonly unknown[])[0] : found) ?? null;
     this.bound.set(name, metadataOf(value)?.uid ?? '');
@@ -152,7 +152,7 @@ interface Metadata {
 const metadataOf = (value: unknown): Metadata | undefined =>
   (value as { readonly metadata?: Metadata } | null)?.metadata;
 
-/** An object is called by its name; a text or a number stands for itself. */
+/** Returns an object's name, or a string or number as it is. */
 function textOf(value: unknown): string | undefined {
   if (typeof value === 'string') return value === '' ? undefined : value;
   return typeof value === 'bigint' ? `${value}` : metadataOf(value)?.name;

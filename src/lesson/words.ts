@@ -1,4 +1,4 @@
-/** What a lesson says, in one language: parsed from its Markdown, everything by id. */
+/** A lesson's texts in one language, parsed from its Markdown and keyed by id. */
 
 /** A piece of a sentence. */
 export type Span =
@@ -14,7 +14,7 @@ export type Span =
   /** `href` always starts with `https://`. */
   | { readonly link: string; readonly href: string };
 
-/** A part of a text. Names of objects stand in braces, `{stray}`, except in a listing. */
+/** A block of text. Object names appear in braces, `{stray}`, except in a listing. */
 export type Block =
   /** A paragraph. */
   | { readonly text: readonly Span[] }
@@ -23,7 +23,7 @@ export type Block =
   | { readonly listing: string; readonly language: 'yaml' | 'sh' | 'text' }
   /** A button that types a command. */
   | { readonly command: string }
-  /** A button that causes a fault, in the words of `faultOf`: `power-off {home}`. */
+  /** A button that injects a fault, in the syntax of `faultOf`: `power-off {home}`. */
   | { readonly fault: string }
   /** A button that opens an address in the laptop's browser. */
   | { readonly visit: string };
@@ -37,7 +37,7 @@ export interface Term {
 
 /** The end of a lesson, and its part of the cheat sheet. */
 export interface Recap {
-  /** All of it, as it is shown. */
+  /** The whole recap, as it is shown. */
   readonly blocks: readonly Block[];
   /** The lines of its `sh` listings, each split from its comment. */
   readonly commands: readonly { readonly command: string; readonly comment: string }[];
@@ -45,10 +45,10 @@ export interface Recap {
 
 export interface LessonWords {
   readonly title: string;
-  /** One sentence on what it is about. */
+  /** A one-sentence summary. */
   readonly about: string;
   readonly steps: Readonly<Record<string, StepWords>>;
-  /** What one has seen, when the last step is solved. */
+  /** The closing text, shown when the last step is solved. */
   readonly end: readonly Block[];
   readonly recap?: Recap;
   /** The glossary terms that its spans refer to, by id. */
@@ -56,31 +56,33 @@ export interface LessonWords {
 }
 
 export interface StepWords {
-  /** What to do, before anything is done. */
+  /** The step's instructions. */
   readonly task: readonly Block[];
   readonly predict?: {
     readonly question: readonly Span[];
     readonly options: Readonly<Record<string, readonly Span[]>>;
   };
   readonly goals: Readonly<Record<string, readonly Span[]>>;
-  /** Why a goal is not met, in the author's own words: `{actual}` and `{want}` are its shortfall's. */
+  /**
+   * The author's message for each unmet goal. `{actual}` and `{want}` come from its `Shortfall`.
+   */
   readonly fails: Readonly<Record<string, readonly Span[]>>;
   readonly hints: Readonly<Record<string, readonly Block[]>>;
   readonly quiz?: QuizWords;
-  /** Of a question-only step, by id. */
+  /** The questions of a question-only step, by id. */
   readonly questions?: Readonly<Record<string, QuizWords>>;
-  /** What a cue shows, for those who do not see it move. */
+  /** The description of each cue, for users who do not see the camera move. */
   readonly cues: Readonly<Record<string, readonly Span[]>>;
-  /** For whoever presents it, not for the audience: of the step (by its id), a goal or a cue. */
+  /** The presenter's notes, by the id of the step, a goal or a cue. */
   readonly notes: Readonly<Record<string, readonly Block[]>>;
-  /** When the step is solved: what the cluster did, and why. */
+  /** The explanation shown when the step is solved. */
   readonly done: readonly Block[];
 }
 
 export interface QuizWords {
   readonly question: readonly Span[];
-  /** Of `match`, the partners, too. */
+  /** The text of each option; for `match`, of the partners too. */
   readonly options: Readonly<Record<string, readonly Span[]>>;
-  /** What is said to whoever chose an option. */
+  /** The feedback for choosing each option. */
   readonly feedback: Readonly<Record<string, readonly Span[]>>;
 }

@@ -5,7 +5,7 @@
 import type { Descriptions } from '../api/open-api.ts';
 import type { Machine } from '../host/index.ts';
 import type { Lesson } from '../lesson/lesson.ts';
-import { type Progress, progressIn } from '../lesson/progress.ts';
+import { type Progress, createProgress } from '../lesson/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
 import { type Answer, World, type WorldDefinition } from '../world/bare.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
@@ -91,7 +91,7 @@ export class HistoryRecorder {
 
   /** Sets the lesson whose progress is tracked, or none. */
   setLesson(lesson: Lesson | undefined): void {
-    this.lesson = lesson === undefined ? undefined : progressIn(lesson, this.observer.cluster);
+    this.lesson = lesson === undefined ? undefined : createProgress(lesson, this.observer.cluster);
   }
 
   /** Starts a new advance by showing the entries that were held back. */
@@ -113,9 +113,9 @@ export class HistoryRecorder {
   }
 
   private show(entry: TraceEntry): void {
-    this.lesson?.reach(entry.at);
+    this.lesson?.advanceTo(entry.at);
     this.observer.take(entry);
-    this.lesson?.take(entry);
+    this.lesson?.handleEntry(entry);
     this.outcomes.take(entry);
     const lasts = interestOf(entry);
     if (lasts !== undefined) this.interestMs = Math.max(this.interestMs ?? 0, lasts);
@@ -124,7 +124,7 @@ export class HistoryRecorder {
 
   /** Applies a lesson move between two trace entries. */
   move({ at, move }: TimedMove): void {
-    this.lesson?.reach(at);
+    this.lesson?.advanceTo(at);
     this.lesson?.move(at, move);
   }
 }
@@ -217,7 +217,7 @@ export class InlineEngine implements Engine {
       if (!this.step(until)) {
         shard.now = Math.max(shard.now, until);
         // Bare machines can be idle for long, and a goal or a hint may become due meanwhile.
-        recorder.lesson?.reach(shard.now);
+        recorder.lesson?.advanceTo(shard.now);
         return true;
       }
       if (steps % 16 === 0 && isOver()) return false;

@@ -5,7 +5,7 @@ import { readLesson } from '../../src/lesson/read/index.ts';
 import { linkTerms } from '../../src/lesson/read/link-terms.ts';
 import { Problems } from '../../src/lesson/read/problems.ts';
 import { readWordsFile } from '../../src/lesson/read/words-file.ts';
-import { toldValue } from '../../src/lesson/told.ts';
+import { answerValue } from '../../src/lesson/answer.ts';
 import { readSample, sample } from './fixture.ts';
 
 function wordsOf(markdown) {
@@ -95,5 +95,5 @@ it.each([
   ['0,5', 0.5],
   ...['worker-1', '62 or 63', '10.244.1.2', ''].map((text) => [text, null]),
 ])('reads the typed answer "%s" as the number %s', (text, number) => {
-  expect(toldValue('number', text, () => [])).toBe(number);
+  expect(answerValue('number', text, () => [])).toBe(number);
 });

@@ -11,7 +11,7 @@ import { replayed } from '../../src/cli/lesson-results/replayed.ts';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
 import { sourceIn } from '../../src/cli/lesson/author/named-way.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
-import { reachedIn, type ResultFile } from '../../src/lesson/result.ts';
+import { solvedStepsOf, type ResultFile } from '../../src/lesson/result.ts';
 import { InlineEngine, unlimited } from '../../src/worker/engine.ts';
 import { merge } from '../../src/worker/playback/played.ts';
 import { Bench } from '../../src/worker/testing.ts';
@@ -29,7 +29,7 @@ function reachedWithoutMigration(session: SessionFile, lesson: Lesson): readonly
   const inputs = merge(session.inputs, session.lesson?.moves);
   const engine = new InlineEngine({ definition, seed, epoch, inputs, descriptions, lesson });
   engine.advance(until, unlimited);
-  return reachedIn(engine.lesson!.view);
+  return solvedStepsOf(engine.lesson!.view);
 }
 
 describe('a lesson that was finished with cd656bc still has all its steps solved', () => {
@@ -62,5 +62,5 @@ test('a lesson that was left midway with cd656bc opens at its step', async () =>
   expect(await bench.director.differences()).toEqual([]);
   const { lesson: view } = await bench.picture();
   expect(view?.step).toBe('kill-the-program');
-  expect(reachedIn(view!)).toEqual(['ask-for-one', 'kill-the-program']);
+  expect(solvedStepsOf(view!)).toEqual(['ask-for-one', 'kill-the-program']);
 });

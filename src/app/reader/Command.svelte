@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A command that types itself into the console, to be seen; by hand it counts as well. */
-  import { looksOnly } from '../../worker/protocol.ts';
+  import { isReadOnlyCommand } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
   import { shell } from '../console/console.svelte.ts';
   import './action.css';
@@ -14,7 +14,7 @@
 
   const filled = $derived(lesson.filled(command));
   /** A command that only looks can still be run when the step is solved. */
-  const isOver = $derived(look === 'over' && !looksOnly(command));
+  const isOver = $derived(look === 'over' && !isReadOnlyCommand(command));
   const needsGuess = $derived(look === 'waiting' && lesson.isAsking);
   const isOff = $derived(
     look === 'waiting' || isOver || lesson.isInPast || lesson.isMissing(command),

@@ -2,7 +2,7 @@
 import { mount, unmount } from 'svelte';
 import {
   editionOf,
-  reachedIn,
+  solvedStepsOf,
   resultOf,
   type SessionFile,
   stepsOfEdition,
@@ -25,7 +25,7 @@ async function showCertificate(certificate: Certificate): Promise<void> {
 
 export function showOwnCertificate(): void {
   const { module } = lesson;
-  const reached = world.lesson === undefined ? [] : reachedIn(world.lesson);
+  const reached = world.lesson === undefined ? [] : solvedStepsOf(world.lesson);
   if (module === undefined || reached.length === 0) return;
   const steps = stepsOfEdition(module.lesson, editionOf(module.lesson));
   void showCertificate({ module, steps, reached, date: new Date() });
@@ -39,7 +39,7 @@ export async function verify(session: SessionFile): Promise<void> {
   const module = view && (await fetchLesson(view.id));
   if (view === undefined || module === undefined || result === undefined) return;
   const steps = stepsOfEdition(module.lesson, result.edition ?? 1);
-  const replayed = reachedIn(view);
+  const replayed = solvedStepsOf(view);
   const reached = replayed.filter((step) => steps.includes(step));
   if (replayed.length + result.reached.length === 0) {
     return world.say(messages.current.certificateEmpty, 'bad');

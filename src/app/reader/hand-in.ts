@@ -1,5 +1,5 @@
 /** A finished lesson as one small file: whoever has it can play it again, and see what was reached. */
-import { editionOf, reachedIn, type ResultFile } from '../../worker/protocol.ts';
+import { editionOf, solvedStepsOf, type ResultFile } from '../../worker/protocol.ts';
 import { download } from '../download.ts';
 import { world } from '../world.svelte.ts';
 import { fetchLesson } from './fetch-lesson.ts';
@@ -9,7 +9,7 @@ export async function handIn(name: string): Promise<void> {
   const { lesson } = world;
   const module = lesson && (await fetchLesson(lesson.id));
   if (session === undefined || lesson === undefined || module === undefined) return;
-  const reached = reachedIn(lesson);
+  const reached = solvedStepsOf(lesson);
   if (reached.length === 0) return;
   // What was tried and taken back is nobody's business.
   const { branches: _branches, at: _at, record, ...history } = session;

@@ -1,6 +1,6 @@
 /** Which goals a history really reaches: it is played again, and judged by the lesson of today. */
 import type { Lesson } from '../../lesson/lesson.ts';
-import { reachedIn } from '../../lesson/result.ts';
+import { solvedStepsOf } from '../../lesson/result.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
 import { merge } from '../../worker/playback/played.ts';
 import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
@@ -17,5 +17,5 @@ export function replayed(session: SessionFile, lesson: Lesson): readonly string[
   const inputs = merge(told.inputs, told.lesson?.moves);
   const engine = new InlineEngine({ definition, seed, epoch, inputs, descriptions, lesson, book });
   engine.advance(Math.max(until, inputs.at(-1)?.at ?? 0), unlimited);
-  return engine.lesson === undefined ? [] : reachedIn(engine.lesson.view);
+  return engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view);
 }

@@ -1,6 +1,11 @@
 /** Whether the expressions of a lesson have a meaning, each where it stands. */
 import { commandProblem } from '../../lesson/command-goal.ts';
-import { ofCue, ofFault, ofGoal, ofStep } from '../../lesson/expressions.ts';
+import {
+  cueExpressions,
+  faultExpressions,
+  goalExpressions,
+  stepExpressions,
+} from '../../lesson/expressions.ts';
 import type { Expression, Lesson } from '../../lesson/lesson.ts';
 import { type LessonSource, nearest, type Place, type Problems } from '../../lesson/read/index.ts';
 import { resourceTypes } from '../../lesson/resources.ts';
@@ -28,7 +33,7 @@ export function checkExpressions(source: LessonSource, problems: Problems): void
   const scope = new Expressions(lesson, machines, problems);
   const beforeSteps = [start, now, typed, ...(names.includes('requests') ? [] : [requests])];
   for (const [i, name] of names.entries()) {
-    if (LessonScope.isTaken(name)) {
+    if (LessonScope.isReserved(name)) {
       problems.add(
         at(`names/${name}`),
         `"${name}" is taken: expressions have such a variable already`,
@@ -56,7 +61,7 @@ export function checkExpressions(source: LessonSource, problems: Problems): void
     for (const goal of goals) {
       const place = at(`${id}/goal/${goal.id}`);
       const lacks = goal.answer === undefined ? [typed, answer] : [typed];
-      for (const expression of ofGoal(goal)) scope.check(place, expression, lacks);
+      for (const expression of goalExpressions(goal)) scope.check(place, expression, lacks);
       const unclear = goal.history && commandProblem(goal.history);
       if (unclear !== undefined) problems.add(place, unclear);
       const { from } = goal.traffic ?? {};
@@ -69,12 +74,12 @@ export function checkExpressions(source: LessonSource, problems: Problems): void
       if (when !== undefined) scope.check(at(`${id}/hint/${hint}`), when, [answer]);
     }
     for (const cue of camera) {
-      for (const expression of ofCue(cue)) {
+      for (const expression of cueExpressions(cue)) {
         scope.check(at(`${id}/cue/${cue.id}`), expression, [typed, answer]);
       }
     }
     for (const [i, fault] of faults.entries()) {
-      for (const expression of ofFault(fault)) {
+      for (const expression of faultExpressions(fault)) {
         scope.check(at(`${id}/fault/${i}`), expression, [typed, answer]);
       }
     }
@@ -96,7 +101,7 @@ const expressionsOf = ({ names, setup, steps }: Lesson): Expression[] =>
   [
     ...Object.values(names),
     setup.until,
-    ...steps.flatMap((step) => [step.setup?.until, ...ofStep(step)]),
+    ...steps.flatMap((step) => [step.setup?.until, ...stepExpressions(step)]),
   ].filter((expression) => expression !== undefined);
 
 class Expressions {

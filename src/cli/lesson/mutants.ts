@@ -3,8 +3,8 @@
  * mutant that solves the step all the same shows a goal that looks away.
  */
 import type { PlacedAction, LessonSource, Place } from '../../lesson/read/index.ts';
-import { compile } from '../../lesson/compiled.ts';
-import { looksOnly } from '../../lesson/looking.ts';
+import { compileLesson } from '../../lesson/compiled.ts';
+import { isReadOnlyCommand } from '../../lesson/read-only-commands.ts';
 import { machineKind } from '../../lesson/scope.ts';
 import { textOfAction, type Way } from './ways.ts';
 
@@ -47,7 +47,7 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
     for (let number = 2; found.has(id); number++) id = `${step}/${change.id}-${number}`;
     found.set(id, { way, id, place, what, ...(value === undefined ? {} : { value }) });
   };
-  for (const { id: step, goals } of compile(lesson).steps) {
+  for (const { id: step, goals } of compileLesson(lesson).steps) {
     for (const solution of Object.values(proofs.solutions)) {
       const actions = solution[step] ?? [];
       for (const [number, action] of actions.entries()) {
@@ -57,7 +57,7 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
           const changed = actions.with(number, { ...action, answer });
           add(step, changed, action.place, { id: 'wrong-answer', what });
         }
-        if (!('command' in action) || looksOnly(action.command)) continue;
+        if (!('command' in action) || isReadOnlyCommand(action.command)) continue;
         const others = actions.filter((other) => other !== action && isDoing(other));
         if (others.length > 0) {
           const rest = actions.filter((other) => other !== action);
@@ -101,7 +101,7 @@ const renamed = (
   );
 
 const isDoing = (action: PlacedAction): boolean =>
-  'command' in action ? !looksOnly(action.command) : !('waitMs' in action);
+  'command' in action ? !isReadOnlyCommand(action.command) : !('waitMs' in action);
 
 function* changesOf(command: string): Generator<Change> {
   const change = (id: string, text: string, value?: string): Change => ({

@@ -1,5 +1,5 @@
 /** Plays all that proves a lesson: each solution in a world of its own, the ways in as few as it takes. */
-import { compile } from '../../lesson/compiled.ts';
+import { compileLesson } from '../../lesson/compiled.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { LessonSource } from '../../lesson/read/index.ts';
 import { digest, type PlayCache } from './kept.ts';
@@ -26,7 +26,7 @@ export const ofSeed = ', seed + ';
 
 /** All of a lesson that decides what happens when it is played. */
 const playedOf = (lesson: Lesson): unknown => [
-  ...[lesson.world, lesson.setup, lesson.names, compile(lesson).watch],
+  ...[lesson.world, lesson.setup, lesson.names, compileLesson(lesson).watch],
   lesson.steps.map(({ id, setup, predict, faults }) => [id, setup, predict?.afterMs, faults]),
 ];
 

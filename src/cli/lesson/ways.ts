@@ -1,7 +1,7 @@
 /** What is tried in a step to see where it leads: wrong ways, mutants, and all that the words offer. */
 import type { PlacedAction, LessonSource, Reject } from '../../lesson/read/index.ts';
 import { wordsOf } from '../../lesson/read/index.ts';
-import { looksOnly } from '../../lesson/looking.ts';
+import { isReadOnlyCommand } from '../../lesson/read-only-commands.ts';
 import type { Click } from './click.ts';
 import type { Look } from './witness.ts';
 
@@ -43,7 +43,8 @@ export const firstSolution = ({
 
 /** Whether somebody who clicks all that a step offers does what its first solution does. */
 export function isFirstSolution(source: LessonSource, { step, clicks, isReading }: Way): boolean {
-  const doing = (all: readonly string[]): string => all.filter((one) => !looksOnly(one)).join('\n');
+  const doing = (all: readonly string[]): string =>
+    all.filter((one) => !isReadOnlyCommand(one)).join('\n');
   const solution = (firstSolution(source)[step] ?? []).map(textOfAction);
   return isReading === true && doing(clicks.map(({ words }) => words)) === doing(solution);
 }

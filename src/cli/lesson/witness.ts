@@ -3,7 +3,7 @@
  * and predictions are judged here and nowhere else, so both come to the same.
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import type { Cost, Lesson, LessonMove, LessonView } from '../../lesson/lesson.ts';
+import type { StepCost, Lesson, LessonMove, LessonView } from '../../lesson/lesson.ts';
 import { Progress } from '../../lesson/progress.ts';
 import type { ClusterState } from '../../world/cluster-state.ts';
 
@@ -22,7 +22,7 @@ export interface Look {
   /** What came true of the prediction: nothing yet, one option, or two of them. */
   readonly outcomes: readonly string[];
   /** What it has taken, when it is solved. */
-  readonly cost: Cost | undefined;
+  readonly cost: StepCost | undefined;
   /** Names that something has now. */
   readonly names: readonly string[];
 }
@@ -88,18 +88,18 @@ export class Witness {
   }
 
   take(entry: TraceEntry): void {
-    this.progress.reach(entry.at);
-    this.mirror.reach(entry.at);
+    this.progress.advanceTo(entry.at);
+    this.mirror.advanceTo(entry.at);
     this.cluster.follow(entry);
-    this.progress.take(entry);
-    this.mirror.take(entry);
+    this.progress.handleEntry(entry);
+    this.mirror.handleEntry(entry);
     this.notice();
   }
 
   /** Time has passed, perhaps without an entry. */
   reach(now: Ms): void {
-    this.progress.reach(now);
-    this.mirror.reach(now);
+    this.progress.advanceTo(now);
+    this.mirror.advanceTo(now);
     this.notice();
   }
 

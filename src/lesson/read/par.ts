@@ -2,7 +2,7 @@
  * The fewest actions that solve each step: out of the solutions, never written by hand. `lesson check`
  * compares it with what they change when they are played.
  */
-import { looksOnly } from '../looking.ts';
+import { isReadOnlyCommand } from '../read-only-commands.ts';
 import type { PlacedAction, Proofs } from './proofs.ts';
 
 /** By step. */
@@ -23,5 +23,5 @@ export function parOf({ solutions }: Pick<Proofs, 'solutions'>): Par {
 const isChanging = (action: PlacedAction): boolean => {
   if ('fault' in action) return true;
   if (!('command' in action)) return false;
-  return /\b(kubectl|ssh|ipmitool)\b/.test(action.command) && !looksOnly(action.command);
+  return /\b(kubectl|ssh|ipmitool)\b/.test(action.command) && !isReadOnlyCommand(action.command);
 };

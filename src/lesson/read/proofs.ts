@@ -2,7 +2,7 @@
 import { faultForms, faultOf } from '../../world/fault-words.ts';
 import type { LearnerAction } from '../course.ts';
 import type { Step } from '../lesson.ts';
-import { kindCalled, namespace } from '../resources.ts';
+import { resolveKindName, namespace } from '../resources.ts';
 import type { Place } from './problems.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
@@ -121,7 +121,7 @@ function readAnswer(part: YamlPart): Extract<LearnerAction, { readonly tell: str
   const tell = answer.id();
   if (click === undefined) return { tell, answer: type?.text() ?? '' };
   const [word = '', name = ''] = click.text().split('/');
-  const kind = word === 'machine' ? word : kindCalled(word);
+  const kind = word === 'machine' ? word : resolveKindName(word);
   if (kind === undefined || name === '') {
     click.complain('this cannot be clicked: write pod/{name}, deploy/web or machine/worker-1');
   }

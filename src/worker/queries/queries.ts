@@ -25,7 +25,7 @@ export abstract class Queries {
   }
 
   async refusedIn(line: string): Promise<string | undefined> {
-    return (await this.loadedEngine())?.lesson?.refusedIn(line);
+    return (await this.loadedEngine())?.lesson?.forbiddenCommandIn(line);
   }
 
   async files(): Promise<readonly string[]> {

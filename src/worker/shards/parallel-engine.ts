@@ -124,7 +124,7 @@ export class ParallelEngine implements Engine {
       this.now = Math.max(this.now, Math.min(until, this.before - timeResolution));
       if (this.before > until) {
         this.now = Math.max(this.now, until);
-        this.lesson?.reach(this.now);
+        this.lesson?.advanceTo(this.now);
         return true;
       }
       if (limits.isOver()) return false;

@@ -1,11 +1,11 @@
 /** `lesson par`: the least that any solution needs for each step, in each measure. */
-import type { Cost } from '../../../lesson/lesson.ts';
+import type { StepCost } from '../../../lesson/lesson.ts';
 import type { LessonSource } from '../../../lesson/read/index.ts';
 import { PlayCache } from '../kept.ts';
 import { lookAt } from '../play-solution.ts';
 import { rehearse } from '../rehearse.ts';
 
-const measures: readonly (readonly [string, keyof Cost])[] = [
+const measures: readonly (readonly [string, keyof StepCost])[] = [
   ['ACTIONS', 'actions'],
   ['OBJECTS', 'objects'],
   ['SECONDS', 'seconds'],
@@ -21,7 +21,7 @@ export function parTable(source: LessonSource): string {
     const costs = [...solutions.values()].flatMap(
       (seen) => seen.get(lookAt(id, 'acted'))?.cost ?? [],
     );
-    const least = (measure: keyof Cost): string =>
+    const least = (measure: keyof StepCost): string =>
       costs.length === 0 ? '-' : String(Math.min(...costs.map((cost) => cost[measure])));
     return [
       id.padEnd(width),

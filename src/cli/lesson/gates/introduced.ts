@@ -7,7 +7,7 @@ import {
   type ReadFile,
   readLesson,
 } from '../../../lesson/read/index.ts';
-import { wordsIn } from '../../../lesson/used-commands.ts';
+import { splitArguments } from '../../../lesson/used-commands.ts';
 import type { Block, LessonWords, StepWords } from '../../../lesson/words.ts';
 import { CommandError } from '../../../shell/kubectl/errors.ts';
 import { findCommand } from '../../../shell/kubectl/find-command.ts';
@@ -103,7 +103,7 @@ function kubectlCommandsIn(text: string): string[] {
   const calls = text.matchAll(/(?<![\w/-])kubectl[ \t]+([^|;&\n)#]*)/g);
   return [...calls].flatMap(([, args = '']) => {
     try {
-      const { command, path } = findCommand(wordsIn(args));
+      const { command, path } = findCommand(splitArguments(args));
       return command === undefined ? [] : [path];
     } catch (error) {
       // `apt-get install kubectl kubeadm` is no kubectl command.

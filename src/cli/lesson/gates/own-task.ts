@@ -1,5 +1,5 @@
 /** Gate G13: a lesson ends with a task that clicking cannot solve, and with a recap. */
-import { looksOnly } from '../../../lesson/looking.ts';
+import { isReadOnlyCommand } from '../../../lesson/read-only-commands.ts';
 import { sentencesIn } from '../../../lesson/plain-text.ts';
 import type { LessonSource, Place } from '../../../lesson/read/index.ts';
 import { type Click, clicksIn } from '../click.ts';
@@ -21,7 +21,8 @@ export function checkOwnTask(source: LessonSource, findings: Findings): void {
     findings.tell('G13', places.get(last.id) as Place, cause);
   }
   for (const { type, words, place } of buttonsOfLastStep(source)) {
-    if (type === 'visit' || looksOnly(words) || / --help$|^grep [^>|;&]*$/.test(words)) continue;
+    if (type === 'visit' || isReadOnlyCommand(words) || / --help$|^grep [^>|;&]*$/.test(words))
+      continue;
     const cause = `\`${words}\` is a button in the last step: only buttons that look are allowed there`;
     findings.tell('G13', place, cause);
   }

@@ -1,5 +1,5 @@
 /** What a step's `allow` and `deny` refuse is in no solution (G3), wrong way (G5) or text (G11). */
-import { commandProblem, refusedIn, ruleOf } from '../../../lesson/command-goal.ts';
+import { commandProblem, findForbiddenCommand, ruleOf } from '../../../lesson/command-goal.ts';
 import type { LessonSource, Place, PlacedAction } from '../../../lesson/read/index.ts';
 import { clicksIn } from '../click.ts';
 import type { Findings, Gate } from '../findings.ts';
@@ -11,7 +11,8 @@ export function checkPermissions(source: LessonSource, findings: Findings): void
     if (unclear !== undefined) return findings.add(source.places.get(step.id) as Place, unclear);
     for (const [gate, actions] of actionsIn(source, step.id)) {
       for (const action of actions) {
-        const refused = 'command' in action ? refusedIn(action.command, step) : undefined;
+        const refused =
+          'command' in action ? findForbiddenCommand(action.command, step) : undefined;
         if (refused === undefined) continue;
         findings.tell(gate, action.place, `step "${step.id}" does not take \`${refused}\``);
       }

@@ -1,19 +1,19 @@
 /**
- * What a step has cost: actions that changed something, simulated time, and how long something was not
- * ready.
+ * Measures what a step cost: actions that changed something, simulated time, and how long a
+ * workload or node was not ready.
  */
 import type { ApiObject } from '../api/object.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import type { ClusterState } from '../world/cluster-state.ts';
 import type { WriteRecord } from '../world/records.ts';
-import type { Cost } from './lesson.ts';
+import type { StepCost } from './lesson.ts';
 
-/** Whose requests are the learner's. */
+/** The user name of the learner's requests. */
 const learner = 'kubernetes-admin';
-/** Whoever types this is on another machine, or inside a container. */
-const reachesInside = /\b(ssh|exec|attach|debug|ipmitool)\b/;
-/** What such a command can change there. */
-const insideTypes: ReadonlySet<string> = new Set([
+/** Matches commands that act on another machine or inside a container. */
+const remoteCommand = /\b(ssh|exec|attach|debug|ipmitool)\b/;
+/** The types of trace records that count as a change made by such a command. */
+const remoteChangeTypes: ReadonlySet<string> = new Set([
   'power',
   'cable',
   'unit',
@@ -22,8 +22,8 @@ const insideTypes: ReadonlySet<string> = new Set([
   'inventory',
 ]);
 
-export class Effort {
-  /** Actions that have changed something; the running one is counted as soon as it does. */
+export class EffortMeter {
+  /** The number of actions that changed something, including the running command. */
   actions = 0;
   private readonly touched = new Set<string>();
   private firstAt: Ms | undefined;
@@ -36,32 +36,32 @@ export class Effort {
   constructor(begunAt: Ms, cluster: ClusterState) {
     this.unreadySince = begunAt;
     for (const kind of Object.keys(readiness)) {
-      for (const object of cluster.of(kind).values()) this.see(object, false);
+      for (const object of cluster.of(kind).values()) this.updateReadiness(object, false);
     }
   }
 
-  take({ at, record }: TraceEntry): void {
+  handleEntry({ at, record }: TraceEntry): void {
     const { type } = record;
     if (type === 'write') {
       const { user, object, verb } = record as unknown as WriteRecord;
-      this.pass(at);
-      this.see(object, verb === 'delete');
+      this.advanceTo(at);
+      this.updateReadiness(object, verb === 'delete');
       if (user !== learner) return;
       this.touched.add(object.metadata.uid);
       this.count(at);
     } else if (type === 'input') {
-      const isInside = reachesInside.test(String(record['what']));
+      const isInside = remoteCommand.test(String(record['what']));
       this.running = { at, isInside, isCounted: false };
     } else if (type === 'prompt') {
       if (record['isAtPrompt'] === true) this.running = undefined;
     } else if (type === 'fault') {
       this.actions += 1;
       this.firstAt ??= at;
-    } else if (this.running?.isInside === true && insideTypes.has(type)) this.count(at);
+    } else if (this.running?.isInside === true && remoteChangeTypes.has(type)) this.count(at);
   }
 
-  /** @param now the moment up to which it is counted. */
-  until(now: Ms): Cost {
+  /** Returns the cost up to `now`. */
+  costAt(now: Ms): StepCost {
     const unready = this.unreadyMs + (this.unready.size > 0 ? now - this.unreadySince : 0);
     return {
       actions: this.actions,
@@ -71,7 +71,7 @@ export class Effort {
     };
   }
 
-  /** One command is one action, however much it changes. */
+  /** Counts an action. A command counts once, however much it changes. */
   private count(at: Ms): void {
     const { running } = this;
     if (running?.isCounted === true) return;
@@ -80,12 +80,12 @@ export class Effort {
     this.firstAt ??= running?.at ?? at;
   }
 
-  private pass(now: Ms): void {
+  private advanceTo(now: Ms): void {
     if (this.unready.size > 0) this.unreadyMs += now - this.unreadySince;
     this.unreadySince = now;
   }
 
-  private see(object: ApiObject, isGone: boolean): void {
+  private updateReadiness(object: ApiObject, isGone: boolean): void {
     const isReady = readiness[object.kind];
     if (isReady === undefined) return;
     if (isGone || isReady(object as unknown as Workload)) this.unready.delete(object.metadata.uid);
@@ -95,7 +95,7 @@ export class Effort {
 
 const seconds = (ms: Ms): number => Math.round(ms / 100) / 10;
 
-/** What is looked at of workloads and nodes. */
+/** The fields of workloads and nodes that decide readiness. */
 interface Workload {
   readonly metadata: ApiObject['metadata'];
   readonly spec?: { readonly replicas?: number };
@@ -113,7 +113,7 @@ const hasReplicas = ({ spec, status }: Workload): boolean =>
 const isReady = ({ status }: Workload): boolean =>
   status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true;
 
-/** Whether an object of a kind does what it is there for. Pods with an owner are the owner's business. */
+/** Readiness checks by kind. A Pod with an owner counts only through that owner. */
 const readiness: Readonly<Record<string, ((object: Workload) => boolean) | undefined>> = {
   Deployment: hasReplicas,
   StatefulSet: hasReplicas,

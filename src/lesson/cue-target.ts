@@ -1,16 +1,19 @@
-/** Something on the stage by the words of a lesson: `deploy/web`, `machine/{home}`, `{stray}`. */
+/** Resolves a cue's target (`deploy/web`, `machine/{home}`, `{stray}`) in the cluster view. */
 import type { ApiObject } from '../api/object.ts';
 import type { Pod, Service } from '../api/types.gen.ts';
 import type { ObjectName } from './lesson.ts';
 import { kindOfVariable, namespace } from './resources.ts';
-import type { Sight } from './sight.ts';
+import type { GoalContext } from './goal-context.ts';
 
-/** Undefined while there is no such thing. */
-export function stageTarget(words: string, { lookUp, objectsOf }: Sight): ObjectName | undefined {
-  const [, name] = /^\{(\w+)\}$/.exec(words) ?? [];
-  if (name !== undefined) return named(lookUp(name));
-  const filled = words.replaceAll(/\{(\w+)\}/g, (_braced, inside: string) =>
-    String(named(lookUp(inside))?.name),
+/** Returns the target, or undefined while it does not exist. */
+export function resolveCueTarget(
+  target: string,
+  { lookUp, objectsOf }: GoalContext,
+): ObjectName | undefined {
+  const [, name] = /^\{(\w+)\}$/.exec(target) ?? [];
+  if (name !== undefined) return toTarget(lookUp(name));
+  const filled = target.replaceAll(/\{(\w+)\}/g, (_braced, inside: string) =>
+    String(toTarget(lookUp(inside))?.name),
   );
   const [type = '', ...rest] = filled.split('/');
   const wanted = rest.join('/');
@@ -23,8 +26,11 @@ export function stageTarget(words: string, { lookUp, objectsOf }: Sight): Object
   return undefined;
 }
 
-/** The learner's Pods that a machine runs, a Service selects, or something else owns. */
-export function podsOf({ kind, name, uid }: ObjectName, { objectsOf }: Sight): ObjectName[] {
+/** Returns the Pods in `default` that a machine runs, a Service selects, or another object owns. */
+export function podsOfTarget(
+  { kind, name, uid }: ObjectName,
+  { objectsOf }: GoalContext,
+): ObjectName[] {
   const owners = new Set([uid]);
   const isOwned = ({ metadata }: ApiObject): boolean =>
     metadata.ownerReferences?.some((owner) => owners.has(owner.uid)) === true;
@@ -43,8 +49,8 @@ export function podsOf({ kind, name, uid }: ObjectName, { objectsOf }: Sight): O
     .map(nameOf);
 }
 
-/** What a name of the lesson's stands for: an object, or a machine by its name alone. */
-function named(value: unknown): ObjectName | undefined {
+/** Converts the value of a lesson's name to a target. A string names a machine. */
+function toTarget(value: unknown): ObjectName | undefined {
   if (typeof value === 'string') return value === '' ? undefined : { kind: 'machine', name: value };
   return value === null || value === undefined ? undefined : nameOf(value as ApiObject);
 }

@@ -1,6 +1,6 @@
 /**
- * What became of requests over the simulated network, read from the hops of their packets: who was
- * called, and whether an answer came. Requests that nobody answers are counted after a while.
+ * Tracks requests over the simulated network from the hops of their packets: which address was
+ * called, and whether a response came. Unanswered requests time out.
  */
 import { type Ms, second, type TraceEntry } from '../kernel/index.ts';
 import {
@@ -9,32 +9,32 @@ import {
   watchRecordOf,
 } from '../world/watch-records.ts';
 
-/** Longer than any answer takes that somebody still waits for. */
-const patience: Ms = 10 * second;
+/** A request without a response fails after this long. */
+const timeoutMs: Ms = 10 * second;
 
-/** The ends of a call. */
+/** The endpoints of a call. */
 interface Route {
-  /** `10.96.3.7:80`, as the caller knows it; a name that has no address. */
+  /** The address that the caller used (`10.96.3.7:80`), or a name that did not resolve. */
   readonly to: string;
   /** The caller's IP address, and its machine. */
   readonly fromIp: string;
   readonly machine: string;
 }
 
-export interface Call extends Route {
+export interface NetworkCall extends Route {
   readonly hasWorked: boolean;
   /** The IP address at which the request arrived, after any translation. */
   readonly receiverIp?: string | undefined;
-  /** Of HTTP and HTTPS, as far as they were exchanged. */
+  /** The request and response of an HTTP or HTTPS call, if they were sent. */
   readonly request?: WatchedRequest | undefined;
   readonly response?: WatchedResponse | undefined;
   /** The connection was opened, and the caller sent something. */
   readonly hasSent?: boolean;
 }
 
-interface Open extends Route {
+interface PendingCall extends Route {
   readonly at: Ms;
-  /** Packets that ask for something: one of them may be lost or refused. */
+  /** The ids of the caller's packets. Any of them may be lost or rejected. */
   readonly packets: Set<number>;
   receiverIp?: string;
   request?: WatchedRequest;
@@ -53,68 +53,75 @@ interface Hop {
   readonly dst: string;
 }
 
-/** What TCP says for itself. */
-const ofTcp: ReadonlySet<string> = new Set(['SYN', 'SYN-ACK', 'ACK', 'FIN', 'RST', 'PROBE']);
+/** TCP segments that carry no application data. */
+const controlSegments: ReadonlySet<string> = new Set([
+  'SYN',
+  'SYN-ACK',
+  'ACK',
+  'FIN',
+  'RST',
+  'PROBE',
+]);
 
-export class Calls {
-  /** In the order in which they came to their end. */
-  readonly ended: Call[] = [];
-  /** By the caller's end and the one that was called. */
-  private readonly open = new Map<string, Open>();
+export class CallTracker {
+  /** Finished calls, in the order in which they finished. */
+  readonly ended: NetworkCall[] = [];
+  /** Pending calls, by source and destination address. */
+  private readonly open = new Map<string, PendingCall>();
   private readonly callOf = new Map<number, string>();
-  /** Connections, as whoever began them knows them: only from there come requests. */
-  private readonly begun = new Set<string>();
+  /** Open connections, by client and server address. Only the client sends requests. */
+  private readonly connections = new Set<string>();
   /** The response in the packet that is about to arrive. */
   private arriving: (WatchedResponse & { readonly packet: number }) | undefined;
 
-  /** Gives whether a call has come to its end. */
-  take(entry: TraceEntry): boolean {
+  /** Processes a trace entry. Returns whether a call finished. */
+  handleEntry(entry: TraceEntry): boolean {
     const { at, record } = entry;
     const watched = watchRecordOf(entry);
     if (watched?.type === 'watched-response') this.arriving = watched;
     if (watched?.type === 'watched-request') {
-      const open = this.openOf(watched.packet);
+      const open = this.pendingCallOf(watched.packet);
       if (open !== undefined) open.request = watched.request;
     }
     if (record.type === 'drop') return this.drop(record['id'] as number, String(record['reason']));
     if (record.type !== 'hop' || record['where'] !== 'socket') return false;
     const hop = record as unknown as Hop;
-    if (hop.protocol === 'udp') return hop.seq > 1 && this.resolve(hop);
+    if (hop.protocol === 'udp') return hop.seq > 1 && this.handleDnsResponse(hop);
     if (hop.protocol !== 'tcp') return false;
-    return hop.seq === 1 ? this.leave(hop, at) : this.arrive(hop);
+    return hop.seq === 1 ? this.handleSent(hop, at) : this.handleReceived(hop);
   }
 
-  /** Whoever gets no address for a name cannot even call. */
-  private resolve({ note, dst, machine }: Hop): boolean {
+  /** Records a failed DNS lookup as a failed call. */
+  private handleDnsResponse({ note, dst, machine }: Hop): boolean {
     const [, name] = /^DNS A (\S+): NXDOMAIN$/.exec(note) ?? [];
     if (name !== undefined)
       this.ended.push({ to: name, fromIp: ipOf(dst), machine, hasWorked: false });
     return name !== undefined;
   }
 
-  /** Time has passed; gives whether somebody has given up. */
-  reach(now: Ms): boolean {
+  /** Fails the calls that have timed out by `now`. Returns whether there were any. */
+  advanceTo(now: Ms): boolean {
     let isChanged = false;
     for (const [key, { at }] of this.open) {
-      // They are in the order in which they began.
-      if (now - at < patience) break;
+      // Calls are ordered by start time.
+      if (now - at < timeoutMs) break;
       isChanged = this.end(key, false);
     }
     return isChanged;
   }
 
-  /** A packet leaves the socket of whoever sends it. */
-  private leave({ id, src, dst, note, machine }: Hop, at: Ms): boolean {
+  /** Handles a packet that leaves its sender's socket. */
+  private handleSent({ id, src, dst, note, machine }: Hop, at: Ms): boolean {
     const key = `${src} ${dst}`;
-    if (note === 'SYN') this.begun.add(key);
-    if (!this.begun.has(key)) return false;
+    if (note === 'SYN') this.connections.add(key);
+    if (!this.connections.has(key)) return false;
     if (note === 'FIN' || note === 'RST') {
-      this.begun.delete(key);
+      this.connections.delete(key);
       return this.end(key, false);
     }
-    if (note !== 'SYN' && ofTcp.has(note)) return false;
+    if (note !== 'SYN' && controlSegments.has(note)) return false;
     const route = { to: dst, fromIp: ipOf(src), machine };
-    const open: Open = this.open.get(key) ?? { ...route, at, packets: new Set<number>() };
+    const open: PendingCall = this.open.get(key) ?? { ...route, at, packets: new Set<number>() };
     if (note !== 'SYN') open.hasSent = true;
     open.packets.add(id);
     this.open.set(key, open);
@@ -122,23 +129,23 @@ export class Calls {
     return false;
   }
 
-  private arrive({ id, src, dst, note }: Hop): boolean {
-    const asked = this.openOf(id);
+  private handleReceived({ id, src, dst, note }: Hop): boolean {
+    const asked = this.pendingCallOf(id);
     if (asked !== undefined) asked.receiverIp = ipOf(dst);
     const key = `${dst} ${src}`;
     if (!this.open.has(key)) return false;
     if (note === 'RST' || note === 'FIN') return this.end(key, false);
-    if (ofTcp.has(note)) return false;
+    if (controlSegments.has(note)) return false;
     const response = this.arriving?.packet === id ? this.arriving : undefined;
     const hasWorked = response ? response.status < 400 : !/^[45]\d\d /.test(note);
     return this.end(key, hasWorked, response);
   }
 
-  private openOf(packet: number): Open | undefined {
+  private pendingCallOf(packet: number): PendingCall | undefined {
     return this.open.get(this.callOf.get(packet) ?? '');
   }
 
-  /** A lost packet is sent again; one that was refused is not. */
+  /** Fails a call whose packet was rejected with ICMP. A lost packet is retransmitted. */
   private drop(packet: number, reason: string): boolean {
     const key = this.callOf.get(packet);
     return key !== undefined && /^ICMP/.test(reason) && this.end(key, false);

@@ -1,27 +1,27 @@
-/** What a learner typed or clicked, as expressions see it: `answer`. */
+/** Converts what a learner typed or clicked to the `answer` variable of expressions. */
 import type { ApiObject } from '../api/object.ts';
 import type { ToldObject } from '../world/session-file.ts';
 import type { AnswerRule } from './lesson.ts';
-import { valueOf } from './values.ts';
+import { toCelObject } from './values.ts';
 
-export type Told = string | ToldObject;
+export type Answer = string | ToldObject;
 
-/** A session may come from anywhere. */
-export const isTold = (value: unknown): value is Told =>
+/** Validates an answer from a session file, which is untrusted. */
+export const isAnswer = (value: unknown): value is Answer =>
   typeof value === 'string' ||
   (typeof value === 'object' && value !== null && 'kind' in value && 'name' in value);
 
-/** Gives null for what cannot be an answer of this type, or is gone. */
-export function toldValue(
+/** Returns an answer's CEL value; null if it has the wrong type or its object was deleted. */
+export function answerValue(
   asks: AnswerRule['type'],
-  told: Told,
+  answer: Answer,
   objectsOf: (kind: string) => Iterable<ApiObject>,
 ): unknown {
-  if (typeof told !== 'string') {
-    return asks === 'object' ? (objectTold(told, objectsOf) ?? null) : null;
+  if (typeof answer !== 'string') {
+    return asks === 'object' ? (findClickedObject(answer, objectsOf) ?? null) : null;
   }
-  // A Chinese keyboard types digits of its own: ３.
-  const text = told.normalize('NFKC').trim();
+  // Chinese input methods produce full-width digits: ３.
+  const text = answer.normalize('NFKC').trim();
   if (asks === 'text') return text;
   return asks === 'number' ? (numberIn(text) ?? null) : null;
 }
@@ -33,14 +33,14 @@ function numberIn(answer: string): number | bigint | undefined {
   return /^[+-]?\d+[.,]\d+$/.test(text) ? Number(text.replace(',', '.')) : undefined;
 }
 
-/** A machine is its node: the stage shows them as one. */
-function objectTold(
+/** Finds the clicked object. A machine stands for its Node, since the cluster view merges them. */
+function findClickedObject(
   { kind, name, namespace }: ToldObject,
   objectsOf: (kind: string) => Iterable<ApiObject>,
 ): unknown {
   for (const object of objectsOf(kind === 'machine' ? 'Node' : kind)) {
     const { metadata } = object;
-    if (metadata.name === name && metadata.namespace === namespace) return valueOf(object);
+    if (metadata.name === name && metadata.namespace === namespace) return toCelObject(object);
   }
   return undefined;
 }

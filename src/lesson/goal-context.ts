@@ -1,0 +1,17 @@
+/** The state against which a step's goals are evaluated. */
+import type { ApiObject } from '../api/object.ts';
+import type { EffortMeter } from './effort-meter.ts';
+import type { RequestLog } from './requests.ts';
+import type { LookUp } from './scope.ts';
+import type { UsedCommands } from './used-commands.ts';
+
+export interface GoalContext {
+  readonly lookUp: LookUp;
+  readonly objectsOf: (kind: string) => Iterable<ApiObject>;
+  /** The lesson's names for objects. */
+  readonly names: readonly string[];
+  readonly effort: EffortMeter;
+  readonly commands: UsedCommands;
+  /** Set only if the lesson depends on requests. */
+  readonly calls: RequestLog | undefined;
+}
