@@ -1,6 +1,6 @@
 /** Finds the Ingress whose rule a request matched, from a cluster's state. */
 import type { Ingress, IngressClass, Pod } from '../api/types.gen.ts';
-import { isPattern, type Location, serversOf } from '../k8s/ingress-nginx/routes.ts';
+import { usesRegex, type NginxLocation, getBackendServers } from '../k8s/ingress-nginx/routes.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 import type { ClusterState } from './cluster-state.ts';
 
@@ -11,7 +11,7 @@ export function matchIngress(
   { host, path }: { readonly host: string; readonly path: string },
 ): Ingress | undefined {
   if (receiver.metadata.labels?.['app.kubernetes.io/name'] !== 'ingress-nginx') return undefined;
-  const servers = serversOf({
+  const servers = getBackendServers({
     ingresses: [...cluster.of<Ingress>('Ingress').values()].filter((ingress) =>
       isServedBy(receiver, ingress, cluster),
     ),
@@ -24,7 +24,7 @@ export function matchIngress(
       .map((name) => servers.find((server) => server.host === name))
       .find((server) => server !== undefined) ?? {};
   // They are sorted by length, the longest first.
-  const hasPatterns = locations.some(isPattern);
+  const hasPatterns = locations.some(usesRegex);
   return locations.find((location) => matches(location, path, hasPatterns))?.ingress;
 }
 
@@ -39,7 +39,11 @@ function isServedBy(controller: Pod, { metadata, spec }: Ingress, cluster: Clust
   return found?.spec?.controller === (flag('controller-class') ?? 'k8s.io/ingress-nginx');
 }
 
-function matches({ path: rule, pathType }: Location, path: string, isRegExp: boolean): boolean {
+function matches(
+  { path: rule, pathType }: NginxLocation,
+  path: string,
+  isRegExp: boolean,
+): boolean {
   if (!isRegExp) return pathType === 'Exact' ? path === rule : path.startsWith(rule);
   try {
     return linearRegExp(`^${rule}`, 'i').test(path);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Endpoint } from '../socket.ts';
 import type { EndpointSlice, Service } from '../../api/types.gen.ts';
-import { jumps, rulesFor } from '../../k8s/kube-proxy/rules.ts';
+import { proxyJumpRules, buildProxyRules } from '../../k8s/kube-proxy/rules.ts';
 import { proxiedPorts } from '../../k8s/kube-proxy/service-ports.ts';
 import { Cni } from './cni.ts';
 import type { Namespace } from './namespace.ts';
@@ -80,13 +80,14 @@ function proxy({ stacks }: TestNetwork, services: Service[], slices: EndpointSli
     filter: { tables },
     machine,
   } of stacks) {
-    const set = rulesFor(proxiedPorts(services, slices, machine.name), {
+    const set = buildProxyRules(proxiedPorts(services, slices, machine.name), {
       clusterCidr: '10.244.0.0/16',
     });
     for (const table of ['filter', 'nat'] as const) {
       for (const [name, rules] of set[table]) tables.setChain(table, name, rules);
     }
-    for (const { table, from, rule } of jumps) tables.ensureRule(table, from, rule, 'first');
+    for (const { table, from, rule } of proxyJumpRules)
+      tables.ensureRule(table, from, rule, 'first');
   }
 }
 

@@ -8,7 +8,7 @@ import { Logger } from './logger.ts';
 import { type EtcdRequestBody, type EtcdAnswer, type EtcdMessage, etcdErrors } from './protocol.ts';
 import { etcdVersion } from './server.ts';
 import { clientHelloFor, type TlsFiles } from './tls.ts';
-import { dialError, partsOf } from './urls.ts';
+import { dialError, parseEndpointUrl } from './urls.ts';
 
 /** The calling process, and its endpoints, timeout and TLS files. */
 export interface EtcdClientConfig {
@@ -66,7 +66,7 @@ function* attempt(
     `latest balancer error: last connection error: connection error: desc = "${text}"`;
   const dialing = (error: string) => failed(`transport: Error while dialing: ${error}`);
   const protocolError = failed('error reading server preface: EOF');
-  const { host, port } = partsOf(endpoint);
+  const { host, port } = parseEndpointUrl(endpoint);
   const ip = yield* resolve(process, host);
   if (ip === undefined) return dialing(dialError(endpoint, undefined));
 
@@ -104,7 +104,7 @@ function codeOf(message: string): string {
 }
 
 function warn({ process, endpoints }: EtcdClientConfig, code: string, description: string): void {
-  const { host, port } = partsOf(endpoints[0] ?? '');
+  const { host, port } = parseEndpointUrl(endpoints[0] ?? '');
   const place = `v3@v${etcdVersion}/retry_interceptor.go:63`;
   new Logger(process, 'etcd-client').warn(place, 'retrying of unary invoker failed', {
     target: `etcd-endpoints://0xc0000341e0/${host}:${port}`,

@@ -3,12 +3,12 @@ import type { Process } from '../../host/index.ts';
 import type { Database } from './database.ts';
 import type { Membership } from './membership.ts';
 import type { Raft } from './raft/state.ts';
-import { partsOf } from './urls.ts';
+import { parseEndpointUrl } from './urls.ts';
 
 const peersOf = ({ members }: Membership, areLearners: boolean) =>
   members
     .filter(({ isLearner }) => isLearner === areLearners)
-    .map(({ id, name, peerUrls }) => ({ id, name, ip: partsOf(peerUrls[0] ?? '').host }));
+    .map(({ id, name, peerUrls }) => ({ id, name, ip: parseEndpointUrl(peerUrls[0] ?? '').host }));
 
 /** Returns a function that traces the status if it has changed since the last call. */
 export function raftStatusTracer(

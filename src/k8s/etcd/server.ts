@@ -33,7 +33,7 @@ import type { AnswerCallback } from './pending-requests.ts';
 import { snapshotText } from './snapshot-file.ts';
 import { type EtcdFlags, exitFatally } from './start-up.ts';
 import { type ClientHello, verifyHandshake } from './tls.ts';
-import { partsOf } from './urls.ts';
+import { parseEndpointUrl } from './urls.ts';
 import { Watches } from './watches.ts';
 
 /** The etcd version that kubeadm 1.33 installs. */
@@ -406,7 +406,7 @@ export class EtcdServer implements Daemon, ClientRequestHandler, StateMachine {
       .split(',')
       .filter(Boolean);
     const ports = new Set<number>();
-    for (const { host, port } of urls.map(partsOf)) {
+    for (const { host, port } of urls.map(parseEndpointUrl)) {
       if (!ports.has(port) && process.net.listen(process, port, accept) === undefined) {
         exitFatally(process, `listen tcp ${host}:${port}: bind: address already in use`);
         return false;

@@ -13,7 +13,7 @@ import {
 } from '../../lib/x509/verify.ts';
 import { normal, type Process } from '../../host/index.ts';
 import type { EtcdFlags } from './start-up.ts';
-import { partsOf } from './urls.ts';
+import { parseEndpointUrl } from './urls.ts';
 
 /** The client's side of a handshake. Without `trust` the client does not verify the server. */
 export interface ClientHello {
@@ -81,7 +81,7 @@ export function clientHelloFor(
     ? endpoint.startsWith('https:')
     : files.authority || files.certificate;
   if (!isSecure) return undefined;
-  const { host } = partsOf(endpoint);
+  const { host } = parseEndpointUrl(endpoint);
   const trust = trustIn(textAt(process, files.authority), host) ?? publicTrust(host);
   return {
     trust: files.isInsecure ? undefined : trust,

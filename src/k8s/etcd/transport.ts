@@ -1,6 +1,8 @@
 /**
- * Raft's messages between machines, on port 2380. Upstream: server/etcdserver/api/rafthttp.
- * Simplified: one connection in each direction carries all; peers show each other no certificates.
+ * Carries Raft messages between machines, on port 2380. Upstream: server/etcdserver/api/rafthttp.
+ *
+ * Simplified: etcd members use one connection in each direction for all messages, and do not check
+ * each other's certificates.
  */
 import type { Connection, ConnectionHandler } from '../../host/index.ts';
 import type { MemberData } from './disk.ts';
@@ -13,8 +15,10 @@ import {
 } from './peer.ts';
 import type { Message } from './raft/messages.ts';
 
-/** Who is no member, as far as this one knows, is answered for so long after it was last heard. */
-const strangerMs = 1_000;
+/**
+ * How long to keep a connection to a peer that is not in the member list, after its last message.
+ */
+const unknownPeerTtlMs = 1_000;
 
 export class Transport {
   private readonly local: LocalMember;
@@ -22,7 +26,7 @@ export class Transport {
   private readonly deliver: (frame: PeerFrame) => void;
   private readonly peers = new Map<string, Peer>();
 
-  /** @param deliver takes what other members of the same cluster send. */
+  /** @param deliver receives the frames that other members of the same cluster send. */
   constructor(local: LocalMember, data: MemberData, deliver: (frame: PeerFrame) => void) {
     this.local = local;
     this.data = data;
@@ -35,19 +39,19 @@ export class Transport {
     this.peers.get(to)?.send({ type: 'raft', message }, note);
   }
 
-  /** Tells a follower why its proposal is not taken. */
+  /** Reports to a follower why its proposal was rejected. */
   decline(to: string, proposal: string, why: string): void {
     this.peers.get(to)?.send({ type: 'declined', proposal, why }, '412 Precondition Failed');
   }
 
-  /** For how long a member has been in reach; undefined when it is not. */
+  /** Returns how long a member has been connected, or undefined if it is not. */
   connectedMs(id: string): number | undefined {
     if (id === this.local.id) return Infinity;
     const since = this.peers.get(id)?.activeSince;
     return since === undefined ? undefined : this.local.process.site.now - since;
   }
 
-  /** Keeps a way to each of the other members. */
+  /** Maintains a connection to every other member. */
   tick(): void {
     const { local, peers } = this;
     const { members } = this.data.database.membership;
@@ -58,8 +62,8 @@ export class Transport {
       peers.set(id, new Peer(local, id, url));
     }
     for (const [id, peer] of peers) {
-      const isHeard = local.process.site.now - peer.lastContactAt < strangerMs;
-      if (isHeard || members.some((member) => member.id === id)) peer.tick();
+      const isRecent = local.process.site.now - peer.lastContactAt < unknownPeerTtlMs;
+      if (isRecent || members.some((member) => member.id === id)) peer.tick();
       else {
         peer.close();
         peers.delete(id);
@@ -67,7 +71,7 @@ export class Transport {
     }
   }
 
-  /** Somebody has connected to the peer port. */
+  /** Handles a new connection to the peer port. */
   accept(connection: Connection): ConnectionHandler {
     let caller: PeerHello | undefined;
     return {
@@ -76,10 +80,10 @@ export class Transport {
         if (frame.type === 'members') return connection.send(this.data.database.memberList, '200');
         if (frame.type === 'hello') caller = frame;
         if (caller === undefined) return connection.close();
-        const greeting = this.greetingFor(caller);
+        const greeting = this.checkHello(caller);
         if (frame === caller || greeting !== 'welcome') connection.send(greeting, greeting);
         if (greeting !== 'welcome') return connection.close();
-        const peer = this.wayBack(caller);
+        const peer = this.peerFor(caller);
         peer.lastContactAt = this.local.process.site.now;
         if (frame === caller) peer.dial();
         else if (frame.type === 'link-heartbeat') connection.send(frame, 'link heartbeat');
@@ -88,7 +92,7 @@ export class Transport {
     };
   }
 
-  private greetingFor({ cluster, from, to }: PeerHello): HelloResponse {
+  private checkHello({ cluster, from, to }: PeerHello): HelloResponse {
     const { local } = this;
     if (cluster !== local.cluster) {
       local.log.warn('rafthttp/http.go:500', 'request cluster ID mismatch', {
@@ -103,8 +107,8 @@ export class Transport {
     return to === local.id ? 'welcome' : 'to field mismatch';
   }
 
-  /** A member that is behind may be called by a leader of whom it has not heard yet. */
-  private wayBack({ from, url }: PeerHello): Peer {
+  /** Returns or creates the sender's peer. A lagging member may not know its leader yet. */
+  private peerFor({ from, url }: PeerHello): Peer {
     let peer = this.peers.get(from);
     if (peer === undefined) this.peers.set(from, (peer = new Peer(this.local, from, url)));
     return peer;

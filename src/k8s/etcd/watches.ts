@@ -1,7 +1,7 @@
 /**
- * Who watches which keys (server/storage/mvcc/watchable_store.go). Most watches are of a prefix
- * that ends with a slash; those are found by looking the key's own prefixes up, so that sixty
- * watches of sixty resources cost an event no more than one.
+ * The active watches (server/storage/mvcc/watchable_store.go). Most watch a prefix that ends with a
+ * slash. These are found by looking up the prefixes of the changed key, so an event costs no more
+ * with sixty watched resources than with one.
  */
 import { type StoreEvent, prefixEnd } from './protocol.ts';
 import { isWithin } from './store.ts';
@@ -10,7 +10,7 @@ export interface Watch {
   readonly id: number;
   readonly key: string;
   readonly end: string | undefined;
-  /** Where its events go: one batch for each revision. */
+  /** Receives the watch's events, one batch per revision. */
   readonly notify: (watch: Watch, events: readonly StoreEvent[]) => void;
 }
 
@@ -36,15 +36,17 @@ export class Watches {
     if (same?.size === 0) this.byPrefix.delete(watch.key);
   }
 
-  /** Tells of the changes of one revision. */
+  /** Delivers the events of one revision to the matching watches. */
   publish(events: readonly StoreEvent[]): void {
     if (events.length === 1) {
-      this.eachOf((events[0] as StoreEvent).kv.key, (watch) => watch.notify(watch, events));
+      this.forEachMatching((events[0] as StoreEvent).kv.key, (watch) =>
+        watch.notify(watch, events),
+      );
       return;
     }
     const batches = new Map<Watch, StoreEvent[]>();
     for (const event of events) {
-      this.eachOf(event.kv.key, (watch) => {
+      this.forEachMatching(event.kv.key, (watch) => {
         const batch = batches.get(watch);
         if (batch === undefined) batches.set(watch, [event]);
         else batch.push(event);
@@ -53,7 +55,7 @@ export class Watches {
     for (const [watch, batch] of batches) watch.notify(watch, batch);
   }
 
-  private eachOf(key: string, visit: (watch: Watch) => void): void {
+  private forEachMatching(key: string, visit: (watch: Watch) => void): void {
     for (let slash = key.indexOf('/', 1); slash > 0; slash = key.indexOf('/', slash + 1)) {
       const same = this.byPrefix.get(key.slice(0, slash + 1));
       if (same !== undefined) for (const watch of same) visit(watch);

@@ -1,20 +1,20 @@
 /**
- * What flanneld goes through until Pods can talk across nodes: who am I, which subnet is mine,
- * tell the others where I am, then keep routes to all of them. The first question is asked once;
- * for its lease it tries every 3 s and gives up after 30 s (the kubelet starts it again).
- * Upstream: flannel main.go, pkg/subnet/kube/kube.go.
+ * flanneld's start-up: find the node name, find the node's subnet, publish the lease, then maintain
+ * routes to all other nodes. The node name is requested once. The lease is retried every 3 s, and
+ * flanneld exits after 30 s (the kubelet restarts it). Upstream: flannel main.go,
+ * pkg/subnet/kube/kube.go.
  *
- *   starting ──nodeName──▶ syncing ──synced──▶ leasing ──leased──▶ running
+ * starting ──nodeName──▶ syncing ──synced──▶ leasing ──leased──▶ running
  */
 import { emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
 const pollMs = 3_000;
-const patienceMs = 30_000;
+const leaseTimeoutMs = 30_000;
 
 export type FlannelEffect =
   | { readonly type: 'askNodeName' | 'startInformer' | 'lease' | 'setUp' | 'timeOut' }
-  /** `why` is the log's whole line. */
+  /** `why` is the complete log message. */
   | { readonly type: 'giveUp'; readonly why: string };
 
 export const flanneldMachine = setup({
@@ -26,7 +26,7 @@ export const flanneldMachine = setup({
       | { type: 'refused'; why: string },
     emitted: {} as FlannelEffect,
   },
-  delays: { poll: pollMs, patience: patienceMs },
+  delays: { poll: pollMs, patience: leaseTimeoutMs },
   actions: {
     timeOut: emit({ type: 'timeOut' }),
     fail: emit(

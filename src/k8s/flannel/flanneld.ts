@@ -1,7 +1,9 @@
 /**
- * flanneld with the kube subnet manager and the VXLAN backend: its Node's podCIDR is its subnet,
- * its Node's annotations are its lease, the other Nodes' annotations are its routes. Upstream:
- * flannel main.go, pkg/subnet/kube/kube.go. Simplified: IPv4, iptables mode.
+ * flanneld with the kube subnet manager and the VXLAN backend. Its Node's podCIDR is its subnet,
+ * its Node's annotations are its lease, and the other Nodes' annotations become its routes.
+ * Upstream: flannel main.go, pkg/subnet/kube/kube.go.
+ *
+ * Simplified: flannel supports only IPv4 and iptables mode.
  */
 import type { Node, Pod } from '../../api/types.gen.ts';
 import type { Daemon, Process } from '../../host/index.ts';
@@ -35,7 +37,7 @@ export interface FlannelOptions {
   readonly isMasquerading: boolean;
 }
 
-/** There with the kernel module br_netfilter alone. */
+/** This file exists only if the kernel module br_netfilter is loaded. */
 const bridgeFilter = '/proc/sys/net/bridge/bridge-nf-call-iptables';
 const noLease = 'Error registering network: failed to acquire lease: ';
 
@@ -89,39 +91,39 @@ export class Flanneld implements Daemon {
   private perform(effect: FlannelEffect): void {
     switch (effect.type) {
       case 'askNodeName':
-        return this.askNodeName();
+        return this.findNodeName();
       case 'startInformer':
         this.log('I', 'kube.go:139', 'Waiting 10m0s for node controller to sync');
         this.nodes.on({ replaced: () => this.actor.send({ type: 'synced' }) });
         return this.nodes.start();
       case 'lease':
-        return this.lease();
+        return this.acquireLease();
       case 'setUp':
         return this.setUp();
       case 'timeOut':
-        return this.giveUp(
+        return this.exitWithError(
           noLease +
             `timeout contacting kube-api, failed to patch node "${this.nodeName}". ` +
             'Error: context deadline exceeded',
         );
       case 'giveUp':
-        this.giveUp(effect.why);
+        this.exitWithError(effect.why);
     }
   }
 
-  private giveUp(why: string): void {
-    this.log('E', placeOf(why), why);
+  private exitWithError(why: string): void {
+    this.log('E', logLocationOf(why), why);
     this.process.end(1);
   }
 
-  /** The name of its Node stands in its own Pod's spec. */
-  private askNodeName(): void {
+  /** Finds the node name, in the environment or in flanneld's own Pod. */
+  private findNodeName(): void {
     const { NODE_NAME, POD_NAME = '', POD_NAMESPACE = '' } = this.process.env;
-    if (NODE_NAME !== undefined && NODE_NAME !== '') return this.knowNode(NODE_NAME);
+    if (NODE_NAME !== undefined && NODE_NAME !== '') return this.setNodeName(NODE_NAME);
     const path = objectPath(resources.Pod, `${POD_NAMESPACE}/${POD_NAME}`);
     this.client.request({ method: 'GET', path, because: 'which Node is mine?' }, (response) => {
       const name = (response.body as unknown as Pod | undefined)?.spec?.nodeName;
-      if (isOk(response) && name !== undefined) return this.knowNode(name);
+      if (isOk(response) && name !== undefined) return this.setNodeName(name);
       const { url } = this.options.client;
       const asked = response.status === 0 ? `Get "${url}${path}": ` : '';
       const why =
@@ -131,7 +133,7 @@ export class Flanneld implements Daemon {
     });
   }
 
-  private knowNode(name: string): void {
+  private setNodeName(name: string): void {
     this.nodeName = name;
     this.log('I', 'main.go:255', `Created subnet manager: Kubernetes Subnet Manager - ${name}`);
     if (this.process.machine.files.read(bridgeFilter) === undefined) {
@@ -149,7 +151,7 @@ export class Flanneld implements Daemon {
     return `subnet "${options.network}" specified in the flannel net config doesn't contain "${range}" PodCIDR of the "${nodeName}" node`;
   }
 
-  private lease(): void {
+  private acquireLease(): void {
     const node = this.nodes.store.get(this.nodeName);
     if (node === undefined) {
       this.actor.send({ type: 'tryAgain' });
@@ -190,7 +192,7 @@ export class Flanneld implements Daemon {
     }
     this.log('I', 'iptables.go:212', 'Changing default FORWARD chain policy to ACCEPT');
     this.writeSubnetFile(subnetFile, network, subnet, isMasquerading);
-    const put = (node: Node) => this.follow(node);
+    const put = (node: Node) => this.syncRemoteNode(node);
     this.nodes.on({
       added: put,
       updated: put,
@@ -201,7 +203,7 @@ export class Flanneld implements Daemon {
   }
 
   private writeSubnetFile(path: string, network: string, subnet: string, isMasq: boolean): void {
-    // The file says the gateway's address: the first one after the network's own.
+    // The file contains the gateway address: the first address after the network address.
     const gateway = subnet.replace(/\.0\//, '.1/');
     const { files } = this.process;
     files.makeDirectory(path.slice(0, path.lastIndexOf('/')));
@@ -213,7 +215,7 @@ export class Flanneld implements Daemon {
     this.log('I', 'main.go:481', `Wrote subnet file to ${path}`);
   }
 
-  private follow(node: Node): void {
+  private syncRemoteNode(node: Node): void {
     const name = node.metadata.name ?? '';
     const lease = leaseOf(node);
     if (name === this.nodeName || lease === undefined) return;
@@ -283,8 +285,8 @@ const messageOf = ({ body, status }: ApiResponse): string => {
   return message ?? `status ${status}`;
 };
 
-/** The line of main.go that says it. */
-const placeOf = (why: string): string =>
+/** Returns the source location in main.go that logs this error. */
+const logLocationOf = (why: string): string =>
   why.startsWith(noLease)
     ? 'main.go:384'
     : why.includes(bridgeFilter)

@@ -36,7 +36,7 @@ export const installCniPlugin = copyProgram('cp');
 /** init container `install-cni`: cni-conf.json → /etc/cni/net.d/10-flannel.conflist. */
 export const installConf = copyProgram('install-conf');
 
-/** What the image flannel-cni-plugin has in its root. */
+/** The files in the root of the flannel-cni-plugin image. */
 export const cniPluginFiles: Readonly<Record<string, string>> = {
   '/flannel': executable('flannel'),
 };

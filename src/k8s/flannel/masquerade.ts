@@ -1,13 +1,13 @@
 /**
- * The rules that flanneld --ip-masq keeps: Pods' packets to the world outside get the machine's
- * address; Pods among each other keep theirs. Upstream: pkg/trafficmngr/iptables/iptables.go.
+ * The rules of flanneld --ip-masq: packets from Pods to the outside get the node's address, and
+ * packets between Pods keep theirs. Upstream: pkg/trafficmngr/iptables/iptables.go.
  */
 import { jump, type Rule, type Tables } from '../../host/net/rule.ts';
 
 const masq = 'flanneld masq';
 const forward = 'flanneld forward';
 
-/** Puts the chains and their jumps into the tables. */
+/** Installs flannel's chains and the jumps to them. */
 export function setUpMasquerade(tables: Tables, network: string, subnet: string): void {
   const rules: Rule[] = [
     { comment: masq, mark: { value: 0x4000, mask: 0x4000 }, target: { type: 'RETURN' } },

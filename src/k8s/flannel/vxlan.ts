@@ -1,14 +1,16 @@
 /**
- * flannel's VXLAN backend: one device, and for every other node a route, an ARP entry and an FDB
- * entry, so that the kernel never has to ask. Upstream: pkg/backend/vxlan/vxlan_network.go,
- * device.go. Simplified: no direct routing, IPv4.
+ * flannel's VXLAN backend: one device, and a route, an ARP entry and an FDB entry for every other
+ * node, so that the kernel never has to send an ARP request. Upstream:
+ * pkg/backend/vxlan/vxlan_network.go, device.go.
+ *
+ * Simplified: flannel's VXLAN backend has no direct routing and supports only IPv4.
  */
 import type { Node } from '../../api/types.gen.ts';
 import { randomMac } from '../../host/net/bridge.ts';
 import type { NetStack } from '../../host/net/stack.ts';
 
-/** What a node tells the others in its annotations. */
-export interface Lease {
+/** A node's subnet and VXLAN endpoint, which it publishes in its annotations. */
+export interface SubnetLease {
   /** `10.244.1.0/24`. */
   readonly subnet: string;
   readonly publicIP: string;
@@ -28,8 +30,8 @@ export const annotationsOf = (publicIP: string, vtepMac: string): Record<string,
   [`${prefix}public-ip`]: publicIP,
 });
 
-/** The lease that a Node's annotations are; undefined while they are not complete. */
-export function leaseOf({ metadata, spec }: Node): Lease | undefined {
+/** Reads the lease from a Node's annotations. Returns undefined if they are incomplete. */
+export function leaseOf({ metadata, spec }: Node): SubnetLease | undefined {
   const annotations = metadata.annotations ?? {};
   if (annotations[`${prefix}kube-subnet-manager`] !== 'true') return undefined;
   if (annotations[`${prefix}backend-type`] !== 'vxlan') return undefined;
@@ -42,7 +44,7 @@ export function leaseOf({ metadata, spec }: Node): Lease | undefined {
 
 export class VxlanNetwork {
   private readonly stack: NetStack;
-  private readonly leases = new Map<string, Lease>();
+  private readonly leases = new Map<string, SubnetLease>();
 
   constructor(stack: NetStack) {
     this.stack = stack;
@@ -52,7 +54,9 @@ export class VxlanNetwork {
     return (this.stack.host.devices.get('eth0')?.mtu ?? 1_500) - overhead;
   }
 
-  /** The device, made when it is not there; its MAC stays when flanneld starts again. */
+  /**
+   * Creates the device if needed, and returns its MAC address, which survives flanneld restarts.
+   */
   ensureDevice(): string {
     const { host, self, site } = this.stack;
     const old = host.devices.get(deviceName);
@@ -66,7 +70,7 @@ export class VxlanNetwork {
     }).mac;
   }
 
-  /** The device's own address is the first of the node's subnet; that of an older one goes. */
+  /** Assigns the first address of the node's subnet to the device, and removes older addresses. */
   ensureAddress(subnet: string): void {
     const { host } = this.stack;
     const address = networkAddress(subnet);
@@ -75,8 +79,8 @@ export class VxlanNetwork {
     host.addAddress(deviceName, address, 32);
   }
 
-  /** A node is there, or has changed. */
-  put(name: string, lease: Lease): void {
+  /** Adds or updates the route, ARP entry and FDB entry for a node. */
+  put(name: string, lease: SubnetLease): void {
     const old = this.leases.get(name);
     if (
       old !== undefined &&

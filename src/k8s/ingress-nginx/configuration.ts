@@ -1,15 +1,16 @@
 /**
- * The nginx.conf that Ingresses come to. Upstream: rootfs/etc/nginx/template/nginx.tmpl, template.go.
- * Our own wording, and shorter: upstreams stand in it, where upstream's Lua has a list of its own.
+ * Renders nginx.conf from the Ingresses. Upstream: rootfs/etc/nginx/template/nginx.tmpl,
+ * template.go. This version is shorter, and lists backends in `upstream` blocks, where the real
+ * controller passes them to Lua.
  */
 import {
-  annotation,
-  type Cluster,
+  nginxAnnotation,
+  type IngressSources,
   endpointsOf,
-  isPattern,
-  type Location,
-  type Server,
-  serversOf,
+  usesRegex,
+  type NginxLocation,
+  type NginxServer,
+  getBackendServers,
   upstreamName,
 } from './routes.ts';
 
@@ -53,31 +54,34 @@ http {
     proxy_set_header X-Scheme $scheme;
 `;
 
-export interface Rendered {
+export interface RenderedConfig {
   readonly text: string;
-  /** Without what changes with the Pods. */
+  /** The configuration without the endpoints, which change with the Pods. */
   readonly frame: string;
 }
 
-export function render(cluster: Cluster): Rendered {
-  const servers = serversOf(cluster);
+export function renderNginxConfig(cluster: IngressSources): RenderedConfig {
+  const servers = getBackendServers(cluster);
   const upstreams = new Map<string, readonly string[]>();
   for (const { locations } of servers) {
     for (const one of locations) upstreams.set(upstreamName(one), endpointsOf(cluster, one));
   }
-  const bodies = servers.map((server) => serverText(server, upstreams));
-  const pools = [...upstreams].filter(([, endpoints]) => endpoints.length > 0).map(poolText);
-  const frame = servers.map((server) => serverText(server)).join('');
+  const bodies = servers.map((server) => renderServer(server, upstreams));
+  const pools = [...upstreams].filter(([, endpoints]) => endpoints.length > 0).map(renderUpstream);
+  const frame = servers.map((server) => renderServer(server)).join('');
   return { text: `${head}${[...pools, ...bodies].join('')}}\n`, frame };
 }
 
-const poolText = ([name, endpoints]: readonly [string, readonly string[]]): string =>
+const renderUpstream = ([name, endpoints]: readonly [string, readonly string[]]): string =>
   `\n    upstream ${name} {\n${endpoints.map((one) => `        server ${one};\n`).join('')}    }\n`;
 
-function serverText(server: Server, upstreams?: ReadonlyMap<string, readonly string[]>): string {
+function renderServer(
+  server: NginxServer,
+  upstreams?: ReadonlyMap<string, readonly string[]>,
+): string {
   const { host, locations, certificate = fakeCertificate, redirectsToHttps } = server;
   const ending = host === '_' ? ' default_server' : '';
-  const hasPatterns = locations.some(isPattern);
+  const hasPatterns = locations.some(usesRegex);
   return `
     ## start server ${host}
     server {
@@ -89,7 +93,7 @@ function serverText(server: Server, upstreams?: ReadonlyMap<string, readonly str
         set $req_id $request_id;
         set $proxy_upstream_name "-";
 ${redirectsToHttps ? '        if ($scheme = http) {\n            return 308 https://$host$request_uri;\n        }\n' : ''}${locations
-    .map((one) => locationText(one, hasPatterns, upstreams?.get(upstreamName(one))))
+    .map((one) => renderLocation(one, hasPatterns, upstreams?.get(upstreamName(one))))
     .join('')}${
     locations.some(({ path }) => path === '/')
       ? ''
@@ -101,19 +105,19 @@ ${redirectsToHttps ? '        if ($scheme = http) {\n            return 308 http
 
 const quoted = (text: string): string => text.replaceAll(/[\\"]/g, '\\$&');
 
-function signOf({ path, pathType }: Location, hasPatterns: boolean): string {
+function locationMatcher({ path, pathType }: NginxLocation, hasPatterns: boolean): string {
   if (hasPatterns) return `~* "^${quoted(path)}"`;
   return `${pathType === 'Exact' ? '= ' : ''}"${quoted(path)}"`;
 }
 
-function locationText(
-  location: Location,
+function renderLocation(
+  location: NginxLocation,
   hasPatterns: boolean,
   endpoints: readonly string[] | undefined,
 ): string {
   const { ingress, path, service } = location;
   const name = upstreamName(location);
-  const target = annotation(ingress, 'rewrite-target');
+  const target = nginxAnnotation(ingress, 'rewrite-target');
   const rewrite =
     target === '' || target === path ? '' : `rewrite "(?i)${quoted(path)}" ${target} break;\n`;
   const pass = endpoints?.length === 0 ? 'return 503;' : `proxy_pass http://${name};`;
@@ -125,7 +129,7 @@ function locationText(
     ...(rewrite === '' ? [] : [rewrite.trimEnd()]),
     pass,
   ];
-  return `        location ${signOf(location, hasPatterns)} {\n${lines
+  return `        location ${locationMatcher(location, hasPatterns)} {\n${lines
     .map((line) => `            ${line}\n`)
     .join('')}        }\n`;
 }

@@ -1,9 +1,11 @@
 /**
- * The NGINX Ingress controller: makes an nginx.conf out of the cluster's Ingresses, has an nginx that
- * follows it, and writes into each Ingress where it can be reached.
- * Upstream: github.com/kubernetes/ingress-nginx (internal/ingress/controller/nginx.go, controller.go).
- * Simplified: when Pods change nginx reads its configuration again, where upstream's Lua takes them in;
- * there is no admission webhook, and no election: each copy writes the status.
+ * The NGINX Ingress controller: generates nginx.conf from the cluster's Ingresses, runs nginx with
+ * it, and writes its address into each Ingress's status. Upstream:
+ * github.com/kubernetes/ingress-nginx (internal/ingress/controller/nginx.go, controller.go).
+ *
+ * Simplified: the Ingress controller reloads nginx when Pods change, where the real one updates
+ * them through Lua. It has no admission webhook and no leader election: every replica writes the
+ * status.
  */
 import { type Daemon, type Process, type Program, type Signal } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
@@ -20,9 +22,9 @@ import {
   parseFlags,
 } from '../client/index.ts';
 import { inClusterConfig } from '../client/in-cluster.ts';
-import { fakeCertificate, render } from './configuration.ts';
-import type { Cluster } from './routes.ts';
-import { StatusWriter } from './status.ts';
+import { fakeCertificate, renderNginxConfig } from './configuration.ts';
+import type { IngressSources } from './routes.ts';
+import { IngressStatusWriter } from './status.ts';
 
 const component = 'nginx-ingress-controller';
 const healthPort = 10_254;
@@ -31,7 +33,10 @@ const configurationPath = '/etc/nginx/nginx.conf';
 const betweenSyncsMs = 3_333;
 const watched = ['Ingress', 'IngressClass', 'Service', 'EndpointSlice', 'Secret'] as const;
 
-/** @param nginx the program that serves; @param versions of both, for its first words. */
+/**
+ * @param nginx the nginx program.
+ * @param versions the versions to print in the start-up banner.
+ */
 export const ingressController = (
   nginx: Program,
   versions: { readonly controller: string; readonly nginx: string },
@@ -56,7 +61,7 @@ export const ingressController = (
     return new IngressNginx(
       new ApiClient(process, { server, credential, userAgent }),
       nginx,
-    ).begin();
+    ).start();
   },
 });
 
@@ -69,7 +74,7 @@ const banner = (versions: { readonly controller: string; readonly nginx: string 
   );
 };
 
-type Wake = 'sync' | 'status';
+type TimerEvent = 'sync' | 'status';
 
 class IngressNginx {
   private readonly client: ApiClient;
@@ -78,7 +83,7 @@ class IngressNginx {
   private readonly flags: ReadonlyMap<string, string>;
   private readonly informers: InformerFactory;
   private readonly recorder: EventRecorder;
-  private readonly status: StatusWriter;
+  private readonly status: IngressStatusWriter;
   private server: Process | undefined;
   private running = { text: '', frame: '' };
   private syncedAt = -betweenSyncsMs;
@@ -91,10 +96,10 @@ class IngressNginx {
     this.flags = parseFlags(this.process.args);
     this.informers = new InformerFactory(client);
     this.recorder = new EventRecorder(client, { component });
-    this.status = new StatusWriter(client, this.informers, this.flags);
+    this.status = new IngressStatusWriter(client, this.informers, this.flags);
   }
 
-  begin(): Daemon {
+  start(): Daemon {
     const { process, informers } = this;
     process.files.makeDirectory('/etc/ingress-controller/ssl');
     process.files.write(
@@ -107,10 +112,10 @@ class IngressNginx {
     klog(process, 'I', 'nginx.go:273', '"Starting NGINX Ingress controller"');
     for (const kind of watched) {
       informers.of(kind).on({
-        added: (object) => this.changed(object),
-        updated: (object) => this.changed(object),
-        deleted: () => this.wake(),
-        replaced: () => this.wake(),
+        added: (object) => this.onChange(object),
+        updated: (object) => this.onChange(object),
+        deleted: () => this.scheduleSync(),
+        replaced: () => this.scheduleSync(),
       });
     }
     this.status.watch();
@@ -122,9 +127,9 @@ class IngressNginx {
           ? httpResponse(200, 'ok')
           : httpResponse(500, 'nginx is not running\n'),
     );
-    process.after(0, 'status' satisfies Wake);
+    process.after(0, 'status' satisfies TimerEvent);
     return {
-      receive: (wake: Wake) => (wake === 'sync' ? this.sync() : this.tell()),
+      receive: (event: TimerEvent) => (event === 'sync' ? this.sync() : this.updateStatus()),
       signal: (signal) => this.signal(signal),
     };
   }
@@ -133,7 +138,7 @@ class IngressNginx {
     return this.server !== undefined && this.server.exitCode === undefined;
   }
 
-  private changed(object: ApiObject): void {
+  private onChange(object: ApiObject): void {
     if (object.kind === 'Ingress' && this.isOurs(object as Ingress)) {
       this.recorder.record(object, {
         type: 'Normal',
@@ -141,17 +146,23 @@ class IngressNginx {
         message: 'Scheduled for sync',
       });
     }
-    this.wake();
+    this.scheduleSync();
   }
 
-  private wake(): void {
+  private scheduleSync(): void {
     if (this.isWaiting || !watched.every((kind) => this.informers.of(kind).hasSynced)) return;
     this.isWaiting = true;
     const { now } = this.process.site;
-    this.process.after(Math.max(0, this.syncedAt + betweenSyncsMs - now), 'sync' satisfies Wake);
+    this.process.after(
+      Math.max(0, this.syncedAt + betweenSyncsMs - now),
+      'sync' satisfies TimerEvent,
+    );
   }
 
-  /** By its class, by the old annotation, or without any if told so. */
+  /**
+   * Whether this controller handles an Ingress: by class, legacy annotation, or flag if it has
+   * neither.
+   */
   private isOurs({ metadata, spec }: Ingress): boolean {
     const { flags } = this;
     const annotated = metadata.annotations?.['kubernetes.io/ingress.class'];
@@ -174,7 +185,7 @@ class IngressNginx {
     const { process } = this;
     this.isWaiting = false;
     this.syncedAt = process.site.now;
-    const next = render(this.cluster);
+    const next = renderNginxConfig(this.cluster);
     if (next.text === this.running.text) return;
     const isNew = next.frame !== this.running.frame;
     if (isNew)
@@ -208,7 +219,7 @@ class IngressNginx {
     });
   }
 
-  private get cluster(): Cluster {
+  private get cluster(): IngressSources {
     const { informers, process, ingresses } = this;
     const slices = new Map<string, EndpointSlice[]>();
     for (const slice of informers.of('EndpointSlice').store.list()) {
@@ -237,8 +248,8 @@ class IngressNginx {
     };
   }
 
-  private tell(): void {
-    this.process.after(60_000, 'status' satisfies Wake);
+  private updateStatus(): void {
+    this.process.after(60_000, 'status' satisfies TimerEvent);
     this.status.write(this.ingresses);
   }
 

@@ -1,6 +1,7 @@
 /**
- * What the cluster's Ingresses come to: servers by host, their locations, and the Pods behind them.
- * Upstream: internal/ingress/controller/controller.go (getBackendServers, serviceEndpoints), location.go.
+ * Converts Ingresses into nginx servers by host, their locations, and the endpoints behind them.
+ * Upstream: internal/ingress/controller/controller.go (getBackendServers, serviceEndpoints),
+ * location.go.
  */
 import { keyOf } from '../../api/object.ts';
 import type {
@@ -12,27 +13,27 @@ import type {
   ServicePort,
 } from '../../api/types.gen.ts';
 
-/** The cluster, as far as it counts here. */
-export interface Cluster {
-  /** Of this controller's class. */
+/** The cluster objects that the configuration depends on. */
+export interface IngressSources {
+  /** The Ingresses of this controller's class. */
   readonly ingresses: readonly Ingress[];
   service(key: string): Service | undefined;
   slices(serviceKey: string): readonly EndpointSlice[];
-  /** The files of a Secret's certificate; undefined where there is none. */
+  /** Returns the file of a Secret's certificate, or undefined if there is none. */
   certificate(key: string): string | undefined;
 }
 
-export interface Location {
+export interface NginxLocation {
   readonly path: string;
   readonly pathType: string;
   readonly ingress: Ingress;
   readonly service: IngressServiceBackend;
 }
 
-export interface Server {
-  /** `_` for requests that name no host of another. */
+export interface NginxServer {
+  /** `_` is the default server, for requests that match no other host. */
   readonly host: string;
-  readonly locations: readonly Location[];
+  readonly locations: readonly NginxLocation[];
   /** The file of its own certificate. */
   readonly certificate?: string | undefined;
   readonly redirectsToHttps: boolean;
@@ -40,15 +41,15 @@ export interface Server {
 
 const prefix = 'nginx.ingress.kubernetes.io/';
 
-export const annotation = ({ metadata }: Ingress, name: string): string =>
+export const nginxAnnotation = ({ metadata }: Ingress, name: string): string =>
   metadata.annotations?.[prefix + name] ?? '';
 
-export const isPattern = ({ ingress, path }: Location): boolean => {
-  const target = annotation(ingress, 'rewrite-target');
-  return annotation(ingress, 'use-regex') === 'true' || (target !== '' && target !== path);
+export const usesRegex = ({ ingress, path }: NginxLocation): boolean => {
+  const target = nginxAnnotation(ingress, 'rewrite-target');
+  return nginxAnnotation(ingress, 'use-regex') === 'true' || (target !== '' && target !== path);
 };
 
-/** The oldest Ingress has the first word. */
+/** Sorts by age: in a conflict the oldest Ingress wins. */
 const inOrder = (ingresses: readonly Ingress[]): readonly Ingress[] =>
   ingresses.toSorted((a, b) => {
     const [left, right] = [a, b].map(
@@ -57,8 +58,8 @@ const inOrder = (ingresses: readonly Ingress[]): readonly Ingress[] =>
     return (left ?? '') < (right ?? '') ? -1 : 1;
   });
 
-export function serversOf({ ingresses, certificate }: Cluster): Server[] {
-  const found = new Map<string, Location[]>([['_', []]]);
+export function getBackendServers({ ingresses, certificate }: IngressSources): NginxServer[] {
+  const found = new Map<string, NginxLocation[]>([['_', []]]);
   const certificates = new Map<string, string>();
   const forced = new Set<string>();
   for (const ingress of inOrder(ingresses)) {
@@ -67,13 +68,13 @@ export function serversOf({ ingresses, certificate }: Cluster): Server[] {
       const here = found.get(host) ?? [];
       found.set(host, here);
       for (const path of http?.paths ?? []) addTo(here, ingress, path);
-      if (annotation(ingress, 'force-ssl-redirect') === 'true') forced.add(host);
+      if (nginxAnnotation(ingress, 'force-ssl-redirect') === 'true') forced.add(host);
       const secret = tls.find(({ hosts = [host] }) => hosts.includes(host))?.secretName;
       const file =
         secret === undefined ? undefined : certificate(`${ingress.metadata.namespace}/${secret}`);
       if (file === undefined) continue;
       certificates.set(host, file);
-      if (annotation(ingress, 'ssl-redirect') !== 'false') forced.add(host);
+      if (nginxAnnotation(ingress, 'ssl-redirect') !== 'false') forced.add(host);
     }
     const service = defaultBackend?.service;
     if (service !== undefined) {
@@ -83,7 +84,7 @@ export function serversOf({ ingresses, certificate }: Cluster): Server[] {
   return [...found].map(([host, locations]) => ({
     host,
     locations: locations
-      .flatMap((one) => widened(one, locations))
+      .flatMap((one) => expandPrefix(one, locations))
       .toSorted((a, b) => b.path.length - a.path.length),
     certificate: certificates.get(host),
     redirectsToHttps: forced.has(host),
@@ -91,7 +92,7 @@ export function serversOf({ ingresses, certificate }: Cluster): Server[] {
 }
 
 function addTo(
-  locations: Location[],
+  locations: NginxLocation[],
   ingress: Ingress,
   { path = '/', pathType, backend }: HTTPIngressPath,
 ): void {
@@ -100,23 +101,23 @@ function addTo(
   locations.push({ path, pathType, ingress, service: backend.service });
 }
 
-/** `/app` as a prefix of parts: `/app` itself, and all below `/app/`. */
-function widened(location: Location, all: readonly Location[]): Location[] {
+/** Expands the prefix `/app` into `/app` itself and everything under `/app/`. */
+function expandPrefix(location: NginxLocation, all: readonly NginxLocation[]): NginxLocation[] {
   const { path, pathType } = location;
-  if (path === '/' || pathType !== 'Prefix' || isPattern(location)) return [location];
+  if (path === '/' || pathType !== 'Prefix' || usesRegex(location)) return [location];
   const below = { ...location, path: path.endsWith('/') ? path : `${path}/` };
   const isTaken = all.some((one) => one.pathType === 'Exact' && one.path === path);
   return isTaken ? [below] : [below, { ...location, pathType: 'Exact' }];
 }
 
-/** `default-web-8080`: a Service's port, by name or number. */
-export const upstreamName = ({ ingress, service }: Location): string =>
+/** Returns the upstream name of a Service port, such as `default-web-8080`. */
+export const upstreamName = ({ ingress, service }: NginxLocation): string =>
   `${ingress.metadata.namespace}-${service.name}-${service.port?.name ?? service.port?.number ?? ''}`;
 
-/** Where its Pods listen; none when there are none, or no such Service. */
+/** Returns the addresses of a location's ready Pods; empty if the Service does not exist. */
 export function endpointsOf(
-  cluster: Cluster,
-  { ingress, service: { name, port } }: Location,
+  cluster: IngressSources,
+  { ingress, service: { name, port } }: NginxLocation,
 ): string[] {
   const key = `${ingress.metadata.namespace}/${name}`;
   const service = cluster.service(key);

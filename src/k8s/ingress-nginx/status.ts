@@ -1,4 +1,7 @@
-/** Writes into Ingresses where they can be reached. Upstream: internal/ingress/status/status.go. */
+/**
+ * Writes the controller's addresses into the status of Ingresses. Upstream:
+ * internal/ingress/status/status.go.
+ */
 import type { Json } from '../../api/object.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Ingress, IngressLoadBalancerIngress, Node, Pod } from '../../api/types.gen.ts';
@@ -13,7 +16,7 @@ import {
 const asText = (addresses: readonly IngressLoadBalancerIngress[]): string =>
   addresses.map(({ ip, hostname }) => ip ?? hostname ?? '').join(' ');
 
-export class StatusWriter {
+export class IngressStatusWriter {
   private readonly client: ApiClient;
   private readonly informers: InformerFactory;
   private readonly flags: ReadonlyMap<string, string>;
@@ -24,7 +27,7 @@ export class StatusWriter {
     this.flags = flags;
   }
 
-  /** What it reads. */
+  /** Creates the informers that it reads. */
   watch(): void {
     for (const kind of ['Pod', 'Node', 'Service'] as const) this.informers.of(kind);
   }
@@ -33,9 +36,9 @@ export class StatusWriter {
     this.put(ingresses, this.addresses, () => undefined);
   }
 
-  /** The last copy takes its address with it. */
+  /** Removes the addresses from the Ingresses if this is the last replica. */
   clear(ingresses: readonly Ingress[], done: () => void): void {
-    if (this.copies.length > 1) return done();
+    if (this.replicas.length > 1) return done();
     klog(this.client.process, 'I', 'status.go:140', '"removing value from ingress status"');
     this.put(ingresses, [], done);
   }
@@ -64,13 +67,13 @@ export class StatusWriter {
     }
   }
 
-  /** As told; those of its Service; or those of the nodes that it runs on. */
+  /** The addresses to publish: from a flag, from the controller's Service, or of its nodes. */
   private get addresses(): readonly IngressLoadBalancerIngress[] {
-    const told = this.flags.get('publish-status-address');
-    if (told !== undefined) return told.split(/,\s*/).map(addressOf);
+    const configured = this.flags.get('publish-status-address');
+    if (configured !== undefined) return configured.split(/,\s*/).map(addressOf);
     const published = this.flags.get('publish-service');
     if (published !== undefined) return this.addressesOfService(published);
-    const nodes = this.copies
+    const nodes = this.replicas
       .filter(isReady)
       .map(({ spec }) => this.informers.of('Node').store.get(spec?.nodeName ?? ''));
     return [...new Set(nodes.map(addressOfNode))]
@@ -94,8 +97,8 @@ export class StatusWriter {
     );
   }
 
-  /** Pods with the labels of this one. */
-  private get copies(): readonly Pod[] {
+  /** The controller's replicas: the Pods that have this Pod's labels. */
+  private get replicas(): readonly Pod[] {
     const { POD_NAME: name, POD_NAMESPACE: namespace } = this.client.process.env;
     const { store } = this.informers.of('Pod');
     const labels = Object.entries(store.get(`${namespace}/${name}`)?.metadata.labels ?? {});

@@ -27,15 +27,15 @@ export const endpointChain = (port: string, protocol: string, endpoint: string):
 /** Whether a chain of the nat table is one that comes and goes with Services. */
 export const isServiceChain = (name: string): boolean => /^KUBE-(?:SVC|SVL|EXT|FW|SEP)-/.test(name);
 
-// Names of the same things on every machine: worked out once. It changes no answer.
-const known = new Map<string, string>();
+// Caches the hashes, which are the same on every machine.
+const hashCache = new Map<string, string>();
 
 function hash(text: string): string {
-  let digest = known.get(text);
+  let digest = hashCache.get(text);
   if (digest === undefined) {
     digest = base32Digest(text);
-    if (known.size > 50_000) known.clear();
-    known.set(text, digest);
+    if (hashCache.size > 50_000) hashCache.clear();
+    hashCache.set(text, digest);
   }
   return digest;
 }

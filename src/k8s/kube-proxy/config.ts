@@ -1,6 +1,6 @@
 /**
- * kube-proxy's flags and configuration file, as far as they matter here. Upstream:
- * pkg/proxy/apis/config, cmd/kube-proxy/app/options.go; kubeadm writes
+ * The simulated subset of kube-proxy's flags and configuration file. Upstream:
+ * pkg/proxy/apis/config, cmd/kube-proxy/app/options.go. kubeadm sets
  * `--config=/var/lib/kube-proxy/config.conf --hostname-override=$(NODE_NAME)`.
  */
 import type { Files, Process } from '../../host/index.ts';
@@ -24,7 +24,7 @@ interface ConfigFile {
   readonly hostnameOverride?: string;
 }
 
-/** The configuration; or, as a text, why the program cannot run. */
+/** Returns the configuration, or an error message. */
 export function readConfig(
   process: Process,
   flags: ReadonlyMap<string, string>,
@@ -61,7 +61,7 @@ function clientOf(process: Process, path: string | undefined): ClientConfig | st
   return token === undefined ? config : { ...config, credential: { type: 'token', token } };
 }
 
-/** kubeadm's kubeconfig for kube-proxy names the file of the ServiceAccount's token. */
+/** Reads the ServiceAccount token from the `tokenFile` in kubeadm's kubeconfig for kube-proxy. */
 function tokenOf(text: string, files: Files): string | undefined {
   const { users = [] } = readYaml(text) as {
     users?: readonly { readonly user?: { readonly tokenFile?: string } }[];

@@ -1,6 +1,6 @@
 /**
- * kube-proxy: makes Services' addresses work on its machine, with iptables rules. The real one
- * also has the ipvs and nftables modes; here it is iptables, IPv4. Upstream: cmd/kube-proxy/app.
+ * kube-proxy: implements Service addresses on its node with iptables rules. The real one also has
+ * ipvs and nftables modes; this one supports only iptables and IPv4. Upstream: cmd/kube-proxy/app.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
 import { goTime } from '../../host/go-time.ts';
@@ -16,7 +16,7 @@ import { Proxier } from './proxier.ts';
 import { ServiceHealth } from './service-health.ts';
 
 export { proxiedPorts } from './service-ports.ts';
-export { rulesFor } from './rules.ts';
+export { buildProxyRules } from './rules.ts';
 
 export const kubeProxy: Program = {
   name: 'kube-proxy',
@@ -24,11 +24,11 @@ export const kubeProxy: Program = {
     const flags = startFlags(process, proxyFlags, true);
     if (!isFlags(flags)) return flags;
     const config = readConfig(process, flags);
-    return typeof config === 'string' ? commandFailed(process, config) : begin(process, config);
+    return typeof config === 'string' ? commandFailed(process, config) : runProxy(process, config);
   },
 };
 
-function begin(process: Process, config: ProxyConfig): Daemon {
+function runProxy(process: Process, config: ProxyConfig): Daemon {
   const { server, credential } = config.client;
   const client = new ApiClient(process, {
     server,
@@ -64,6 +64,6 @@ function begin(process: Process, config: ProxyConfig): Daemon {
         : httpResponse(404, '404 page not found\n'),
     '127.0.0.1',
   );
-  // It has no handler of its own: Go's runtime ends it, with 2.
+  // kube-proxy has no signal handler, so Go's runtime exits with code 2.
   return { signal: endOnSignal(process, 2), ended: () => proxier.stop() };
 }

@@ -1,6 +1,6 @@
 /**
- * kube-proxy's working part: Services and EndpointSlices from informers, rules into the machine's
- * iptables, stale UDP flows out of conntrack. Upstream: pkg/proxy/iptables/proxier.go,
+ * kube-proxy's sync: reads Services and EndpointSlices from informers, writes the node's iptables
+ * rules, and deletes stale UDP flows from conntrack. Upstream: pkg/proxy/iptables/proxier.go,
  * pkg/proxy/conntrack/cleanup.go.
  */
 import type { NetStack } from '../../host/net/stack.ts';
@@ -10,7 +10,7 @@ import type { EndpointSlice, Service } from '../../api/types.gen.ts';
 import type { InformerFactory } from '../client/index.ts';
 import { isServiceChain } from './chain-names.ts';
 import type { ServiceHealth } from './service-health.ts';
-import { jumps, rulesFor, type RuleSet } from './rules.ts';
+import { proxyJumpRules, buildProxyRules, type RuleSet } from './rules.ts';
 import { proxiedPorts, type ProxiedPort } from './service-ports.ts';
 import { syncChart, type syncMachine } from './sync-chart.ts';
 
@@ -50,7 +50,7 @@ export class Proxier {
       syncChart,
       `kube-proxy ${options.nodeName}`,
       { restoreMs, clock: () => site.now },
-      () => this.write(),
+      () => this.syncProxyRules(),
     );
     const changed = () => this.actor.send({ type: 'changed' });
     const handler = { added: changed, updated: changed, deleted: changed };
@@ -59,7 +59,7 @@ export class Proxier {
     informers.whenSynced(() => this.actor.send({ type: 'synced' }));
   }
 
-  /** Rules have been written at least once: `/healthz` may say so. */
+  /** Whether the rules have been written at least once, for `/healthz`. */
   get isHealthy(): boolean {
     return this.syncs > 0;
   }
@@ -68,14 +68,14 @@ export class Proxier {
     this.actor.stop();
   }
 
-  private write(): void {
+  private syncProxyRules(): void {
     const ports = proxiedPorts(this.services.list(), this.slices.list(), this.options.nodeName);
-    const rules = rulesFor(ports, this.options);
+    const rules = buildProxyRules(ports, this.options);
     this.restore(rules);
     this.deleteStaleFlows(ports);
     this.ports = ports;
     this.syncs += 1;
-    this.health?.follow(ports, () => this.isHealthy);
+    this.health?.syncServices(ports, () => this.isHealthy);
     this.stack.site.trace({
       type: 'kube-proxy',
       machine: this.stack.machine.name,
@@ -89,13 +89,14 @@ export class Proxier {
     return this.ports.reduce((sum, { endpoints }) => sum + endpoints.length, 0);
   }
 
-  /** What `iptables-restore --noflush` does: chains are replaced, others are left alone. */
+  /** Like `iptables-restore --noflush`: replaces the given chains and leaves the others alone. */
   private restore(rules: RuleSet): void {
     const { tables } = this.stack.filter;
     for (const table of ['filter', 'nat'] as const) {
       for (const [name, chain] of rules[table]) this.set(table, name, chain);
     }
-    for (const { table, from, rule } of jumps) tables.ensureRule(table, from, rule, 'first');
+    for (const { table, from, rule } of proxyJumpRules)
+      tables.ensureRule(table, from, rule, 'first');
     for (const name of [...tables.table('nat').keys()]) {
       if (!isServiceChain(name) || rules.nat.has(name)) continue;
       tables.removeChain('nat', name);
@@ -113,8 +114,8 @@ export class Proxier {
   }
 
   /**
-   * UDP has no end that conntrack could see: flows to an endpoint that is gone, and flows that
-   * began before a Service had endpoints, would go wrong for ever.
+   * conntrack cannot see a UDP flow end. So flows to a removed endpoint, and flows that started
+   * before a Service had endpoints, would fail for ever unless they are deleted.
    */
   private deleteStaleFlows(ports: readonly ProxiedPort[]): void {
     const { conntrack } = this.stack.filter;

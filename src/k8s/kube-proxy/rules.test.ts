@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Tables } from '../../host/net/rule.ts';
 import { saveTable } from '../../host/net/iptables-save.ts';
 import { base32Digest, sha256 } from '../../lib/sha256.ts';
-import { rulesFor } from './rules.ts';
+import { buildProxyRules } from './rules.ts';
 import { proxiedPorts } from './service-ports.ts';
 import type { EndpointSlice, Service } from '../../api/types.gen.ts';
 import { createHash } from 'node:crypto';
@@ -37,7 +37,7 @@ const slice = (namespace: string, name: string, addresses: [string, string?][]) 
     ports: [{ name: 'p80', port: 80, protocol: 'TCP' }],
   }) as unknown as EndpointSlice;
 
-/** The world of upstream's TestOverallIPTablesRulesWithMultipleServices. */
+/** The objects of upstream's TestOverallIPTablesRulesWithMultipleServices. */
 const services = [
   service('ns1', 'svc1', '172.30.0.41'),
   service(
@@ -80,7 +80,7 @@ const slices = [
 ];
 
 it('writes the rules that iptables-save would show', () => {
-  const set = rulesFor(proxiedPorts(services, slices, 'me'), { clusterCidr: '10.0.0.0/8' });
+  const set = buildProxyRules(proxiedPorts(services, slices, 'me'), { clusterCidr: '10.0.0.0/8' });
   const tables = new Tables(() => undefined);
   for (const table of ['filter', 'nat'] as const) {
     for (const [name, rules] of set[table]) tables.setChain(table, name, rules);

@@ -1,8 +1,10 @@
 /**
- * Services and endpoints → iptables rules: kube-proxy's whole decision, as a pure function. The
- * real one writes the same rules as text for iptables-restore. Upstream:
- * pkg/proxy/iptables/proxier.go, syncProxyRules. Simplified: IPv4; no SCTP; node ports on all of
- * a node's addresses.
+ * Computes the iptables rules for Services and endpoints, as a pure function. The real kube-proxy
+ * writes the same rules as text for iptables-restore. Upstream: pkg/proxy/iptables/proxier.go,
+ * syncProxyRules.
+ *
+ * Simplified: Services support only IPv4 and no SCTP, and node ports listen on all of a node's
+ * addresses.
  */
 import type { Rule, Target } from '../../host/net/rule.ts';
 import { jump } from '../../host/net/rule.ts';
@@ -14,9 +16,9 @@ import {
   serviceChain,
 } from './chain-names.ts';
 import {
-  categorize,
+  categorizeEndpoints,
   isExternallyAccessible,
-  type Categories,
+  type EndpointCategories,
   type ProxiedEndpoint,
   type ProxiedPort,
 } from './service-ports.ts';
@@ -28,23 +30,23 @@ export interface RuleSet {
 }
 
 export interface RuleOptions {
-  /** All Pods' addresses (`--cluster-cidr`); undefined: nothing is known to be a Pod. */
+  /** The address range of all Pods (`--cluster-cidr`). If undefined, no source counts as a Pod. */
   readonly clusterCidr: string | undefined;
 }
 
-/** Marks what shall be masqueraded (`--iptables-masquerade-bit` 14). */
+/** The mark on packets that must be masqueraded (`--iptables-masquerade-bit` 14). */
 const masqueradeMark = 0x4000;
 const markMasq = jump('KUBE-MARK-MASQ');
 
 /** The rules for all Services' ports. */
-export function rulesFor(ports: readonly ProxiedPort[], options: RuleOptions): RuleSet {
-  const writer = new Writer(options);
+export function buildProxyRules(ports: readonly ProxiedPort[], options: RuleOptions): RuleSet {
+  const writer = new RuleWriter(options);
   for (const port of ports) writer.port(port);
   writer.finish();
   return writer;
 }
 
-class Writer implements RuleSet {
+class RuleWriter implements RuleSet {
   readonly filter = new Map<string, Rule[]>(
     [
       'KUBE-NODEPORTS',
@@ -67,15 +69,15 @@ class Writer implements RuleSet {
   }
 
   port(port: ProxiedPort): void {
-    const of = new PortChains(port, categorize(port));
-    this.capture(of);
-    if (of.hasInternal) this.masqueradeOutsiders(of);
-    if (of.usesExternal) this.external(of);
-    if (of.usesFirewall) this.firewall(of);
-    const { cluster, local } = of.categories;
-    if (cluster.length > 0) this.balance(of, of.cluster, cluster);
-    if (local.length > 0) this.balance(of, of.local, local);
-    for (const endpoint of of.categories.reachable) this.endpoint(of, endpoint);
+    const chains = new PortChains(port, categorizeEndpoints(port));
+    this.capture(chains);
+    if (chains.hasInternal) this.masqueradeOutsiders(chains);
+    if (chains.usesExternal) this.external(chains);
+    if (chains.usesFirewall) this.firewall(chains);
+    const { cluster, local } = chains.categories;
+    if (cluster.length > 0) this.balance(chains, chains.cluster, cluster);
+    if (local.length > 0) this.balance(chains, chains.local, local);
+    for (const endpoint of chains.categories.reachable) this.endpoint(chains, endpoint);
   }
 
   finish(): void {
@@ -93,26 +95,27 @@ class Writer implements RuleSet {
     else rules.push(rule);
   }
 
-  /** Which addresses and ports lead into the Service's chains, or into nothing. */
-  private capture(of: PortChains): void {
-    const { port } = of;
-    const internal = of.match(port.clusterIP, port.port);
-    if (of.hasInternal) {
-      this.add('nat', 'KUBE-SERVICES', of.rule('cluster IP', internal, jump(of.internal)));
+  /** Adds the rules that send a Service's addresses and ports to its chains, or reject them. */
+  private capture(chains: PortChains): void {
+    const { port } = chains;
+    const internal = chains.match(port.clusterIP, port.port);
+    if (chains.hasInternal) {
+      this.add('nat', 'KUBE-SERVICES', chains.rule('cluster IP', internal, jump(chains.internal)));
     } else {
-      this.add('filter', 'KUBE-SERVICES', of.nothing(internal));
+      this.add('filter', 'KUBE-SERVICES', chains.noEndpointsRule(internal));
     }
-    for (const ip of port.externalIPs) this.captureOutside(of, ip, 'external IP', of.external);
+    for (const ip of port.externalIPs)
+      this.captureOutside(chains, ip, 'external IP', chains.external);
     for (const ip of port.loadBalancerIPs) {
-      const chain = of.usesFirewall ? of.firewall : of.external;
-      this.captureOutside(of, ip, 'loadbalancer IP', chain);
-      if (of.usesFirewall) {
-        const what = `traffic not accepted by ${of.firewall}`;
-        const rule = of.rule(what, of.match(ip, port.port), { type: 'DROP' });
+      const chain = chains.usesFirewall ? chains.firewall : chains.external;
+      this.captureOutside(chains, ip, 'loadbalancer IP', chain);
+      if (chains.usesFirewall) {
+        const what = `traffic not accepted by ${chains.firewall}`;
+        const rule = chains.rule(what, chains.match(ip, port.port), { type: 'DROP' });
         this.add('filter', 'KUBE-PROXY-FIREWALL', rule);
       }
     }
-    if (port.nodePort !== 0) this.captureNodePort(of);
+    if (port.nodePort !== 0) this.captureNodePort(chains);
     if (port.healthCheckNodePort !== 0) {
       this.add('filter', 'KUBE-NODEPORTS', {
         comment: `${port.name} health check node port`,
@@ -123,62 +126,71 @@ class Writer implements RuleSet {
     }
   }
 
-  private captureOutside(of: PortChains, ip: string, what: string, chain: string): void {
-    const match = of.match(ip, of.port.port);
-    if (of.categories.hasAny) this.add('nat', 'KUBE-SERVICES', of.rule(what, match, jump(chain)));
-    if (!of.hasExternal) this.add('filter', 'KUBE-EXTERNAL-SERVICES', of.nothing(match));
+  private captureOutside(chains: PortChains, ip: string, what: string, chain: string): void {
+    const match = chains.match(ip, chains.port.port);
+    if (chains.categories.hasAny)
+      this.add('nat', 'KUBE-SERVICES', chains.rule(what, match, jump(chain)));
+    if (!chains.hasExternal)
+      this.add('filter', 'KUBE-EXTERNAL-SERVICES', chains.noEndpointsRule(match));
   }
 
-  private captureNodePort(of: PortChains): void {
-    const { name, protocol, nodePort } = of.port;
+  private captureNodePort(chains: PortChains): void {
+    const { name, protocol, nodePort } = chains.port;
     const match = { protocol, destinationPort: nodePort };
-    if (of.categories.hasAny) {
-      this.add('nat', 'KUBE-NODEPORTS', { comment: name, ...match, target: jump(of.external) });
+    if (chains.categories.hasAny) {
+      this.add('nat', 'KUBE-NODEPORTS', { comment: name, ...match, target: jump(chains.external) });
     }
-    if (!of.hasExternal) {
-      const rule = of.nothing({ isToLocal: true, ...match });
+    if (!chains.hasExternal) {
+      const rule = chains.noEndpointsRule({ isToLocal: true, ...match });
       this.add('filter', 'KUBE-EXTERNAL-SERVICES', rule);
     }
   }
 
-  /** Whoever is no Pod may be on the way through this node only: answers must come back here. */
-  private masqueradeOutsiders(of: PortChains): void {
+  /** Masquerades traffic from outside the Pod range, so that responses return through this node. */
+  private masqueradeOutsiders(chains: PortChains): void {
     if (this.clusterCidr === undefined) return;
-    const match = { ...of.match(of.port.clusterIP, of.port.port), notSource: this.clusterCidr };
-    this.add('nat', of.internal, of.rule('cluster IP', match, markMasq));
+    const match = {
+      ...chains.match(chains.port.clusterIP, chains.port.port),
+      notSource: this.clusterCidr,
+    };
+    this.add('nat', chains.internal, chains.rule('cluster IP', match, markMasq));
   }
 
-  private external(of: PortChains): void {
-    const { name, isExternalLocal } = of.port;
+  private external(chains: PortChains): void {
+    const { name, isExternalLocal } = chains.port;
     const where = `for ${name} external destinations`;
-    const add = (rule: Rule) => this.add('nat', of.external, rule);
+    const add = (rule: Rule) => this.add('nat', chains.external, rule);
     if (!isExternalLocal) {
       add({ comment: `masquerade traffic ${where}`, target: markMasq });
     } else {
-      const cluster = jump(of.cluster);
+      const cluster = jump(chains.cluster);
       if (this.clusterCidr !== undefined) {
         add({ comment: `pod traffic ${where}`, source: this.clusterCidr, target: cluster });
       }
       add({ comment: `masquerade LOCAL traffic ${where}`, isFromLocal: true, target: markMasq });
       add({ comment: `route LOCAL traffic ${where}`, isFromLocal: true, target: cluster });
     }
-    if (of.hasExternal) add({ target: jump(isExternalLocal ? of.local : of.cluster) });
+    if (chains.hasExternal) add({ target: jump(isExternalLocal ? chains.local : chains.cluster) });
   }
 
-  private firewall(of: PortChains): void {
-    for (const source of of.port.sourceRanges) {
-      this.add('nat', of.firewall, of.rule('loadbalancer IP', { source }, jump(of.external)));
+  private firewall(chains: PortChains): void {
+    for (const source of chains.port.sourceRanges) {
+      this.add(
+        'nat',
+        chains.firewall,
+        chains.rule('loadbalancer IP', { source }, jump(chains.external)),
+      );
     }
   }
 
-  /** Each endpoint but the last is chosen with chance 1/n of those that are left. */
-  private balance(of: PortChains, chain: string, endpoints: readonly ProxiedEndpoint[]): void {
-    const { port } = of;
+  /** Picks each endpoint but the last with probability 1/n, where n endpoints remain. */
+  private balance(chains: PortChains, chain: string, endpoints: readonly ProxiedEndpoint[]): void {
+    const { port } = chains;
     const { stickySeconds: seconds } = port;
     const comment = (endpoint: ProxiedEndpoint) => `${port.name} -> ${endpoint.address}`;
     if (seconds !== undefined) {
       for (const endpoint of endpoints) {
-        const name = of.endpoint(endpoint);
+        const name = chains.endpoint(endpoint);
         const recent = { name, op: 'rcheck', seconds } as const;
         this.add('nat', chain, { comment: comment(endpoint), recent, target: jump(name) });
       }
@@ -188,15 +200,15 @@ class Writer implements RuleSet {
       this.add('nat', chain, {
         comment: comment(endpoint),
         ...(left > 1 ? { probability: 1 / left } : {}),
-        target: jump(of.endpoint(endpoint)),
+        target: jump(chains.endpoint(endpoint)),
       });
     });
   }
 
-  private endpoint(of: PortChains, endpoint: ProxiedEndpoint): void {
-    const { name: comment, protocol, stickySeconds } = of.port;
-    const chain = of.endpoint(endpoint);
-    // A Pod that reaches itself through its Service would not know its own answer.
+  private endpoint(chains: PortChains, endpoint: ProxiedEndpoint): void {
+    const { name: comment, protocol, stickySeconds } = chains.port;
+    const chain = chains.endpoint(endpoint);
+    // Masquerade hairpin traffic, or a Pod that reaches itself would not recognize the response.
     this.add('nat', chain, { comment, source: endpoint.ip, target: markMasq });
     this.add('nat', chain, {
       comment,
@@ -210,9 +222,9 @@ class Writer implements RuleSet {
 /** A Service port's chains, and which of them are needed. */
 class PortChains {
   readonly port: ProxiedPort;
-  readonly categories: Categories;
+  readonly categories: EndpointCategories;
 
-  constructor(port: ProxiedPort, categories: Categories) {
+  constructor(port: ProxiedPort, categories: EndpointCategories) {
     this.port = port;
     this.categories = categories;
   }
@@ -258,8 +270,10 @@ class PortChains {
   rule(what: string, match: Omit<Rule, 'target'>, target: Target): Rule {
     return { comment: `${this.port.name} ${what}`, ...match, target };
   }
-  /** No endpoints at all: refused. None here that the policy allows: swallowed. */
-  nothing(match: Omit<Rule, 'target'>): Rule {
+  /**
+   * Rejects traffic if there are no endpoints, and drops it if the policy allows none on this node.
+   */
+  noEndpointsRule(match: Omit<Rule, 'target'>): Rule {
     return this.categories.hasAny
       ? this.rule('has no local endpoints', match, { type: 'DROP' })
       : this.rule('has no endpoints', match, { type: 'REJECT' });
@@ -293,7 +307,7 @@ const forward: Rule[] = [
 ];
 
 /** Where the built-in chains lead into kube-proxy's. */
-export const jumps: readonly {
+export const proxyJumpRules: readonly {
   readonly table: 'filter' | 'nat';
   readonly from: string;
   readonly rule: Rule;

@@ -1,14 +1,14 @@
 /**
- * Tells a load balancer whether this node has endpoints of a Service that wants its clients'
- * addresses kept (`externalTrafficPolicy: Local`): each such Service has a port of its own, on every
- * node. Upstream: pkg/proxy/healthcheck/service_health.go.
+ * Reports to a load balancer whether this node has endpoints of a Service with
+ * `externalTrafficPolicy: Local`. Each such Service has its own health check port on every node.
+ * Upstream: pkg/proxy/healthcheck/service_health.go.
  */
 import type { Listener, Process } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import type { ProxiedPort } from './service-ports.ts';
 
-interface Served {
+interface HealthCheckServer {
   readonly listener: Listener;
   namespace: string;
   name: string;
@@ -17,14 +17,14 @@ interface Served {
 
 export class ServiceHealth {
   private readonly process: Process;
-  private readonly served = new Map<number, Served>();
+  private readonly served = new Map<number, HealthCheckServer>();
 
   constructor(process: Process) {
     this.process = process;
   }
 
-  /** The Services as they are now: what is new is served, what is gone no more. */
-  follow(ports: readonly ProxiedPort[], isHealthy: () => boolean): void {
+  /** Opens health check ports for new Services and closes those of removed Services. */
+  syncServices(ports: readonly ProxiedPort[], isHealthy: () => boolean): void {
     const wanted = new Map<number, { key: string; locals: Set<string> }>();
     for (const { name, healthCheckNodePort: port, endpoints } of ports) {
       if (port === 0) continue;
@@ -47,7 +47,11 @@ export class ServiceHealth {
     }
   }
 
-  private serve(port: number, about: Omit<Served, 'listener'>, isHealthy: () => boolean): void {
+  private serve(
+    port: number,
+    about: Omit<HealthCheckServer, 'listener'>,
+    isHealthy: () => boolean,
+  ): void {
     const listener = serveHttp(this.process, port, () => {
       const { namespace, name, localEndpoints } = this.served.get(port) ?? about;
       const isGood = localEndpoints > 0 && isHealthy();

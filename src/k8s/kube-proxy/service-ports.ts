@@ -1,7 +1,9 @@
 /**
- * Services and EndpointSlices as kube-proxy sees them: one entry a Service port, with the
- * endpoints that this node may use. Upstream: pkg/proxy/servicechangetracker.go,
- * endpointslicecache.go, topology.go. Simplified: IPv4 only; hints (topology) are not followed.
+ * kube-proxy's view of Services and EndpointSlices: one entry per Service port, with the endpoints
+ * that this node may use. Upstream: pkg/proxy/servicechangetracker.go, endpointslicecache.go,
+ * topology.go.
+ *
+ * Simplified: kube-proxy supports only IPv4 and ignores topology hints.
  */
 import { keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Service, ServicePort } from '../../api/types.gen.ts';
@@ -103,7 +105,7 @@ function proxiedPort(
   };
 }
 
-/** By address, as upstream sorts them; an address that two slices name counts once. */
+/** Returns the endpoints sorted by address, as upstream does, without duplicates. */
 function endpointsOf(
   name: string,
   slices: readonly EndpointSlice[],
@@ -132,7 +134,7 @@ function endpointsOf(
 }
 
 /** Which endpoints each policy uses. */
-export interface Categories {
+export interface EndpointCategories {
   readonly cluster: readonly ProxiedEndpoint[];
   readonly local: readonly ProxiedEndpoint[];
   /** All that this node sends traffic to. */
@@ -141,8 +143,8 @@ export interface Categories {
   readonly hasAny: boolean;
 }
 
-/** Ready endpoints; where there are none, those that terminate but still serve. */
-export function categorize(port: ProxiedPort): Categories {
+/** Selects the ready endpoints or, if there are none, the terminating ones that still serve. */
+export function categorizeEndpoints(port: ProxiedPort): EndpointCategories {
   const { endpoints } = port;
   const isExternal = isExternallyAccessible(port);
   const usesCluster = !port.isInternalLocal || isExternal;

@@ -1,10 +1,10 @@
 /**
- * When kube-proxy writes its rules: at once after a change, but on average not more often than
- * every second, two at once at most; and every hour although nothing changed. Upstream:
+ * Decides when kube-proxy writes its rules: right after a change, but on average at most once a
+ * second with a burst of two, and every hour even without changes. Upstream:
  * bounded_frequency_runner.go below pkg/util; pkg/proxy/iptables/proxier.go (minSyncPeriod 1 s,
- * burstSyncs 2, FullSyncPeriod 1 h). A round takes as long as `iptables-restore` does.
+ * burstSyncs 2, FullSyncPeriod 1 h). A sync takes as long as `iptables-restore` does.
  *
- *   waiting ──synced──▶ syncing ──after restore──▶ idle ──changed──▶ syncing (or held)
+ * waiting ──synced──▶ syncing ──after restore──▶ idle ──changed──▶ syncing (or held)
  */
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
@@ -16,13 +16,13 @@ const fullSyncMs = 3_600_000;
 interface SyncContext {
   readonly restoreMs: number;
   readonly clock: () => number;
-  /** Rounds that may start at once: a token bucket, filled by one a second. */
+  /** The number of syncs that may start at once: a token bucket that gains one token per second. */
   readonly tokens: number;
   readonly filledAt: number;
   readonly isChanged: boolean;
 }
 
-const filled = ({ tokens, filledAt, clock }: SyncContext): number =>
+const availableTokens = ({ tokens, filledAt, clock }: SyncContext): number =>
   Math.min(burst, tokens + (clock() - filledAt) / minSyncMs);
 
 export const syncMachine = setup({
@@ -34,17 +34,17 @@ export const syncMachine = setup({
   },
   delays: {
     restore: ({ context }) => context.restoreMs,
-    nextToken: ({ context }) => Math.max(0, (1 - filled(context)) * minSyncMs),
+    nextToken: ({ context }) => Math.max(0, (1 - availableTokens(context)) * minSyncMs),
     fullSync: fullSyncMs,
   },
   guards: {
-    mayRun: ({ context }) => filled(context) >= 1,
+    mayRun: ({ context }) => availableTokens(context) >= 1,
     hasChanged: ({ context }) => context.isChanged,
   },
   actions: {
     remember: assign({ isChanged: true }),
     takeToken: assign({
-      tokens: ({ context }) => Math.max(0, filled(context) - 1),
+      tokens: ({ context }) => Math.max(0, availableTokens(context) - 1),
       filledAt: ({ context }) => context.clock(),
       isChanged: false,
     }),

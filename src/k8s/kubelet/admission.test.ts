@@ -6,7 +6,7 @@ const node = {
   metadata: { name: 'worker-1', labels: { disk: 'ssd' } },
   spec: { taints: [{ key: 'mended', effect: 'NoExecute' }] },
 } as unknown as Node;
-const room = { pods: 110, cpu: 2000, memory: 1e9 };
+const allocatable = { pods: 110, cpu: 2000, memory: 1e9 };
 const pod = (spec: object, port?: object): Pod =>
   ({
     metadata: { name: 'p' },
@@ -24,6 +24,6 @@ it.each([
   ['a port that is taken', pod({}, { containerPort: 8080, hostPort: 80 }), 'NodePorts'],
   ['a selector that does not match', pod({ nodeSelector: { disk: 'hdd' } }), 'NodeAffinity'],
   ['a taint that it does not tolerate', pod({ tolerations: [] }), 'TaintToleration'],
-])('a Pod bound by hand, with %s', (_, bound, reason) => {
-  expect(admissionProblem(bound, [web], room, node)?.reason).toBe(reason);
+])('admits or rejects a manually bound Pod with %s', (_, bound, reason) => {
+  expect(admissionProblem(bound, [web], allocatable, node)?.reason).toBe(reason);
 });

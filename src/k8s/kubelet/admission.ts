@@ -1,6 +1,8 @@
 /**
- * Whether a node takes a Pod that was bound to it. Upstream: pkg/kubelet/lifecycle/predicate.go,
- * pkg/kubelet/sysctl/{allowlist,safe_sysctls}.go. Simplified: only the first problem is told.
+ * Decides whether a node admits a Pod that was bound to it. Upstream:
+ * pkg/kubelet/lifecycle/predicate.go, pkg/kubelet/sysctl/{allowlist,safe_sysctls}.go.
+ *
+ * Simplified: when the kubelet rejects a Pod, it reports only the first reason.
  */
 import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/facts.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
@@ -13,7 +15,7 @@ import {
 import type { Eviction } from './pod-worker.ts';
 import { extendedResources } from './node-status.ts';
 
-/** Settings of the kernel that a Pod has for itself alone. */
+/** The sysctls that affect only the Pod that sets them. */
 const safeSysctls = new Set(
   (
     'kernel.shm_rmid_forced net.ipv4.ip_local_port_range net.ipv4.tcp_syncookies ' +
@@ -23,7 +25,10 @@ const safeSysctls = new Set(
   ).split(' '),
 );
 
-/** Undefined when the node takes it; else why not. @param others Pods that are here already. */
+/**
+ * Returns why the node rejects a Pod, or undefined.
+ * @param others the Pods already on the node.
+ */
 export function admissionProblem(
   pod: Pod,
   others: readonly Pod[],
@@ -42,17 +47,17 @@ export function admissionProblem(
   const amounts = { ...allocatable };
   for (const [name, amount] of Object.entries(extendedResources(node.status?.allocatable)))
     amounts[name] = amountOf(name, amount);
-  return lackOf(pod, active, amounts) ?? misplacement(pod, active, node);
+  return checkResources(pod, active, amounts) ?? checkPredicates(pod, active, node);
 }
 
-function lackOf(
+function checkResources(
   pod: Pod,
   others: readonly Pod[],
   allocatable: Readonly<Record<string, number>>,
 ): Eviction | undefined {
-  const asked: Readonly<Record<string, number>> = { pods: 1, ...podRequests(pod) };
-  for (const name of ['pods', 'cpu', 'memory', ...Object.keys(asked)]) {
-    const requested = asked[name] ?? 0;
+  const requests: Readonly<Record<string, number>> = { pods: 1, ...podRequests(pod) };
+  for (const name of ['pods', 'cpu', 'memory', ...Object.keys(requests)]) {
+    const requested = requests[name] ?? 0;
     if (requested === 0) continue;
     let used = 0;
     for (const other of others) used += name === 'pods' ? 1 : (podRequests(other)[name] ?? 0);
@@ -69,8 +74,10 @@ function lackOf(
   return undefined;
 }
 
-/** The scheduler has seen to this, unless the Pod named its node itself, or the node has changed. */
-function misplacement(pod: Pod, others: readonly Pod[], node: Node): Eviction | undefined {
+/**
+ * Repeats the scheduler's checks, in case the Pod set `nodeName` itself or the node has changed.
+ */
+function checkPredicates(pod: Pod, others: readonly Pod[], node: Node): Eviction | undefined {
   const fail = (reason: string, detail: string): Eviction => ({
     reason,
     message: `Predicate ${reason} failed: node(s) ${detail}`,
