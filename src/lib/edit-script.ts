@@ -1,20 +1,22 @@
 /**
- * From one list of lines to another: which go and which come, as GNU diff chooses them. The shortest
- * way is Myers' (the library `diff`); where a change could stand in several places, its place is
- * that of diffutils' analyze.c (shift_boundaries).
+ * Computes the edits between two lists of lines, as GNU diff does. The `diff` library finds the
+ * shortest edit script (Myers). Ambiguous changes are placed as in diffutils' analyze.c
+ * (shift_boundaries).
  */
 import { diffArrays } from 'diff/lib/diff/array.js';
 
-/** A line that stays, goes or comes. */
+/** A line that is kept, deleted or inserted. */
 export interface Edit {
   readonly sign: ' ' | '-' | '+';
   readonly line: string;
-  /** How many lines of each side come before it. */
+  /** The number of lines before it on each side. */
   readonly before: number;
   readonly after: number;
 }
 
-/** What takes longer to find would hardly help anybody: then the whole middle is one change. */
+/**
+ * Beyond this edit distance the search stops, and all lines between the common ends are one change.
+ */
 const maxEditLength = 3_000;
 
 interface Side {
@@ -28,14 +30,16 @@ const sideOf = (lines: readonly string[]): Side => ({
   changed: new Uint8Array(lines.length),
 });
 
-/** The lines of a file; the last one says so when no newline ends it, and so differs. */
-export function linesOf(text: string): readonly string[] {
+/**
+ * Splits a file into lines. A last line without a newline gets diff's marker, so that it differs.
+ */
+export function splitForDiff(text: string): readonly string[] {
   const lines = text.split('\n');
   const rest = lines.pop() ?? '';
   return rest === '' ? lines : [...lines, `${rest}\n\\ No newline at end of file`];
 }
 
-/** @param keyOf what of a line counts. */
+/** @param keyOf returns the part of a line that is compared. */
 export function editScript(
   before: readonly string[],
   after: readonly string[],
@@ -43,8 +47,8 @@ export function editScript(
 ): readonly Edit[] {
   const [a, b] = [sideOf(before.map(keyOf)), sideOf(after.map(keyOf))];
   markChanges(a, b);
-  settle(a, b.changed);
-  settle(b, a.changed);
+  shiftBoundaries(a, b.changed);
+  shiftBoundaries(b, a.changed);
   const edits: Edit[] = [];
   let [i, j] = [0, 0];
   while (i < before.length || j < after.length) {
@@ -84,7 +88,9 @@ function markChanges(a: Side, b: Side): void {
   }
 }
 
-/** Where lines of the middle stand that the other side has too; the others are changes for sure. */
+/**
+ * Returns the indexes of the middle lines that the other side also has. Marks the rest as changed.
+ */
 // oxlint-disable-next-line max-params -- two sides, and what they share at both ends
 function sharedLines(own: Side, other: Side, head: number, tail: number): readonly number[] {
   const known = new Set(other.lines.slice(head, other.lines.length - tail));
@@ -97,10 +103,10 @@ function sharedLines(own: Side, other: Side, head: number, tail: number): readon
 }
 
 /**
- * Moves each run of changed lines to where GNU diff has it: as far down as it goes, joined with the
- * runs that it meets; or to its counterpart on the other side, if it can stand there.
+ * Moves each run of changed lines as GNU diff does: down as far as possible, merging with runs that
+ * it meets, or to the matching change on the other side if there is one.
  */
-function settle({ lines, changed }: Side, other: Uint8Array): void {
+function shiftBoundaries({ lines, changed }: Side, other: Uint8Array): void {
   let [i, j] = [0, 0];
   const skip = (step: 1 | -1) => {
     j += step;

@@ -18,18 +18,18 @@ const block = 512;
 
 /** Returns an archive of the entries, terminated by two empty blocks. */
 export function writeTar(entries: readonly TarEntry[]): Uint8Array {
-  const pieces = entries.flatMap(piecesOf);
+  const pieces = entries.flatMap(encodeEntry);
   return concatBytes([...pieces, new Uint8Array(2 * block)]);
 }
 
-function piecesOf(entry: TarEntry): Uint8Array[] {
+function encodeEntry(entry: TarEntry): Uint8Array[] {
   const name = bytesOf(entry.name);
   const content = bytesOf(entry.type === 'file' ? entry.text : '');
-  const own = [headerOf(entry, name.subarray(0, 100), content.length), ...padded(content)];
+  const own = [encodeHeader(entry, name.subarray(0, 100), content.length), ...padded(content)];
   if (name.length <= 100) return own;
   const long = concatBytes([name, new Uint8Array(1)]);
   const link = { ...entry, name: '././@LongLink', type: 'file', mode: 0 } as const;
-  return [headerOf(link, bytesOf(link.name), long.length, 'L'), ...padded(long), ...own];
+  return [encodeHeader(link, bytesOf(link.name), long.length, 'L'), ...padded(long), ...own];
 }
 
 const padded = (bytes: Uint8Array): Uint8Array[] =>
@@ -37,8 +37,8 @@ const padded = (bytes: Uint8Array): Uint8Array[] =>
 
 const flags = { file: '0', link: '2', directory: '5' } as const;
 
-// oxlint-disable-next-line max-params -- an entry and what its header says of it
-function headerOf(entry: TarEntry, name: Uint8Array, size: number, flag?: string): Uint8Array {
+// oxlint-disable-next-line max-params -- an entry and its header fields
+function encodeHeader(entry: TarEntry, name: Uint8Array, size: number, flag?: string): Uint8Array {
   const header = new Uint8Array(block);
   const put = (at: number, text: string) => header.set(bytesOf(text), at);
   const octal = (at: number, width: number, value: number) =>
@@ -80,7 +80,7 @@ export function readTar(bytes: Uint8Array): readonly TarEntry[] | undefined {
     if (flag === 'L') longName = textAt(content, 0, size);
     else if (flag === 'x') longName = paxPath(textOf(content)) ?? longName;
     else if (flag !== 'g') {
-      entries.push(entryOf(header, flag, content, longName));
+      entries.push(decodeEntry(header, flag, content, longName));
       longName = undefined;
     }
   }
@@ -88,8 +88,8 @@ export function readTar(bytes: Uint8Array): readonly TarEntry[] | undefined {
   return undefined;
 }
 
-// oxlint-disable-next-line max-params -- a header, what it says, and what came before it
-function entryOf(
+// oxlint-disable-next-line max-params -- a header, its content and a preceding long name
+function decodeEntry(
   header: Uint8Array,
   flag: string,
   content: Uint8Array,
@@ -116,8 +116,8 @@ function isHeader(header: Uint8Array): boolean {
   return sum === octalAt(header, 148, 8);
 }
 
-function textAt(bytes: Uint8Array, from: number, most: number): string {
-  const field = bytes.subarray(from, from + most);
+function textAt(bytes: Uint8Array, from: number, maxLength: number): string {
+  const field = bytes.subarray(from, from + maxLength);
   const end = field.indexOf(0);
   return textOf(end < 0 ? field : field.subarray(0, end));
 }

@@ -1,10 +1,10 @@
 /** Compares two texts as `diff -u` does, with three lines of context around each change. */
 import { pushAll } from '../kernel/lists.ts';
-import { type Edit, editScript, linesOf } from './edit-script.ts';
+import { type Edit, editScript, splitForDiff } from './edit-script.ts';
 
 /** Returns the hunks, without the two header lines that name the files. */
 export function unifiedDiff(before: string, after: string): string {
-  return hunksOf(editScript(linesOf(before), linesOf(after)), 3)
+  return hunksOf(editScript(splitForDiff(before), splitForDiff(after)), 3)
     .map(hunkText)
     .join('');
 }

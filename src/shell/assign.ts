@@ -1,13 +1,19 @@
 /** Performs assignments to variables, array elements and whole arrays. */
 import type { Coroutine } from '../kernel/index.ts';
-import { calculate, expandText, expandWords, type Expansion, subscript } from './expand.ts';
-import { ExpansionProblem } from './expansion-problem.ts';
+import {
+  expandArithmetic,
+  expandText,
+  expandWords,
+  type Expansion,
+  expandSubscript,
+} from './expand.ts';
+import { ExpansionError } from './expansion-error.ts';
 import type { Assignment } from './syntax.ts';
 
 /** @param declaration the words of the `declare` or `local` command that has the assignment. */
 export function* assign(
   expansion: Expansion,
-  { name: written, index, isAdded = false, value, elements }: Assignment,
+  { name: written, index, isAppend: isAdded = false, value, elements }: Assignment,
   declaration: readonly string[] = [],
 ): Coroutine {
   const { state } = expansion;
@@ -17,10 +23,10 @@ export function* assign(
     state.references.set(written, yield* expandText(value, expansion));
     return;
   }
-  const name = state.meant(written);
+  const name = state.resolveNameref(written);
   const isDeclared = declaration[0] === 'readonly' || declares('r');
   if (state.readonly.has(name) && !isDeclared)
-    throw new ExpansionProblem(`${name}: readonly variable`);
+    throw new ExpansionError(`${name}: readonly variable`);
   if (elements !== undefined) {
     // Expand all elements first: `a=("${a[@]}" x)` reads the array that it replaces.
     const entries: (readonly [string, string])[] = [];
@@ -29,7 +35,7 @@ export function* assign(
       : 0;
     for (const element of elements) {
       if (element.index !== undefined) {
-        const key = yield* subscript(name, element.index, expansion);
+        const key = yield* expandSubscript(name, element.index, expansion);
         entries.push([key, yield* expandText(element.value, expansion)]);
         next = Number(key) + 1;
         continue;
@@ -42,9 +48,9 @@ export function* assign(
     return;
   }
   const text = yield* expandText(value, expansion);
-  const key = index === undefined ? undefined : yield* subscript(name, index, expansion);
+  const key = index === undefined ? undefined : yield* expandSubscript(name, index, expansion);
   const place = key === undefined ? undefined : state.keyOf(name, key);
   const before = isAdded ? (state.element(name, place ?? '0') ?? '') : '';
-  const sum = () => String(calculate(`${before || 0} + (${text || 0})`, expansion));
+  const sum = () => String(expandArithmetic(`${before || 0} + (${text || 0})`, expansion));
   state.set(name, state.integers.has(name) ? sum() : before + text, place);
 }

@@ -36,7 +36,7 @@ function parseAfterName(word: Word): Omit<Assignment, 'name'> | undefined {
   if (plain !== null) {
     const rest = first.text.slice(plain[0].length);
     const value = rest === '' ? word.slice(1) : [{ ...first, text: rest }, ...word.slice(1)];
-    return { value, ...(plain[1] === '+' ? { isAdded: true } : {}) };
+    return { value, ...(plain[1] === '+' ? { isAppend: true } : {}) };
   }
   if (!first.text.startsWith('[')) return undefined;
   // The closing bracket may be in a later part: `m[$key]=…`.

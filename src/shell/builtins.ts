@@ -5,16 +5,16 @@ import { compgen } from './compgen.ts';
 import { moreBuiltins } from './directory-stack.ts';
 import { parseArgs } from './command.ts';
 import { runExternal } from './children.ts';
-import { fieldsOf } from './fields.ts';
+import { splitForRead } from './fields.ts';
 import { findProgram } from './find-program.ts';
 import { helpText } from './help.ts';
 import type { Interpreter } from './interpreter.ts';
 import { Jump } from './jump.ts';
 import { evaluateTest } from './test-expression.ts';
 import { bg, disown, fg, jobs, signalJob, wait } from './jobs.ts';
-import { secondsIn } from './numbers.ts';
+import { parseSecondsToMs } from './numbers.ts';
 import { optionBuiltins } from './options.ts';
-import { formatted } from './printf.ts';
+import { formatPrintf } from './printf.ts';
 import { readUntil } from './read-line.ts';
 import { trap } from './trap.ts';
 import { variableBuiltins } from './variables.ts';
@@ -34,7 +34,7 @@ function* cd(words: readonly string[], shell: Interpreter): Coroutine<number> {
   const entry = process.files.stat(at);
   if (entry?.type !== 'directory') {
     const problem = entry === undefined ? 'No such file or directory' : 'Not a directory';
-    shell.complain(
+    shell.printError(
       shell.isBash ? `cd: ${wanted}: ${problem}` : `cd: can't cd to ${wanted}: ${problem}`,
     );
     return 1;
@@ -57,21 +57,21 @@ function* read(args: readonly string[], shell: Interpreter): Coroutine<number> {
     other !== undefined && 'take' in other ? other : streams.stdin,
     (options.value('d') ?? '\n')[0] ?? '\0',
     number(options.value('n') ?? options.value('N'), Infinity),
-    secondsIn(options.value('t') ?? ''),
+    parseSecondsToMs(options.value('t') ?? ''),
   );
   // Without -r, a backslash escapes the next character.
   const line = options.has('r') ? given : given.replaceAll(/\\(.)/g, '$1');
   const ifs = state.variables.get('IFS');
   const list = options.value('a');
   if (list !== undefined) {
-    const fields = fieldsOf(line, Infinity, ifs);
+    const fields = splitForRead(line, Infinity, ifs);
     state.setArray(
       list,
       fields.map((field, i) => [String(i), field] as const),
     );
   } else if (options.operands.length === 0) state.set('REPLY', line);
   else {
-    const fields = fieldsOf(line, options.operands.length, ifs);
+    const fields = splitForRead(line, options.operands.length, ifs);
     options.operands.forEach((name, i) => state.set(name, fields[i] ?? ''));
   }
   return { whole: 0, input: 1, time: 142 }[end];
@@ -81,12 +81,12 @@ function* test(args: readonly string[], shell: Interpreter): Coroutine<number> {
   const words = args.slice(1);
   const closer = args[0] === '[' ? ']' : args[0] === '[[' ? ']]' : undefined;
   if (closer !== undefined && words.pop() !== closer) {
-    shell.complain(`${args[0]}: missing \`${closer}'`);
+    shell.printError(`${args[0]}: missing \`${closer}'`);
     return 2;
   }
   const result = evaluateTest(words, shell.process, args[0] === '[[');
   if (typeof result === 'boolean') return result ? 0 : 1;
-  shell.complain(`${args[0]}: ${result}`);
+  shell.printError(`${args[0]}: ${result}`);
   return 2;
 }
 
@@ -107,13 +107,13 @@ function* alias(args: readonly string[], { state, streams }: Interpreter): Corou
 function* source(args: readonly string[], shell: Interpreter): Coroutine<number> {
   const path = args[1];
   if (path === undefined) {
-    shell.complain(`${args[0]}: filename argument required`);
+    shell.printError(`${args[0]}: filename argument required`);
     return 2;
   }
   const text = shell.process.files.read(normal(path, shell.process.cwd));
   // `source <(kubectl completion bash)` changes nothing: the console has its own completion.
   if (text === undefined) {
-    shell.complain(`${path}: No such file or directory`);
+    shell.printError(`${path}: No such file or directory`);
     return 1;
   }
   const { state } = shell;
@@ -158,7 +158,7 @@ function* type(args: readonly string[], shell: Interpreter): Coroutine<number> {
   for (const name of operands) {
     const [kind, short, long] = describeCommand(name, shell) ?? [];
     if (kind === undefined) {
-      if (!isShort && !has('t')) shell.complain(`${args[0]}: ${name}: not found`);
+      if (!isShort && !has('t')) shell.printError(`${args[0]}: ${name}: not found`);
       status = 1;
     } else
       shell.streams.stdout.write(`${has('t') ? kind : isShort ? short : `${name} is ${long}`}\n`);
@@ -206,7 +206,7 @@ function* kill(args: readonly string[], shell: Interpreter): Coroutine<number> {
     const wanted = (words.shift() as string).slice(1);
     const found = signalNamed(wanted);
     if (found === undefined && wanted !== '0') {
-      shell.complain(`kill: ${wanted}: invalid signal specification`);
+      shell.printError(`kill: ${wanted}: invalid signal specification`);
       return 1;
     }
     signal = found;
@@ -215,7 +215,7 @@ function* kill(args: readonly string[], shell: Interpreter): Coroutine<number> {
   for (const word of words) {
     const problem = sendSignal(word, signal, shell);
     if (problem === undefined) continue;
-    shell.complain(`kill: ${problem}`);
+    shell.printError(`kill: ${problem}`);
     status = 1;
   }
   return status;
@@ -266,7 +266,7 @@ const jump = (kind: Jump['kind']): Builtin =>
     const isLoop = kind === 'break' || kind === 'continue';
     if (isLoop && state.loops === 0) {
       if (state.isBash)
-        shell.complain(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
+        shell.printError(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
       return 0;
     }
     throw new Jump(kind, isLoop ? number(args[1], 1) : number(args[1], state.status) & 0xff);
@@ -276,7 +276,7 @@ const jump = (kind: Jump['kind']): Builtin =>
 function* printf(args: readonly string[], shell: Interpreter): Coroutine<number> {
   const [, flag, name = '', format = '', ...values] = args;
   if (flag !== '-v') return yield* runExternal(shell, { words: args, streams: shell.streams });
-  shell.state.set(name, formatted(format, values, shell.process.site.clock));
+  shell.state.set(name, formatPrintf(format, values, shell.process.site.clock));
   return 0;
 }
 

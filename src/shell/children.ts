@@ -5,16 +5,16 @@
 import { type Process, type Program, type Tty, take } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { expandText, expandWords } from './expand.ts';
-import { ExpansionProblem } from './expansion-problem.ts';
-import { argsOf, type Found, findProgram } from './find-program.ts';
+import { ExpansionError } from './expansion-error.ts';
+import { argvFor, type FoundProgram, findProgram } from './find-program.ts';
 import type { Interpreter } from './interpreter.ts';
 import { Jump } from './jump.ts';
-import { adviceWithout } from './missing-programs.ts';
+import { adviceForMissing } from './missing-programs.ts';
 import { parse } from './parser.ts';
 import type { ShellState } from './state.ts';
-import { Collector, type Pipe, inboxOf, makePipe, shared, type Streams } from './streams.ts';
+import { Collector, type Pipe, inboxOf, makePipe, sharedSink, type Streams } from './streams.ts';
 import type { AndOr, Command, Script } from './syntax.ts';
-import { passedTo } from './trap.ts';
+import { forwardSignalsTo } from './trap.ts';
 
 /** `… &`: starts a job and does not wait for it. */
 export function* runInBackground(shell: Interpreter, item: AndOr): Coroutine {
@@ -27,7 +27,7 @@ export function* runInBackground(shell: Interpreter, item: AndOr): Coroutine {
   } else if (item.rest.length === 0 && only?.type === 'simple') {
     const process = yield* startDirectly(shell, only, {
       ...streams,
-      stdout: shared(streams.stdout),
+      stdout: sharedSink(streams.stdout),
     });
     if (process !== undefined) processes = [process];
   }
@@ -59,7 +59,7 @@ function* startPipeline(
   for (const [index, command] of commands.entries()) {
     const isLast = index === commands.length - 1;
     const pipe = makePipe();
-    const stdout = isLast ? shared(streams.stdout) : pipe.sink;
+    const stdout = isLast ? sharedSink(streams.stdout) : pipe.sink;
     const own = { ...streams, stdin, stdout };
     const first = { isNegated: false, commands: [command] };
     const process =
@@ -67,7 +67,7 @@ function* startPipeline(
       startSubshell(shell, [{ first, rest: [], isBackground: false }], own);
     const source = previous;
     // When the reader exits, the previous command gets a broken pipe.
-    if (source !== undefined) process.onExit(() => source.breakOff());
+    if (source !== undefined) process.onExit(() => source.closeReader());
     processes.push(process);
     previous = pipe;
     stdin = pipe.inbox;
@@ -85,7 +85,8 @@ function* startDirectly(
   state.line = command.line;
   const [name] = command.words;
   const text = name?.length === 1 && name[0]?.type === 'text' ? name[0].text : undefined;
-  if (text === undefined || shell.isOwn(text) || command.redirections.length > 0) return undefined;
+  if (text === undefined || shell.isInternal(text) || command.redirections.length > 0)
+    return undefined;
   const found = findProgram(process, state, text);
   if (typeof found === 'string') return undefined;
   try {
@@ -97,9 +98,9 @@ function* startDirectly(
     shell.trace(words);
     return launch(shell, found, { words, assignments, streams, tty: process.tty });
   } catch (problem) {
-    if (!(problem instanceof ExpansionProblem)) throw problem;
+    if (!(problem instanceof ExpansionError)) throw problem;
     // bash expands words in the child, so only that child fails and the rest of the job runs.
-    shell.complain(problem.message);
+    shell.printError(problem.message);
     return startSubshell(shell, parse('exit 1'), streams);
   }
 }
@@ -133,7 +134,7 @@ export function startSubshell(
   const program: Program = {
     name: shell.name,
     *main(process) {
-      return yield* shell.copyIn(process, state, streams).runToExit(script);
+      return yield* shell.fork(process, state, streams).runToExit(script);
     },
   };
   return spawn(shell, { program, args: shell.process.args }, streams, shell.process.tty);
@@ -149,20 +150,20 @@ export function* runExternal(
   const found = findProgram(shell.process, shell.state, name);
   if (typeof found === 'string') {
     const isUnknown = found === 'not found' && shell.isBash && !name.includes('/');
-    shell.complain(`${name}: ${isUnknown ? 'command not found' : found}`, streams.stderr);
-    const advice = found === 'not found' ? adviceWithout(shell.process, name) : undefined;
+    shell.printError(`${name}: ${isUnknown ? 'command not found' : found}`, streams.stderr);
+    const advice = found === 'not found' ? adviceForMissing(shell.process, name) : undefined;
     if (advice !== undefined) streams.stderr.write(`${advice}\n`);
     return /not found$|^No such file/.test(found) ? 127 : 126;
   }
   const { tty, stdout } = shell.process;
-  const own = { ...streams, stdout: shared(streams.stdout) };
+  const own = { ...streams, stdout: sharedSink(streams.stdout) };
   const child = launch(shell, found, {
     words,
     assignments,
     streams: own,
     tty: streams.stdout === stdout ? tty : undefined,
   });
-  if (isLast) shell.process.trap = passedTo(child, shell.process.isInit);
+  if (isLast) shell.process.trap = forwardSignalsTo(child, shell.process.isInit);
   const [code] = yield* waitForForeground(shell, [child]);
   if (child.endedBy === 'SIGKILL') streams.stderr.write('Killed\n');
   return code ?? 0;
@@ -177,9 +178,9 @@ interface Invocation {
   readonly tty: Tty | undefined;
 }
 
-function launch(shell: Interpreter, found: Found, invocation: Invocation): Process {
+function launch(shell: Interpreter, found: FoundProgram, invocation: Invocation): Process {
   const { words, assignments, streams, tty } = invocation;
-  const args = argsOf(found, words);
+  const args = argvFor(found, words);
   return spawn(shell, { program: found.program, args, assignments }, streams, tty);
 }
 
@@ -210,7 +211,7 @@ function spawn(
     parent: process,
     stdin,
     stdout,
-    stderr: shared(stderr),
+    stderr: sharedSink(stderr),
     ...(tty === undefined ? {} : { tty }),
   });
 }

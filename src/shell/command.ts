@@ -11,10 +11,16 @@ import {
 import type { Coroutine } from '../kernel/index.ts';
 import { pushAll } from '../kernel/lists.ts';
 import { isGnu } from './commands/gnu.ts';
-import { endlessText } from './devices.ts';
-import { Endless, isSpent, rest } from './effort.ts';
-import { BadWord, badNumber, longestMs, secondsIn, sizeIn } from './numbers.ts';
-import { fileProblem } from './streams.ts';
+import { endlessDevice } from './devices.ts';
+import { StepLimitError, countSteps, throttle } from './step-limits.ts';
+import {
+  UsageError,
+  invalidNumberError,
+  maxWaitMs,
+  parseSecondsToMs,
+  parseSize,
+} from './numbers.ts';
+import { errnoMessage } from './streams.ts';
 
 /** The parsed options and operands of a command. */
 export interface ParsedArgs {
@@ -124,8 +130,8 @@ function usageOf(name: string, { flags = '', valued = '', long = {} }: OptionSpe
 }
 
 /** Creates a usage error. GNU commands add a pointer to `--help`. */
-export const usageError = (process: Process, message: string, status = 1): BadWord =>
-  new BadWord(
+export const usageError = (process: Process, message: string, status = 1): UsageError =>
+  new UsageError(
     isGnu(process)
       ? `${message}\nTry '${process.program.name} --help' for more information.`
       : message,
@@ -144,10 +150,11 @@ export function checkOptions(process: Process, { given }: ParsedArgs, options: O
   if (flags === undefined) return;
   for (const option of given) {
     if (Object.values(long).includes(option)) continue;
-    if (option === 'version') throw new BadWord('--version is not simulated in Kubarium', status);
+    if (option === 'version')
+      throw new UsageError('--version is not simulated in Kubarium', status);
     if (option.length > 1) throw usageError(process, `unrecognized option '--${option}'`, status);
     if (lacks.includes(option))
-      throw new BadWord(`-${option} is not simulated in Kubarium`, status);
+      throw new UsageError(`-${option} is not simulated in Kubarium`, status);
     if (!(flags + valued).includes(option))
       throw usageError(process, `invalid option -- '${option}'`, status);
   }
@@ -160,16 +167,16 @@ function checkNumbers(
 ): void {
   for (const letter of counts + seconds) {
     const value = words.value(letter);
-    const read = counts.includes(letter) ? sizeIn : secondsIn;
+    const read = counts.includes(letter) ? parseSize : parseSecondsToMs;
     if (value !== undefined && read(value) === undefined)
-      throw badNumber(process, value, 'invalid argument');
+      throw invalidNumberError(process, value, 'invalid argument');
   }
 }
 
 /** Prints a usage error or a step limit error and returns the exit code. Rethrows other errors. */
 export function reportError(process: Process, problem: unknown): number {
-  if (problem instanceof BadWord) return failWith(process, problem.message, problem.status);
-  if (problem instanceof Endless) return failWith(process, problem.message, 137);
+  if (problem instanceof UsageError) return failWith(process, problem.message, problem.status);
+  if (problem instanceof StepLimitError) return failWith(process, problem.message, 137);
   throw problem;
 }
 
@@ -211,15 +218,15 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
   if (path === '/dev/null') return '';
   if (path === '/dev/stdin') return yield* readInput(process);
   // Reading an endless device never finishes.
-  if (endlessText(process, path) !== undefined) yield* sleep(longestMs);
+  if (endlessDevice(process, path) !== undefined) yield* sleep(maxWaitMs);
   const at = normal(path, process.cwd);
   const entry = process.files.stat(at);
   if (entry !== undefined && !isAllowed(entry, process.identity, readBit)) {
-    failWith(process, `${path}: ${fileProblem('EACCES')}`);
+    failWith(process, `${path}: ${errnoMessage('EACCES')}`);
     return undefined;
   }
   if (entry?.type === 'file') return entry.text;
-  const problem = fileProblem(entry === undefined ? 'ENOENT' : 'EISDIR');
+  const problem = errnoMessage(entry === undefined ? 'ENOENT' : 'EISDIR');
   failWith(process, `${entry === undefined ? openErrorPrefix(process, path) : path}: ${problem}`);
   return undefined;
 }
@@ -247,7 +254,7 @@ export function* forEachInputLine(
     const lines = (pending + chunk).split('\n');
     pending = lines.pop() ?? '';
     for (const line of lines) {
-      if (isSpent(process, stepsPerLine)) yield* rest(process);
+      if (countSteps(process, stepsPerLine)) yield* throttle(process);
       if (visit(line) === false) return;
     }
   }
@@ -272,7 +279,7 @@ export function* forEachLine(
       continue;
     }
     for (const line of splitLines(text)) {
-      if (isSpent(process, stepsPerLine)) yield* rest(process);
+      if (countSteps(process, stepsPerLine)) yield* throttle(process);
       if (visit(line, path) === false) break;
     }
   }
@@ -291,5 +298,5 @@ export function parseDurationMs(text: string): number | undefined {
   if (found === null) return undefined;
   const unit =
     { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[found[2] ?? ''] ?? 1000;
-  return Math.min(Number(found[1]) * unit, longestMs);
+  return Math.min(Number(found[1]) * unit, maxWaitMs);
 }

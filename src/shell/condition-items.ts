@@ -1,9 +1,9 @@
-/** Reads `[[ … ]]`: lines may end anywhere in it, and parentheses may belong to an expression. */
+/** Scans `[[ … ]]`, which may span lines and may have parentheses inside a regular expression. */
 import type { Scanner } from './scanner.ts';
-import { type Part, SyntaxProblem, type Word } from './syntax.ts';
+import { type Part, ShellSyntaxError, type Word } from './syntax.ts';
 
-/** The words and operators up to `]]`, which is passed. */
-export function conditionItems(
+/** Returns the words and operators up to `]]`, and consumes the `]]`. */
+export function scanConditionItems(
   scanner: Scanner,
   skipLines: () => void,
 ): readonly (Word | string)[] {
@@ -12,7 +12,7 @@ export function conditionItems(
   for (;;) {
     skipLines();
     if (scanner.isAtEnd)
-      throw new SyntaxProblem("unexpected end of file while looking for `]]'", true);
+      throw new ShellSyntaxError("unexpected end of file while looking for `]]'", true);
     const ahead = scanner.text.slice(scanner.at, scanner.at + 3);
     if (/^\]\](?=[\s;&|)]|$)/.test(ahead)) break;
     const operator = /^(&&|\|\||[()<>]|!(?=\s))/.exec(ahead)?.[0];
@@ -23,7 +23,7 @@ export function conditionItems(
     }
     const word: Word | undefined = isExpression ? expressionWord(scanner) : scanner.word();
     if (word === undefined)
-      throw new SyntaxProblem(`syntax error in conditional expression near \`${ahead[0]}'`);
+      throw new ShellSyntaxError(`syntax error in conditional expression near \`${ahead[0]}'`);
     items.push(word);
     const only: Part | undefined = word[0];
     isExpression = word.length === 1 && only?.type === 'text' && only.text === '=~';
@@ -32,7 +32,7 @@ export function conditionItems(
   return items;
 }
 
-/** Up to the next blank that is outside of parentheses. */
+/** Scans a regular expression up to the next blank outside parentheses. */
 function expressionWord(scanner: Scanner): Word {
   const parts: Part[] = [];
   for (let depth = 0; ;) {

@@ -1,19 +1,22 @@
-/** `[[ … ]]`: words are not split there, and patterns and expressions compare. After bash's manual, 3.2.5.2. */
+/**
+ * Evaluates `[[ … ]]`: no field splitting, with pattern and regular expression matching. Follows
+ * the bash manual, 3.2.5.2.
+ */
 import type { Coroutine } from '../kernel/index.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
-import { calculate, type Expansion, expandPattern, expandText } from './expand.ts';
-import { ExpansionProblem } from './expansion-problem.ts';
-import { matcherOf } from './pattern.ts';
-import { posixSource } from './posix-expression.ts';
+import { expandArithmetic, type Expansion, expandPattern, expandText } from './expand.ts';
+import { ExpansionError } from './expansion-error.ts';
+import { compilePattern } from './pattern.ts';
+import { posixToRegExpSource } from './posix-regexp.ts';
 import type { Word } from './syntax.ts';
 import { evaluateTest } from './test-expression.ts';
 
-/** A word, or what joins words: `&&`, `(`. */
+/** A word, or an operator such as `&&` or `(`. */
 export type ConditionItem = Word | string;
 
 const unary = /^-[a-zA-Z]$/;
 
-export class Condition {
+export class ConditionalExpression {
   private readonly items: readonly ConditionItem[];
   private readonly expansion: Expansion;
   private at = 0;
@@ -24,41 +27,41 @@ export class Condition {
   }
 
   *isTrue(): Coroutine<boolean> {
-    const result = yield* this.either(true);
+    const result = yield* this.or(true);
     if (this.at < this.items.length)
-      throw new ExpansionProblem('syntax error in conditional expression');
+      throw new ExpansionError('syntax error in conditional expression');
     return result;
   }
 
-  /** @param isMeant false: what follows is read, but nothing in it happens. */
-  private *either(isMeant: boolean): Coroutine<boolean> {
-    let result = yield* this.both(isMeant);
+  /** @param isEvaluated false to parse a short-circuited operand without evaluating it. */
+  private *or(isEvaluated: boolean): Coroutine<boolean> {
+    let result = yield* this.and(isEvaluated);
     while (this.take('||')) {
-      const other = yield* this.both(isMeant && !result);
+      const other = yield* this.and(isEvaluated && !result);
       result ||= other;
     }
     return result;
   }
 
-  private *both(isMeant: boolean): Coroutine<boolean> {
-    let result = yield* this.one(isMeant);
+  private *and(isEvaluated: boolean): Coroutine<boolean> {
+    let result = yield* this.primary(isEvaluated);
     while (this.take('&&')) {
-      const other = yield* this.one(isMeant && result);
+      const other = yield* this.primary(isEvaluated && result);
       result &&= other;
     }
     return result;
   }
 
-  private *one(isMeant: boolean): Coroutine<boolean> {
-    if (this.take('!')) return !(yield* this.one(isMeant));
+  private *primary(isEvaluated: boolean): Coroutine<boolean> {
+    if (this.take('!')) return !(yield* this.primary(isEvaluated));
     if (this.take('(')) {
-      const inner = yield* this.either(isMeant);
-      if (!this.take(')')) throw new ExpansionProblem("expected `)'");
+      const inner = yield* this.or(isEvaluated);
+      if (!this.take(')')) throw new ExpansionError("expected `)'");
       return inner;
     }
     const first = this.items[this.at];
     if (first === undefined || typeof first === 'string')
-      throw new ExpansionProblem('syntax error in conditional expression');
+      throw new ExpansionError('syntax error in conditional expression');
     this.at += 1;
     const next = this.items[this.at];
     const name = plain(first);
@@ -69,19 +72,19 @@ export class Condition {
       !isOperator(plain(next))
     ) {
       this.at += 1;
-      return isMeant && (yield* this.about(name, next));
+      return isEvaluated && (yield* this.unary(name, next));
     }
     const operator = next === '<' || next === '>' ? next : next === undefined ? '' : plain(next);
     if (typeof next === 'string' ? operator === '' : !isOperator(operator))
-      return isMeant && (yield* expandText(first, this.expansion)) !== '';
+      return isEvaluated && (yield* expandText(first, this.expansion)) !== '';
     const right = this.items[this.at + 1];
     if (right === undefined || typeof right === 'string')
-      throw new ExpansionProblem('unexpected argument to conditional binary operator');
+      throw new ExpansionError('unexpected argument to conditional binary operator');
     this.at += 2;
-    return isMeant && (yield* this.compared(first, operator, right));
+    return isEvaluated && (yield* this.binary(first, operator, right));
   }
 
-  private *about(operator: string, word: Word): Coroutine<boolean> {
+  private *unary(operator: string, word: Word): Coroutine<boolean> {
     const text = yield* expandText(word, this.expansion);
     const { state, process } = this.expansion;
     const [, array, key = ''] = /^(\w+)\[(.*)\]$/.exec(text) ?? [];
@@ -90,30 +93,30 @@ export class Condition {
         (array === undefined ? state.get(text, process) : state.element(array, key)) !== undefined
       );
     if (operator === '-o') return state.options.has(text);
-    return truth(evaluateTest([operator, text], process, true));
+    return resultOrThrow(evaluateTest([operator, text], process, true));
   }
 
-  private *compared(left: Word, operator: string, right: Word): Coroutine<boolean> {
+  private *binary(left: Word, operator: string, right: Word): Coroutine<boolean> {
     const { expansion } = this;
     const text = yield* expandText(left, expansion);
     if (/^[!=]?=$/.test(operator)) {
-      const pattern = matcherOf(
+      const pattern = compilePattern(
         yield* expandPattern(right, expansion),
         expansion.state.options,
         true,
       );
       return pattern.test(text) === (operator !== '!=');
     }
-    if (operator === '=~') return yield* this.matched(text, right);
+    if (operator === '=~') return yield* this.matchRegExp(text, right);
     const other = yield* expandText(right, expansion);
     if (!/^-(eq|ne|lt|le|gt|ge)$/.test(operator))
-      return truth(evaluateTest([text, operator, other], expansion.process, true));
-    const [a, b] = [text, other].map((one) => String(calculate(one || '0', expansion)));
-    return truth(evaluateTest([a ?? '', operator, b ?? ''], expansion.process, true));
+      return resultOrThrow(evaluateTest([text, operator, other], expansion.process, true));
+    const [a, b] = [text, other].map((one) => String(expandArithmetic(one || '0', expansion)));
+    return resultOrThrow(evaluateTest([a ?? '', operator, b ?? ''], expansion.process, true));
   }
 
-  /** What is quoted in an expression stands for itself. What it found is in BASH_REMATCH. */
-  private *matched(text: string, word: Word): Coroutine<boolean> {
+  /** `=~`. Quoted parts of the regular expression match literally. Sets BASH_REMATCH. */
+  private *matchRegExp(text: string, word: Word): Coroutine<boolean> {
     let source = '';
     for (const part of word) {
       const value = yield* expandText([part], this.expansion);
@@ -122,11 +125,11 @@ export class Condition {
     let found: RegExpExecArray | null;
     try {
       found = linearRegExp(
-        posixSource(source, true),
+        posixToRegExpSource(source, true),
         this.expansion.state.options.has('nocasematch') ? 'i' : '',
       ).exec(text);
     } catch {
-      throw new ExpansionProblem(`[[: invalid regular expression \`${source}'`);
+      throw new ExpansionError(`[[: invalid regular expression \`${source}'`);
     }
     const pieces = found === null ? [] : [...found];
     this.expansion.state.setArray(
@@ -151,7 +154,7 @@ const plain = (word: ConditionItem): string =>
     ? word[0].text
     : '';
 
-function truth(result: boolean | string): boolean {
-  if (typeof result === 'string') throw new ExpansionProblem(`[[: ${result}`);
+function resultOrThrow(result: boolean | string): boolean {
+  if (typeof result === 'string') throw new ExpansionError(`[[: ${result}`);
   return result;
 }

@@ -1,14 +1,14 @@
-/** pushd, popd, dirs, getopts and hash: builtins of bash that scripts lean on now and then. */
+/** The builtins pushd, popd, dirs, getopts and hash. */
 import { normal, type Process, type Sink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import type { ShellState } from './state.ts';
 
-/** What they need of the shell. */
+/** The part of the interpreter that these builtins use. */
 interface Shell {
   readonly process: Process;
   readonly state: ShellState;
   readonly streams: { readonly stdout: Sink };
-  complain(message: string): void;
+  printError(message: string): void;
 }
 
 const stacks = new WeakMap<object, string[]>();
@@ -29,17 +29,17 @@ function show(shell: Shell): number {
   return 0;
 }
 
-/** With a directory it goes there; without one it changes places with the last. */
+/** Changes to the directory. Without an argument, swaps the top two directories. */
 function* pushd([name, path]: readonly string[], shell: Shell): Coroutine<number> {
   const stack = stackOf(shell);
   const to = path ?? stack.shift();
   if (to === undefined) {
-    shell.complain(`${name}: no other directory`);
+    shell.printError(`${name}: no other directory`);
     return 1;
   }
   const at = normal(to, shell.process.cwd);
   if (shell.process.files.stat(at)?.type !== 'directory') {
-    shell.complain(`${name}: ${to}: No such file or directory`);
+    shell.printError(`${name}: ${to}: No such file or directory`);
     return 1;
   }
   stack.unshift(shell.process.cwd);
@@ -50,14 +50,14 @@ function* pushd([name, path]: readonly string[], shell: Shell): Coroutine<number
 function* popd([name]: readonly string[], shell: Shell): Coroutine<number> {
   const to = stackOf(shell).shift();
   if (to === undefined) {
-    shell.complain(`${name}: directory stack empty`);
+    shell.printError(`${name}: directory stack empty`);
     return 1;
   }
   shell.process.cwd = to;
   return show(shell);
 }
 
-/** One option of a script's words at a time. */
+/** Parses the next option of the positional parameters. */
 function* getopts(args: readonly string[], shell: Shell): Coroutine<number> {
   const [, options = '', name = '', ...given] = args;
   const { state } = shell;
@@ -81,7 +81,7 @@ function* getopts(args: readonly string[], shell: Shell): Coroutine<number> {
     if (isLast) next(1);
     else state.set('OPTIND', `${index}.${place + 1}`);
     if (isSilent) state.set('OPTARG', letter);
-    else shell.complain(`illegal option -- ${letter}`);
+    else shell.printError(`illegal option -- ${letter}`);
     return finish('?', 0);
   }
   if (options[at + 1] !== ':') {
@@ -94,14 +94,14 @@ function* getopts(args: readonly string[], shell: Shell): Coroutine<number> {
   next(isLast ? 2 : 1);
   if (value === undefined) {
     if (isSilent) state.set('OPTARG', letter);
-    else shell.complain(`option requires an argument -- ${letter}`);
+    else shell.printError(`option requires an argument -- ${letter}`);
     return finish(isSilent ? ':' : '?', 0);
   }
   state.set('OPTARG', value);
   return finish(letter, 0);
 }
 
-/** Programs are looked for each time: there is nothing to forget. */
+/** Does nothing: the shell does not cache the paths of programs. */
 function* hash(_args: readonly string[], _shell: Shell): Coroutine<number> {
   return 0;
 }

@@ -1,7 +1,7 @@
 /** A shell that is started for a single program execs it, so no shell process waits for it. */
 import { builtins } from './builtins.ts';
 import { parse } from './parser.ts';
-import { type Command, SyntaxProblem, type Word } from './syntax.ts';
+import { type Command, ShellSyntaxError, type Word } from './syntax.ts';
 
 /**
  * Returns the program's arguments for `sh -c 'sleep 3600'`, or undefined if the script needs a
@@ -28,7 +28,7 @@ function parseSingleCommand(text: string): Command | undefined {
     const { commands, isNegated, isTimed } = item.first;
     return commands.length === 1 && !isNegated && isTimed !== true ? commands[0] : undefined;
   } catch (problem) {
-    if (!(problem instanceof SyntaxProblem)) throw problem;
+    if (!(problem instanceof ShellSyntaxError)) throw problem;
     return undefined;
   }
 }

@@ -1,16 +1,18 @@
-/** How IFS takes texts apart. Follows POSIX.1-2017, 2.6.5, and `read`. */
+/** Field splitting by IFS. Follows POSIX.1-2017, 2.6.5, and `read`. */
 
-const usual = ' \t\n';
+const defaultIfs = ' \t\n';
 
 const escaped = (letters: string): string => letters.replaceAll(/[\\\]^-]/g, String.raw`\$&`);
 
-/** What stands between two fields: blanks, or one other letter with blanks around it. */
+/**
+ * Returns the field delimiter: IFS white space, or another IFS character with optional white space.
+ */
 function separatorOf(
   ifs: string,
 ): { readonly between: RegExp; readonly blanks: string } | undefined {
   if (ifs === '') return undefined;
-  const blanks = escaped([...ifs].filter((letter) => usual.includes(letter)).join(''));
-  const others = escaped([...ifs].filter((letter) => !usual.includes(letter)).join(''));
+  const blanks = escaped([...ifs].filter((letter) => defaultIfs.includes(letter)).join(''));
+  const others = escaped([...ifs].filter((letter) => !defaultIfs.includes(letter)).join(''));
   const blank = blanks === '' ? '' : `[${blanks}]`;
   const single =
     others === '' ? undefined : `${blank && `${blank}*`}[${others}]${blank && `${blank}*`}`;
@@ -18,28 +20,30 @@ function separatorOf(
   return { between: new RegExp(source, 'g'), blanks };
 }
 
-/** A piece of a text, and whether it counts though it may be empty. */
+/** A piece of a split text, and whether it is a field even if it is empty. */
 export interface Piece {
   readonly text: string;
   readonly isKept: boolean;
 }
 
-/** Takes what an expansion came to apart. */
-export function piecesOf(text: string, ifs = usual): readonly Piece[] {
+/** Splits the result of an expansion. */
+export function splitByIfs(text: string, ifs = defaultIfs): readonly Piece[] {
   const separator = separatorOf(ifs);
   if (separator === undefined) return [{ text, isKept: false }];
   const pieces: Piece[] = [];
   let from = 0;
   for (const found of text.matchAll(separator.between)) {
-    const isKept = [...found[0]].some((letter) => !usual.includes(letter));
+    const isKept = [...found[0]].some((letter) => !defaultIfs.includes(letter));
     pieces.push({ text: text.slice(from, found.index), isKept });
     from = found.index + found[0].length;
   }
   return [...pieces, { text: text.slice(from), isKept: false }];
 }
 
-/** So many fields of a line; the last one has all that is left. */
-export function fieldsOf(line: string, count: number, ifs = usual): readonly string[] {
+/**
+ * Splits a line into at most `count` fields, for `read`. The last one gets the rest of the line.
+ */
+export function splitForRead(line: string, count: number, ifs = defaultIfs): readonly string[] {
   const separator = separatorOf(ifs);
   if (separator === undefined) return [line];
   const { between, blanks } = separator;

@@ -1,24 +1,28 @@
-/** Where a command's program is. */
+/** The result of a command search. */
 import { type Process, type Program, normal, programIn, defaultPath } from '../host/index.ts';
 import type { ShellState } from './state.ts';
 
-export interface Found {
+export interface FoundProgram {
   readonly program: Program;
-  /** Of a script, which `program` (sh) shall run: the shell that its first line names, and its options. */
+  /** For a script, which `program` (sh) runs: the shell named in its `#!` line, and its options. */
   readonly interpreter?: readonly string[];
   readonly path: string;
 }
 
-/** Where a command is looked for: what a process sees. */
-type Place = Pick<Process, 'cwd' | 'files' | 'machine' | 'programs'>;
+/** The parts of a process that a command search uses. */
+type SearchContext = Pick<Process, 'cwd' | 'files' | 'machine' | 'programs'>;
 
-/** Looks a command up in PATH, as execvp does; a text says why not. */
-export function findProgram(process: Place, state: ShellState, name: string): Found | string {
+/** Looks a command up in PATH, as execvp does. Returns an error message on failure. */
+export function findProgram(
+  process: SearchContext,
+  state: ShellState,
+  name: string,
+): FoundProgram | string {
   const path = state.variables.get('PATH') ?? defaultPath;
-  const places = name.includes('/')
+  const candidates = name.includes('/')
     ? [normal(name, process.cwd)]
-    : path.split(':').map((place) => normal(`${place}/${name}`));
-  for (const at of places) {
+    : path.split(':').map((directory) => normal(`${directory}/${name}`));
+  for (const at of candidates) {
     const own = process.programs?.[at];
     if (own !== undefined) return { program: own, path: at };
     const entry = process.files.stat(at);
@@ -49,15 +53,18 @@ export function findProgram(process: Place, state: ShellState, name: string): Fo
   return name.includes('/') ? 'No such file or directory' : 'not found';
 }
 
-/** The arguments of what was found for these words. */
-export function argsOf({ interpreter, path }: Found, words: readonly string[]): readonly string[] {
+/** Returns the argv for a found program, which for a script starts with its interpreter. */
+export function argvFor(
+  { interpreter, path }: FoundProgram,
+  words: readonly string[],
+): readonly string[] {
   const [name = '', ...rest] = words;
   return interpreter === undefined
     ? words
     : [...interpreter, name.includes('/') ? name : path, ...rest];
 }
 
-function interpreterOf({ programs }: Place, text: string): readonly string[] {
+function interpreterOf({ programs }: SearchContext, text: string): readonly string[] {
   const [, name, option] = /^#![^\n]*?\b(bash|sh)\b(?:[ \t]+(-\w+))?/.exec(text) ?? [];
   return [
     name ?? (programs === undefined ? 'bash' : 'sh'),
@@ -65,8 +72,8 @@ function interpreterOf({ programs }: Place, text: string): readonly string[] {
   ];
 }
 
-/** Whether what a script's first line names is there: with Windows' line ends it is `/bin/sh\r`. */
-function hasInterpreter({ files, programs }: Place, text: string): boolean {
+/** Whether the interpreter in the `#!` line exists. With Windows line ends it is `/bin/sh\r`. */
+function hasInterpreter({ files, programs }: SearchContext, text: string): boolean {
   const interpreter = /^#![ \t]*([^ \t\n]+)/.exec(text)?.[1];
   if (interpreter === undefined || interpreter === '/usr/bin/env') return true;
   const at = normal(interpreter);

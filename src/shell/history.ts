@@ -1,18 +1,20 @@
-/** `!!`, `!12`, `!-2`, `!kubectl`: lines typed before, as bash's history expansion finds them. */
+/** bash's history expansion: `!!`, `!12`, `!-2`, `!kubectl`. */
 
-/** The line with its events filled in; `undefined` where it names none, an error where one is missing. */
+/**
+ * Expands the event designators in a line. Returns undefined if it has none, or the missing event.
+ */
 export function expandHistory(
   line: string,
   history: readonly string[],
 ): { readonly text: string } | { readonly missing: string } | undefined {
   let missing: string | undefined;
   let isChanged = false;
-  // In single quotes, and within words, a `!` is only that.
+  // `!` is literal in single quotes and inside a word.
   const text = line.replaceAll(
     /'[^']*'|(^|\s)!(!|-?\d+|[A-Za-z][\w-]*)/g,
     (whole: string, before: string | undefined, event: string | undefined) => {
       if (event === undefined) return whole;
-      const found = eventOf(event, history);
+      const found = findEvent(event, history);
       if (found === undefined) {
         missing ??= `!${event}`;
         return whole;
@@ -25,7 +27,7 @@ export function expandHistory(
   return isChanged ? { text } : undefined;
 }
 
-function eventOf(event: string, history: readonly string[]): string | undefined {
+function findEvent(event: string, history: readonly string[]): string | undefined {
   if (event === '!') return history.at(-1);
   const number = Number(event);
   if (Number.isNaN(number)) return history.findLast((line) => line.startsWith(event));

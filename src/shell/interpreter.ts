@@ -1,4 +1,4 @@
-/** Runs the shell's syntax tree. Follows POSIX.1-2017, 2.9; names and messages as bash and ash. */
+/** The shell interpreter. Follows POSIX.1-2017, 2.9, with the messages of bash and ash. */
 import type { Process } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { type Builtin, findBuiltin } from './builtins.ts';
@@ -12,43 +12,43 @@ import {
 } from './children.ts';
 import { assign } from './assign.ts';
 import { type Expansion, expandText, expandWords, singleQuoted } from './expand.ts';
-import { ExpansionProblem, MissingParameter } from './expansion-problem.ts';
-import { isSpent, rest } from './effort.ts';
+import { ExpansionError, UnsetParameterError } from './expansion-error.ts';
+import { countSteps, throttle } from './step-limits.ts';
 import { Jump } from './jump.ts';
-import { linesBeforeMistake, tellMistake } from './mistakes.ts';
+import { commandsBeforeError, printSyntaxError } from './syntax-errors.ts';
 import { parse } from './parser.ts';
 import { PipeFiles } from './pipe-files.ts';
 import { redirect } from './redirect.ts';
 import type { ShellState } from './state.ts';
-import { shared, type Streams } from './streams.ts';
+import { sharedSink, type Streams } from './streams.ts';
 import {
   type AndOr,
   type Assignment,
   type Command,
   hasSubstitution,
-  isList,
+  isSingleCompound,
   type Pipeline,
   type Redirection,
   type Script,
-  SyntaxProblem,
+  ShellSyntaxError,
 } from './syntax.ts';
-import { act, actOnError, actOnExit, toExit } from './trap.ts';
-import { placeOf, times, traced } from './reporting.ts';
-import { compound } from './compound.ts';
+import { runPendingTraps, handleFailure, runExitTrap, catchExit } from './trap.ts';
+import { errorPrefix, formatTimes, quoteForTrace } from './reporting.ts';
+import { runCompound } from './compound.ts';
 
-/** So many functions may have called each other, or files sourced. */
-const deepest = 200;
+/** The maximum nesting depth of function calls and of sourced files. */
+const maxDepth = 200;
 
 export class Interpreter {
   readonly process: Process;
   readonly state: ShellState;
   streams: Streams;
   readonly pipeFiles: PipeFiles;
-  /** Aliases whose text runs: in it they are none. */
+  /** The aliases being expanded, which are not expanded again. */
   private readonly expanding = new Set<string>();
-  /** How many texts are read, one inside the other. */
+  /** The nesting depth of `source` calls. */
   private sources = 0;
-  /** Interactive shells have it: they give the terminal to their jobs. */
+  /** True for interactive shells, which put their jobs in the terminal's foreground. */
   readonly hasJobControl: boolean;
 
   constructor(process: Process, state: ShellState, streams?: Streams, hasJobControl = false) {
@@ -68,27 +68,27 @@ export class Interpreter {
     return this.state.isBash;
   }
 
-  /** Whether a name is the shell's own matter: no program need be looked for. */
-  isOwn(name: string): boolean {
+  /** Whether a name is a builtin, a function or an alias, and so needs no PATH search. */
+  isInternal(name: string): boolean {
     const { functions, aliases } = this.state;
     return findBuiltin(name) !== undefined || functions.has(name) || aliases.has(name);
   }
 
-  /** The same shell in another process: a subshell. */
-  copyIn(process: Process, state: ShellState, streams: Streams): Interpreter {
+  /** Creates the interpreter of a subshell. */
+  fork(process: Process, state: ShellState, streams: Streams): Interpreter {
     const copy = new Interpreter(process, state, streams);
     for (const name of this.expanding) copy.expanding.add(name);
     return copy;
   }
 
-  complain(message: string, stderr = this.streams.stderr): void {
-    stderr.write(`${placeOf(this.process, this.state)}: ${message}\n`);
+  printError(message: string, stderr = this.streams.stderr): void {
+    stderr.write(`${errorPrefix(this.process, this.state)}: ${message}\n`);
   }
 
-  /** Parses and runs a text; a syntax error is printed and gives 2. */
+  /** Parses and runs a text. For a syntax error, prints it and returns 2. */
   *source(text: string, firstLine = this.state.line): Coroutine<number> {
-    if (this.sources >= deepest) {
-      this.complain(`maximum source nesting level exceeded (${deepest})`);
+    if (this.sources >= maxDepth) {
+      this.printError(`maximum source nesting level exceeded (${maxDepth})`);
       this.state.status = 1;
       throw new Jump('interrupt', 1);
     }
@@ -105,9 +105,9 @@ export class Interpreter {
     try {
       script = parse(text, firstLine);
     } catch (problem) {
-      if (!(problem instanceof SyntaxProblem)) throw problem;
-      if (!this.state.options.has('noexec')) yield* this.run(linesBeforeMistake(text));
-      tellMistake(this, text, problem);
+      if (!(problem instanceof ShellSyntaxError)) throw problem;
+      if (!this.state.options.has('noexec')) yield* this.run(commandsBeforeError(text));
+      printSyntaxError(this, text, problem);
       this.state.status = 2;
       return 2;
     }
@@ -124,16 +124,16 @@ export class Interpreter {
     return this.state.status;
   }
 
-  /** `set -v`: lines are shown as they are read. */
+  /** `set -v`: prints input lines as they are read. */
   echo(lines: string): void {
     if (this.state.options.has('verbose')) this.streams.stderr.write(`${lines}\n`);
   }
 
-  /** `set -x`: commands are shown as they run. */
+  /** `set -x`: prints commands as they run. */
   trace(words: readonly string[]): void {
     const { options, variables } = this.state;
     if (!options.has('xtrace')) return;
-    const shown = words.map((word) => (this.isBash ? traced(word) : word));
+    const shown = words.map((word) => (this.isBash ? quoteForTrace(word) : word));
     this.streams.stderr.write(`${variables.get('PS4') ?? '+ '}${shown.join(' ')}\n`);
   }
 
@@ -152,27 +152,33 @@ export class Interpreter {
   }
 
   private *pipeline(pipeline: Pipeline, isTested: boolean): Coroutine {
-    if (isSpent(this.process)) yield* rest(this.process);
+    if (countSteps(this.process)) yield* throttle(this.process);
     const { state } = this;
     const { site } = this.process;
     const { commands, isNegated, isTimed } = pipeline;
     const { now: from } = site;
-    const running = this.codesOf(commands);
-    const codes = yield* isTested || isNegated ? this.tested(running) : running;
+    const running = this.runCommands(commands);
+    const codes = yield* isTested || isNegated ? this.asCondition(running) : running;
     const status =
       (state.options.has('pipefail') ? codes.findLast((code) => code !== 0) : codes.at(-1)) ?? 0;
-    if (isTimed === true) this.streams.stderr.write(times(site.now - from));
+    if (isTimed === true) this.streams.stderr.write(formatTimes(site.now - from));
     state.setArray(
       'PIPESTATUS',
       codes.map((code, at) => [String(at), String(code)]),
     );
     state.status = isNegated ? Number(status === 0) : status;
-    if (state.traps.pending.isReady) yield* act(this);
-    if (status !== 0 && !isTested && !isNegated && !state.isTested && !isList(commands))
-      yield* actOnError(this, status);
+    if (state.traps.pending.isReady) yield* runPendingTraps(this);
+    if (
+      status !== 0 &&
+      !isTested &&
+      !isNegated &&
+      !state.isInCondition &&
+      !isSingleCompound(commands)
+    )
+      yield* handleFailure(this, status);
   }
 
-  private *codesOf(commands: readonly Command[]): Coroutine<number[]> {
+  private *runCommands(commands: readonly Command[]): Coroutine<number[]> {
     const [only] = commands;
     return commands.length === 1 && only !== undefined
       ? [yield* this.command(only)]
@@ -181,7 +187,7 @@ export class Interpreter {
 
   /** Runs to the end of the script or to `exit`. */
   *runToExit(script: Script): Coroutine<number> {
-    return yield* actOnExit(this, yield* toExit(this, this.run(script)));
+    return yield* runExitTrap(this, yield* catchExit(this, this.run(script)));
   }
 
   private *command(command: Command): Coroutine<number> {
@@ -206,16 +212,18 @@ export class Interpreter {
         this.state.functions.set(command.name, command);
         return 0;
       }
-      return (yield* this.redirected(command.redirections, () => compound(this, command))) ?? 1;
+      return (yield* this.redirected(command.redirections, () => runCompound(this, command))) ?? 1;
     } catch (problem) {
-      if (!(problem instanceof ExpansionProblem)) throw problem;
-      this.complain(problem.message);
-      if (problem instanceof MissingParameter && !this.hasJobControl) throw new Jump('exit', 1);
+      if (!(problem instanceof ExpansionError)) throw problem;
+      this.printError(problem.message);
+      if (problem instanceof UnsetParameterError && !this.hasJobControl) throw new Jump('exit', 1);
       return 1;
     }
   }
 
-  /** Without redirections the streams are the shell's own, and `exec` may change them for good. */
+  /**
+   * Runs with redirections. Without any, it uses the shell's own streams, so `exec` changes last.
+   */
   private *redirected<R>(
     redirections: readonly Redirection[],
     run: () => Coroutine<R>,
@@ -225,7 +233,7 @@ export class Interpreter {
     return streams === undefined ? undefined : yield* this.within(streams, run);
   }
 
-  /** The same, where the streams may be those that the shell has. */
+  /** Like `within`, but leaves the shell's streams in place if they are the same. */
   private *with<R>(streams: Streams, run: () => Coroutine<R>): Coroutine<R> {
     const { stdin, stdout, stderr } = this.streams;
     const isSame =
@@ -236,7 +244,7 @@ export class Interpreter {
     return yield* isSame ? run() : this.within(streams, run);
   }
 
-  /** Runs something with other streams. */
+  /** Runs a coroutine with other streams, then restores the old ones. */
   private *within<R>(streams: Streams, run: () => Coroutine<R>): Coroutine<R> {
     const before = this.streams;
     this.streams = streams;
@@ -247,14 +255,14 @@ export class Interpreter {
     }
   }
 
-  /** A condition: `set -e` does not end it. */
-  *tested<R>(running: Coroutine<R>): Coroutine<R> {
-    const { isTested } = this.state;
-    this.state.isTested = true;
+  /** Runs a condition, in which `set -e` is ignored. */
+  *asCondition<R>(running: Coroutine<R>): Coroutine<R> {
+    const { isInCondition: isTested } = this.state;
+    this.state.isInCondition = true;
     try {
       return yield* running;
     } finally {
-      this.state.isTested = isTested;
+      this.state.isInCondition = isTested;
     }
   }
 
@@ -263,8 +271,8 @@ export class Interpreter {
     const [first, more] = command.words[0] ?? [];
     const name = first?.type === 'text' && !first.isQuoted && more === undefined ? first.text : '';
     const alias = this.expanding.has(name) ? undefined : this.state.aliases.get(name);
-    if (alias === undefined) return yield* this.plain(command);
-    // Its text may be a whole list; the words behind it are its last command's.
+    if (alias === undefined) return yield* this.runSimple(command);
+    // An alias may expand to a list. The remaining words become arguments of its last command.
     const words: string[] = [];
     for (const { name: variable, value } of command.assignments)
       words.push(`${variable}=${singleQuoted(yield* expandText(value, this.expansion))}`);
@@ -282,7 +290,7 @@ export class Interpreter {
     }
   }
 
-  private *plain(command: Command & { type: 'simple' }): Coroutine<number> {
+  private *runSimple(command: Command & { type: 'simple' }): Coroutine<number> {
     const words = yield* expandWords(command.words, this.expansion);
     const streams = yield* redirect(this, command.redirections);
     if (streams === undefined) return 1;
@@ -295,7 +303,7 @@ export class Interpreter {
       return command.words.length > 0 || hasSubstitution(command) ? this.state.status : 0;
     }
     this.trace(words);
-    this.state.remember(words);
+    this.state.recordCommand(words);
     const body = this.state.functions.get(name)?.body;
     const builtin = body === undefined ? findBuiltin(name) : undefined;
     if (body === undefined && builtin === undefined) {
@@ -305,16 +313,16 @@ export class Interpreter {
       }
       return yield* runExternal(this, { words, assignments, streams });
     }
-    // What stands before a function or a builtin is so for that one: `IFS=, read a b`.
+    // Assignments before a function or builtin apply only while it runs: `IFS=, read a b`.
     const { variables, exported } = this.state;
-    const lent = command.assignments.filter((one) => !exported.has(one.name));
-    for (const one of lent) exported.add(one.name);
+    const temporaryExports = command.assignments.filter((one) => !exported.has(one.name));
+    for (const one of temporaryExports) exported.add(one.name);
     const before = command.assignments.map(({ name: own }) => [own, variables.get(own)] as const);
     for (const assignment of command.assignments) yield* assign(this.expansion, assignment);
     try {
-      return yield* this.own(command, words, streams, body ?? (builtin as Builtin));
+      return yield* this.runInternal(command, words, streams, body ?? (builtin as Builtin));
     } finally {
-      for (const one of lent) exported.delete(one.name);
+      for (const one of temporaryExports) exported.delete(one.name);
       for (const [own, value] of before) {
         if (value === undefined) variables.delete(own);
         else variables.set(own, value);
@@ -322,18 +330,19 @@ export class Interpreter {
     }
   }
 
-  /** A function, or a builtin. */
-  // oxlint-disable-next-line max-params -- a command, as it was written and as it is meant
-  private *own(
+  /** Runs a function or a builtin. */
+  // oxlint-disable-next-line max-params -- a command before and after expansion
+  private *runInternal(
     command: Command & { type: 'simple' },
     words: readonly string[],
     streams: Streams,
     what: Command | Builtin,
   ): Coroutine<number> {
-    if (typeof what !== 'function') return yield* this.with(streams, () => this.call(what, words));
-    // `exec` without a command: what follows reads and writes there.
+    if (typeof what !== 'function')
+      return yield* this.with(streams, () => this.callFunction(what, words));
+    // `exec` without a command redirects the shell's own streams.
     if (words[0] === 'exec' && words.length === 1) this.streams = streams;
-    // Values are expanded first: `local x=$x` reads the outer one.
+    // Expand the values first: `local x=$x` reads the outer variable.
     const declared: Assignment[] = [];
     for (const one of command.declared ?? []) {
       const text = yield* expandText(one.value, this.expansion);
@@ -344,10 +353,10 @@ export class Interpreter {
     return status;
   }
 
-  private *call(body: Command, words: readonly string[]): Coroutine<number> {
-    if (this.state.locals.length >= deepest) {
-      // bash's words where FUNCNEST says how deep; without it, it dies of its own stack.
-      this.complain(`${words[0]}: maximum function nesting level exceeded (${deepest})`);
+  private *callFunction(body: Command, words: readonly string[]): Coroutine<number> {
+    if (this.state.locals.length >= maxDepth) {
+      // This is bash's message for FUNCNEST. Without FUNCNEST, real bash overflows its stack.
+      this.printError(`${words[0]}: maximum function nesting level exceeded (${maxDepth})`);
       this.state.status = 1;
       throw new Jump('interrupt', 1);
     }
@@ -363,7 +372,7 @@ export class Interpreter {
       throw jump;
     } finally {
       this.state.parameters = before;
-      for (const bringBack of this.state.locals.pop()?.values() ?? []) bringBack();
+      for (const restore of this.state.locals.pop()?.values() ?? []) restore();
     }
   }
 
@@ -374,17 +383,17 @@ export class Interpreter {
       substitute: (script) => substituteCommand(this, script),
       fileOf: (script) => this.fileOf(script),
       pipeTo: (script) =>
-        this.pipeFiles.leadingTo((stdin) =>
+        this.pipeFiles.pipeTo((stdin) =>
           startSubshell(this, script, {
             ...this.streams,
             stdin,
-            stdout: shared(this.streams.stdout),
+            stdout: sharedSink(this.streams.stdout),
           }),
         ),
     };
   }
 
   private *fileOf(script: Script): Coroutine<string> {
-    return this.pipeFiles.holding(yield* substituteCommand(this, script));
+    return this.pipeFiles.fileWith(yield* substituteCommand(this, script));
   }
 }

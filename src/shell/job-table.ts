@@ -1,4 +1,4 @@
-/** A shell's background processes, as `jobs` lists them. */
+/** The job table: a shell's background processes, as `jobs` lists them. */
 import type { Process, Signal } from '../host/index.ts';
 
 /** One pipeline or list in the background. */
@@ -6,17 +6,17 @@ export interface Job {
   /** As in `%1`. */
   readonly number: number;
   readonly processes: readonly Process[];
-  /** What was typed, without the `&`. */
+  /** The command's text, without the `&`. */
   readonly text: string;
 }
 
 export const isRunning = ({ processes }: Job) => processes.some((process) => process.isRunning);
 
-/** The process whose end is the job's. */
-export const lastOf = ({ processes }: Job) => processes.at(-1) as Process;
+/** Returns the job's last process, whose exit status is the job's. */
+export const lastProcess = ({ processes }: Job) => processes.at(-1) as Process;
 
-/** What bash calls the signals that end processes. */
-export const signalWords: Readonly<Record<Signal, string>> = {
+/** bash's descriptions of the signals that end processes. */
+export const signalDescriptions: Readonly<Record<Signal, string>> = {
   SIGHUP: 'Hangup',
   SIGINT: 'Interrupt',
   SIGQUIT: 'Quit',
@@ -27,7 +27,7 @@ export const signalWords: Readonly<Record<Signal, string>> = {
 };
 
 /** A shell's background jobs, in the order in which they were started. */
-export class Jobs {
+export class JobTable {
   private list: readonly Job[] = [];
 
   get all(): readonly Job[] {
@@ -44,7 +44,7 @@ export class Jobs {
     this.list = this.list.filter((other) => other !== job);
   }
 
-  /** The job that `%1`, `%%`, `%-`, `%kubectl` or a process's number names. */
+  /** Finds a job by job spec (`%1`, `%%`, `%-`, `%kubectl`) or by PID. */
   find(word: string): Job | undefined {
     if (!word.startsWith('%')) {
       const pid = Number(word);
@@ -57,16 +57,19 @@ export class Jobs {
     return this.list.findLast(({ text }) => text.startsWith(name));
   }
 
-  /** The line of a job. @param hasPid as `jobs -l` wants it. */
+  /**
+   * Formats a job's status line.
+   * @param hasPid true for `jobs -l`.
+   */
   line(job: Job, hasPid = false): string {
     const mark = job === this.list.at(-1) ? '+' : job === this.list.at(-2) ? '-' : ' ';
-    const pid = hasPid ? `${String(lastOf(job).pid).padStart(5)} ` : ' ';
+    const pid = hasPid ? `${String(lastProcess(job).pid).padStart(5)} ` : ' ';
     const end = isRunning(job) ? ' &' : '';
     return `[${job.number}]${mark} ${pid}${stateOf(job).padEnd(24)}${job.text}${end}\n`;
   }
 
-  /** Lines of those that have ended, which nobody hears of again. */
-  ended(): string {
+  /** Removes the finished jobs and returns their status lines. */
+  reapFinished(): string {
     const ended = this.list.filter((job) => !isRunning(job));
     const lines = ended.map((job) => this.line(job)).join('');
     for (const job of ended) this.remove(job);
@@ -76,7 +79,7 @@ export class Jobs {
 
 function stateOf(job: Job): string {
   if (isRunning(job)) return 'Running';
-  const { endedBy, exitCode = 0 } = lastOf(job);
-  if (endedBy !== undefined) return signalWords[endedBy];
+  const { endedBy, exitCode = 0 } = lastProcess(job);
+  if (endedBy !== undefined) return signalDescriptions[endedBy];
   return exitCode === 0 ? 'Done' : `Exit ${exitCode}`;
 }

@@ -1,4 +1,4 @@
-/** Job control on a terminal, line by line, as bash says it. */
+/** Job control on a terminal, compared with bash's output. */
 import { expect, it } from 'vitest';
 import { Terminal, executable } from '../host/index.ts';
 import { loneMachine } from '../host/testing.ts';
@@ -14,7 +14,10 @@ const disk = Object.fromEntries(
   [...programs.keys()].map((name) => [`/usr/bin/${name}`, executable(name)]),
 );
 
-/** What is shown for lines typed ten seconds apart; `^C` is Ctrl-C. Prompts are `$ `. */
+/**
+ * Types lines ten seconds apart and returns the terminal's text. `^C` is Ctrl-C; the prompt is `$
+ * `.
+ */
 function typed(...lines: readonly string[]): string {
   const { shard, machine } = loneMachine(disk);
   machine.programs = programs;
@@ -43,29 +46,29 @@ function typed(...lines: readonly string[]): string {
 
 it.each([
   [
-    'a job that ends is told of at the next prompt',
+    'a finished job is reported at the next prompt',
     ['sleep 5 &', '', ''],
     '$ sleep 5 &\n[1] PID\n$ \n[1]+  Done                    sleep 5\n$ \n$ ',
   ],
   [
-    'jobs by number and mark',
+    'jobs lists job numbers and marks the current and previous job',
     ['sleep 100 &', 'sleep 200 | cat &', 'jobs'],
     '$ sleep 100 &\n[1] PID\n$ sleep 200 | cat &\n[2] PID\n$ jobs\n' +
       '[1]-  Running                 sleep 100 &\n[2]+  Running                 sleep 200 | cat &\n$ ',
   ],
   [
-    'killed',
+    'kill %1 terminates a whole pipeline',
     ['sleep 100 | cat &', 'kill %1', 'pgrep sleep'],
     '$ sleep 100 | cat &\n[1] PID\n$ kill %1\n[1]+  Terminated              sleep 100 | cat\n' +
       '$ pgrep sleep\n$ ',
   ],
   [
-    'by its process number',
+    'kill accepts the PID of a job',
     ['sleep 100 &', 'kill -9 $!', 'pgrep sleep'],
     '$ sleep 100 &\n[1] PID\n$ kill -9 $!\n[1]+  Killed                  sleep 100\n$ pgrep sleep\n$ ',
   ],
   [
-    'brought back, and interrupted',
+    'Ctrl-C interrupts a job after fg',
     ['sleep 100 &', 'fg', '^C', 'jobs'],
     '$ sleep 100 &\n[1] PID\n$ fg\nsleep 100\n^C\n$ jobs\n$ ',
   ],
@@ -85,35 +88,35 @@ it.each([
     '$ sleep 100 &\n[1] PID\n$ sleep 50\n^C\n$ jobs\n[1]+  Running                 sleep 100 &\n$ ',
   ],
   [
-    'Ctrl-C at wait',
+    'Ctrl-C interrupts wait and leaves the job running',
     ['sleep 100 & wait', '^C', 'jobs'],
     '$ sleep 100 & wait\n[1] PID\n^C\n$ jobs\n[1]+  Running                 sleep 100 &\n$ ',
   ],
   [
-    'lines typed before',
+    'history expansion repeats earlier lines',
     ['echo one', 'echo two', '!!', '!1; echo more', '!nosuch', "echo '!!' a!b"],
     '$ echo one\none\n$ echo two\ntwo\n$ !!\necho two\ntwo\n$ !1; echo more\n' +
       'echo one; echo more\none\nmore\n$ !nosuch\n-bash: !nosuch: event not found\n' +
       "$ echo '!!' a!b\n!! a!b\n$ ",
   ],
   [
-    'a pipeline complains in the shell’s name',
+    'an error in a pipeline starts with the name of the shell',
     ['echo | nosuch'],
     '$ echo | nosuch\n-bash: nosuch: command not found\n$ ',
   ],
   [
-    'nohup',
+    'nohup writes to nohup.out',
     ['nohup echo kept', 'cat nohup.out'],
     "$ nohup echo kept\nnohup: ignoring input and appending output to 'nohup.out'\n" +
       '$ cat nohup.out\nkept\n$ ',
   ],
   [
-    'an exit code',
+    'a failed job is reported with its exit code',
     ['(sleep 1; exit 3) &', ''],
     '$ (sleep 1; exit 3) &\n[1] PID\n$ \n[1]+  Exit 3                  (sleep 1; exit 3)\n$ ',
   ],
   [
-    'no such job',
+    'fg, bg, kill and wait report unknown jobs',
     ['fg', 'bg', 'kill %3', 'kill 77', 'kill x', 'wait 77'],
     '$ fg\n-bash: fg: current: no such job\n$ bg\n-bash: bg: current: no such job\n' +
       '$ kill %3\n-bash: kill: %3: no such job\n$ kill 77\n-bash: kill: (77) - No such process\n' +

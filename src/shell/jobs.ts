@@ -1,14 +1,14 @@
 /**
- * Job control: what runs in the background, and what is said of it. Follows POSIX.1-2017, 2.9.3.1
- * and 2.11; layouts as bash prints them. Nothing is ever stopped here: the terminal has no Ctrl-Z.
+ * The job control builtins. Follows POSIX.1-2017, 2.9.3.1 and 2.11, with bash's output. Jobs are
+ * never stopped, because the terminal has no Ctrl-Z.
  */
 import { type Signal, groupOf, select, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { waitForForeground } from './children.ts';
 import type { Interpreter } from './interpreter.ts';
-import { type Job, isRunning, lastOf } from './job-table.ts';
+import { type Job, isRunning, lastProcess } from './job-table.ts';
 
-/** A signal to a whole job, as to its process group. */
+/** Sends a signal to a job's process group. */
 export function signalJob({ processes }: Job, signal: Signal): void {
   for (const process of groupOf(processes)) process.kill(signal);
 }
@@ -24,12 +24,12 @@ export function* jobs(args: readonly string[], { state, streams }: Interpreter):
     const line = state.jobs.line(job, options.includes('l'));
     streams.stdout.write(options.includes('p') ? `${job.processes[0]?.pid}\n` : line);
   }
-  state.jobs.ended();
+  state.jobs.reapFinished();
   return 0;
 }
 
 export function* fg(args: readonly string[], shell: Interpreter): Coroutine<number> {
-  const job = wantedJob(args, shell);
+  const job = requireJob(args, shell);
   if (job === undefined) return 1;
   shell.streams.stdout.write(`${job.text}\n`);
   shell.state.jobs.remove(job);
@@ -39,27 +39,27 @@ export function* fg(args: readonly string[], shell: Interpreter): Coroutine<numb
 
 // oxlint-disable-next-line require-yield -- builtins are coroutines, though most never wait
 export function* bg(args: readonly string[], shell: Interpreter): Coroutine<number> {
-  const job = wantedJob(args, shell);
+  const job = requireJob(args, shell);
   if (job === undefined) return 1;
-  shell.complain(`bg: job ${job.number} already in background`);
+  shell.printError(`bg: job ${job.number} already in background`);
   return 0;
 }
 
-/** What `fg` and `bg` are about; a complaint where there is none. */
-function wantedJob([name = '', word = '%+']: readonly string[], shell: Interpreter) {
+/** Returns the job that `fg` or `bg` names. Prints an error if there is none. */
+function requireJob([name = '', word = '%+']: readonly string[], shell: Interpreter) {
   if (!shell.hasJobControl) {
-    shell.complain(`${name}: no job control`);
+    shell.printError(`${name}: no job control`);
     return undefined;
   }
   const { jobs: own } = shell.state;
   const job = own.find(/^[%\d]/.test(word) && !/^\d/.test(word) ? word : `%${word}`);
   if (job !== undefined && isRunning(job)) return job;
   if (job === undefined) {
-    shell.complain(`${name}: ${word === '%+' ? 'current' : word}: no such job`);
+    shell.printError(`${name}: ${word === '%+' ? 'current' : word}: no such job`);
     return undefined;
   }
-  shell.complain(`${name}: job has terminated`);
-  shell.streams.stderr.write(own.ended());
+  shell.printError(`${name}: job has terminated`);
+  shell.streams.stderr.write(own.reapFinished());
   return undefined;
 }
 
@@ -70,17 +70,18 @@ export function* disown(args: readonly string[], { state }: Interpreter): Corout
   return job === undefined ? 1 : 0;
 }
 
-/** `wait -n`: for the job that ends first. */
+/** `wait -n`: waits for the first job to finish. */
 function* waitForAny({ state: { jobs: own } }: Interpreter): Coroutine<number> {
   const { all } = own;
   if (all.length === 0) return 127;
-  if (all.every((job) => lastOf(job).isRunning)) yield* select(all.map((job) => lastOf(job).exit));
-  const job = all.find((one) => !lastOf(one).isRunning) as Job;
+  if (all.every((job) => lastProcess(job).isRunning))
+    yield* select(all.map((job) => lastProcess(job).exit));
+  const job = all.find((one) => !lastProcess(one).isRunning) as Job;
   own.remove(job);
-  return lastOf(job).exitCode ?? 0;
+  return lastProcess(job).exitCode ?? 0;
 }
 
-/** Waits for background jobs; a signal with an action cuts it short. */
+/** Waits for background jobs. A trapped signal interrupts the wait. */
 export function* wait(args: readonly string[], shell: Interpreter): Coroutine<number> {
   const { jobs: own, traps } = shell.state;
   if (args[1] === '-n') return yield* waitForAny(shell);
@@ -92,7 +93,7 @@ export function* wait(args: readonly string[], shell: Interpreter): Coroutine<nu
       const what = job.startsWith('%')
         ? `${job}: no such job`
         : `pid ${job} is not a child of this shell`;
-      shell.complain(`wait: ${what}`);
+      shell.printError(`wait: ${what}`);
       status = 127;
       continue;
     }
@@ -104,8 +105,8 @@ export function* wait(args: readonly string[], shell: Interpreter): Coroutine<nu
       traps.pending.putBack(signal);
       return 128 + signalNumbers[signal];
     }
-    status = lastOf(job).exitCode ?? 0;
-    // An interactive shell still has to say that it is done.
+    status = lastProcess(job).exitCode ?? 0;
+    // An interactive shell keeps the job, to report it at the next prompt.
     if (!shell.hasJobControl) own.remove(job);
   }
   return words.length === 0 ? 0 : status;

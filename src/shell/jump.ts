@@ -1,6 +1,6 @@
-/** How a shell's control flow leaves what encloses it. */
+/** Non-local control flow in the shell. */
 
-/** `break`, `continue`, `return`, `exit` and Ctrl-C on their way out. */
+/** Thrown by `break`, `continue`, `return`, `exit` and Ctrl-C to unwind the interpreter. */
 export class Jump {
   readonly kind: 'break' | 'continue' | 'return' | 'exit' | 'interrupt';
   readonly count: number;

@@ -1,6 +1,6 @@
 /**
- * Programs that courses use and these machines lack: what to do instead. As Ubuntu's own
- * command-not-found does, the shell says it below its complaint.
+ * Advice for programs that courses use and that are not simulated. Like Ubuntu's command-not-found,
+ * the shell prints it below the error.
  */
 import type { Process } from '../host/index.ts';
 import { isUnsimulated, unsimulated } from '../host/unsimulated.ts';
@@ -72,8 +72,10 @@ function advice(): Readonly<Record<string, string>> {
   };
 }
 
-/** What to do without a program, or that it is only missing here; undefined where there is no more to say. */
-export function adviceWithout({ container, files }: Process, name: string): string | undefined {
+/**
+ * Returns an alternative to a missing program, or a note that it is not simulated, if there is one.
+ */
+export function adviceForMissing({ container, files }: Process, name: string): string | undefined {
   if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name)) return unsimulated(name);
   const isContainer = container !== undefined;
   const all = advice();

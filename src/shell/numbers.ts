@@ -1,9 +1,9 @@
-/** Numbers that people type: each is looked at before anything is counted, waited for or taken. */
+/** Parses and validates the numbers in command arguments: counts, sizes and times. */
 import type { Process } from '../host/index.ts';
 import { isGnu, quoted } from './commands/gnu.ts';
 
-/** What is wrong with a command's words: it says so in its own name, and ends. */
-export class BadWord extends Error {
+/** An invalid argument. The command prints the message after its own name and exits. */
+export class UsageError extends Error {
   readonly status: number;
 
   constructor(message: string, status = 1) {
@@ -35,8 +35,8 @@ const suffixes: Readonly<Record<string, number>> = {
   TiB: 1024 ** 4,
 };
 
-/** `10`, `4k`, `2MB` in bytes; undefined where it is no size. */
-export function sizeIn(text: string): number | undefined {
+/** Parses `10`, `4k` or `2MB` into bytes. Returns undefined for an invalid size. */
+export function parseSize(text: string): number | undefined {
   const [, digits, suffix = ''] = /^(\d+)([A-Za-z]*)$/.exec(text) ?? [];
   const factor = Object.hasOwn(suffixes, suffix) ? suffixes[suffix] : undefined;
   if (digits === undefined || factor === undefined) return undefined;
@@ -45,35 +45,40 @@ export function sizeIn(text: string): number | undefined {
 }
 
 /**
- * A whole number, with a size's letter where one may stand; or the complaint of the command.
- * @param what how GNU's command calls it: `invalid number of lines`.
+ * Parses an integer with an optional size suffix, or throws a UsageError.
+ * @param what GNU's message, such as `invalid number of lines`.
  */
-export function countOf(
+export function parseCount(
   process: Process,
   text: string,
   what: string,
   { least = 0, status = 1 } = {},
 ): number {
-  const count = sizeIn(text);
+  const count = parseSize(text);
   if (count !== undefined && count >= least) return count;
-  throw badNumber(process, text, what, status);
+  throw invalidNumberError(process, text, what, status);
 }
 
-/** The complaint about a word that is no number. */
-export const badNumber = (process: Process, text: string, what: string, status = 1): BadWord =>
-  new BadWord(
+/** Creates the error for an argument that is not a number. */
+export const invalidNumberError = (
+  process: Process,
+  text: string,
+  what: string,
+  status = 1,
+): UsageError =>
+  new UsageError(
     isGnu(process)
       ? `${what}${what.endsWith(' ') ? '' : ': '}${quoted(process, text)}`
       : `invalid number '${text}'`,
     status,
   );
 
-/** Seconds as people write them, in ms; undefined where they are none. */
-export function secondsIn(text: string): number | undefined {
+/** Parses a number of seconds into ms. Returns undefined for an invalid number. */
+export function parseSecondsToMs(text: string): number | undefined {
   if (!/^(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(text)) return undefined;
   const ms = Number(text) * 1000;
-  return Number.isFinite(ms) ? Math.min(ms, longestMs) : undefined;
+  return Number.isFinite(ms) ? Math.min(ms, maxWaitMs) : undefined;
 }
 
-/** Some thirty years: nobody waits longer, and it is still a moment. */
-export const longestMs = 1e12;
+/** The longest wait, about thirty years. It stands for "forever" but is still a valid time. */
+export const maxWaitMs = 1e12;

@@ -1,6 +1,6 @@
-/** The options of `set`, by their names and their letters. */
+/** The names and letters of the `set` options. */
 
-export const byLetter: Readonly<Record<string, string>> = {
+export const optionsByLetter: Readonly<Record<string, string>> = {
   a: 'allexport',
   C: 'noclobber',
   e: 'errexit',
@@ -12,16 +12,18 @@ export const byLetter: Readonly<Record<string, string>> = {
   x: 'xtrace',
 };
 
-/** All that bash knows. Those without a letter are only kept, but for `pipefail`. */
+/**
+ * All options that bash knows. Except for `pipefail`, those without a letter have no effect here.
+ */
 export const optionNames = (): readonly string[] =>
   [
-    ...Object.values(byLetter),
+    ...Object.values(optionsByLetter),
     ...`braceexpand emacs functrace hashall histexpand history ignoreeof interactive-comments keyword monitor
     nolog notify onecmd physical pipefail posix privileged vi`.split(/\s+/),
   ].sort();
 
-/** `$-`. */
+/** Returns the value of `$-`. */
 export const optionLetters = (options: ReadonlySet<string>): string =>
-  Object.keys(byLetter)
-    .filter((letter) => options.has(byLetter[letter] ?? ''))
+  Object.keys(optionsByLetter)
+    .filter((letter) => options.has(optionsByLetter[letter] ?? ''))
     .join('');

@@ -1,18 +1,20 @@
-/** How a shell is set: `set`, `shopt`, `ulimit`, `umask`, and the same options on its command line. */
+/** The builtins `set`, `shopt`, `ulimit` and `umask`, and options on the shell's command line. */
 import type { Process, Sink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import type { ShellState } from './state.ts';
-import { byLetter, optionNames } from './option-names.ts';
+import { optionsByLetter, optionNames } from './option-names.ts';
 
-/** What they need of the shell. */
+/** The part of the interpreter that these builtins use. */
 interface Shell {
   readonly process: Process;
   readonly state: ShellState;
   readonly streams: { readonly stdout: Sink };
-  complain(message: string): void;
+  printError(message: string): void;
 }
 
-/** Takes the options off the front of `words`, up to a `--`; gives all their letters. */
+/**
+ * Removes the leading options from `words`, up to `--`, and applies them. Returns their letters.
+ */
 export function takeOptions(words: string[], { options }: ShellState): string {
   let letters = '';
   while (/^[-+]/.test(words[0] ?? '') && words[0] !== '--') {
@@ -20,7 +22,7 @@ export function takeOptions(words: string[], { options }: ShellState): string {
     if (word.startsWith('--')) continue;
     for (const letter of word.slice(1)) {
       letters += letter;
-      const name = letter === 'o' ? words.shift() : byLetter[letter];
+      const name = letter === 'o' ? words.shift() : optionsByLetter[letter];
       if (name === undefined) continue;
       if (word.startsWith('-')) options.add(name);
       else options.delete(name);
@@ -45,7 +47,7 @@ function* set([, ...words]: readonly string[], shell: Shell): Coroutine<number> 
           (word, at) => /^[-+]\w*o$/.test(words[at - 1] ?? '') && !optionNames().includes(word),
         );
   if (unknown !== undefined) {
-    shell.complain(`set: ${unknown}: invalid option name`);
+    shell.printError(`set: ${unknown}: invalid option name`);
     return 2;
   }
   if (words.length === 0) {
@@ -58,7 +60,7 @@ function* set([, ...words]: readonly string[], shell: Shell): Coroutine<number> 
   return 0;
 }
 
-/** Those about patterns make a difference; others are only kept. */
+/** Only the pattern options have an effect. The others are just stored. */
 function* shopt(
   [, ...words]: readonly string[],
   { state: { options }, streams }: Shell,
@@ -83,26 +85,26 @@ function* umask([, mask]: readonly string[], shell: Shell): Coroutine<number> {
     streams.stdout.write(`u=${allowed(6)},g=${allowed(3)},o=${allowed(0)}\n`);
   } else if (/^[0-7]{1,4}$/.test(mask)) process.umask = Number.parseInt(mask, 8) & 0o777;
   else {
-    shell.complain(`umask: ${mask}: octal number out of range`);
+    shell.printError(`umask: ${mask}: octal number out of range`);
     return 1;
   }
   return 0;
 }
 
-/** Limits are told and kept, and limit nothing. */
+/** Limits are stored and printed, but not enforced. */
 function* ulimit(
   [, ...words]: readonly string[],
   { process, state, streams }: Shell,
 ): Coroutine<number> {
   const letter = words.map((word) => /^-[HS]*([a-z])/.exec(word)?.[1] ?? '').join('')[0] ?? 'f';
   const value = words.find((word) => !word.startsWith('-'));
-  const usual: Record<string, string> = {
+  const defaults: Record<string, string> = {
     c: '0',
     n: process.container === undefined ? '1024' : '1048576',
     s: '8192',
   };
   if (value !== undefined) state.limits.set(letter, value);
-  else streams.stdout.write(`${state.limits.get(letter) ?? usual[letter] ?? 'unlimited'}\n`);
+  else streams.stdout.write(`${state.limits.get(letter) ?? defaults[letter] ?? 'unlimited'}\n`);
   return 0;
 }
 

@@ -1,6 +1,6 @@
-/** The shell's grammar: POSIX sh and what people use of bash. Follows POSIX.1-2017, chapter 2. */
+/** The shell parser: POSIX sh and the common bash extensions. Follows POSIX.1-2017, chapter 2. */
 import { parseAssignment, isDeclarationCommand, parseArrayElement } from './assignment-words.ts';
-import { conditionItems } from './condition-items.ts';
+import { scanConditionItems } from './condition-items.ts';
 import { Scanner } from './scanner.ts';
 import {
   type AndOr,
@@ -10,11 +10,11 @@ import {
   type Pipeline,
   type Redirection,
   type Script,
-  SyntaxProblem,
+  ShellSyntaxError,
   type Word,
 } from './syntax.ts';
 
-/** Parses a whole script; throws a SyntaxProblem. */
+/** Parses a whole script. Throws a ShellSyntaxError. */
 export function parse(text: string, firstLine = 1): Script {
   const scanner = new Scanner(text, substitution, firstLine);
   const parser = new Parser(scanner);
@@ -22,7 +22,7 @@ export function parse(text: string, firstLine = 1): Script {
     const script = parser.script();
     return scanner.isAtEnd ? script : parser.unexpected();
   } catch (problem) {
-    if (problem instanceof SyntaxProblem) problem.line = scanner.line;
+    if (problem instanceof ShellSyntaxError) problem.line = scanner.line;
     throw problem;
   }
 }
@@ -46,10 +46,10 @@ class Parser {
 
   unexpected(): never {
     const { scanner } = this;
-    if (scanner.isAtEnd) throw new SyntaxProblem('syntax error: unexpected end of file', true);
+    if (scanner.isAtEnd) throw new ShellSyntaxError('syntax error: unexpected end of file', true);
     const token = /^(&&|\|\||;;|[;&|()<>\n]|[^\s;&|()<>]+)/.exec(scanner.text.slice(scanner.at));
     const shown = token?.[0] === '\n' ? 'newline' : (token?.[0] ?? '');
-    throw new SyntaxProblem(`syntax error near unexpected token \`${shown}'`);
+    throw new ShellSyntaxError(`syntax error near unexpected token \`${shown}'`);
   }
 
   script(): Script {
@@ -85,7 +85,7 @@ class Parser {
     return { first, rest, isBackground, text: this.scanner.text.slice(from, to).trim() };
   }
 
-  /** What ends a list's item; true when it is a lone `&`. */
+  /** Consumes the separator after a list item. Returns true if it is `&`. */
   private separator(): boolean {
     const { scanner } = this;
     scanner.skipBlanks();
@@ -101,7 +101,7 @@ class Parser {
     return false;
   }
 
-  /** What ends a clause of a `case` here, if anything does. */
+  /** Returns the `case` clause terminator at this position, or the empty string. */
   private clauseEnd(): string {
     return [';;&', ';;', ';&'].find((end) => this.scanner.startsWith(end)) ?? '';
   }
@@ -126,7 +126,7 @@ class Parser {
       this.scanner.at += 1;
       if (this.scanner.peek() === '&') {
         this.scanner.at += 1;
-        commands.push(withErrors(commands.pop() as Command));
+        commands.push(withStderrPiped(commands.pop() as Command));
       }
       this.skipLines();
       commands.push(this.command());
@@ -149,7 +149,7 @@ class Parser {
       case '{':
         return this.group();
       case 'if':
-        return this.conditional();
+        return this.ifCommand();
       case 'while':
       case 'until':
         return this.loop();
@@ -159,13 +159,13 @@ class Parser {
       case '[[':
         return this.condition();
       case 'case':
-        return this.cases();
+        return this.caseCommand();
       default:
         return this.functionOrSimple();
     }
   }
 
-  /** `((…))`; two subshells, one in the other, begin like it. */
+  /** Parses `((…))`. Returns undefined for two nested subshells, which start the same way. */
   private arithmetic(): Command | undefined {
     const { scanner } = this;
     const { at } = scanner;
@@ -182,7 +182,7 @@ class Parser {
 
   private condition(): Command {
     this.takeWord();
-    const items = conditionItems(this.scanner, () => this.skipLines());
+    const items = scanConditionItems(this.scanner, () => this.skipLines());
     return { type: 'condition', items, redirections: this.redirections() };
   }
 
@@ -193,7 +193,7 @@ class Parser {
     return { type: 'group', body, redirections: this.redirections() };
   }
 
-  private conditional(): Command {
+  private ifCommand(): Command {
     const branches: { test: Script; body: Script }[] = [];
     let otherwise: Script | undefined;
     do {
@@ -220,10 +220,10 @@ class Parser {
   private forEach(): Command {
     const isMenu = this.takeWord() === 'select';
     this.scanner.skipBlanks();
-    if (this.scanner.startsWith('((')) return this.count();
+    if (this.scanner.startsWith('((')) return this.arithmeticFor();
     const name = this.takeWord();
     if (!/^[A-Za-z_]\w*$/.test(name)) {
-      throw new SyntaxProblem(`syntax error: \`${name}': not a valid identifier`);
+      throw new ShellSyntaxError(`syntax error: \`${name}': not a valid identifier`);
     }
     this.skipLines();
     let words: Word[] | undefined;
@@ -237,8 +237,8 @@ class Parser {
     return { type: 'for', name, words, isMenu, body, redirections: this.redirections() };
   }
 
-  /** `for ((i = 0; i < 3; i++))`. */
-  private count(): Command {
+  /** Parses `for ((i = 0; i < 3; i++))`. */
+  private arithmeticFor(): Command {
     const { scanner } = this;
     scanner.at += 2;
     const [first, test, next] = [0, 1, 2].map((number) => {
@@ -260,13 +260,13 @@ class Parser {
     const isBraced = this.peekWord() === '{';
     this.keyword(isBraced ? '{' : 'do');
     const body = this.script();
-    // An endless loop around nothing would never let anybody else have a turn.
+    // An endless loop with an empty body would never yield to the simulation.
     if (body.length === 0) this.unexpected();
     this.keyword(isBraced ? '}' : 'done');
     return body;
   }
 
-  private cases(): Command {
+  private caseCommand(): Command {
     this.takeWord();
     const word = this.nextWord() ?? this.unexpected();
     this.skipLines();
@@ -340,7 +340,7 @@ class Parser {
     return { type: 'simple', line, assignments, words, ...own, redirections };
   }
 
-  /** `name=(a b c)`. */
+  /** Parses the elements of a compound assignment, `name=(a b c)`. */
   private withElements(assignment: Assignment): Assignment {
     const { scanner } = this;
     if (assignment.value.length > 0 || scanner.text[scanner.at] !== '(') return assignment;
@@ -408,7 +408,7 @@ class Parser {
       const lines: string[] = [];
       for (;;) {
         if (this.scanner.isAtEnd) {
-          throw new SyntaxProblem(
+          throw new ShellSyntaxError(
             `here-document delimited by end-of-file (wanted \`${end}')`,
             true,
           );
@@ -460,7 +460,7 @@ class Parser {
     return this.scanner.word();
   }
 
-  /** The plain word that comes next, without taking it. */
+  /** Returns the next unquoted word without consuming it. */
   private peekWord(): string {
     this.scanner.skipBlanks();
     const found = /^[^\s;&|()<>'"\\$`]+/.exec(
@@ -476,8 +476,8 @@ class Parser {
   }
 }
 
-/** `|&` is `2>&1 |`. */
-function withErrors(command: Command): Command {
+/** Rewrites `|&` as `2>&1 |`. */
+function withStderrPiped(command: Command): Command {
   if (command.type === 'function') return command;
   const target: Word = [{ type: 'text', text: '1', isQuoted: false }];
   return { ...command, redirections: [...command.redirections, { fd: 2, operator: '>&', target }] };

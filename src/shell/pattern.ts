@@ -1,43 +1,48 @@
 import { linearRegExp } from '../kernel/regexp/linear.ts';
-import { posixSource } from './posix-expression.ts';
-import { ExpansionProblem } from './expansion-problem.ts';
+import { posixToRegExpSource } from './posix-regexp.ts';
+import { ExpansionError } from './expansion-error.ts';
 
-interface Reading {
-  /** A wildcard stops at a slash. */
+interface PatternOptions {
+  /** Whether wildcards stop at a slash. */
   readonly isPath?: boolean;
-  /** `@(a|b)`, `!(a)` and their like mean something. */
+  /** Whether extglob pattern lists such as `@(a|b)` and `!(a)` are enabled. */
   readonly hasLists?: boolean;
   readonly isCaseless?: boolean;
 }
 
-/** Shell patterns: `*`, `?`, `[…]`. A backslash stands before characters that were quoted. */
-export function patternToRegExp(pattern: string, reading: Reading = {}): RegExp {
-  // `!(…)` is left to the engine, which may take years where much else is open, too.
+/** Compiles a shell pattern (`*`, `?`, `[…]`). Quoted characters are escaped with a backslash. */
+export function patternToRegExp(pattern: string, patternOptions: PatternOptions = {}): RegExp {
+  // `!(…)` runs on the backtracking engine, which can take exponential time with many wildcards.
   const open =
-    reading.hasLists === true && pattern.includes('!(') ? pattern.match(/\\.|[!+*]\(|\*/g) : [];
+    patternOptions.hasLists === true && pattern.includes('!(')
+      ? pattern.match(/\\.|[!+*]\(|\*/g)
+      : [];
   const cost =
     open?.reduce((sum, one) => sum + ({ '*': 1, '!(': 2, '+(': 9, '*(': 9 }[one] ?? 0), 0) ?? 0;
   if (cost > 5)
-    throw new ExpansionProblem(`${pattern}: so much beside !(…) is not simulated in Kubarium`);
-  return linearRegExp(`^${sourceOf(pattern, reading)}$`, reading.isCaseless === true ? 'i' : '');
+    throw new ExpansionError(`${pattern}: so much beside !(…) is not simulated in Kubarium`);
+  return linearRegExp(
+    `^${sourceOf(pattern, patternOptions)}$`,
+    patternOptions.isCaseless === true ? 'i' : '',
+  );
 }
 
-/** The same, as `shopt` has set `case` and `[[`. */
-export const matcherOf = (
+/** Compiles a pattern for `case` or `[[`, using the `shopt` options. */
+export const compilePattern = (
   pattern: string,
   options: ReadonlySet<string>,
   hasLists = options.has('extglob'),
 ): RegExp => patternToRegExp(pattern, { hasLists, isCaseless: options.has('nocasematch') });
 
-function sourceOf(pattern: string, reading: Reading): string {
-  const any = reading.isPath === true ? '[^/]' : '[\\s\\S]';
+function sourceOf(pattern: string, patternOptions: PatternOptions): string {
+  const any = patternOptions.isPath === true ? '[^/]' : '[\\s\\S]';
   let source = '';
   for (let i = 0; i < pattern.length; i++) {
     const c = pattern[i] as string;
-    const list = reading.hasLists === true ? listAt(pattern, i) : undefined;
+    const list = patternOptions.hasLists === true ? listAt(pattern, i) : undefined;
     if (list !== undefined) {
-      const group = `(?:${list.choices.map((one) => sourceOf(one, reading)).join('|')})`;
-      const rest = sourceOf(pattern.slice(list.end), reading);
+      const group = `(?:${list.choices.map((one) => sourceOf(one, patternOptions)).join('|')})`;
+      const rest = sourceOf(pattern.slice(list.end), patternOptions);
       return (
         source + (c === '!' ? `(?!${group}${rest}$)${any}*` : group + c.replace('@', '')) + rest
       );
@@ -60,7 +65,7 @@ function sourceOf(pattern: string, reading: Reading): string {
   return source;
 }
 
-/** The list that begins at a place, and where it ends. */
+/** Parses the extglob pattern list at `from`. Returns its alternatives and its end. */
 function listAt(pattern: string, from: number): { choices: string[]; end: number } | undefined {
   if (!/^[?*+@!]\($/.test(pattern.slice(from, from + 2))) return undefined;
   const choices: string[] = [];
@@ -76,10 +81,12 @@ function listAt(pattern: string, from: number): { choices: string[]; end: number
   return undefined;
 }
 
-/** `[!a-z[:digit:]]`. One that makes no sense, as `[z-a]`, matches nothing. */
+/**
+ * Converts a bracket expression like `[!a-z[:digit:]]`. An invalid one (`[z-a]`) matches nothing.
+ */
 function setSource(set: string): string {
   try {
-    return new RegExp(posixSource(set.replace(/^\[!/, '[^'), true)).source;
+    return new RegExp(posixToRegExpSource(set.replace(/^\[!/, '[^'), true)).source;
   } catch (problem) {
     if (problem instanceof SyntaxError) return '[]';
     throw problem;
@@ -89,10 +96,10 @@ function setSource(set: string): string {
 /** Whether a word would be expanded as a path. */
 export const isPattern = (text: string): boolean => /(^|[^\\])([*?[]|[+@!]\()/.test(text);
 
-/** Backslashes before what is special, so that quoted text matches itself. */
+/** Escapes pattern characters, so that quoted text matches literally. */
 export const quotePattern = (text: string): string => text.replaceAll(/[\\*?[\]()|/]/g, '\\$&');
 
-/** Takes the backslashes of `quotePattern` away again. */
+/** Removes the backslashes that `quotePattern` added. */
 export const unquotePattern = (text: string): string => text.replaceAll(/\\([\s\S])/g, '$1');
 
 const escape = (text: string) => text.replaceAll(/[.*+?^${}()|[\]\\/]/g, '\\$&');

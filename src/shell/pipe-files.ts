@@ -1,4 +1,4 @@
-/** The files of `<(…)`, `>(…)` and /dev/tcp, which are there as long as their command runs. */
+/** The files of `<(…)`, `>(…)` and /dev/tcp, which exist while their command runs. */
 import { rootIdentity } from '../host/identity.ts';
 import type { Inbox, Process } from '../host/index.ts';
 import { makePipe, namedPipes } from './streams.ts';
@@ -15,8 +15,8 @@ export class PipeFiles {
     return this.open.length;
   }
 
-  /** The path of a text. A pipe in Linux; here a file, written to its end before it is read. */
-  holding(text: string, reader?: Process): string {
+  /** Returns a /dev/fd path that holds the text. Linux uses a pipe; here it is a complete file. */
+  fileWith(text: string, reader?: Process): string {
     const files = this.process.files.as(rootIdentity);
     files.makeDirectory('/dev/fd');
     const isTaken = (path: string) =>
@@ -29,20 +29,20 @@ export class PipeFiles {
     return path;
   }
 
-  /** The path of a process's input. */
-  leadingTo(start: (stdin: Inbox<string>) => Process): string {
+  /** Starts a process and returns a /dev/fd path that writes to its standard input. */
+  pipeTo(start: (stdin: Inbox<string>) => Process): string {
     const { inbox, sink } = makePipe();
-    const path = this.holding('', start(inbox));
+    const path = this.fileWith('', start(inbox));
     namedPipes(this.process).set(path, sink);
     return path;
   }
 
-  /** Something else that ends with the command. */
+  /** Registers a callback to run when the command ends. */
   closeLater(close: () => void): void {
     this.open.push({ close });
   }
 
-  /** Closes all but the first so many; gives the processes that read them. */
+  /** Closes all files but the first `count`. Returns the processes that read them. */
   closeFrom(count: number): Process[] {
     return this.open.splice(count).flatMap(({ close, reader }) => {
       close();
@@ -50,7 +50,7 @@ export class PipeFiles {
     });
   }
 
-  /** Leaves them open until the shell ends: `exec > >(…)`. */
+  /** Keeps all files but the first `count` open until the shell exits, for `exec > >(…)`. */
   keepFrom(count: number): void {
     for (const { close } of this.open.splice(count)) this.process.onExit(close);
   }

@@ -1,4 +1,6 @@
-/** What `printf` prints, and the escapes that it shares with `echo -e`. Follows POSIX.1-2017, printf. */
+/**
+ * Formatting for `printf`, and the escapes it shares with `echo -e`. Follows POSIX.1-2017, printf.
+ */
 import { bytesOf, textOf } from '../kernel/bytes.ts';
 import { format } from './commands/awk/values.ts';
 import { formatDate } from './commands/date-format.ts';
@@ -15,8 +17,8 @@ const escapes: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** `\n`, `\x41`, `\101` and `\u4e2d` become what they stand for. */
-export function unescaped(text: string): string {
+/** Expands backslash escapes such as `\x41`, `\101` and `\u4e2d`. */
+export function expandEscapes(text: string): string {
   let hasBytes = false;
   const plain = text.replaceAll(
     /\\(?:x([\da-fA-F]{1,2})|u([\da-fA-F]{1,4})|(0?[0-7]{1,3})|([abefnrtv\\]))/g,
@@ -27,29 +29,29 @@ export function unescaped(text: string): string {
       return textOf(Uint8Array.of(Number.parseInt(hex ?? octal ?? '', hex === undefined ? 8 : 16)));
     },
   );
-  // Bytes side by side may be one letter.
+  // Adjacent bytes may form one UTF-8 character.
   return hasBytes ? textOf(bytesOf(plain)) : plain;
 }
 
 const conversion = /%(?:%|([-+ 0#']*)(\*|\d*)((?:\.(?:\*|\d*))?)([bqcdiouxXeEfFgGs]|\([^)]*\)T))/g;
 
 /**
- * The format is used again until all values are.
+ * Formats the values, reusing the format until all are consumed.
  * @param now for `%(…)T`, in ms since 1970.
  */
-export function formatted(template: string, values: readonly string[], now = 0): string {
+export function formatPrintf(template: string, values: readonly string[], now = 0): string {
   let used = 0;
   let text = '';
-  do text += once(template, () => values[used++], now);
+  do text += formatOnce(template, () => values[used++], now);
   while (used > 0 && used < values.length);
   return text;
 }
 
-function once(template: string, next: () => string | undefined, now: number): string {
+function formatOnce(template: string, next: () => string | undefined, now: number): string {
   let text = '';
   let at = 0;
   for (const found of template.matchAll(conversion)) {
-    text += unescaped(template.slice(at, found.index));
+    text += expandEscapes(template.slice(at, found.index));
     at = found.index + found[0].length;
     const [all, flags = '', width = '', precision = '', kind] = found;
     if (kind === undefined) {
@@ -61,21 +63,21 @@ function once(template: string, next: () => string | undefined, now: number): st
     const [head, value] = [`%${flags.replaceAll("'", '')}${wide}${exact}`, next()];
     const time = Number(value ?? -1) < 0 ? now : Number(value) * 1000;
     text += kind.endsWith('T')
-      ? one(head, 's', formatDate(time || 0, kind.slice(1, -2)))
-      : one(head, kind, value);
+      ? formatValue(head, 's', formatDate(time || 0, kind.slice(1, -2)))
+      : formatValue(head, kind, value);
   }
-  return text + unescaped(template.slice(at));
+  return text + expandEscapes(template.slice(at));
 }
 
-function one(head: string, kind: string, value: string | undefined): string {
+function formatValue(head: string, kind: string, value: string | undefined): string {
   if (kind === 's' || kind === 'c') return format(`${head}${kind}`, [value ?? '']);
-  if (kind === 'b') return format(`${head}s`, [unescaped(value ?? '')]);
+  if (kind === 'b') return format(`${head}s`, [expandEscapes(value ?? '')]);
   if (kind === 'q') return format(`${head}s`, [quoted(value ?? '')]);
-  return format(`${head}${kind}`, [numberIn(value ?? '')]);
+  return format(`${head}${kind}`, [parseNumber(value ?? '')]);
 }
 
-/** `0x1f`, `017`, and `'a` for a letter's number. */
-function numberIn(text: string): number {
+/** Parses a numeric argument: `0x1f`, `017`, or `'a` for a character's code. */
+function parseNumber(text: string): number {
   if (/^['"]/.test(text)) return text.codePointAt(1) ?? 0;
   const [, sign = '', digits = ''] = /^\s*([-+]?)(.*)$/s.exec(text) ?? [];
   const value = /^0[0-7]+$/.test(digits) ? Number.parseInt(digits, 8) : Number(digits);
@@ -83,6 +85,6 @@ function numberIn(text: string): number {
   return sign === '-' ? -read : read;
 }
 
-/** As bash writes a word that it can read again. */
+/** Quotes a word so that bash can read it back (`%q`). */
 const quoted = (text: string): string =>
   text === '' ? "''" : text.replaceAll(/[^\w@%+=:,./-]/g, String.raw`\$&`);

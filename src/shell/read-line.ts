@@ -1,19 +1,19 @@
 import { type Inbox, select } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 
-/** What was read, and what ended it. */
-interface Read {
+/** The text read, and why reading stopped: delimiter or length, end of input, or timeout. */
+interface ReadResult {
   readonly text: string;
   readonly end: 'whole' | 'input' | 'time';
 }
 
-/** Input up to a delimiter, or so many letters of it; what follows stays for the next reader. */
+/** Reads up to a delimiter or `maxLength` characters. The rest stays for the next reader. */
 export function* readUntil(
   stdin: Inbox<string>,
   delimiter: string,
-  most = Infinity,
+  maxLength = Infinity,
   timeoutMs?: number,
-): Coroutine<Read> {
+): Coroutine<ReadResult> {
   let text = '';
   for (;;) {
     const found = stdin.isReady ? { value: stdin.take() } : yield* select([stdin], timeoutMs);
@@ -22,14 +22,14 @@ export function* readUntil(
     if (chunk === undefined || chunk === '') return { text, end: 'input' };
     text += chunk;
     const at = text.indexOf(delimiter);
-    if (at < 0 && text.length < most) continue;
-    const [length, next] = at >= 0 && at < most ? [at, at + 1] : [most, most];
+    if (at < 0 && text.length < maxLength) continue;
+    const [length, next] = at >= 0 && at < maxLength ? [at, at + 1] : [maxLength, maxLength];
     if (next < text.length) stdin.putBack(text.slice(next));
     return { text: text.slice(0, length), end: 'whole' };
   }
 }
 
-/** Standard input by lines; undefined at its end. */
+/** Reads one line. Returns undefined at the end of the input. */
 export function* readLine(stdin: Inbox<string>): Coroutine<string | undefined> {
   const { text, end } = yield* readUntil(stdin, '\n');
   return end === 'input' && text === '' ? undefined : text;

@@ -1,30 +1,33 @@
-/** Redirections of one command. Follows POSIX.1-2017, 2.7. */
+/** Applies the redirections of a command. Follows POSIX.1-2017, 2.7. */
 import { type Inbox, normal, type Process, type Sink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { endlessText } from './devices.ts';
+import { endlessDevice } from './devices.ts';
 import { expandText, type Expansion } from './expand.ts';
 import type { PipeFiles } from './pipe-files.ts';
 import type { ShellState } from './state.ts';
-import { fileProblem, fileSink, inboxOf, nowhere, type Streams } from './streams.ts';
+import { errnoMessage, fileSink, inboxOf, nullSink, type Streams } from './streams.ts';
 import type { Redirection } from './syntax.ts';
 import { openTcp, TcpFile } from './tcp-file.ts';
 
-/** What they need of the shell. */
+/** The part of the interpreter that redirections use. */
 interface Shell {
   readonly process: Process;
   readonly state: ShellState;
   readonly streams: Streams;
   readonly pipeFiles: PipeFiles;
   readonly expansion: Expansion;
-  complain(message: string, stderr: Sink): void;
+  printError(message: string, stderr: Sink): void;
 }
 
 type Stream = Inbox<string> | Sink;
 
-/** As far as anybody reads what has no end through `<`. */
+/** The number of bytes that `<` reads from an endless device. */
 const endlessBytes = 65_536;
 
-/** The streams after redirections; undefined (and a message) when a file cannot be opened. */
+/**
+ * Returns the redirected streams. If a file cannot be opened, prints an error and returns
+ * undefined.
+ */
 export function* redirect(
   shell: Shell,
   redirections: readonly Redirection[],
@@ -36,21 +39,23 @@ export function* redirect(
     const operator = isFile ? '&>' : redirection.operator;
     const isClosing = text === '-' && operator.endsWith('&');
     const fd = descriptorOf(shell, streams, redirection, isClosing);
-    const stream = isClosing ? undefined : yield* opened(shell, streams, operator, text);
+    const stream = isClosing ? undefined : yield* openTarget(shell, streams, operator, text);
     if (Array.isArray(stream)) {
-      // What was redirected before it counts: `cat 2>/dev/null <missing` is silent.
-      for (const problem of stream) shell.complain(problem, streams.stderr);
+      // Earlier redirections already apply: `cat 2>/dev/null <missing` prints nothing.
+      for (const problem of stream) shell.printError(problem, streams.stderr);
       return undefined;
     }
     const closed = isClosing ? streams.others?.get(fd) : undefined;
-    if (closed instanceof TcpFile) closed.hangUp();
+    if (closed instanceof TcpFile) closed.disconnect();
     streams = withStream(streams, fd, stream);
     if (operator.startsWith('&')) streams = withStream(streams, 2, stream);
   }
   return streams;
 }
 
-/** `{name}>file` takes a free one, and tells it in that variable. */
+/**
+ * Returns the descriptor to redirect. `{name}>file` allocates one and stores it in the variable.
+ */
 function descriptorOf(
   { state }: Shell,
   { others }: Streams,
@@ -65,10 +70,13 @@ function descriptorOf(
   return free;
 }
 
-/** @param stream undefined closes it. What cannot go the descriptor's way leads nowhere. */
+/**
+ * Sets a descriptor, or closes it if `stream` is undefined. A stream of the wrong direction acts as
+ * /dev/null.
+ */
 function withStream(streams: Streams, fd: number, stream: Stream | undefined): Streams {
   if (fd === 0) return { ...streams, stdin: stream && 'take' in stream ? stream : inboxOf('') };
-  const sink = stream && 'write' in stream ? stream : nowhere;
+  const sink = stream && 'write' in stream ? stream : nullSink;
   if (fd <= 2) return { ...streams, [fd === 1 ? 'stdout' : 'stderr']: sink };
   const others = new Map(streams.others);
   if (stream === undefined) others.delete(fd);
@@ -76,8 +84,8 @@ function withStream(streams: Streams, fd: number, stream: Stream | undefined): S
   return { ...streams, others };
 }
 
-/** What a redirection leads to, or the complaints about it. */
-function* opened(
+/** Opens the target of a redirection. Returns the stream, or error messages. */
+function* openTarget(
   shell: Shell,
   streams: Streams,
   operator: Redirection['operator'],
@@ -92,20 +100,20 @@ function* opened(
     return known ?? [`${text}: Bad file descriptor`];
   }
   const tcp = state.isBash ? yield* openTcp(process, text) : undefined;
-  if (tcp instanceof TcpFile) shell.pipeFiles.closeLater(() => tcp.hangUp());
+  if (tcp instanceof TcpFile) shell.pipeFiles.closeLater(() => tcp.disconnect());
   if (tcp !== undefined) return tcp instanceof TcpFile ? tcp : [...tcp];
   const at = normal(text, process.cwd);
   const content = process.files.read(at);
   if (operator === '<' || (operator === '<>' && content !== undefined)) {
     if (/^\/dev\/(stdin|tty)$/.test(text)) return stdin;
-    if (process.files.isClosed(at)) return [`${text}: ${fileProblem('EACCES')}`];
+    if (process.files.isClosed(at)) return [`${text}: ${errnoMessage('EACCES')}`];
     const read =
-      text === '/dev/null' ? '' : (endlessText(process, text)?.(endlessBytes) ?? content);
+      text === '/dev/null' ? '' : (endlessDevice(process, text)?.(endlessBytes) ?? content);
     if (read !== undefined) return inboxOf(read);
-    return [`${text}: ${fileProblem(process.files.stat(at) === undefined ? 'ENOENT' : 'EISDIR')}`];
+    return [`${text}: ${errnoMessage(process.files.stat(at) === undefined ? 'ENOENT' : 'EISDIR')}`];
   }
-  const isKept = operator === '>' && state.options.has('noclobber') && content !== undefined;
-  const sink = isKept
+  const isProtected = operator === '>' && state.options.has('noclobber') && content !== undefined;
+  const sink = isProtected
     ? 'cannot overwrite existing file'
     : fileSink(process, text, operator.includes('>>'), { stdout, stderr });
   return typeof sink === 'string' ? [`${text}: ${sink}`] : sink;

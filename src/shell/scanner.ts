@@ -1,7 +1,7 @@
-import { type Part, type Script, SyntaxProblem, type Word } from './syntax.ts';
-import { unescaped } from './printf.ts';
+import { type Part, type Script, ShellSyntaxError, type Word } from './syntax.ts';
+import { expandEscapes } from './printf.ts';
 
-/** Parses the inside of `$(…)`; handed in by the parser, which stands above this file. */
+/** Parses the inside of `$(…)`. The parser passes it in, to avoid an import cycle. */
 export type ParseSubstitution = (scanner: Scanner) => Script;
 
 const nameStart = /[A-Za-z_]/;
@@ -14,7 +14,7 @@ export class Scanner {
   readonly text: string;
   private readonly parseSubstitution: ParseSubstitution;
 
-  /** The line of a place that was asked for before: nothing is counted twice. */
+  /** The last position whose line number was computed, so that no line is counted twice. */
   private counted: { at: number; line: number };
 
   constructor(text: string, parseSubstitution: ParseSubstitution, firstLine = 1) {
@@ -56,18 +56,18 @@ export class Scanner {
     this.at = found < 0 ? this.text.length : found;
   }
 
-  /** A word, or undefined where none starts. */
+  /** Scans a word. Returns undefined if none starts here. */
   word(): Word | undefined {
     const parts: Part[] = [];
     for (;;) {
-      if (this.file(parts) || this.patternList(parts)) continue;
+      if (this.processSubstitution(parts) || this.patternList(parts)) continue;
       if (this.isAtEnd || endsWord.has(this.peek())) break;
       this.part(parts);
     }
     return parts.length === 0 ? undefined : parts;
   }
 
-  /** Text in which only `$` and backquotes mean something: here-documents, `$((…))`. */
+  /** Scans text in which only `$` and backquotes are special: here-documents and `$((…))`. */
   expandable(end: () => boolean, isQuoted = true): Word {
     const parts: Part[] = [];
     while (!this.isAtEnd && !end()) {
@@ -85,11 +85,11 @@ export class Scanner {
   private part(parts: Part[]): void {
     const c = this.peek();
     if (c === "'") return this.singleQuoted(parts);
-    // What is to be translated stays as it is.
+    // `$"…"` asks for translation, which leaves the text unchanged.
     if (this.startsWith('$"')) this.at += 1;
     if (this.peek() === '"') return this.doubleQuoted(parts);
     if (c === '\\') {
-      if (this.peek(1) === '') throw new SyntaxProblem('unexpected end of file', true);
+      if (this.peek(1) === '') throw new ShellSyntaxError('unexpected end of file', true);
       if (this.peek(1) !== '\n') push(parts, this.peek(1), true);
       this.at += 2;
       return;
@@ -108,7 +108,7 @@ export class Scanner {
 
   private doubleQuoted(parts: Part[]): void {
     this.at += 1;
-    // Quotes make a word of nothing, but `"$@"` without parameters is none.
+    // `""` is an empty word, but `"$@"` without parameters is no word at all.
     if (this.peek() === '"') push(parts, '', true);
     for (;;) {
       if (this.isAtEnd) throw unclosed('"');
@@ -127,7 +127,7 @@ export class Scanner {
     }
   }
 
-  /** What starts with `$` or a backquote; false when it is only that character. */
+  /** Scans an expansion that starts with `$` or a backquote. Returns false if there is none. */
   private dollar(parts: Part[], isQuoted: boolean): boolean {
     if (this.peek() === '`') return this.backquoted(parts, isQuoted);
     if (this.peek() !== '$') return false;
@@ -150,8 +150,8 @@ export class Scanner {
     return true;
   }
 
-  /** `<(…)` and `>(…)`; false where none begins. */
-  private file(parts: Part[]): boolean {
+  /** Scans `<(…)` or `>(…)`. Returns false if neither starts here. */
+  private processSubstitution(parts: Part[]): boolean {
     const isWritten = this.startsWith('>(');
     if (!isWritten && !this.startsWith('<(')) return false;
     this.at += 2;
@@ -162,7 +162,10 @@ export class Scanner {
     return true;
   }
 
-  /** `@(a|b)` and its like, in which brackets and bars end no word; false where none begins. */
+  /**
+   * Scans an extglob list like `@(a|b)`, whose `(` and `|` do not end the word. False if there is
+   * none.
+   */
   private patternList(parts: Part[]): boolean {
     if (this.peek(1) !== '(' || !/[?*+@!]/.test(this.peek())) return false;
     this.part(parts);
@@ -175,7 +178,7 @@ export class Scanner {
     return true;
   }
 
-  /** `$[…]`, as arithmetic was written before POSIX. */
+  /** Scans `$[…]`, the obsolete form of arithmetic expansion. */
   private oldArithmetic(parts: Part[], isQuoted: boolean): boolean {
     this.at += 1;
     parts.push({ type: 'arithmetic', text: this.index() ?? [], isQuoted });
@@ -192,7 +195,7 @@ export class Scanner {
       this.at += piece.length;
     }
     this.at += 1;
-    push(parts, unescaped(text), true);
+    push(parts, expandEscapes(text), true);
     return true;
   }
 
@@ -205,7 +208,7 @@ export class Scanner {
     return true;
   }
 
-  /** Arithmetic up to the bracket that closes it, or to a `;` where several stand there. */
+  /** Scans arithmetic up to its closing parenthesis, or up to `;` in `for ((…))`. */
   expression(isOneOfSeveral = false): Word {
     let depth = 0;
     return this.expandable(() => {
@@ -238,7 +241,7 @@ export class Scanner {
     if (isIndirect) this.at += 1;
     const number = /^\d+/.exec(this.text.slice(this.at, this.at + 9))?.[0];
     const name = number ?? this.parameterName(this.at);
-    if (name === '') throw new SyntaxProblem('bad substitution');
+    if (name === '') throw new ShellSyntaxError('bad substitution');
     this.at += name.length;
     const index = this.index();
     const isPrefix = isIndirect && /[*@]/.test(this.peek());
@@ -246,7 +249,7 @@ export class Scanner {
     const indirect = isPrefix ? '!*' : '!';
     const operator = isLength ? 'length' : isIndirect ? indirect : this.operator();
     if (operator === undefined && this.peek() !== '}' && !this.isAtEnd) {
-      throw new SyntaxProblem('bad substitution');
+      throw new ShellSyntaxError('bad substitution');
     }
     const argument =
       operator === undefined || isLength || isIndirect
@@ -265,7 +268,9 @@ export class Scanner {
     return true;
   }
 
-  /** What follows an operator. A pattern's quotes mean something even within double quotes. */
+  /**
+   * Scans the word after a `${…}` operator. Quotes in a pattern apply even inside double quotes.
+   */
   private argument(operator: string, isQuoted: boolean): Word {
     if (operator === ':') return this.expandable(() => this.peek() === '}', isQuoted);
     const parts: Part[] = [];
@@ -284,7 +289,7 @@ export class Scanner {
     return parts;
   }
 
-  /** `[1]` behind the name of an array. */
+  /** Scans an array subscript such as `[1]`. */
   index(): Word | undefined {
     if (this.peek() !== '[') return undefined;
     this.at += 1;
@@ -325,4 +330,4 @@ function push(parts: Part[], text: string, isQuoted: boolean): void {
 }
 
 const unclosed = (what: string) =>
-  new SyntaxProblem(`unexpected EOF while looking for matching \`${what}'`, true);
+  new ShellSyntaxError(`unexpected EOF while looking for matching \`${what}'`, true);

@@ -101,7 +101,7 @@ describe('scripts', () => {
       '1\n3\n',
     ],
     ["seq 9 | sed -n '/3/,/5/p'; seq 3 | sed -e 's/1/a/' -e '2,$d'", '3\n4\n5\na\n'],
-    // The answers are mawk's, GNU sed's, grep's and xargs' own.
+    // The expected output is from the real mawk, GNU sed, grep and xargs.
     [
       'printf \'a 1 Running\\nb 2 Pending\\na 3 Running\\n\' > f; awk \'$3=="Running" {print $1 "/" $2}\' f; ' +
         "awk '{c[$1]+=$2} END {for (k in c) print k, c[k]}' f; awk '!seen[$1]++' f; awk 'END {print NR, $NF}' f",
@@ -251,7 +251,7 @@ describe('scripts', () => {
     ],
     ['printf "cat <<E\na\nE\necho b\n" | sh', 'a\nb\n'],
     ['printf "echo a\nif true\n" | sh', 'a\nsh: syntax error: unexpected end of file\n[2]'],
-    // Conditions, fields and descriptors, as bash's manual has them.
+    // Conditions, field splitting and descriptors, as in bash's manual.
     [
       'x="a b"; [[ $x == "a b" && ( 1 -lt 2 || $y ) && ab1 =~ ^a(b)[0-9]$ ]] && echo "${BASH_REMATCH[1]}"',
       'b\n',
@@ -278,7 +278,7 @@ describe('scripts', () => {
 });
 
 describe('standard input', () => {
-  it('is run as it comes', () => {
+  it('runs each command as soon as it arrives', () => {
     const { shard, machine } = loneMachine(disk);
     machine.programs = programs;
     const out = new Collector();
@@ -334,7 +334,7 @@ describe('a terminal', () => {
     };
   }
 
-  it('echoes, answers, and asks again', () => {
+  it('echoes input, prints output and prompts again', () => {
     const it = session();
     it.type('echo hi');
     it.type('for i in 1 2; do');
@@ -344,7 +344,7 @@ describe('a terminal', () => {
     );
   });
 
-  it('shows at its next prompt what was typed ahead', () => {
+  it('shows typed-ahead input at the next prompt', () => {
     const it = session();
     it.type('sleep 0.1');
     it.type('echo ahead');
@@ -354,7 +354,7 @@ describe('a terminal', () => {
     );
   });
 
-  it('shows each line of a paste once, when its turn comes', () => {
+  it('shows each pasted line once, when the shell reads it', () => {
     const it = session();
     it.type('sleep 0.1\ncat << END\na b\nEND\necho two');
     expect(it.text()).toBe('root@box:~# sleep 0.1\n');
@@ -365,7 +365,7 @@ describe('a terminal', () => {
     );
   });
 
-  it('stops the foreground job with Ctrl-C, and forgets a half-typed line', () => {
+  it('stops the foreground job on Ctrl-C and discards an unfinished command', () => {
     const it = session();
     it.type('sleep 100');
     it.interrupt();

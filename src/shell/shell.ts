@@ -1,7 +1,8 @@
 /**
- * `sh` and `bash`: interactive on a terminal, else a script from `-c`, a file or standard input.
- * Simplified: no `coproc`, `lastpipe`, or traps for DEBUG and RETURN; `sh` reads all that bash does;
- * braces make at most 200,000 words, and a machine runs at most 2,048 processes.
+ * `sh` and `bash`: interactive on a terminal, otherwise a script from `-c`, a file or standard
+ * input. Simplified: the shell has no `coproc`, no `lastpipe` and no DEBUG or RETURN traps. `sh`
+ * accepts all bash syntax. Brace expansion produces at most 200,000 words, and a machine runs at
+ * most 2,048 processes.
  */
 import { type Process, type Program, normal } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
@@ -14,10 +15,10 @@ import { Jump } from './jump.ts';
 import { takeOptions } from './options.ts';
 import { parse } from './parser.ts';
 import { ShellState } from './state.ts';
-import { type Script, SyntaxProblem } from './syntax.ts';
-import { actOnExit, toExit } from './trap.ts';
+import { type Script, ShellSyntaxError } from './syntax.ts';
+import { runExitTrap, catchExit } from './trap.ts';
 
-/** A shell under a name: messages and the prompt differ between `bash` and `sh`. */
+/** Creates the shell program. `bash` and `sh` differ in their messages and prompts. */
 export const shell = (name: 'sh' | 'bash'): Program => ({
   name,
   main: (process) => run(process),
@@ -54,14 +55,14 @@ function* run(process: Process): Coroutine<number> {
   return yield* runInput(new Interpreter(process, state));
 }
 
-/** Runs a text item by item; ends with `exit`. */
+/** Runs a script to its end or to `exit`, then runs the EXIT trap. */
 function* runText(shell: Interpreter, text: string): Coroutine<number> {
-  return yield* actOnExit(shell, yield* toExit(shell, shell.source(text)));
+  return yield* runExitTrap(shell, yield* catchExit(shell, shell.source(text)));
 }
 
-/** Runs standard input as it comes; what follows a command's line is the command's to read. */
+/** Runs commands from standard input as they arrive. A command can read the lines after its own. */
 function* runInput(shell: Interpreter): Coroutine<number> {
-  return yield* actOnExit(shell, yield* toExit(shell, eachCommand(shell)));
+  return yield* runExitTrap(shell, yield* catchExit(shell, eachCommand(shell)));
 }
 
 function* eachCommand(shell: Interpreter): Coroutine<number> {
@@ -70,7 +71,7 @@ function* eachCommand(shell: Interpreter): Coroutine<number> {
   for (let number = 1; ; number += 1) {
     const line = yield* readLine(shell.streams.stdin);
     if (pending === '') first = number;
-    // What is still missing will not come: the complaint says so.
+    // At the end of the input, run any incomplete command so that it reports its syntax error.
     if (line === undefined)
       return pending === '' ? shell.state.status : yield* shell.source(pending, first);
     shell.echo(line);
@@ -88,23 +89,23 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
   const { tty } = process;
   process.hasJobControl = true;
   state.isInteractive = true;
-  // As the completion that Ubuntu loads leaves it.
+  // On Ubuntu, bash-completion turns this on.
   state.options.add('extglob');
-  const farewell = process.args[0]?.startsWith('-') ? 'logout' : 'exit';
+  const exitMessage = process.args[0]?.startsWith('-') ? 'logout' : 'exit';
   let wasInterrupted = false;
   process.trap = (signal) => {
     if (signal !== 'SIGINT') return signal === 'SIGTERM';
     wasInterrupted = true;
     if (tty?.isAtPrompt !== true) state.traps.pending.push('SIGINT');
-    // At the prompt an empty line wakes the reader, which then starts anew.
+    // At the prompt, an empty line wakes the read loop, which then prompts again.
     if (tty?.isAtPrompt) process.stdin.push('\n');
     return true;
   };
-  yield* startUp(shell);
+  yield* sourceStartupFiles(shell);
   let pending = '';
   for (;;) {
     if (tty !== undefined) tty.foreground = [process];
-    process.printError(state.jobs.ended());
+    process.printError(state.jobs.reapFinished());
     process.print(pending === '' ? prompt(process, state) : '> ');
     if (tty !== undefined) {
       tty.status = state.status;
@@ -115,7 +116,7 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
     const event = line === undefined ? undefined : expandHistory(line, state.history);
     if (shell.isBash && event !== undefined) {
       if ('missing' in event) {
-        shell.complain(`${event.missing}: event not found`);
+        shell.printError(`${event.missing}: event not found`);
         continue;
       }
       line = event.text;
@@ -128,7 +129,7 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
       continue;
     }
     if (line === undefined) {
-      process.print(shell.isBash ? `${farewell}\n` : '\n');
+      process.print(shell.isBash ? `${exitMessage}\n` : '\n');
       return state.status;
     }
     shell.echo(line);
@@ -144,7 +145,7 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
       if (!(jump instanceof Jump)) throw jump;
       if (jump.kind === 'interrupt') state.status = jump.count;
       if (jump.kind === 'exit') {
-        if (shell.isBash && process.parent !== undefined) process.print(`${farewell}\n`);
+        if (shell.isBash && process.parent !== undefined) process.print(`${exitMessage}\n`);
         return jump.count;
       }
     }
@@ -152,8 +153,8 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
   }
 }
 
-/** ~/.bashrc, for bash, and what a login shell reads before it. */
-function* startUp(shell: Interpreter): Coroutine {
+/** Sources ~/.bashrc in bash, after ~/.profile in a login shell. */
+function* sourceStartupFiles(shell: Interpreter): Coroutine {
   const { state, process } = shell;
   const home = state.variables.get('HOME');
   if (!shell.isBash || home === undefined) return;
@@ -172,17 +173,17 @@ function tryParse(
   try {
     return parse(text, firstLine);
   } catch (problem) {
-    if (!(problem instanceof SyntaxProblem)) throw problem;
+    if (!(problem instanceof ShellSyntaxError)) throw problem;
     if (problem.isIncomplete) return 'incomplete';
     shell.state.line = problem.line;
-    shell.complain(problem.message);
+    shell.printError(problem.message);
     shell.state.status = 2;
     return undefined;
   }
 }
 
-/** bash's, as Debian's images set it up; that of Debian's sh, which is dash; busybox's. */
-function usualPrompt(process: Process): string {
+/** Returns the default PS1 of bash (as Debian's images set it), of dash or of BusyBox. */
+function defaultPrompt(process: Process): string {
   const isBash = /(^|\/)bash$/.test(process.args[0] ?? '');
   if (process.files.read('/etc/debian_version') === undefined) {
     return isBash ? 'bash-5.2\\$ ' : '\\w \\$ ';
@@ -190,7 +191,7 @@ function usualPrompt(process: Process): string {
   return isBash ? '\\u@\\h:\\w\\$ ' : '\\$ ';
 }
 
-/** A shell asks for the machine's name when it begins: whoever gives it another one logs in again. */
+/** Each shell reads the hostname once, so a new hostname shows only after a new login. */
 const hosts = new WeakMap<Process, string>();
 
 function hostOf(process: Process): string {
@@ -202,7 +203,7 @@ function hostOf(process: Process): string {
 }
 
 function prompt(process: Process, state: ShellState): string {
-  const template = state.variables.get('PS1') ?? usualPrompt(process);
+  const template = state.variables.get('PS1') ?? defaultPrompt(process);
   const home = state.variables.get('HOME') ?? '/root';
   const { cwd } = process;
   const short =

@@ -1,15 +1,19 @@
-/** Variables that the shell makes up when they are read. After bash's manual, 5.2. */
+/** Variables that the shell computes when they are read. Follows the bash 5.2 manual. */
 import type { Process } from '../host/index.ts';
 
-/** What they are made of. */
-interface Facts {
+/** The shell state that these variables depend on. */
+interface ShellInfo {
   readonly isBash: boolean;
   readonly line: number;
   readonly subshells: number;
 }
 
-/** One that nobody can set; undefined for all other names. */
-export function changing(name: string, { line }: Facts, process: Process): string | undefined {
+/** Returns a dynamic variable, which cannot be assigned. Returns undefined for other names. */
+export function dynamicVariable(
+  name: string,
+  { line }: ShellInfo,
+  process: Process,
+): string | undefined {
   const { site } = process;
   switch (name) {
     case 'BASHPID':
@@ -29,8 +33,12 @@ export function changing(name: string, { line }: Facts, process: Process): strin
   }
 }
 
-/** One that is there until somebody sets it otherwise. */
-export function preset(name: string, facts: Facts, process: Process): string | undefined {
+/** Returns the default value of a variable that the user may override. */
+export function defaultVariable(
+  name: string,
+  info: ShellInfo,
+  process: Process,
+): string | undefined {
   switch (name) {
     case 'UID':
     case 'EUID':
@@ -40,11 +48,11 @@ export function preset(name: string, facts: Facts, process: Process): string | u
     case 'PPID':
       return String(process.isInit ? 0 : (process.parent?.visiblePid ?? 1));
     default:
-      return facts.isBash ? ofBash(name, facts) : undefined;
+      return info.isBash ? bashVariable(name, info) : undefined;
   }
 }
 
-function ofBash(name: string, { subshells }: Facts): string | undefined {
+function bashVariable(name: string, { subshells }: ShellInfo): string | undefined {
   return new Map([
     ['BASH', '/usr/bin/bash'],
     ['BASH_SUBSHELL', String(subshells)],

@@ -1,18 +1,18 @@
 import type { Process } from '../host/index.ts';
 import type { FunctionDefinition } from './syntax.ts';
 import { ShellArrays } from './arrays.ts';
-import { Jobs } from './job-table.ts';
+import { JobTable } from './job-table.ts';
 import { Traps } from './trap-table.ts';
-import { changing, preset } from './special-variables.ts';
+import { dynamicVariable, defaultVariable } from './special-variables.ts';
 import { optionLetters } from './option-names.ts';
 
-/** What a shell remembers between commands. */
+/** The shell's execution environment: variables, functions, options, jobs and traps. */
 export class ShellState {
   readonly variables: Map<string, string>;
-  /** Those of the variables that are arrays; what has no index is the element 0. */
+  /** The array variables. A reference without a subscript means element 0. */
   readonly arrays = new ShellArrays();
   readonly readonly = new Set<string>();
-  /** For each function that runs: how its local variables become again what they were. */
+  /** For each running function, the callbacks that restore the variables its locals hide. */
   readonly locals: Map<string, () => void>[] = [];
   readonly exported: Set<string>;
   readonly functions: Map<string, FunctionDefinition>;
@@ -21,38 +21,38 @@ export class ShellState {
   parameters: readonly string[];
   status = 0;
   isBash = false;
-  /** Somebody types at it, or at the shell that it is a subshell of. */
+  /** Whether this shell, or the shell it is a subshell of, is interactive. */
   isInteractive = false;
-  /** Of the command that runs. */
+  /** The line number of the running command. */
   line = 1;
-  /** How many loops run. */
+  /** The number of enclosing loops. */
   loops = 0;
-  /** How many subshells deep it is. */
+  /** The subshell nesting depth. */
   subshells = 0;
-  /** `$$` and `$SECONDS` are those of the shell itself, in its subshells too. */
+  /** The top-level shell process. `$$` and `$SECONDS` refer to it, also in subshells. */
   origin: Process | undefined;
   private lastWords: readonly string[] = [];
-  /** What `SECONDS=…` has added. */
+  /** The offset that assignments to SECONDS have added. */
   private secondsAhead = 0;
-  /** Those of `set -o` and `shopt` that are on. */
+  /** The enabled options of `set -o` and `shopt`. */
   readonly options = new Set<string>();
-  /** A condition runs: what fails in it is no error. */
-  isTested = false;
-  /** `declare -n`: names that stand for other variables. */
+  /** Whether a condition is running, in which failures do not trigger `set -e` or the ERR trap. */
+  isInCondition = false;
+  /** `declare -n`: namerefs and their targets. */
   readonly references = new Map<string, string>();
-  /** `declare -i`: what is assigned to them is calculated. */
+  /** `declare -i`: variables whose assigned values are evaluated as arithmetic. */
   readonly integers = new Set<string>();
-  /** `declare -l` and `-u`: what is assigned to them gets small letters, or capitals. */
+  /** `declare -l` and `-u`: variables whose values are converted to lower or upper case. */
   readonly lowers = new Set<string>();
   readonly uppers = new Set<string>();
-  /** What `ulimit` was told, by its letter. */
+  /** The limits set with `ulimit`, by option letter. */
   readonly limits = new Map<string, string>();
   readonly exportedFunctions = new Set<string>();
   lastBackground: number | undefined;
   /** Background processes, in the order they were started. */
-  readonly jobs = new Jobs();
+  readonly jobs = new JobTable();
   readonly history: string[] = [];
-  /** A subshell has none of its parent's. */
+  /** A subshell does not inherit these. */
   readonly traps = new Traps();
 
   constructor(environment: Readonly<Record<string, string>>, parameters: readonly string[]) {
@@ -63,7 +63,7 @@ export class ShellState {
     this.parameters = parameters;
   }
 
-  /** A subshell's own copy. */
+  /** Returns a copy for a subshell. */
   copy(): ShellState {
     const copy = new ShellState({}, this.parameters);
     this.variables.forEach((value, name) => copy.variables.set(name, value));
@@ -77,22 +77,22 @@ export class ShellState {
     Object.assign(copy, { status, isBash, isInteractive, line, origin, secondsAhead, lastWords });
     copy.loops = this.loops;
     copy.subshells = this.subshells + 1;
-    copy.isTested = this.isTested;
+    copy.isInCondition = this.isInCondition;
     copy.lastBackground = this.lastBackground;
     this.limits.forEach((value, letter) => copy.limits.set(letter, value));
-    this.references.forEach((meant, name) => copy.references.set(name, meant));
+    this.references.forEach((target, name) => copy.references.set(name, target));
     for (const set of ['options', 'integers', 'lowers', 'uppers', 'exportedFunctions'] as const)
       this[set].forEach((name) => copy[set].add(name));
     return copy;
   }
 
-  /** What child processes get. */
+  /** The exported variables, which child processes inherit. */
   get environment(): Record<string, string> {
     const names = [...this.exported].filter((name) => this.variables.has(name));
     return Object.fromEntries(names.map((name) => [name, this.variables.get(name) ?? '']));
   }
 
-  /** Of an array it is the element 0, or the one that `key` names. */
+  /** Sets a variable. For an array, sets the element `key`, or element 0. */
   set(name: string, text: string, key?: string): void {
     if (name === 'SECONDS') this.secondsAhead += Number(text) - this.seconds || 0;
     const lower = this.lowers.has(name) ? text.toLowerCase() : text;
@@ -104,9 +104,12 @@ export class ShellState {
     if (key === undefined && this.options.has('allexport')) this.exported.add(name);
   }
 
-  /** Of a command that begins. What a trap runs is not remembered: it asks for what came before. */
-  remember(words: readonly string[]): void {
-    if (!this.traps.isActing) this.lastWords = words;
+  /**
+   * Records the current command for `$_` and BASH_COMMAND. A trap sees the command that triggered
+   * it.
+   */
+  recordCommand(words: readonly string[]): void {
+    if (!this.traps.isInErrTrap) this.lastWords = words;
   }
 
   private get seconds(): number {
@@ -114,19 +117,19 @@ export class ShellState {
     return secondsAhead + (origin === undefined ? 0 : (origin.site.now - origin.startedAt) / 1000);
   }
 
-  /** The variable that a name stands for. */
-  meant(name: string): string {
+  /** Resolves a nameref to the name of its target. */
+  resolveNameref(name: string): string {
     return this.references.get(name) ?? name;
   }
 
-  /** Makes a whole array out of elements with their keys. */
+  /** Replaces an array with the given keys and values. */
   setArray(name: string, elements: Iterable<readonly [string, string]>): void {
     this.arrays.create(name, this.arrays.isAssociative(name));
     this.variables.delete(name);
     for (const [key, value] of elements) this.set(name, value, key);
   }
 
-  /** Takes a variable away, or one element of an array. */
+  /** Unsets a variable, or one element of an array. */
   unset(name: string, key?: string): void {
     if (key !== undefined) this.arrays.delete(name, key);
     if (key !== undefined && key !== '0') return;
@@ -136,12 +139,12 @@ export class ShellState {
     this.exported.delete(name);
   }
 
-  /** From here to the end of the function that runs, a variable is another one. */
+  /** Makes a variable local to the running function. */
   makeLocal(name: string): void {
     const frame = this.locals.at(-1);
     if (frame === undefined || frame.has(name)) return;
     const value = this.variables.get(name);
-    const bringBack = this.arrays.shadow(name);
+    const restore = this.arrays.shadow(name);
     this.variables.delete(name);
     const attributes = [this.integers, this.lowers, this.uppers];
     const outer = attributes.filter((attribute) => attribute.delete(name));
@@ -152,37 +155,37 @@ export class ShellState {
       this.arrays.delete(name);
       if (value === undefined) this.variables.delete(name);
       else this.variables.set(name, value);
-      bringBack?.();
+      restore?.();
     });
   }
 
-  /** The elements of an array; a plain variable has one. */
+  /** Returns the elements of an array. A scalar variable counts as one element. */
   elements(name: string): readonly string[] {
     if (this.arrays.has(name)) return this.arrays.values(name);
     const value = this.variables.get(name);
     return value === undefined ? [] : [value];
   }
 
-  /** The keys of those elements. */
+  /** Returns the keys of an array. */
   keys(name: string): readonly string[] {
     if (this.arrays.has(name)) return this.arrays.keys(name);
     return this.variables.has(name) ? ['0'] : [];
   }
 
-  /** One element: by its name, or by a number that may count from the end. */
+  /** Returns an array element by key or index. A negative index counts from the end. */
   element(name: string, key: string): string | undefined {
     if (!this.arrays.has(name))
       return key === '0' || key === '-1' ? this.variables.get(name) : undefined;
     return this.arrays.get(name, this.keyOf(name, key));
   }
 
-  /** The key that a subscript means. */
+  /** Converts a subscript to a key, resolving negative indexes. */
   keyOf(name: string, subscript: string): string {
     if (this.arrays.isAssociative(name) || !subscript.startsWith('-')) return subscript;
     return String(this.arrays.nextIndex(name) + Number(subscript));
   }
 
-  /** A variable's or special parameter's value; undefined when it is unset. */
+  /** Returns the value of a variable or special parameter, or undefined if it is unset. */
   get(name: string, process: Process): string | undefined {
     if (/^\d+$/.test(name)) return this.parameters[Number(name)];
     switch (name) {
@@ -199,7 +202,7 @@ export class ShellState {
       case '@':
         return this.parameters.slice(1).join(' ');
       case '*':
-        return this.joined(this.parameters.slice(1));
+        return this.joinWithIfs(this.parameters.slice(1));
       case '_':
         return this.lastWords.at(-1);
       case 'BASH_COMMAND':
@@ -208,15 +211,15 @@ export class ShellState {
         return String(Math.floor(this.seconds + 1e-9));
       default:
         return (
-          changing(name, this, process) ??
-          this.variables.get(this.meant(name)) ??
-          preset(name, this, process)
+          dynamicVariable(name, this, process) ??
+          this.variables.get(this.resolveNameref(name)) ??
+          defaultVariable(name, this, process)
         );
     }
   }
 
-  /** As `"$*"` joins: with the first letter of IFS. */
-  joined(words: readonly string[]): string {
+  /** Joins words as `"$*"` does, with the first character of IFS. */
+  joinWithIfs(words: readonly string[]): string {
     return words.join((this.variables.get('IFS') ?? ' ').slice(0, 1));
   }
 }

@@ -1,20 +1,20 @@
 import { Inbox, type Process, type Sink, normal } from '../host/index.ts';
 
-/** Where a command reads and writes. */
+/** The open file descriptors of a command. */
 export interface Streams {
   readonly stdin: Inbox<string>;
   readonly stdout: Sink;
   readonly stderr: Sink;
-  /** Those that a script has opened itself: `exec 3>file`. */
+  /** Descriptors above 2 that a script has opened: `exec 3>file`. */
   readonly others?: ReadonlyMap<number, Inbox<string> | Sink>;
 }
 
-/** A pipe: what goes in at `sink` comes out of `inbox`, until both ends are closed. */
+/** A pipe: text written to `sink` is read from `inbox`. */
 export interface Pipe {
   readonly inbox: Inbox<string>;
   readonly sink: Sink;
-  /** The reader has gone: writers get EPIPE. */
-  breakOff(): void;
+  /** Closes the read end, so that writers get EPIPE. */
+  closeReader(): void;
 }
 
 export function makePipe(): Pipe {
@@ -30,13 +30,13 @@ export function makePipe(): Pipe {
       },
       end: () => inbox.close(),
     },
-    breakOff() {
+    closeReader() {
       isBroken = true;
     },
   };
 }
 
-/** Collects what is written. */
+/** A sink that collects its input in a string. */
 export class Collector implements Sink {
   text = '';
 
@@ -46,22 +46,22 @@ export class Collector implements Sink {
   }
 
   end(): void {
-    // What was collected stays.
+    // The collected text stays readable.
   }
 }
 
-/** Takes everything, and keeps nothing. */
-export const nowhere: Sink = { write: () => true, end: () => undefined };
+/** A sink that discards everything, like /dev/null. */
+export const nullSink: Sink = { write: () => true, end: () => undefined };
 
-/** Gives writers their parent's stream without closing it when they end. */
-export const shared = (sink: Sink): Sink => ({
+/** Wraps a parent's sink so that a child does not close it on exit. */
+export const sharedSink = (sink: Sink): Sink => ({
   write: (text) => sink.write(text),
   end: () => undefined,
 });
 
 const pipesOf = new WeakMap<object, Map<string, Sink>>();
 
-/** The pipes of `>(…)` on a process's machine, by their paths. */
+/** Returns the pipes of `>(…)` on a process's machine, by path. */
 export function namedPipes({ machine }: Process): Map<string, Sink> {
   const pipes = pipesOf.get(machine) ?? new Map<string, Sink>();
   pipesOf.set(machine, pipes);
@@ -70,7 +70,7 @@ export function namedPipes({ machine }: Process): Map<string, Sink> {
 
 type Outputs = Pick<Process, 'stdout' | 'stderr'>;
 
-/** What a path leads to that is a stream's: `/proc/1/fd/1` is how hooks write to a container's log. */
+/** Resolves a path that names a stream. Hooks write to a container's log through `/proc/1/fd/1`. */
 function streamAt(process: Process, path: string, own: Outputs): Sink | undefined {
   if (/^\/dev\/(stdout|fd\/1)$/.test(path)) return own.stdout;
   if (/^\/dev\/(stderr|fd\/2)$/.test(path)) return own.stderr;
@@ -82,8 +82,8 @@ function streamAt(process: Process, path: string, own: Outputs): Sink | undefine
 }
 
 /**
- * Writes to a file; a message where it cannot be written.
- * @param own what /dev/stdout and /dev/stderr are now.
+ * Opens a file for writing. Returns a sink, or an error message.
+ * @param own the current /dev/stdout and /dev/stderr.
  */
 export function fileSink(
   process: Process,
@@ -91,21 +91,21 @@ export function fileSink(
   append: boolean,
   own: Outputs = process,
 ): Sink | string {
-  if (path === '/dev/null') return nowhere;
+  if (path === '/dev/null') return nullSink;
   const at = normal(path, process.cwd);
   const stream = streamAt(process, process.files.follow(at), own);
-  if (stream !== undefined) return shared(stream);
+  if (stream !== undefined) return sharedSink(stream);
   const old = process.files.read(at);
   const mode = old === undefined ? 0o666 & ~process.umask : undefined;
   const error = process.files.write(at, append ? (old ?? '') : '', mode);
-  if (error !== undefined) return fileProblem(error);
+  if (error !== undefined) return errnoMessage(error);
   return {
     write: (text) => process.files.append(at, text) === undefined,
     end: () => undefined,
   };
 }
 
-/** A whole text as standard input. */
+/** Returns an input stream that holds a text. */
 export function inboxOf(text: string): Inbox<string> {
   const inbox = new Inbox<string>();
   if (text !== '') inbox.push(text);
@@ -113,7 +113,7 @@ export function inboxOf(text: string): Inbox<string> {
   return inbox;
 }
 
-const problems: Readonly<Record<string, string>> = {
+const errnoMessages: Readonly<Record<string, string>> = {
   EACCES: 'Permission denied',
   EPERM: 'Operation not permitted',
   ENOENT: 'No such file or directory',
@@ -126,5 +126,5 @@ const problems: Readonly<Record<string, string>> = {
   ENOTEMPTY: 'Directory not empty',
 };
 
-/** libc's words for an error number. */
-export const fileProblem = (code: string): string => problems[code] ?? code;
+/** Returns libc's message for an errno name, like strerror. */
+export const errnoMessage = (code: string): string => errnoMessages[code] ?? code;

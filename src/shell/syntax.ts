@@ -1,4 +1,4 @@
-/** The shell's abstract syntax: what the parser makes and the interpreter walks. */
+/** The shell's abstract syntax tree. */
 
 /** A word before expansion: `"$HOME"/*.yaml` is three parts. */
 export type Word = readonly Part[];
@@ -11,7 +11,7 @@ export type Part =
       /** `:-`, `-`, `:=`, `=`, `:+`, `+`, `:?`, `?`, `#`, `##`, `%`, `%%`, `length`, `/`, `//`, `!`. */
       readonly operator?: string;
       readonly argument?: Word;
-      /** Of an array: `0`, `$i`, `@`. */
+      /** An array subscript: `0`, `$i`, `@`. */
       readonly index?: Word;
       readonly isQuoted: boolean;
     }
@@ -19,7 +19,7 @@ export type Part =
       readonly type: 'substitution';
       readonly script: Script;
       readonly isQuoted: boolean;
-      /** `<(…)`: the word is the path of a file with what the script prints. */
+      /** Process substitution, `<(…)`: the word is the path of a file with the script's output. */
       readonly isFile?: boolean;
       /** `>(…)`: the script reads what is written to that file. */
       readonly isWritten?: boolean;
@@ -29,7 +29,7 @@ export type Part =
 export interface Redirection {
   /** The descriptor that is redirected; 1 for `>`, 0 for `<`. */
   readonly fd: number;
-  /** `{name}>`: the variable that is told a free descriptor. */
+  /** `{name}>`: the variable that receives the allocated descriptor. */
   readonly variable?: string;
   readonly operator: '<' | '<>' | '>' | '>|' | '>>' | '>&' | '<&' | '&>' | '&>>' | '<<' | '<<<';
   /** A file, a descriptor's number, or the text of a here-document. */
@@ -41,7 +41,7 @@ export interface Assignment {
   /** `name[1]=…`: one element of an array. */
   readonly index?: Word;
   /** `name+=…`. */
-  readonly isAdded?: boolean;
+  readonly isAppend?: boolean;
   readonly value: Word;
   /** `name=(a b c)`, `name=([x]=a)`: an array. */
   readonly elements?: readonly { readonly index?: Word; readonly value: Word }[];
@@ -50,15 +50,17 @@ export interface Assignment {
 export type Command =
   | {
       readonly type: 'simple';
-      /** Of its script, from 1. */
+      /** The line number in the script, from 1. */
       readonly line: number;
       readonly assignments: readonly Assignment[];
       readonly words: readonly Word[];
-      /** What `declare`, `local` and their like assign: words of their own, which are not split. */
+      /**
+       * The assignments of a declaration command such as `local`. They are not split into fields.
+       */
       readonly declared?: readonly Assignment[];
       readonly redirections: readonly Redirection[];
     }
-  /** `((…))`: true unless it comes to 0. */
+  /** `((…))`: succeeds unless the result is 0. */
   | {
       readonly type: 'arithmetic';
       readonly text: Word;
@@ -102,7 +104,7 @@ export type Command =
       readonly type: 'for';
       readonly name: string;
       readonly words: readonly Word[] | undefined;
-      /** `select`: somebody chooses one of them, again and again. */
+      /** True for `select`, which repeatedly asks the user to choose a word. */
       readonly isMenu?: boolean;
       readonly body: Script;
       readonly redirections: readonly Redirection[];
@@ -119,50 +121,50 @@ export interface FunctionDefinition {
   readonly type: 'function';
   readonly name: string;
   readonly body: Command;
-  /** As it was written. */
+  /** The definition's source text. */
   readonly text: string;
 }
 
-/** Whether a command's assignments run something, whose status is then the command's. */
+/** Whether an assignment has a command substitution, whose status becomes the command's. */
 export const hasSubstitution = (command: Command & { type: 'simple' }): boolean =>
   command.assignments.some(({ value }) => value.some(({ type }) => type === 'substitution'));
 
-/** Of a `case`. */
+/** A clause of a `case` command. */
 export interface Clause {
   readonly patterns: readonly Word[];
   readonly body: Script;
-  /** `;;` ends the `case`, `;&` goes on with the next body, `;;&` with the next patterns. */
+  /** `;;` ends the `case`, `;&` falls through to the next body, `;;&` tests the next patterns. */
   readonly end: string;
 }
 
 export interface Pipeline {
-  /** `time` stands before it. */
+  /** Whether the pipeline is prefixed with `time`. */
   readonly isTimed?: boolean;
   readonly isNegated: boolean;
   readonly commands: readonly Command[];
 }
 
-/** Whether a pipeline's status is that of a command inside it, at which `set -e` has looked already. */
-export const isList = (commands: readonly Command[]): boolean =>
+/** Whether the pipeline is a single compound command, inside which `set -e` was already applied. */
+export const isSingleCompound = (commands: readonly Command[]): boolean =>
   commands.length === 1 && /^(group|if|loop|for|count|case)$/.test(commands[0]?.type ?? '');
 
-/** Pipelines with what joins each to the one before it. */
+/** An AND-OR list: pipelines joined by `&&` and `||`. */
 export interface AndOr {
   readonly first: Pipeline;
   readonly rest: readonly { readonly operator: '&&' | '||'; readonly pipeline: Pipeline }[];
   readonly isBackground: boolean;
-  /** What was typed, for those in the background. */
+  /** The source text, for a background job. */
   readonly text?: string;
-  /** Where it ends in its script's text. */
+  /** The end offset in the script's text. */
   readonly to?: number;
 }
 
 export type Script = readonly AndOr[];
 
-/** What is wrong with a script; `isIncomplete`: more lines could mend it (the prompt `>`). */
-export class SyntaxProblem extends Error {
+/** A syntax error. `isIncomplete` means that more lines could complete the command (prompt `>`). */
+export class ShellSyntaxError extends Error {
   readonly isIncomplete: boolean;
-  /** Where it was found. */
+  /** The line number of the error. */
   line = 1;
 
   constructor(message: string, isIncomplete = false) {

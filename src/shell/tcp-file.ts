@@ -1,4 +1,4 @@
-/** bash's `/dev/tcp/HOST/PORT`: how people knock at a port in an image that has neither nc nor curl. */
+/** bash's `/dev/tcp/HOST/PORT`, which people use to test a port in an image without nc or curl. */
 import { type Connection, Inbox, type Process, type Sink, take } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
@@ -10,11 +10,11 @@ const reasons: Readonly<Record<string, string>> = {
   timeout: 'Connection timed out',
 };
 
-/** A connection as a file that is read and written. */
+/** A TCP connection that is read and written like a file. */
 export class TcpFile extends Inbox<string> implements Sink {
   private readonly connection: Connection;
   private readonly client: Client;
-  /** Gives nothing when it is open, else why it is not. */
+  /** Closes when the connection opens, or yields the reason why it failed. */
   readonly opening = new Inbox<string>();
 
   constructor(process: Process, ip: string, port: number) {
@@ -27,7 +27,7 @@ export class TcpFile extends Inbox<string> implements Sink {
         received: (payload) => {
           this.push(textOf(payload));
           this.client.heard(payload);
-          if (this.client.isDone) this.hangUp();
+          if (this.client.isDone) this.disconnect();
         },
         closed: (reason) => {
           this.opening.push(reasons[reason] ?? reason);
@@ -44,16 +44,19 @@ export class TcpFile extends Inbox<string> implements Sink {
   }
 
   end(): void {
-    // It is the shell's to close, not a writer's.
+    // Only the shell closes the connection, not a command that writes to it.
   }
 
-  hangUp(): void {
+  disconnect(): void {
     this.connection.close();
     this.close();
   }
 }
 
-/** Opens such a path. Else bash's two complaints; undefined where the path is none of these. */
+/**
+ * Opens a /dev/tcp path. On failure, returns bash's two error lines. Returns undefined for other
+ * paths.
+ */
 export function* openTcp(
   process: Process,
   path: string,

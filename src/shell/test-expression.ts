@@ -1,18 +1,18 @@
-/** `test`, `[` and the usual part of `[[`. Follows POSIX.1-2017, test. */
+/** `test`, `[`, and the operators that `[[` shares with them. Follows POSIX.1-2017, test. */
 import { type Process, normal } from '../host/index.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 import { patternToRegExp } from './pattern.ts';
 
-/** The truth of an expression, or what is wrong with it. */
+/** Evaluates a test expression. Returns its result, or an error message. */
 export function evaluateTest(
   words: readonly string[],
   process: Process,
   isExtended: boolean,
 ): boolean | string {
-  const or = outside(words, isExtended ? '||' : '-o');
-  if (or > 0) return both(words, or, process, isExtended, (a, b) => a || b);
-  const and = outside(words, isExtended ? '&&' : '-a');
-  if (and > 0) return both(words, and, process, isExtended, (a, b) => a && b);
+  const or = findTopLevel(words, isExtended ? '||' : '-o');
+  if (or > 0) return evaluateBoth(words, or, process, isExtended, (a, b) => a || b);
+  const and = findTopLevel(words, isExtended ? '&&' : '-a');
+  if (and > 0) return evaluateBoth(words, and, process, isExtended, (a, b) => a && b);
   if (words[0] === '!' && words.length > 1) {
     const inner = evaluateTest(words.slice(1), process, isExtended);
     return typeof inner === 'string' ? inner : !inner;
@@ -30,12 +30,12 @@ export function evaluateTest(
   return 'too many arguments';
 }
 
-/** Where an operator stands outside of all brackets; -1 where it does not. */
-function outside(words: readonly string[], operator: string): number {
+/** Returns the index of an operator outside all parentheses, or -1. */
+function findTopLevel(words: readonly string[], operator: string): number {
   let depth = 0;
   return words.findIndex((word, at) => {
     depth += Number(word === '(') - Number(word === ')');
-    // In `[ "$1" = -a ]` it is only a word.
+    // In `[ "$1" = -a ]`, `-a` is an operand.
     return (
       depth === 0 &&
       word === operator &&
@@ -50,7 +50,7 @@ function isSame(one: string, other: string, { files, cwd }: Process): boolean {
   return a === b && files.stat(a) !== undefined;
 }
 
-function both(
+function evaluateBoth(
   words: readonly string[],
   at: number,
   process: Process,
@@ -63,7 +63,7 @@ function both(
   return typeof right === 'string' ? right : join(left, right);
 }
 
-/** A file that is there is newer than one that is not. */
+/** `-nt`. An existing file is newer than a missing one. */
 function isNewer(one: string, other: string, { files, cwd }: Process): boolean {
   const timeOf = (path: string): number =>
     files.stat(path) === undefined ? -Infinity : files.writtenAt(path);
@@ -77,7 +77,7 @@ function mayUse({ files }: Process, path: string, operator: string): boolean {
 
 function unary(operator: string, operand: string, process: Process): boolean | string {
   const at = normal(operand, process.cwd);
-  // The empty path is no name for the directory that one is in.
+  // The empty path does not name the current directory.
   const entry = operand === '' ? undefined : process.files.stat(at);
   const isDevice = /^\/dev\/(null|zero|u?random|tty|std(in|out|err))$/.test(at);
   switch (operator) {

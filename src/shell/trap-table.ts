@@ -1,21 +1,21 @@
-/** What a shell is to do when a signal comes, or when it ends. */
+/** A shell's trap actions. */
 import { Inbox, type Process, type Signal } from '../host/index.ts';
 
-/** A signal, the shell's own end, or a command that fails. */
-export type Condition = Signal | 'EXIT' | 'ERR';
+/** The trigger of a trap: a signal, the shell's exit, or a failed command. */
+export type TrapCondition = Signal | 'EXIT' | 'ERR';
 
-/** What a shell has been told to do, and the signals that it has not yet acted upon. */
+/** The trap actions, and the signals whose actions have not run yet. */
 export class Traps {
-  readonly actions = new Map<Condition, string>();
+  readonly actions = new Map<TrapCondition, string>();
   readonly pending = new Inbox<Signal>();
-  /** The action of a failed command runs. */
-  isActing = false;
-  private isCatching = false;
+  /** Whether the ERR trap is running. */
+  isInErrTrap = false;
+  private isInstalled = false;
 
-  /** Signals reach a process that may be in the middle of a command: they are kept until its end. */
-  catchIn(process: Process): void {
-    if (this.isCatching) return;
-    this.isCatching = true;
+  /** Installs the signal handler. It queues signals until the current command ends. */
+  install(process: Process): void {
+    if (this.isInstalled) return;
+    this.isInstalled = true;
     const before = process.trap;
     process.trap = (signal) => {
       const action = this.actions.get(signal);

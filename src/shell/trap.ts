@@ -1,17 +1,17 @@
-/** `trap`: what a shell does upon signals. Follows POSIX.1-2017, 2.11 and 2.14. */
+/** The `trap` builtin, and running trap actions. Follows POSIX.1-2017, 2.11 and 2.14. */
 import { type Process, type Signal, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import type { Interpreter } from './interpreter.ts';
 import { Jump } from './jump.ts';
-import type { Condition } from './trap-table.ts';
+import type { TrapCondition } from './trap-table.ts';
 
-/** Runs the actions of the signals that came during the last command. */
-export function* act(shell: Interpreter): Coroutine {
+/** Runs the actions of the signals that arrived during the last command. */
+export function* runPendingTraps(shell: Interpreter): Coroutine {
   const { traps } = shell.state;
   while (traps.pending.isReady) {
     const signal = traps.pending.take();
     const action = signal === undefined ? undefined : traps.actions.get(signal);
-    // Ctrl-C while an interactive shell itself was at work: back to the prompt.
+    // Ctrl-C while an interactive shell itself was running: return to the prompt.
     if (action === undefined && signal === 'SIGINT') throw new Jump('interrupt', 130);
     if (action === undefined) continue;
     const { status } = shell.state;
@@ -20,35 +20,35 @@ export function* act(shell: Interpreter): Coroutine {
   }
 }
 
-/** A command has failed that nobody tests: `trap … ERR`, and `set -e`. */
-export function* actOnError(shell: Interpreter, status: number): Coroutine {
+/** Handles a failed command outside a condition: runs the ERR trap and applies `set -e`. */
+export function* handleFailure(shell: Interpreter, status: number): Coroutine {
   const { options, traps, locals } = shell.state;
   const action = traps.actions.get('ERR');
   if (action !== undefined && (locals.length === 0 || options.has('errtrace'))) {
-    traps.isActing = true;
+    traps.isInErrTrap = true;
     try {
-      yield* shell.tested(shell.source(action));
+      yield* shell.asCondition(shell.source(action));
     } finally {
-      traps.isActing = false;
+      traps.isInErrTrap = false;
     }
     shell.state.status = status;
   }
   if (options.has('errexit')) throw new Jump('exit', status);
 }
 
-/** Runs what was asked for the shell's own end; `exit` in it changes the code. */
-export function* actOnExit(shell: Interpreter, code: number): Coroutine<number> {
+/** Runs the EXIT trap. Returns the exit code, which `exit` in the trap can change. */
+export function* runExitTrap(shell: Interpreter, code: number): Coroutine<number> {
   const { actions } = shell.state.traps;
   const action = actions.get('EXIT');
   if (action === undefined) return code;
   actions.delete('EXIT');
   shell.state.status = code;
   const script = `${action}\nexit ${code}`;
-  return yield* toExit(shell, shell.source(script));
+  return yield* catchExit(shell, shell.source(script));
 }
 
 /** Runs a coroutine of the shell to its end or to `exit`. */
-export function* toExit(shell: Interpreter, coroutine: Coroutine<number>): Coroutine<number> {
+export function* catchExit(shell: Interpreter, coroutine: Coroutine<number>): Coroutine<number> {
   try {
     return yield* coroutine;
   } catch (jump) {
@@ -70,21 +70,21 @@ export function* trap(args: readonly string[], shell: Interpreter): Coroutine<nu
   const [action = '-', ...names] = words.length === 1 ? ['-', ...words] : words;
   let status = 0;
   for (const name of names) {
-    const condition = conditionOf(name);
+    const condition = parseCondition(name);
     if (condition === undefined) {
       const isKnown = /^(DEBUG|RETURN|-l)$/i.test(name);
-      shell.complain(
+      shell.printError(
         `trap: ${name}: ${isKnown ? 'not simulated in Kubarium' : 'invalid signal specification'}`,
       );
       status = 1;
     } else if (action === '-') traps.actions.delete(condition);
     else traps.actions.set(condition, action);
   }
-  traps.catchIn(shell.process);
+  traps.install(shell.process);
   return status;
 }
 
-function conditionOf(name: string): Condition | undefined {
+function parseCondition(name: string): TrapCondition | undefined {
   const wanted = name.toUpperCase().replace(/^SIG/, '');
   if (wanted === 'EXIT' || wanted === '0') return 'EXIT';
   if (wanted === 'ERR') return wanted;
@@ -95,10 +95,10 @@ function conditionOf(name: string): Condition | undefined {
 }
 
 /**
- * Signals for a process that another one has taken the place of. An init gets no default action, so
- * neither does what an init has become.
+ * Returns a signal handler that forwards to the program that the shell has exec'd. If that is PID
+ * 1, signals have no default action.
  */
-export const passedTo =
+export const forwardSignalsTo =
   (child: Process, isInit: boolean) =>
   (signal: Signal): boolean => {
     if (!isInit) child.kill(signal);

@@ -1,37 +1,40 @@
-/** Builtins that are about variables: declare, local, readonly, let, mapfile, unset. */
+/** The builtins for variables: declare, local, readonly, let, mapfile, unset. */
 import type { Inbox, Sink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { calculate, type Expansion } from './expand.ts';
-import { ExpansionProblem } from './expansion-problem.ts';
+import { expandArithmetic, type Expansion } from './expand.ts';
+import { ExpansionError } from './expansion-error.ts';
 import { readUntil } from './read-line.ts';
 import type { ShellState } from './state.ts';
 import { parseArgs } from './command.ts';
 
-/** What they need of the shell. */
+/** The part of the interpreter that these builtins use. */
 interface Shell {
   readonly state: ShellState;
   readonly streams: { readonly stdin: Inbox<string>; readonly stdout: Sink };
   readonly expansion: Expansion;
-  complain(message: string): void;
+  printError(message: string): void;
 }
 
-/** `declare`, `typeset`, `local`, `readonly`, `export`. What they assign comes after them: see `assign`. */
+/**
+ * `declare`, `typeset`, `local`, `readonly` and `export`. Their assignments run afterwards, in
+ * `assign`.
+ */
 function* declare(args: readonly string[], shell: Shell): Coroutine<number> {
   const { state, streams } = shell;
   const [command = '', ...words] = args;
   const flags = words.filter((word) => /^[-+]/.test(word)).join('');
   const names = words.filter((word) => !/^[-+]/.test(word));
   if (command === 'local' && state.locals.length === 0) {
-    shell.complain('local: can only be used in a function');
+    shell.printError('local: can only be used in a function');
     return 1;
   }
-  if (/f/i.test(flags)) return functions(names, command === 'export' ? 'x' : flags, shell);
+  if (/f/i.test(flags)) return declareFunctions(names, command === 'export' ? 'x' : flags, shell);
   const isShown = flags.includes('p') || (names.length === 0 && command !== 'local');
   for (const word of names) {
-    // A whole assignment in one word comes out of a variable: `export "$line"`.
+    // A word that still has `=` came from an expansion: `export "$line"`.
     const [name = '', value] = word.split(/=(.*)/s);
     if (!/^[A-Za-z_]\w*$/.test(name)) {
-      shell.complain(`${command}: \`${word}': not a valid identifier`);
+      shell.printError(`${command}: \`${word}': not a valid identifier`);
       return 1;
     }
     if (isShown) continue;
@@ -51,13 +54,17 @@ function* declare(args: readonly string[], shell: Shell): Coroutine<number> {
   if (!isShown) return 0;
   const all = command === 'export' ? Object.keys(state.environment) : [...state.variables.keys()];
   for (const name of names.length > 0 ? names : all.toSorted()) {
-    streams.stdout.write(`${declaration(name, shell)}\n`);
+    streams.stdout.write(`${formatDeclaration(name, shell)}\n`);
   }
   return 0;
 }
 
 /** `export -f`, `declare -F`. */
-function functions(names: readonly string[], flags: string, { state, streams }: Shell): number {
+function declareFunctions(
+  names: readonly string[],
+  flags: string,
+  { state, streams }: Shell,
+): number {
   const known = names.filter((name) => state.functions.has(name));
   for (const name of known) {
     if (flags.includes('x')) state.exportedFunctions.add(name);
@@ -71,8 +78,8 @@ function functions(names: readonly string[], flags: string, { state, streams }: 
   return Number(known.length < names.length);
 }
 
-/** `declare -x PATH="/usr/bin"`: a line that makes the variable again. */
-function declaration(name: string, { state }: Shell): string {
+/** Formats a variable as `declare -p` does: `declare -x PATH="/usr/bin"`. */
+function formatDeclaration(name: string, { state }: Shell): string {
   const { arrays, exported, readonly } = state;
   const kind = arrays.has(name) ? (arrays.isAssociative(name) ? 'A' : 'a') : '';
   const flags =
@@ -89,22 +96,22 @@ function declaration(name: string, { state }: Shell): string {
   return `declare -${flags} ${name}=${value}`;
 }
 
-/** Arithmetic in words: true unless the last one comes to 0. */
-function* letBe(args: readonly string[], shell: Shell): Coroutine<number> {
+/** `let`: evaluates each argument. Succeeds unless the last result is 0. */
+function* letBuiltin(args: readonly string[], shell: Shell): Coroutine<number> {
   let value = 0n;
-  for (const word of args.slice(1)) value = calculate(word, shell.expansion);
+  for (const word of args.slice(1)) value = expandArithmetic(word, shell.expansion);
   return Number(value === 0n);
 }
 
-/** Lines into an array. */
+/** Reads lines into an array. */
 function* mapfile(args: readonly string[], shell: Shell): Coroutine<number> {
   const { operands, has, value } = parseArgs(args, { valued: 'dns' });
   const name = operands[0] ?? 'MAPFILE';
   const delimiter = (value('d') ?? '\n')[0] ?? '\0';
   const skipped = Number(value('s') ?? 0);
-  const most = Number(value('n')) || Infinity;
+  const maxLines = Number(value('n')) || Infinity;
   const lines: string[] = [];
-  for (let count = 0; lines.length < most; count += 1) {
+  for (let count = 0; lines.length < maxLines; count += 1) {
     const { text, end } = yield* readUntil(shell.streams.stdin, delimiter);
     if (end !== 'whole' && text === '') break;
     if (count >= skipped) lines.push(has('t') || end !== 'whole' ? text : text + delimiter);
@@ -120,7 +127,7 @@ function* unset(args: readonly string[], { state }: Shell): Coroutine<number> {
   for (const word of args.slice(1).filter((each) => !/^-[fv]$/.test(each))) {
     const [, name = word, key] = /^(\w+)\[(.*)\]$/.exec(word) ?? [];
     if (state.readonly.has(name))
-      throw new ExpansionProblem(`unset: ${name}: cannot unset: readonly variable`);
+      throw new ExpansionError(`unset: ${name}: cannot unset: readonly variable`);
     state.unset(name, key === undefined ? undefined : state.keyOf(name, key));
     if (key === undefined) state.functions.delete(name);
   }
@@ -132,7 +139,7 @@ export const variableBuiltins: Readonly<
 > = {
   declare,
   export: declare,
-  let: letBe,
+  let: letBuiltin,
   local: declare,
   mapfile,
   readarray: mapfile,

@@ -1,7 +1,7 @@
 /** bc: numbers of any length. Follows POSIX.1-2017, bc. Simplified: no functions, no loops, base ten. */
 import { type Program, normal } from '../../host/index.ts';
 import { command, forEachInputLine, splitLines } from '../command.ts';
-import { BadWord } from '../numbers.ts';
+import { UsageError } from '../numbers.ts';
 
 /** `digits` with so many of them behind the point. */
 interface Decimal {
@@ -86,7 +86,7 @@ class Calculator {
     const before = this.variables.get(name) ?? truth(false);
     const value = operator === '=' ? given : this.apply(operator.slice(0, 1), before, given);
     if (name === 'scale' && (value.digits < 0n || value.digits > 1000n))
-      throw new BadWord('scale out of range');
+      throw new UsageError('scale out of range');
     this.variables.set(name, value);
     return value;
   }
@@ -133,17 +133,17 @@ class Calculator {
     this.place += 1;
     if (/^[\d.]/.test(token) && token !== '.') return read(token);
     if (token === '(' || token === 'sqrt' || token === 'length') {
-      if (token !== '(' && this.take('(') === undefined) throw new BadWord('syntax error');
+      if (token !== '(' && this.take('(') === undefined) throw new UsageError('syntax error');
       const inner = this.compared();
-      if (this.take(')') === undefined) throw new BadWord('syntax error');
+      if (this.take(')') === undefined) throw new UsageError('syntax error');
       if (token === '(') return inner;
       if (token === 'length') return read(String(String(inner.digits).replace('-', '').length));
-      if (inner.digits < 0n) throw new BadWord('Square root of a negative number');
+      if (inner.digits < 0n) throw new UsageError('Square root of a negative number');
       const scale = Math.max(this.scale, inner.scale);
       return { digits: root(at(inner, 2 * scale)), scale };
     }
     if (/^[a-z]\w*$/.test(token)) return this.variables.get(token) ?? truth(false);
-    throw new BadWord('syntax error');
+    throw new UsageError('syntax error');
   }
 
   private apply(operator: string, a: Decimal, b: Decimal): Decimal {
@@ -163,7 +163,7 @@ class Calculator {
       case '^': {
         const times = b.digits / power(b.scale);
         if (BigInt(String(a.digits).length) * (times < 0n ? -times : times) > lettersMost)
-          throw new BadWord('exponent too large in raise');
+          throw new UsageError('exponent too large in raise');
         if (times < 0n)
           return this.apply('/', truth(true), {
             digits: a.digits ** -times,
@@ -174,7 +174,7 @@ class Calculator {
         return { digits: at(full, scale), scale };
       }
       default: {
-        if (b.digits === 0n) throw new BadWord('Divide by zero');
+        if (b.digits === 0n) throw new UsageError('Divide by zero');
         const { scale } = this;
         const quotient = { digits: at(a, scale + b.scale) / b.digits, scale };
         if (operator === '/') return quotient;
@@ -210,7 +210,7 @@ export const bc: Program = command('bc', { long: { mathlib: 'l' } }, function* (
       if (problem instanceof Quit) {
         process.print(problem.message);
         isOver = true;
-      } else if (problem instanceof BadWord)
+      } else if (problem instanceof UsageError)
         process.printError(
           problem.message === 'syntax error'
             ? '(standard_in) 1: syntax error\n'

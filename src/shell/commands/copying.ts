@@ -1,8 +1,8 @@
 /** `cp`, `mv` and `ln`. Simplified: `-i` does not ask; a hard link is a copy. */
 import { type Process, type Program, normal, parentOf } from '../../host/index.ts';
 import { command, usageError, type ParsedArgs } from '../command.ts';
-import { BadWord } from '../numbers.ts';
-import { fileProblem } from '../streams.ts';
+import { UsageError } from '../numbers.ts';
+import { errnoMessage } from '../streams.ts';
 import { baseName, cannot, eachPath, within } from './file-words.ts';
 import { said } from './gnu.ts';
 
@@ -44,8 +44,8 @@ function eachPair(
   const entry = files.stat(normal(last, cwd));
   const isInto = entry?.type === 'directory' && !has('T');
   if (!isInto && sources.length > 1)
-    throw new BadWord(
-      `target '${last}': ${fileProblem(entry === undefined ? 'ENOENT' : 'ENOTDIR')}`,
+    throw new UsageError(
+      `target '${last}': ${errnoMessage(entry === undefined ? 'ENOENT' : 'ENOTDIR')}`,
     );
   return eachPath(process, sources, (from) => {
     const to = isInto ? within(last, baseName(from)) : last;
@@ -172,11 +172,11 @@ const ln = command('ln', { valued: 't', flags: 'finsTv', long }, function* (proc
   return eachPair(process, { ...words, operands, has }, (pair) => {
     const { from, to, source } = pair;
     if (!has('s') && files.entry(source) === undefined)
-      return `${said(process, `failed to access '${from}'`, from)}: ${fileProblem('ENOENT')}`;
+      return `${said(process, `failed to access '${from}'`, from)}: ${errnoMessage('ENOENT')}`;
     const error = link(pair);
     if (error === undefined && has('v')) process.print(`'${to}' -> '${from}'\n`);
     const what = `failed to create ${has('s') ? 'symbolic' : 'hard'} link '${to}'`;
-    return error && `${said(process, what, to)}: ${fileProblem(error)}`;
+    return error && `${said(process, what, to)}: ${errnoMessage(error)}`;
   });
 });
 

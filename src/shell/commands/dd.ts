@@ -6,7 +6,7 @@ import { type Process, type Program, normal, sleep } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput } from '../command.ts';
-import { fileProblem, fileSink } from '../streams.ts';
+import { errnoMessage, fileSink } from '../streams.ts';
 import { isGnu, quoted } from './gnu.ts';
 
 /** More than this has no room. */
@@ -81,7 +81,7 @@ function* sourceOf(process: Process, path: string | undefined): Coroutine<BlockS
     if (entry?.type === 'directory')
       return `error reading ${quoted(process, path)}: Is a directory`;
     if (entry?.type !== 'file')
-      return `failed to open ${quoted(process, path)}: ${fileProblem('ENOENT')}`;
+      return `failed to open ${quoted(process, path)}: ${errnoMessage('ENOENT')}`;
     ({ text } = entry);
   }
   const bytes = bytesOf(text);

@@ -2,7 +2,7 @@
 import { type Process, normal } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { command, failWith } from '../command.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { blocksOf } from './looking.ts';
 import { readable, shortened } from './readable.ts';
@@ -53,7 +53,7 @@ export const df = command(
       const space = files.stat(at) === undefined ? undefined : spaceAt(spaces, at);
       if (space !== undefined) asked.push(space);
       else {
-        const problem = isNew ? fileProblem('ENOENT') : "can't find mount point";
+        const problem = isNew ? errnoMessage('ENOENT') : "can't find mount point";
         status = failWith(process, `${path}: ${problem}`);
       }
     }

@@ -6,9 +6,9 @@ import { type Process, normal } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, failWith, readInput, type ParsedArgs } from '../command.ts';
-import { editScript, linesOf } from '../../lib/edit-script.ts';
+import { editScript, splitForDiff } from '../../lib/edit-script.ts';
 import { hunksOf, hunkText } from '../../lib/unified-diff.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 import { contextForm, normalForm, sideBySide } from './diff-forms.ts';
 import { isGnu } from './gnu.ts';
 
@@ -95,7 +95,9 @@ function* pair(
   const after = yield* textOf(process, b);
   if (before === undefined || after === undefined) return 2;
   const { has, value } = words;
-  const edits = editScript(linesOf(before), linesOf(after), (line) => compared(line, words));
+  const edits = editScript(splitForDiff(before), splitForDiff(after), (line) =>
+    compared(line, words),
+  );
   const isSame = edits.every(({ sign }) => sign === ' ');
   const hunks = () => hunksOf(edits, Number(value('U') ?? value('C') ?? (value('u') || 3)));
   if (has('y')) process.print(sideBySide(edits, Number(value('W') ?? 130), !has('changes')));
@@ -124,7 +126,7 @@ function* textOf(process: Process, path: string): Coroutine<string | undefined> 
   if (path === '-') return yield* readInput(process);
   const entry = process.files.stat(normal(path, process.cwd));
   if (entry?.type === 'file') return entry.text;
-  failWith(process, `${path}: ${fileProblem('ENOENT')}`);
+  failWith(process, `${path}: ${errnoMessage('ENOENT')}`);
   return undefined;
 }
 

@@ -3,8 +3,8 @@ import { type Process, type Program, normal } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, readOperand } from '../command.ts';
-import { endlessText } from '../devices.ts';
-import { countOf } from '../numbers.ts';
+import { endlessDevice } from '../devices.ts';
+import { parseCount } from '../numbers.ts';
 
 /** More is not looked at at once. */
 const bytesMost = 1_048_576;
@@ -16,7 +16,7 @@ function* bytesFrom(
 ): Coroutine<Uint8Array | undefined> {
   let text = '';
   for (const path of paths.length === 0 ? ['-'] : paths) {
-    const endless = endlessText(process, normal(path, process.cwd));
+    const endless = endlessDevice(process, normal(path, process.cwd));
     const piece =
       endless === undefined
         ? yield* readOperand(process, path)
@@ -89,7 +89,7 @@ const od = command(
   { valued: 'AtNjw', long: { 'address-radix': 'A', format: 't', 'read-bytes': 'N' } },
   function* (process, words) {
     const given = words.value('N');
-    const most = given === undefined ? Infinity : countOf(process, given, 'invalid -N argument');
+    const most = given === undefined ? Infinity : parseCount(process, given, 'invalid -N argument');
     const bytes = yield* bytesFrom(process, words.operands, most);
     if (bytes === undefined) return 1;
     const short = ['c', 'x', 'd', 'b'].find((letter) => words.has(letter));
@@ -120,7 +120,7 @@ const hexdump = command('hexdump', { valued: 'n' }, function* (process, words) {
   const bytes = yield* bytesFrom(
     process,
     words.operands,
-    most === undefined ? Infinity : countOf(process, most, 'invalid length'),
+    most === undefined ? Infinity : parseCount(process, most, 'invalid length'),
   );
   if (bytes === undefined) return 1;
   const isCanonical = words.has('C');
@@ -149,7 +149,7 @@ const xxd = command('xxd', { valued: 'lc' }, function* (process, words) {
   const bytes = yield* bytesFrom(
     process,
     words.operands,
-    most === undefined ? Infinity : countOf(process, most, 'invalid length'),
+    most === undefined ? Infinity : parseCount(process, most, 'invalid length'),
   );
   if (bytes === undefined) return 1;
   if (words.has('r')) {
@@ -172,7 +172,7 @@ const xxd = command('xxd', { valued: 'lc' }, function* (process, words) {
 });
 
 const strings = command('strings', { valued: 'n', number: 'n' }, function* (process, words) {
-  const least = countOf(process, words.value('n') ?? '4', 'invalid minimum string length', {
+  const least = parseCount(process, words.value('n') ?? '4', 'invalid minimum string length', {
     least: 1,
   });
   const bytes = yield* bytesFrom(process, words.operands, Infinity);

@@ -1,7 +1,7 @@
 /** What commands over files have in common: how they go through their operands, and how they complain. */
 import type { Process } from '../../host/index.ts';
 import { failWith, usageError } from '../command.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 import { said } from './gnu.ts';
 
 /** Does something with each path, whatever went wrong with the others; `visit` gives the complaint. */
@@ -21,7 +21,7 @@ export function eachPath(
 
 /** `cannot remove 'x': Is a directory`. */
 export const cannot = (process: Process, what: string, error: string): string =>
-  `${said(process, 'cannot', "can't")} ${what}: ${fileProblem(error)}`;
+  `${said(process, 'cannot', "can't")} ${what}: ${errnoMessage(error)}`;
 
 /** The last name of a path. */
 export const baseName = (path: string): string =>

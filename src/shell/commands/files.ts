@@ -2,7 +2,7 @@
 import { type Process, type Program, normal, parentOf } from '../../host/index.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { command, failWith, readOperand } from '../command.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 import { copying } from './copying.ts';
 import { find } from './find.ts';
 import { baseName, cannot, eachPath, within } from './file-words.ts';
@@ -113,7 +113,7 @@ const rmdir = command('rmdir', { long: { parents: 'p' } }, function* (process, {
           ? 'ENOTEMPTY'
           : files.remove(from);
     if (error !== undefined)
-      return `${said(process, 'failed to remove ', '')}'${path}': ${fileProblem(error)}`;
+      return `${said(process, 'failed to remove ', '')}'${path}': ${errnoMessage(error)}`;
     return has('p') && !/^[./]$/.test(dirName(path)) ? remove(dirName(path)) : undefined;
   };
   return eachPath(process, operands, remove);
@@ -139,7 +139,7 @@ const touch = command(
       const error =
         entry === undefined ? files.write(to, '', 0o666 & ~umask) : files.append(to, '');
       if (error === undefined) files.setWrittenAt(to, time);
-      return error && `${said(process, `cannot touch '${path}'`, path)}: ${fileProblem(error)}`;
+      return error && `${said(process, `cannot touch '${path}'`, path)}: ${errnoMessage(error)}`;
     });
   },
 );

@@ -4,15 +4,15 @@ import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { failWith } from '../command.ts';
-import { BadWord } from '../numbers.ts';
+import { UsageError } from '../numbers.ts';
 import { patternToRegExp } from '../pattern.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 import { accountId, accountName } from './accounts.ts';
 import { baseName, cannot, within } from './file-words.ts';
 import { quoted, said } from './gnu.ts';
 import { runCommand } from './running.ts';
-import { unescaped } from '../printf.ts';
-import { posixSource } from '../posix-expression.ts';
+import { expandEscapes } from '../printf.ts';
+import { posixToRegExpSource } from '../posix-regexp.ts';
 
 interface Visit {
   /** As it is printed. */
@@ -54,7 +54,7 @@ class Search {
     this.process = process;
     this.words = words;
     const left = words.length === 0 ? doing() : this.either();
-    if (words.length > 0) throw new BadWord("you have too many ')'");
+    if (words.length > 0) throw new UsageError("you have too many ')'");
     this.expression = this.hasAction ? left : { operator: 'and', left, right: this.printing('\n') };
   }
 
@@ -74,7 +74,7 @@ class Search {
     if (entry === undefined) {
       this.status = failWith(
         process,
-        `${said(process, quoted(process, path), path)}: ${fileProblem('ENOENT')}`,
+        `${said(process, quoted(process, path), path)}: ${errnoMessage('ENOENT')}`,
       );
       return;
     }
@@ -118,11 +118,11 @@ class Search {
   private single(): Expression {
     if (this.take('!', '-not')) return { operator: 'not', of: this.single() };
     const name = this.words.shift();
-    if (name === undefined) throw new BadWord('invalid expression');
+    if (name === undefined) throw new UsageError('invalid expression');
     if (name !== '(') return this.action(name) ?? this.test(name);
     const inner = this.either();
     if (!this.take(')'))
-      throw new BadWord(
+      throw new UsageError(
         "invalid expression; I was expecting to find a ')' somewhere but did not see one.",
       );
     return inner;
@@ -130,8 +130,8 @@ class Search {
 
   private argument(name: string, form = /^/): string {
     const word = this.words.shift();
-    if (word === undefined) throw new BadWord(`missing argument to \`${name}'`);
-    if (!form.test(word)) throw new BadWord(`invalid argument \`${word}' to \`${name}'`);
+    if (word === undefined) throw new UsageError(`missing argument to \`${name}'`);
+    if (!form.test(word)) throw new UsageError(`invalid argument \`${word}' to \`${name}'`);
     return word;
   }
 
@@ -149,7 +149,7 @@ class Search {
       case '-print0':
         return this.printing('\0');
       case '-printf': {
-        const format = unescaped(this.argument(name));
+        const format = expandEscapes(this.argument(name));
         return doing((visit) => process.print(described(process, visit, format)));
       }
       case '-prune':
@@ -205,7 +205,10 @@ class Search {
       }
       case '-regex': {
         // In Emacs' syntax `+` and `?` are special as they stand, and brackets with a backslash.
-        const source = posixSource(this.argument(name).replaceAll(/[+?]/g, String.raw`\$&`), false);
+        const source = posixToRegExpSource(
+          this.argument(name).replaceAll(/[+?]/g, String.raw`\$&`),
+          false,
+        );
         const pattern = linearRegExp(`^(?:${source})$`);
         return ({ path }) => pattern.test(path);
       }
@@ -241,7 +244,7 @@ class Search {
         return ({ entry }) => entry.type !== 'link' && hasMode(mode, entry.mode);
       }
       default:
-        throw new BadWord(
+        throw new UsageError(
           name.startsWith('-')
             ? `unknown predicate \`${name}'`
             : `paths must precede expression: \`${name}'`,
@@ -270,7 +273,7 @@ function described({ files }: Process, { path, entry, depth }: Visit, format: st
     /%(-?)(\d{0,3})(.)/g,
     (all, left: string, width: string, letter: string) => {
       if (facts[letter] === undefined)
-        throw new BadWord(`-printf ${all} is not simulated in Kubarium`);
+        throw new UsageError(`-printf ${all} is not simulated in Kubarium`);
       return String(facts[letter])[left === '' ? 'padStart' : 'padEnd'](Number(width));
     },
   );

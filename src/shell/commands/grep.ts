@@ -4,7 +4,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith, forEachLine, readOperand, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
-import { posixSource } from '../posix-expression.ts';
+import { posixToRegExpSource } from '../posix-regexp.ts';
 
 const long = {
   'ignore-case': 'i',
@@ -45,7 +45,9 @@ const long = {
 function expressionOf(words: ParsedArgs, pattern: string): RegExp {
   const source = (text: string) => {
     if (words.has('F')) return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
-    return words.has('P') ? text.replace(/^(.*)\\K/, '(?<=$1)') : posixSource(text, words.has('E'));
+    return words.has('P')
+      ? text.replace(/^(.*)\\K/, '(?<=$1)')
+      : posixToRegExpSource(text, words.has('E'));
   };
   const any = pattern.split('\n').map(source).join('|');
   const whole = words.has('w')

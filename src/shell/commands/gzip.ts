@@ -7,7 +7,7 @@ import { type Process, type Program, normal } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, parseArgs, readInput, type ParsedArgs } from '../command.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 
 const suffix = '.gz';
 
@@ -36,7 +36,7 @@ function* one(
   const text = isStdin ? yield* readInput(process) : process.files.read(path);
   if (text === undefined) {
     const problem = process.files.stat(path) === undefined ? 'ENOENT' : 'EISDIR';
-    return failWith(process, `${name}: ${fileProblem(problem)}`);
+    return failWith(process, `${name}: ${errnoMessage(problem)}`);
   }
   const isToOutput = isStdin || words.has('c');
   if (!isToOutput && !isPacking && !name.endsWith(suffix)) {
@@ -65,7 +65,7 @@ function replace(
   }
   const problem = process.files.write(made, text);
   if (problem !== undefined)
-    return failWith(process, `can't open '${made}': ${fileProblem(problem)}`);
+    return failWith(process, `can't open '${made}': ${errnoMessage(problem)}`);
   if (!words.has('k')) process.files.remove(path);
   return 0;
 }

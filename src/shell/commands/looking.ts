@@ -5,7 +5,7 @@
 import { type Files, type Process, type Program, normal } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { command, failWith, parseArgs, readInput } from '../command.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { readable, shortened } from './readable.ts';
 
@@ -37,8 +37,8 @@ const pager = (name: 'less' | 'more'): Program =>
         process.printError(
           name === 'less' ? `${path} is a directory\n` : `\n*** ${path}: directory ***\n\n`,
         );
-      } else if (name === 'less') process.printError(`${path}: ${fileProblem('ENOENT')}\n`);
-      else failWith(process, `cannot open ${path}: ${fileProblem('ENOENT')}`);
+      } else if (name === 'less') process.printError(`${path}: ${errnoMessage('ENOENT')}\n`);
+      else failWith(process, `cannot open ${path}: ${errnoMessage('ENOENT')}`);
     }
     return status;
   });
@@ -115,7 +115,7 @@ const du = command(
     let total = 0;
     for (const path of operands.length === 0 ? ['.'] : operands) {
       if (files.stat(normal(path, process.cwd)) !== undefined) total += visit(path, 0);
-      else status = failWith(process, `cannot access '${path}': ${fileProblem('ENOENT')}`);
+      else status = failWith(process, `cannot access '${path}': ${errnoMessage('ENOENT')}`);
     }
     if (has('c')) process.print(`${shown(total)}\ttotal\n`);
     return status;

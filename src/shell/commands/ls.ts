@@ -4,7 +4,7 @@ import { byteLength } from '../../kernel/bytes.ts';
 import { largest } from '../../kernel/lists.ts';
 import { command, failWith, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 import { accountName } from './accounts.ts';
 import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
@@ -203,7 +203,7 @@ export const ls = command(
       const isFollowed = !isLong || has('L') || /[./]$/.test(path);
       const entry = (isFollowed ? files.stat(at) : undefined) ?? files.entry(at);
       if (entry === undefined) {
-        const problem = fileProblem('ENOENT');
+        const problem = errnoMessage('ENOENT');
         failWith(
           process,
           isGnu(process) ? `cannot access '${path}': ${problem}` : `${path}: ${problem}`,

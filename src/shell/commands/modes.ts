@@ -1,8 +1,8 @@
 /** `chmod`, `chown` and `chgrp`. */
 import { isCapable, type Entry, type Process, type Program, normal } from '../../host/index.ts';
 import { command } from '../command.ts';
-import { BadWord } from '../numbers.ts';
-import { fileProblem } from '../streams.ts';
+import { UsageError } from '../numbers.ts';
+import { errnoMessage } from '../streams.ts';
 import { accountId } from './accounts.ts';
 import { eachPath, within } from './file-words.ts';
 import { quoted, said } from './gnu.ts';
@@ -20,7 +20,7 @@ export function changedMode(process: Process, text: string, { mode, type }: Owne
   for (const clause of text.split(',')) {
     const [, who = '', changes] = /^([ugoa]*)((?:[-+=][rwxXstugo]*)+)$/.exec(clause) ?? [];
     if (changes === undefined)
-      throw new BadWord(`invalid mode${said(process, ': ', ' ')}${quoted(process, text)}`);
+      throw new UsageError(`invalid mode${said(process, ': ', ' ')}${quoted(process, text)}`);
     const whose =
       sum(who, { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 }) || 0o7777 & ~process.umask;
     for (const [, sign, what = ''] of changes.matchAll(/([-+=])(\w*)/g)) {
@@ -64,10 +64,10 @@ function changeAll(
     const at = normal(path, process.cwd);
     const entry = process.files.stat(at);
     if (entry === undefined || entry.type === 'link')
-      return `${said(process, `cannot access '${path}'`, path)}: ${fileProblem('ENOENT')}`;
+      return `${said(process, `cannot access '${path}'`, path)}: ${errnoMessage('ENOENT')}`;
     const error = change(at, entry);
     return (
-      error && `${said(process, `changing ${what} of '${path}'`, path)}: ${fileProblem(error)}`
+      error && `${said(process, `changing ${what} of '${path}'`, path)}: ${errnoMessage(error)}`
     );
   });
 }
@@ -91,7 +91,7 @@ const owning = (name: 'chown' | 'chgrp'): Program =>
     const id = (kind: string, file: string, word: string): number => {
       const found = accountId(files, file, word);
       if (found !== undefined) return found;
-      throw new BadWord(
+      throw new UsageError(
         said(process, `invalid ${kind}: ${quoted(process, whom)}`, `unknown ${kind} ${word}`),
       );
     };

@@ -2,7 +2,7 @@
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { command, type ParsedArgs } from '../command.ts';
-import { BadWord } from '../numbers.ts';
+import { UsageError } from '../numbers.ts';
 import { isGnu } from './gnu.ts';
 
 /** Processes that somebody in this process's PID namespace sees. */
@@ -83,7 +83,7 @@ export const ps = command('ps', { valued: 'Cop' }, function* (process, words) {
       const [name = '', heading] = word.split('=');
       const column = known.get(name.replace(/^p(cpu|mem)$/, '%$1'));
       if (column === undefined)
-        throw new BadWord(`the column ${name} is not simulated in Kubarium`);
+        throw new UsageError(`the column ${name} is not simulated in Kubarium`);
       return [heading ?? column[0], column[1], column[2]];
     });
   const line = (textOf: (column: Column) => string | number, isLeft = false): void => {

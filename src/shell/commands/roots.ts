@@ -2,9 +2,9 @@
 import { isCapable, Files, type Process, type Program, normal, take } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { command, failWith } from '../command.ts';
-import { argsOf, findProgram } from '../find-program.ts';
+import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
-import { shared } from '../streams.ts';
+import { sharedSink } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 
 /** Lists what is mounted; mounts nothing. */
@@ -56,8 +56,8 @@ const chroot: Program = {
       programs: programsBelow(process, at),
       cwd: '/',
       stdin: process.stdin,
-      stdout: shared(process.stdout),
-      stderr: shared(process.stderr),
+      stdout: sharedSink(process.stdout),
+      stderr: sharedSink(process.stderr),
       ...(process.tty === undefined ? {} : { tty: process.tty }),
     };
     const found = findProgram(
@@ -71,7 +71,7 @@ const chroot: Program = {
     const child = process.machine.spawn({
       ...spawn,
       program: found.program,
-      args: argsOf(found, args),
+      args: argvFor(found, args),
     });
     process.trap = (signal) => {
       child.kill(signal);

@@ -19,11 +19,11 @@ import {
   parseArgs,
   readOperand,
 } from '../command.ts';
-import { argsOf, findProgram } from '../find-program.ts';
-import { adviceWithout } from '../missing-programs.ts';
-import { badNumber } from '../numbers.ts';
+import { argvFor, findProgram } from '../find-program.ts';
+import { adviceForMissing } from '../missing-programs.ts';
+import { invalidNumberError } from '../numbers.ts';
 import { ShellState } from '../state.ts';
-import { Collector, shared } from '../streams.ts';
+import { Collector, sharedSink } from '../streams.ts';
 import { lookupAccount, maySudo } from './accounts.ts';
 import { quoted } from './gnu.ts';
 
@@ -86,19 +86,19 @@ export function* runCommand(
     const isSudo = process.args[0] === 'sudo';
     const problem = `failed to run command ${quoted(process, name)}: No such file or directory`;
     failWith(process, isSudo ? `${name}: command not found` : problem);
-    const advice = adviceWithout(process, name);
+    const advice = adviceForMissing(process, name);
     if (advice !== undefined) process.printError(`${advice}\n`);
     return isSudo ? 1 : 127;
   }
-  const stdout = options.collector ?? shared(process.stdout);
+  const stdout = options.collector ?? sharedSink(process.stdout);
   const child = process.machine.spawn({
     program: found.program,
-    args: argsOf(found, args),
+    args: argvFor(found, args),
     parent: process,
     ...(options.user === undefined ? {} : asUser(process, options.user, options.env)),
     stdin: options.stdin ?? process.stdin,
     stdout,
-    stderr: options.collector ?? shared(process.stderr),
+    stderr: options.collector ?? sharedSink(process.stderr),
     ...(process.tty === undefined || options.collector !== undefined ? {} : { tty: process.tty }),
   });
   process.trap = (signal) => {
@@ -143,7 +143,7 @@ const timeout: Program = {
     const timeoutMs = parseDurationMs(limit);
     const killMs = patience === undefined ? undefined : parseDurationMs(patience);
     if (timeoutMs === undefined || (patience !== undefined && killMs === undefined))
-      throw badNumber(
+      throw invalidNumberError(
         process,
         timeoutMs === undefined ? limit : (patience ?? ''),
         'invalid time interval ',
@@ -191,7 +191,7 @@ const nice: Program = {
   name: 'nice',
   *main(process) {
     const { n = '10', rest: words } = leadingOptions(process.args, 'n');
-    if (!/^[-+]?\d+$/.test(n)) throw badNumber(process, n, 'invalid adjustment ', 125);
+    if (!/^[-+]?\d+$/.test(n)) throw invalidNumberError(process, n, 'invalid adjustment ', 125);
     if (words.length === 0) {
       process.print('0\n');
       return 0;
@@ -263,7 +263,7 @@ const xargs = command(
       replace === undefined
         ? Number(words.value('n') ?? words.value('L') ?? Math.max(items.length, 1))
         : 1;
-    if (size === 0) throw badNumber(process, '0', 'invalid argument');
+    if (size === 0) throw invalidNumberError(process, '0', 'invalid argument');
     let status = 0;
     for (let i = 0; i < Math.max(items.length, 1); i += size) {
       const chunk = items.slice(i, i + size);

@@ -4,8 +4,8 @@ import { mountsOf } from '../../host/runtime/index.ts';
 import { byteLength, bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { command, failWith, splitLines, readOperand } from '../command.ts';
-import { countOf } from '../numbers.ts';
-import { fileProblem } from '../streams.ts';
+import { parseCount } from '../numbers.ts';
+import { errnoMessage } from '../streams.ts';
 import { accountName } from './accounts.ts';
 import { isGnu, quoted, said } from './gnu.ts';
 import { modeOf } from './ls.ts';
@@ -21,14 +21,14 @@ const fallocate = command(
     const length = words.value('l');
     if (length === undefined) return failWith(process, 'no length argument specified');
     if (path === undefined) return failWith(process, 'no filename specified');
-    const size = countOf(process, length, 'invalid length value specified', { least: 1 });
+    const size = parseCount(process, length, 'invalid length value specified', { least: 1 });
     const { container, machine, files, cwd } = process;
     if (size > bytesMost && container === undefined && size < machine.description.diskBytes / 2) {
       // A machine's swap file: it says how large it is, and takes no such room.
       const error = files.write(normal(path, cwd), `room for ${size} bytes\n`);
       return error === undefined
         ? 0
-        : failWith(process, `cannot open ${path}: ${fileProblem(error)}`);
+        : failWith(process, `cannot open ${path}: ${errnoMessage(error)}`);
     }
     if (size > bytesMost) return failWith(process, 'fallocate failed: No space left on device');
     return resize(process, path, (old) => Math.max(old, size));
@@ -43,7 +43,7 @@ const truncate = command(
     if (given === undefined)
       return failWith(process, 'you must specify either ‘--size’ or ‘--reference’');
     const [, sign = '', digits = ''] = /^([-+<>]?)(.*)$/s.exec(given) ?? [];
-    const size = countOf(process, digits, 'Invalid number');
+    const size = parseCount(process, digits, 'Invalid number');
     if (words.operands.length === 0) return failWith(process, 'missing file operand');
     let status = 0;
     for (const path of words.operands) {
@@ -78,7 +78,7 @@ function resize(process: Process, path: string, sizeFor: (old: number) => number
   if (error === undefined) return 0;
   return failWith(
     process,
-    `cannot open ${quoted(process, path)} for writing: ${fileProblem(error)}`,
+    `cannot open ${quoted(process, path)} for writing: ${errnoMessage(error)}`,
   );
 }
 
@@ -107,14 +107,15 @@ const split = command(
       const size =
         bytes === undefined
           ? Math.ceil(
-              all.length / countOf(process, chunks ?? '', 'invalid number of chunks', { least: 1 }),
+              all.length /
+                parseCount(process, chunks ?? '', 'invalid number of chunks', { least: 1 }),
             ) || 1
-          : countOf(process, bytes, 'invalid number of bytes', { least: 1 });
+          : parseCount(process, bytes, 'invalid number of bytes', { least: 1 });
       if (all.length / size > partsMost) return failWith(process, 'output file suffixes exhausted');
       for (let from = 0; from < all.length; from += size)
         pieces.push(textOf(all.subarray(from, from + size)));
     } else {
-      const size = countOf(process, words.value('l') ?? '1000', 'invalid number of lines', {
+      const size = parseCount(process, words.value('l') ?? '1000', 'invalid number of lines', {
         least: 1,
       });
       const lines = splitLines(text);
@@ -134,7 +135,7 @@ const split = command(
         : `${alphabet[Math.floor(at / 26)]}${alphabet[at % 26]}`;
       const error = process.files.write(normal(prefix + suffix, process.cwd), piece);
       if (error !== undefined)
-        return failWith(process, `${prefix}${suffix}: ${fileProblem(error)}`);
+        return failWith(process, `${prefix}${suffix}: ${errnoMessage(error)}`);
     }
     return 0;
   },
@@ -226,7 +227,7 @@ const stat = command(
       if (entry === undefined) {
         status = failWith(
           process,
-          `${said(process, 'cannot statx', "can't stat")} '${path}': ${fileProblem('ENOENT')}`,
+          `${said(process, 'cannot statx', "can't stat")} '${path}': ${errnoMessage('ENOENT')}`,
         );
         continue;
       }

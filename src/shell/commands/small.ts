@@ -3,9 +3,9 @@ import { type Process, type Program, normal, parentOf, take } from '../../host/i
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith, forEachLine, splitLines, readInput, readOperand } from '../command.ts';
-import { argsOf, findProgram } from '../find-program.ts';
+import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
-import { fileProblem, fileSink, shared } from '../streams.ts';
+import { errnoMessage, fileSink, sharedSink } from '../streams.ts';
 
 /** POSIX expr, from the loosest operator to the tightest. */
 class Expression {
@@ -139,7 +139,7 @@ const realpath = command(
     for (const path of operands) {
       const found = real(process, path);
       if (found !== undefined) process.print(`${found}\n`);
-      else status = failWith(process, `${path}: ${fileProblem('ENOENT')}`);
+      else status = failWith(process, `${path}: ${errnoMessage('ENOENT')}`);
     }
     return status;
   },
@@ -179,7 +179,7 @@ const mktemp = command('mktemp', mktempOptions, function* (process, { operands, 
   if (error !== undefined)
     return failWith(
       process,
-      `failed to create file via template ‘${template}’: ${fileProblem(error)}`,
+      `failed to create file via template ‘${template}’: ${errnoMessage(error)}`,
     );
   process.print(`${name}\n`);
   return 0;
@@ -268,18 +268,18 @@ const nohup: Program = {
     if (name === undefined) return failWith(process, 'missing operand', 125);
     const found = findProgram(process, new ShellState(process.env, []), name);
     if (typeof found === 'string') {
-      return failWith(process, `failed to run command '${name}': ${fileProblem('ENOENT')}`, 127);
+      return failWith(process, `failed to run command '${name}': ${errnoMessage('ENOENT')}`, 127);
     }
     const file = process.tty === undefined ? undefined : fileSink(process, 'nohup.out', true);
     const isKept = typeof file === 'object';
     if (isKept) process.printError("nohup: ignoring input and appending output to 'nohup.out'\n");
     const child = process.machine.spawn({
       program: found.program,
-      args: argsOf(found, [name, ...rest]),
+      args: argvFor(found, [name, ...rest]),
       parent: process,
       ...(isKept ? {} : { stdin: process.stdin }),
-      stdout: isKept ? file : shared(process.stdout),
-      stderr: isKept ? file : shared(process.stderr),
+      stdout: isKept ? file : sharedSink(process.stdout),
+      stderr: isKept ? file : sharedSink(process.stderr),
     });
     process.trap = (signal) => {
       if (signal !== 'SIGHUP') child.kill(signal);
@@ -315,7 +315,7 @@ const install = command('install', { valued: 'mogt' }, function* (process, words
     const target = isFolder ? `${at}/${from.split('/').pop()}` : at;
     const error = files.write(target, text, parseInt(words.value('m') ?? '755', 8));
     if (error !== undefined) {
-      return failWith(process, `cannot create regular file '${to}': ${fileProblem(error)}`);
+      return failWith(process, `cannot create regular file '${to}': ${errnoMessage(error)}`);
     }
   }
   return 0;

@@ -5,10 +5,10 @@ import { formatTime } from '../../kernel/calendar.ts';
 import { lookupAccount, accountName } from './accounts.ts';
 import { date } from './date.ts';
 import { command, failWith, parseDurationMs } from '../command.ts';
-import { formatted, unescaped } from '../printf.ts';
-import { isSpent, rest } from '../effort.ts';
+import { formatPrintf, expandEscapes } from '../printf.ts';
+import { countSteps, throttle } from '../step-limits.ts';
 import { isGnu, quoted, said } from './gnu.ts';
-import { BadWord, badNumber } from '../numbers.ts';
+import { UsageError, invalidNumberError } from '../numbers.ts';
 import { findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { readHosts } from '../../host/net/hosts-file.ts';
@@ -29,8 +29,8 @@ const echo: Program = {
     // `\c` ends all output.
     const kept =
       escaped && text.includes('\\c') ? /^(?:[^\\]|\\[^c])*(?=\\c)/s.exec(text)?.[0] : undefined;
-    if (kept !== undefined) process.print(unescaped(kept));
-    else process.print((escaped ? unescaped(text) : text) + newline);
+    if (kept !== undefined) process.print(expandEscapes(kept));
+    else process.print((escaped ? expandEscapes(text) : text) + newline);
     return 0;
   },
 };
@@ -43,7 +43,7 @@ const printf: Program = {
     if (format === undefined) {
       return failWith(process, 'usage: printf [-v var] format [arguments]', 2);
     }
-    process.print(formatted(format, values, process.site.clock));
+    process.print(formatPrintf(format, values, process.site.clock));
     return 0;
   },
 };
@@ -51,10 +51,10 @@ const printf: Program = {
 const sleep = command('sleep', {}, function* (process, { operands }) {
   const negative = process.args.slice(1).find((word) => /^-\.?\d/.test(word));
   if (negative !== undefined && isGnu(process))
-    throw new BadWord(
+    throw new UsageError(
       `invalid option -- '${negative[1]}'\nTry 'sleep --help' for more information.`,
     );
-  if (negative !== undefined) throw new BadWord(`unrecognized option: ${negative[1]}`);
+  if (negative !== undefined) throw new UsageError(`unrecognized option: ${negative[1]}`);
   const [first] = operands;
   if (first === undefined) return failWith(process, 'missing operand');
   let total = 0;
@@ -62,7 +62,8 @@ const sleep = command('sleep', {}, function* (process, { operands }) {
     const isForEver = /^inf(inity)?$/i.test(word);
     if (isForEver) total = Infinity;
     const ms = parseDurationMs(word);
-    if (ms === undefined && !isForEver) throw badNumber(process, word, 'invalid time interval ');
+    if (ms === undefined && !isForEver)
+      throw invalidNumberError(process, word, 'invalid time interval ');
     total += ms ?? 0;
   }
   yield* pass(Math.min(total, 1e12));
@@ -203,7 +204,7 @@ const seq = command('seq', seqOptions, function* (process, words) {
     return failWith(process, `extra operand ${quoted(process, operands[3] ?? '')}`);
   for (const word of operands) {
     if (!/^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(word))
-      throw badNumber(process, word, 'invalid floating point argument');
+      throw invalidNumberError(process, word, 'invalid floating point argument');
   }
   const numbers = operands.map(Number);
   const [from = 1, step = 1, to = 1] =
@@ -212,7 +213,8 @@ const seq = command('seq', seqOptions, function* (process, words) {
       : numbers.length === 2
         ? [numbers[0], 1, numbers[1]]
         : numbers;
-  if (step === 0) throw badNumber(process, operands[1] ?? '', 'invalid Zero increment value');
+  if (step === 0)
+    throw invalidNumberError(process, operands[1] ?? '', 'invalid Zero increment value');
   // As many digits behind the point as were given.
   const digits = Math.max(...operands.map((word) => word.split('.')[1]?.length ?? 0));
   const format = words.value('f');
@@ -220,14 +222,16 @@ const seq = command('seq', seqOptions, function* (process, words) {
     ? Math.max(from.toFixed(digits).length, to.toFixed(digits).length)
     : 0;
   const shown = (n: number) =>
-    format === undefined ? n.toFixed(digits).padStart(width, '0') : formatted(format, [String(n)]);
-  const separator = unescaped(words.value('s') ?? '\n');
+    format === undefined
+      ? n.toFixed(digits).padStart(width, '0')
+      : formatPrintf(format, [String(n)]);
+  const separator = expandEscapes(words.value('s') ?? '\n');
   const count = Math.floor((to - from) / step + 1e-9) + 1;
   for (let at = 0; at < count; at += seqBlock) {
     const length = Math.min(seqBlock, count - at);
     const block = Array.from({ length }, (_, i) => shown(from + (at + i) * step));
     process.print(block.join(separator) + (at + length < count ? separator : '\n'));
-    if (isSpent(process, length / 20)) yield* rest(process);
+    if (countSteps(process, length / 20)) yield* throttle(process);
   }
   return 0;
 });
@@ -246,7 +250,7 @@ const yes: Program = {
 };
 
 const usleep = command('usleep', {}, function* (process, { operands: [first = ''] }) {
-  if (!/^\d+$/.test(first)) throw badNumber(process, first, 'invalid number');
+  if (!/^\d+$/.test(first)) throw invalidNumberError(process, first, 'invalid number');
   yield* pass(Math.min(Number(first) / 1000, 1e12));
   return 0;
 });

@@ -7,7 +7,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput } from '../command.ts';
 import { isGnu } from './gnu.ts';
 import { patternToRegExp } from '../pattern.ts';
-import { fileProblem } from '../streams.ts';
+import { errnoMessage } from '../streams.ts';
 import { readTar, type TarEntry, writeTar } from '../../lib/tar-archive.ts';
 
 interface TarWords {
@@ -101,7 +101,7 @@ export const tar: Program = {
     const base = normal(directory, process.cwd);
     const found = process.files.stat(base);
     if (found?.type !== 'directory') {
-      const problem = fileProblem(found === undefined ? 'ENOENT' : 'ENOTDIR');
+      const problem = errnoMessage(found === undefined ? 'ENOENT' : 'ENOTDIR');
       return fail(process, says.noDirectory(directory, problem), says.fatal);
     }
     return letters.has('c')
@@ -169,7 +169,7 @@ function create(process: Process, words: TarWords, base: string, says: Says): nu
   let hasWarned = false;
   for (const operand of words.operands) {
     if (process.files.entry(normal(operand, base)) === undefined) {
-      status = fail(process, says.noFile(operand, fileProblem('ENOENT')), says.fatal);
+      status = fail(process, says.noFile(operand, errnoMessage('ENOENT')), says.fatal);
       continue;
     }
     const name = operand.replace(/\/+$/, '') || '/';
@@ -191,7 +191,7 @@ function create(process: Process, words: TarWords, base: string, says: Says): nu
     words.letters.has('z') ? gzipSync(bytes, { mtime: 0 }) : bytes,
   );
   if (error !== undefined)
-    return fail(process, says.noArchive(words.archive, fileProblem(error)), says.fatal);
+    return fail(process, says.noArchive(words.archive, errnoMessage(error)), says.fatal);
   return status === 0 ? 0 : fail(process, says.delayed, says.fatal);
 }
 
@@ -239,7 +239,7 @@ function* unpack(process: Process, words: TarWords, base: string, says: Says): C
   const text =
     archive === '-' ? yield* readInput(process) : process.files.read(normal(archive, process.cwd));
   if (text === undefined) {
-    return fail(process, says.noArchive(archive, fileProblem('ENOENT')), says.fatal);
+    return fail(process, says.noArchive(archive, errnoMessage('ENOENT')), says.fatal);
   }
   const entries = readTar(unzipped(bytesOf(text)));
   if (entries === undefined) return fail(process, says.corrupt, says.fatal);
@@ -252,7 +252,7 @@ function* unpack(process: Process, words: TarWords, base: string, says: Says): C
       const name = entry.name.split('/').slice(words.stripped).join('/');
       const problem = name === '' ? undefined : extract(process, base, { ...entry, name });
       if (problem === undefined) continue;
-      status = fail(process, says.noWrite(entry.name, fileProblem(problem)), says.fatal);
+      status = fail(process, says.noWrite(entry.name, errnoMessage(problem)), says.fatal);
     }
   }
   return status === 0 ? 0 : fail(process, says.delayed, says.fatal);

@@ -4,7 +4,7 @@ import { egrep, fgrep, grep } from './grep.ts';
 import { sed } from './sed/index.ts';
 import { type Program, sleep, take } from '../../host/index.ts';
 import { command, failWith, forEachLine, splitLines, readOperand } from '../command.ts';
-import { endlessText } from '../devices.ts';
+import { endlessDevice } from '../devices.ts';
 import { fileSink } from '../streams.ts';
 import { cut, expand, fold, paste, wc } from './text/columns.ts';
 import { head, tail } from './text/ends.ts';
@@ -63,7 +63,7 @@ const cat = command('cat', catOptions, function* (process, { operands, has }) {
   }
   let status = 0;
   for (const path of operands) {
-    const endless = endlessText(process, path);
+    const endless = endlessDevice(process, path);
     while (endless !== undefined) {
       process.print(endless(pipeBytes));
       yield* sleep(10);

@@ -5,7 +5,7 @@
 import { type Process, select, sleep } from '../../host/index.ts';
 import { busyMillisOf, cpuMsOf, loadOf, memoryOf, runningOn } from '../../host/runtime/index.ts';
 import { command } from '../command.ts';
-import { secondsIn } from '../numbers.ts';
+import { parseSecondsToMs } from '../numbers.ts';
 import { isGnu } from './gnu.ts';
 import { visible } from './ps.ts';
 import { uptimeLine } from './system.ts';
@@ -82,7 +82,7 @@ export const top = command(
   'top',
   { valued: 'nd', counts: 'n', seconds: 'd' },
   function* (process, { value, has }) {
-    const delayMs = Math.max(100, secondsIn(value('d') ?? '3') ?? 0);
+    const delayMs = Math.max(100, parseSecondsToMs(value('d') ?? '3') ?? 0);
     for (let left = Number(value('n') ?? Infinity); ; left -= 1) {
       process.print(`${(isGnu(process) ? procps : busybox)(process).join('\n')}\n`);
       if (!(left > 1)) return 0;

@@ -1,7 +1,7 @@
 /** Programs that kubectl starts: editors, plugins. They get its own streams and terminal. */
 import { type Process, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { argsOf, findProgram } from '../find-program.ts';
+import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 
 /**
@@ -18,7 +18,7 @@ export function* runExternal(
   const { tty } = process;
   const child = process.machine.spawn({
     program: found.program,
-    args: argsOf(found, words),
+    args: argvFor(found, words),
     cwd: process.cwd,
     env: process.env,
     parent: process,

@@ -1,8 +1,8 @@
 /** The awk interpreter: variables, fields and rules. */
 import type { Process } from '../../../host/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { posixSource } from '../../posix-expression.ts';
-import { Effort } from '../../effort.ts';
+import { posixToRegExpSource } from '../../posix-regexp.ts';
+import { StepBudget } from '../../step-limits.ts';
 import type { AwkFunction, Expression, Rule, Script, Statement } from './ast.ts';
 import { AwkStreams, splitRecords } from './streams.ts';
 import {
@@ -61,7 +61,7 @@ export class AwkInterpreter {
   /** The remaining input records, for `getline`. */
   private records: Iterator<string, undefined> = [].values();
   /** The statement budget for BEGIN, END or one line. */
-  private effort = new Effort(maxStatements);
+  private effort = new StepBudget(maxStatements);
 
   constructor(process: Process, script: Script) {
     this.process = process;
@@ -77,7 +77,7 @@ export class AwkInterpreter {
 
   /** Runs the BEGIN or END rules. */
   run(when: 'BEGIN' | 'END'): void {
-    this.effort = new Effort(maxStatements);
+    this.effort = new StepBudget(maxStatements);
     for (const rule of this.script.rules) {
       if (rule.when === when && rule.body !== undefined && this.runAction(rule.body)) return;
     }
@@ -106,7 +106,7 @@ export class AwkInterpreter {
 
   /** Runs the rules on one line. */
   feed(line: string, path: string): void {
-    if (this.effort.isUsed) this.effort = new Effort(maxStatements);
+    if (this.effort.isHalfSpent) this.effort = new StepBudget(maxStatements);
     this.read(line);
     this.set('NR', numberOf(this.get('NR')) + 1);
     this.set('FNR', this.get('FILENAME') === path ? numberOf(this.get('FNR')) + 1 : 1);
@@ -148,7 +148,7 @@ export class AwkInterpreter {
     if (text === '') return [];
     if (separator === ' ') return text.trim() === '' ? [] : text.trim().split(/\s+/);
     if (separator.length === 1 && separator !== '\\') return text.split(separator);
-    return text.split(linearRegExp(posixSource(separator, true)));
+    return text.split(linearRegExp(posixToRegExpSource(separator, true)));
   }
 
   private test(value: Expression): boolean {
@@ -268,7 +268,7 @@ export class AwkInterpreter {
 
   private pattern(node: Expression, flags = ''): RegExp {
     if (node.type === 'pattern') return linearRegExp(node.pattern.source, flags);
-    return linearRegExp(posixSource(textOf(this.evaluate(node)), true), flags);
+    return linearRegExp(posixToRegExpSource(textOf(this.evaluate(node)), true), flags);
   }
 
   private call(name: string, args: readonly Expression[]): Value {

@@ -1,6 +1,6 @@
 /** The awk parser. Follows the POSIX grammar. */
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { posixSource } from '../../posix-expression.ts';
+import { posixToRegExpSource } from '../../posix-regexp.ts';
 import type { AwkFunction, Expression, Rule, Script, Statement } from './ast.ts';
 import { AwkSyntaxError, type Token, tokenize, parseStringLiteral, keywords } from './tokens.ts';
 
@@ -313,7 +313,7 @@ class Parser {
     this.at += 1;
     if (type === 'number') return { type, value: Number(text) };
     if (type === 'text') return { type, value: parseStringLiteral(text) };
-    if (type === 'pattern') return { type, pattern: linearRegExp(posixSource(text, true)) };
+    if (type === 'pattern') return { type, pattern: linearRegExp(posixToRegExpSource(text, true)) };
     if (type === 'mark' && text === '$') return { type: 'field', of: this.dollar() };
     if (type === 'mark' && text === '(') return this.group();
     if (text === 'system')

@@ -2,7 +2,7 @@
 import { normal, type Process, type Sink } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { posixSource } from '../../posix-expression.ts';
+import { posixToRegExpSource } from '../../posix-regexp.ts';
 import { fileSink, inboxOf } from '../../streams.ts';
 import { runCommand } from '../running.ts';
 
@@ -11,7 +11,9 @@ export function splitRecords(text: string, separator: string): string[] {
   const records =
     separator === ''
       ? text.replaceAll(/^\n+|\n+$/g, '').split(/\n\n+/)
-      : text.split(separator.length === 1 ? separator : linearRegExp(posixSource(separator, true)));
+      : text.split(
+          separator.length === 1 ? separator : linearRegExp(posixToRegExpSource(separator, true)),
+        );
   if (records.at(-1) === '') records.pop();
   return records;
 }

@@ -2,7 +2,7 @@
 import type { Json } from '../../../api/object.ts';
 import { type Process, type Program, normal } from '../../../host/index.ts';
 import { splitLines, readInput, readOperand } from '../../command.ts';
-import { isSpent, rest } from '../../effort.ts';
+import { countSteps, throttle } from '../../step-limits.ts';
 import { Runner, UnknownFunction } from './run.ts';
 import type { Scope } from './scope.ts';
 import type { Filter } from './filter.ts';
@@ -197,7 +197,7 @@ export const jq: Program = {
       if (flags.has('n')) one(null);
       else
         for (let input = next(); input !== undefined; input = next()) {
-          if (isSpent(process)) yield* rest(process);
+          if (countSteps(process)) yield* throttle(process);
           one(input);
         }
     } catch (problem) {

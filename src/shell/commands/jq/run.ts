@@ -1,6 +1,6 @@
 /** Runs a filter: for one value that comes in, any number go out. */
 import type { Json, JsonObject } from '../../../api/object.ts';
-import { Effort } from '../../effort.ts';
+import { StepBudget } from '../../step-limits.ts';
 import { formatted } from './formats.ts';
 import { functions } from './functions.ts';
 import { prelude } from './prelude.ts';
@@ -30,7 +30,7 @@ const mostFilters = 20_000_000;
 
 export class Runner {
   private readonly inputs: Inputs;
-  private effort = new Effort(mostFilters);
+  private effort = new StepBudget(mostFilters);
 
   constructor(inputs: Inputs) {
     this.inputs = inputs;
@@ -42,7 +42,7 @@ export class Runner {
     value: Json,
     scope: Scope | undefined,
   ): Generator<Json, void, undefined> {
-    if (this.effort.isUsed) this.effort = new Effort(mostFilters);
+    if (this.effort.isHalfSpent) this.effort = new StepBudget(mostFilters);
     for (const item of this.run(filter, { value }, scope)) yield item.value;
   }
 

@@ -10,7 +10,7 @@ import { normal, type Process } from '../../../host/index.ts';
 import { hex, uuidFrom } from '../../../host/machine-id.ts';
 import { memoryOf } from '../../../host/runtime/index.ts';
 import { command, failWith } from '../../command.ts';
-import { fileProblem } from '../../streams.ts';
+import { errnoMessage } from '../../streams.ts';
 
 const notRoot = 'Not superuser.';
 
@@ -70,7 +70,7 @@ const mkswap = command('mkswap', {}, function* (process, { operands: [path] }) {
     return failWith(process, 'error: swap area needs to be at least 40 KiB');
   const problem = process.files.write(at, `swap area of ${bytes} bytes\n`);
   if (problem !== undefined)
-    return failWith(process, `cannot open ${path}: ${fileProblem(problem)}`);
+    return failWith(process, `cannot open ${path}: ${errnoMessage(problem)}`);
   process.print(
     `Setting up swapspace version 1, size = ${short(bytes).replace(/(\.0)?(\wi)$/, ' $2B')} (${bytes} bytes)\n` +
       `no label, UUID=${uuidFrom(hex(process.machine.name + at))}\n`,

@@ -1,6 +1,6 @@
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { normal, type Process } from '../../../host/index.ts';
-import { secondsIn } from '../../numbers.ts';
+import { parseSecondsToMs } from '../../numbers.ts';
 import { readInput } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 
@@ -87,7 +87,7 @@ export function* curlOptions(process: Process): Coroutine<CurlOptions | string> 
     if (value === undefined) return `option ${written}: requires parameter`;
     if (
       /^(connect-timeout|max-time|retry|retry-delay)$/.test(option.name) &&
-      secondsIn(value) === undefined
+      parseSecondsToMs(value) === undefined
     )
       return `option --${option.name}: expected a proper numerical parameter`;
     if (!/^(data|json)/.test(option.name)) add(option.name, value);

@@ -2,7 +2,7 @@
 import { type Process, type Program, normal, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { parseArgs } from '../../command.ts';
-import { Collector, fileProblem, inboxOf } from '../../streams.ts';
+import { Collector, errnoMessage, inboxOf } from '../../streams.ts';
 import { ssh } from './ssh.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 
@@ -80,7 +80,7 @@ function* download(
   const isFolder = process.files.stat(at)?.type === 'directory';
   const error = process.files.write(isFolder ? `${at}/${nameOf(path)}` : at, text);
   if (error !== undefined) {
-    process.printError(`scp: open local "${target}": ${fileProblem(error)}\n`);
+    process.printError(`scp: open local "${target}": ${errnoMessage(error)}\n`);
     return 1;
   }
   progress(process, nameOf(path), text);

@@ -2,7 +2,7 @@
 import { type Process, normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { stepsPerLine } from '../../command.ts';
-import { isSpent, rest } from '../../effort.ts';
+import { countSteps, throttle } from '../../step-limits.ts';
 import type { Lines } from './lines.ts';
 import type { Address, Command } from './script.ts';
 
@@ -58,7 +58,7 @@ export class Editor {
       const command = this.commands[at] as Command;
       // A loop in the script may have no end.
       const steps = stepsPerLine + this.space.length / 10_000;
-      if (isSpent(this.process, steps)) yield* rest(this.process);
+      if (countSteps(this.process, steps)) yield* throttle(this.process);
       if ((yield* this.isMeant(command)) === command.isNot) {
         if (command.name === '{') at = command.end;
         continue;

@@ -2,7 +2,7 @@
 import { type Process, type Program, normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { checkOptions, failWith, parseArgs } from '../../command.ts';
-import { fileProblem } from '../../streams.ts';
+import { errnoMessage } from '../../streams.ts';
 import { isGnu, said } from '../gnu.ts';
 import { Editor } from './editor.ts';
 import { Lines } from './lines.ts';
@@ -111,7 +111,7 @@ function replace(process: Process, path: string, text: string, suffix: string): 
   const refuse = (gnu: string, busybox: string, error: string) =>
     failWith(
       process,
-      `${said(process, gnu, busybox)}: ${fileProblem(error)}`,
+      `${said(process, gnu, busybox)}: ${errnoMessage(error)}`,
       isGnu(process) ? 4 : 1,
     );
   const refusal = files.removalRefusal(at);

@@ -1,7 +1,7 @@
 import { type Process, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { splitLines, readOperand, stepsPerLine } from '../../command.ts';
-import { isSpent, rest } from '../../effort.ts';
+import { countSteps, throttle } from '../../step-limits.ts';
 
 /** The lines of files or of standard input, one by one, with a look ahead where it is asked for. */
 export class Lines {
@@ -29,7 +29,7 @@ export class Lines {
   }
 
   *next(): Coroutine<string | undefined> {
-    if (isSpent(this.process, stepsPerLine)) yield* rest(this.process);
+    if (countSteps(this.process, stepsPerLine)) yield* throttle(this.process);
     yield* this.fill();
     return this.ready[this.given++];
   }

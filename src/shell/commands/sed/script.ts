@@ -1,6 +1,6 @@
 /** sed's scripts: from text to commands with their addresses. Follows GNU sed's manual. */
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { posixSource } from '../../posix-expression.ts';
+import { posixToRegExpSource } from '../../posix-regexp.ts';
 
 /** Which lines a command is for. */
 export type Address =
@@ -82,7 +82,7 @@ class Reader {
     const source = written || this.lastExpression;
     this.lastExpression = source;
     try {
-      return linearRegExp(posixSource(source, this.isExtended), flags);
+      return linearRegExp(posixToRegExpSource(source, this.isExtended), flags);
     } catch (problem) {
       const isGroup = /group|parenthes/i.test((problem as Error).message);
       throw this.fail(isGroup ? 'Unmatched ( or \\(' : 'Invalid preceding regular expression');

@@ -2,7 +2,7 @@
 import type { Process } from '../../../host/index.ts';
 import { byteLength, bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { command, failWith, forEachLine, splitLines, readOperand } from '../../command.ts';
-import { BadWord, countOf } from '../../numbers.ts';
+import { UsageError, parseCount } from '../../numbers.ts';
 import { isGnu, quoted } from '../gnu.ts';
 
 /** `1,3-5,7-` as spans that begin at 0; the complaint of cut when it is no list. */
@@ -27,7 +27,7 @@ function spansOf(
             ? 'invalid decreasing range'
             : undefined;
     if (problem !== undefined)
-      throw new BadWord(isGnu(process) ? problem : `invalid range '${range}'`);
+      throw new UsageError(isGnu(process) ? problem : `invalid range '${range}'`);
     return [first - 1, last];
   });
 }
@@ -116,8 +116,8 @@ export const expand = command(
   'expand',
   { flags: '', unsupported: 'i', valued: 't', number: 't', long: { tabs: 't' } },
   function* (process, words) {
-    const width = countOf(process, words.value('t') ?? '8', 'tab size', { least: 1 });
-    if (width > 4_096) throw new BadWord('tab size is too large');
+    const width = parseCount(process, words.value('t') ?? '8', 'tab size', { least: 1 });
+    if (width > 4_096) throw new UsageError('tab size is too large');
     return yield* forEachLine(process, words.operands, (line) => {
       const filled = line
         .split('\t')
@@ -131,7 +131,7 @@ export const fold = command(
   'fold',
   { flags: '', valued: 'w', number: 'w', long: { width: 'w', spaces: 's', bytes: 'b' } },
   function* (process, words) {
-    const width = countOf(process, words.value('w') ?? '80', 'invalid number of columns', {
+    const width = parseCount(process, words.value('w') ?? '80', 'invalid number of columns', {
       least: 1,
     });
     return yield* forEachLine(process, words.operands, (line) => {

@@ -11,8 +11,8 @@ import {
   readOperand,
   type ParsedArgs,
 } from '../../command.ts';
-import { endlessText } from '../../devices.ts';
-import { countOf } from '../../numbers.ts';
+import { endlessDevice } from '../../devices.ts';
+import { parseCount } from '../../numbers.ts';
 import { said } from '../gnu.ts';
 
 /** More bytes at once have no room. */
@@ -29,7 +29,7 @@ function amountOf(process: Process, words: ParsedArgs): Amount {
   const bytes = words.value('c');
   const unit = bytes === undefined ? 'lines' : 'bytes';
   const [, sign = '', digits = ''] = /^([-+]?)(.*)$/s.exec(bytes ?? words.value('n') ?? '10') ?? [];
-  return { unit, sign, count: countOf(process, digits, `invalid number of ${unit}`) };
+  return { unit, sign, count: parseCount(process, digits, `invalid number of ${unit}`) };
 }
 
 /** `==> name <==` before each of several files. */
@@ -81,7 +81,7 @@ export const head = command('head', options, function* (process, words) {
 
 /** A file as far as it is wanted: what has no end is read so far and no further. */
 function* firstOf(process: Process, path: string, bytes: number): Coroutine<string | undefined> {
-  const endless = endlessText(process, path);
+  const endless = endlessDevice(process, path);
   if (endless !== undefined) {
     if (bytes > bytesMost) return yield* swell(process);
     return endless(bytes);
@@ -106,7 +106,7 @@ export const tail = command('tail', options, function* (process, words) {
   const title = titled(words);
   let status = 0;
   for (const [at, each] of (words.operands.length === 0 ? ['-'] : words.operands).entries()) {
-    if (endlessText(process, each) !== undefined) yield* swell(process);
+    if (endlessDevice(process, each) !== undefined) yield* swell(process);
     const text = yield* readOperand(process, each);
     if (text === undefined) {
       status = 1;

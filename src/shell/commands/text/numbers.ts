@@ -1,6 +1,6 @@
 /** numfmt: sizes as people write them, and back. */
 import { command, forEachLine } from '../../command.ts';
-import { BadWord } from '../../numbers.ts';
+import { UsageError } from '../../numbers.ts';
 
 const letters = 'KMGTPE';
 
@@ -9,13 +9,13 @@ function read(text: string, unit: string): number {
     /^(-?\d+(?:\.\d+)?)(?:([KMGTPE])(i?))?$/.exec(text) ?? [];
   if (digits === undefined) {
     const what = /^\d/.test(text) ? 'invalid suffix in input' : 'invalid number';
-    throw new BadWord(`${what}: ‘${text}’`, 2);
+    throw new UsageError(`${what}: ‘${text}’`, 2);
   }
   if (Number(digits) > Number.MAX_SAFE_INTEGER)
-    throw new BadWord(`value too large to be converted: ‘${text}’`, 2);
+    throw new UsageError(`value too large to be converted: ‘${text}’`, 2);
   if (letter === '') return Number(digits);
   if (unit === 'none')
-    throw new BadWord(`rejecting suffix in input: ‘${text}’ (consider using --from)`, 2);
+    throw new UsageError(`rejecting suffix in input: ‘${text}’ (consider using --from)`, 2);
   const base = unit.startsWith('iec') || binary !== '' ? 1024 : 1000;
   return Math.ceil(Number(digits) * base ** (letters.indexOf(letter) + 1));
 }
@@ -44,7 +44,8 @@ export const numfmt = command(
   function* (process, { operands, value }) {
     const [from = 'none', to = 'none', suffix = ''] = ['F', 'T', 'S'].map(value);
     for (const unit of [from, to])
-      if (!/^(none|auto|si|iec|iec-i)$/.test(unit)) throw new BadWord(`invalid argument ‘${unit}’`);
+      if (!/^(none|auto|si|iec|iec-i)$/.test(unit))
+        throw new UsageError(`invalid argument ‘${unit}’`);
     const convert = (line: string): void => {
       let field = 0;
       const converted = line.replaceAll(/\S+/g, (word) => {

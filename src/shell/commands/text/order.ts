@@ -2,8 +2,8 @@
 import { type Process, normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, splitLines, readInput, readOperand } from '../../command.ts';
-import { BadWord, badNumber, countOf, sizeIn } from '../../numbers.ts';
-import { fileProblem } from '../../streams.ts';
+import { UsageError, invalidNumberError, parseCount, parseSize } from '../../numbers.ts';
+import { errnoMessage } from '../../streams.ts';
 import { isGnu, quoted } from '../gnu.ts';
 
 /** All lines of the operands, or of standard input; undefined when one could not be read. */
@@ -31,7 +31,7 @@ interface Key {
 function keyOf(process: Process, text: string): Key {
   const parts = /^(\d+)(?:\.(\d+))?([a-zA-Z]*)(?:,(\d+)(?:\.(\d+))?([a-zA-Z]*))?$/.exec(text);
   if (parts === null || Number(parts[1]) === 0) {
-    throw new BadWord(
+    throw new UsageError(
       isGnu(process)
         ? `${parts === null ? 'invalid number at field start' : 'field number is zero'}: invalid count at start of ${quoted(process, text)}`
         : `bad field specification`,
@@ -199,7 +199,7 @@ export const uniq = command('uniq', uniqOptions, function* (process, words) {
   const { operands, has } = words;
   const number = (letter: string, what: string) => {
     const text = words.value(letter);
-    return text === undefined ? undefined : countOf(process, text, `invalid number of ${what}`);
+    return text === undefined ? undefined : parseCount(process, text, `invalid number of ${what}`);
   };
   const fields = number('f', 'fields to skip') ?? 0;
   const letters = number('s', 'bytes to skip') ?? 0;
@@ -279,7 +279,7 @@ export const join = command(
     const split = (line: string) =>
       separator === undefined ? line.trim().split(/[ \t]+/) : line.split(separator);
     const field = (letter: string) =>
-      countOf(process, words.value(letter) ?? words.value('j') ?? '1', 'invalid field number', {
+      parseCount(process, words.value(letter) ?? words.value('j') ?? '1', 'invalid field number', {
         least: 1,
       }) - 1;
     const [one, two] = [field('1'), field('2')];
@@ -318,12 +318,16 @@ export const shuf = command(
     let lines: readonly string[] | undefined;
     if (range !== undefined) {
       const [, from, to] = /^(\d+)-(\d+)$/.exec(range) ?? [];
-      const [low, high] = [sizeIn(from ?? ''), sizeIn(to ?? '')];
+      const [low, high] = [parseSize(from ?? ''), parseSize(to ?? '')];
       if (low === undefined || high === undefined || high < low)
-        throw badNumber(process, range, 'invalid input range');
+        throw invalidNumberError(process, range, 'invalid input range');
       if (high - low >= rangeMost) {
         // Too many to write down: one is drawn at a time.
-        const count = countOf(process, words.value('n') ?? String(rangeMost), 'invalid line count');
+        const count = parseCount(
+          process,
+          words.value('n') ?? String(rangeMost),
+          'invalid line count',
+        );
         const { random: chance } = process.site;
         print(
           process,
@@ -336,7 +340,11 @@ export const shuf = command(
       lines = Array.from({ length: high - low + 1 }, (_, i) => String(low + i));
     } else lines = words.has('e') ? words.operands : yield* allLines(process, words.operands);
     if (lines === undefined) return 1;
-    const count = countOf(process, words.value('n') ?? String(lines.length), 'invalid line count');
+    const count = parseCount(
+      process,
+      words.value('n') ?? String(lines.length),
+      'invalid line count',
+    );
     const rest = [...lines];
     const { random: chance } = process.site;
     for (let i = 0; i < Math.min(count, rest.length); i++) {
@@ -351,7 +359,7 @@ export const shuf = command(
         normal(to, process.cwd),
         drawn.map((line) => `${line}\n`).join(''),
       );
-      if (error !== undefined) return failWith(process, `${to}: ${fileProblem(error)}`);
+      if (error !== undefined) return failWith(process, `${to}: ${errnoMessage(error)}`);
     }
     return 0;
   },

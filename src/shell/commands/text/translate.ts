@@ -1,8 +1,8 @@
 /** tr. Follows POSIX.1-2017, tr. */
 import { take } from '../../../host/index.ts';
 import { command, failWith } from '../../command.ts';
-import { isSpent, rest } from '../../effort.ts';
-import { BadWord } from '../../numbers.ts';
+import { countSteps, throttle } from '../../step-limits.ts';
+import { UsageError } from '../../numbers.ts';
 import { quoted } from '../gnu.ts';
 
 const range = (from: number, to: number): string =>
@@ -48,7 +48,7 @@ function lettersOf(set: string, size = 0): readonly string[] {
   for (const [all, named, same, repeated, times, from = '', to] of set.matchAll(piece)) {
     if (named !== undefined) {
       const known = classes[named];
-      if (known === undefined) throw new BadWord(`invalid character class '${named}'`);
+      if (known === undefined) throw new UsageError(`invalid character class '${named}'`);
       letters.push(...known);
     } else if (same !== undefined) letters.push(same);
     else if (repeated !== undefined) {
@@ -58,7 +58,7 @@ function lettersOf(set: string, size = 0): readonly string[] {
     else {
       const [first, last] = [plain(from), plain(to)].map((one) => one.codePointAt(0) ?? 0);
       if ((last ?? 0) < (first ?? 0))
-        throw new BadWord(`range-endpoints of '${all}' are in reverse collating sequence order`);
+        throw new UsageError(`range-endpoints of '${all}' are in reverse collating sequence order`);
       letters.push(...range(first ?? 0, last ?? 0));
     }
   }
@@ -99,7 +99,7 @@ export const tr = command(
     for (;;) {
       const chunk = yield* take(process.stdin);
       if (chunk === undefined || chunk === '') return 0;
-      if (isSpent(process, chunk.length / 1000)) yield* rest(process);
+      if (countSteps(process, chunk.length / 1000)) yield* throttle(process);
       let text = '';
       for (const letter of chunk) {
         const at = place.get(letter);

@@ -1,14 +1,14 @@
 /** The part of pcap-filter(7) that people type: protocols, hosts, nets and ports, with and, or, not. */
 import { isIn, isIp } from '../../../../host/net/address.ts';
 import type { Packet } from '../../../../host/net/packet.ts';
-import { BadWord } from '../../../numbers.ts';
+import { UsageError } from '../../../numbers.ts';
 
 /** What a filter looks at. */
 export type Header = Pick<Packet, 'protocol' | 'src' | 'sport' | 'dst' | 'dport'>;
 export type Filter = (header: Header) => boolean;
 type EndTest = (ip: string, port: number | undefined) => boolean;
 
-const mistake = (why = 'syntax error') => new BadWord(`can't parse filter expression: ${why}`);
+const mistake = (why = 'syntax error') => new UsageError(`can't parse filter expression: ${why}`);
 
 /** The words of an expression. */
 export const tokensOf = (text: string): readonly string[] =>
@@ -65,7 +65,7 @@ class Reader {
       return inner;
     }
     if (this.tokens[this.at]?.includes('['))
-      throw new BadWord('filters on the bytes of a packet are not simulated in Kubarium');
+      throw new UsageError('filters on the bytes of a packet are not simulated in Kubarium');
     const protocol = this.take(/^(ip|ip6|arp|tcp|udp|icmp)$/);
     const isOf: Filter = (header) => protocol === 'ip' || protocol === header.protocol;
     if (protocol === undefined) return this.ends();

@@ -1,9 +1,11 @@
-/** Pathname expansion. Follows POSIX.1-2017, 2.13.3, with bash's options for it. */
+/** Pathname expansion (globbing). Follows POSIX.1-2017, 2.13.3, with bash's glob options. */
 import { normal, type Process } from '../host/index.ts';
 import { isPattern, patternToRegExp, unquotePattern } from './pattern.ts';
 
-/** Paths that match, in order; the word itself when none does, or nothing at all with `failglob`. */
-export function matchPaths(
+/**
+ * Returns the matching paths, sorted. With no match, returns the word, or undefined for `failglob`.
+ */
+export function expandPathname(
   text: string,
   { files, cwd }: Process,
   options: ReadonlySet<string>,
@@ -11,7 +13,7 @@ export function matchPaths(
   if (!isPattern(text) || text === '[' || options.has('noglob')) return [unquotePattern(text)];
   const at = (path: string) => normal(path || '/', cwd);
   const below = (path: string, step: string): string[] => {
-    // A slash at the end asks for directories.
+    // A trailing slash matches only directories.
     if (step === '') return files.stat(at(path))?.type === 'directory' ? [`${path}/`] : [];
     if (!isPattern(step))
       return [`${path}/${unquotePattern(step)}`].filter(
@@ -31,7 +33,7 @@ export function matchPaths(
       .filter((name) => (showsAll || !name.startsWith('.')) && matches.test(name))
       .map((name) => `${path}/${name}`);
   };
-  // A slash parts names, in quotes too.
+  // A slash separates path components even when it is quoted.
   const plain = text.replaceAll(/\\([^])/g, (all, letter) => (letter === '/' ? '/' : all));
   const isAbsolute = plain.startsWith('/');
   let found = [isAbsolute ? '' : '.'];

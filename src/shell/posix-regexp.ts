@@ -1,6 +1,6 @@
 /**
- * POSIX regular expressions, as grep, sed and awk read them, in the engine's own form. GNU's
- * additions (`\+ \? \| \< \> \w \s`) are in.
+ * Converts the POSIX regular expressions of grep, sed and awk to JavaScript syntax. Supports GNU's
+ * extensions (`\+ \? \| \< \> \w \s`).
  */
 
 const classes: Readonly<Record<string, string>> = {
@@ -18,7 +18,7 @@ const classes: Readonly<Record<string, string>> = {
   xdigit: '0-9A-Fa-f',
 };
 
-/** `[…]`, in which a backslash is a character like any other. */
+/** Converts a bracket expression, in which a backslash is an ordinary character. */
 function bracket(text: string, from: number): { readonly source: string; readonly end: number } {
   let at = from + 1;
   let source = '[';
@@ -41,8 +41,11 @@ function bracket(text: string, from: number): { readonly source: string; readonl
 
 const special = new Set('(){}|+?');
 
-/** What `new RegExp` takes; throws a SyntaxError. In a basic expression `( ) { } | + ?` mean something behind a `\`. */
-export function posixSource(text: string, isExtended: boolean): string {
+/**
+ * Returns the source for `new RegExp`, or throws a SyntaxError. In a basic expression, `( ) { } | +
+ * ?` are special only after a backslash.
+ */
+export function posixToRegExpSource(text: string, isExtended: boolean): string {
   let source = '';
   for (let at = 0; at < text.length; at++) {
     const c = text[at] as string;

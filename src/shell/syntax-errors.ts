@@ -1,28 +1,32 @@
-/** A script with a mistake in its syntax: what of it runs, and what the shell says. */
+/** Handles a script with a syntax error: which commands still run, and the error message. */
 import type { Process } from '../host/index.ts';
 import { pushAll } from '../kernel/lists.ts';
 import { parse } from './parser.ts';
 import type { ShellState } from './state.ts';
-import { type AndOr, type Script, SyntaxProblem } from './syntax.ts';
+import { type AndOr, type Script, ShellSyntaxError } from './syntax.ts';
 
 interface Shell {
   readonly process: Process;
   readonly state: ShellState;
   readonly isBash: boolean;
-  complain(message: string): void;
+  printError(message: string): void;
 }
 
-/** Debian's sh is dash, which names the script and its last line. */
-export function tellMistake(shell: Shell, text: string, { message, line }: SyntaxProblem): void {
+/** Prints a syntax error. Debian's sh is dash, which reports an unclosed quote at the last line. */
+export function printSyntaxError(
+  shell: Shell,
+  text: string,
+  { message, line }: ShellSyntaxError,
+): void {
   shell.state.line = line;
   const isDash = !shell.isBash && shell.process.files.stat('/etc/debian_version') !== undefined;
-  if (!isDash || !/matching `["']'$/.test(message)) return shell.complain(message);
+  if (!isDash || !/matching `["']'$/.test(message)) return shell.printError(message);
   shell.state.line = text.split('\n').length;
-  shell.complain('Syntax error: Unterminated quoted string');
+  shell.printError('Syntax error: Unterminated quoted string');
 }
 
-/** A shell reads line by line: the commands before a mistake have run when it is found. */
-export function linesBeforeMistake(text: string): Script {
+/** Returns the commands before a syntax error. A shell reads line by line, so these still run. */
+export function commandsBeforeError(text: string): Script {
   const items: AndOr[] = [];
   let pending = '';
   let first = 1;
@@ -33,7 +37,7 @@ export function linesBeforeMistake(text: string): Script {
       pushAll(items, parse(pending, first));
       pending = '';
     } catch (problem) {
-      if (!(problem instanceof SyntaxProblem && problem.isIncomplete)) break;
+      if (!(problem instanceof ShellSyntaxError && problem.isIncomplete)) break;
     }
   }
   return items;

@@ -1,0 +1,64 @@
+/**
+ * Limits on computation. Programs normally compute in zero simulated time. A long computation must
+ * take some, or one endless loop would stop the simulated clock.
+ */
+import { type Machine, type Process, sleep } from '../host/index.ts';
+import type { Coroutine } from '../kernel/index.ts';
+
+/** The steps that take no time. Hand-written scripts stay below this. */
+const freeSteps = 20_000;
+/** The speed of a machine beyond the free steps. It is lower than the simulation's real speed. */
+const stepsPerMs = 25;
+/** The shortest pause. A few long pauses cost less than many short ones. */
+const minPauseMs = 20;
+
+interface Meter {
+  at: number;
+  owed: number;
+}
+
+const meters = new WeakMap<Machine, Meter>();
+
+/** Counts a program's steps. Returns true if it must call `throttle` before the next one. */
+export function countSteps({ machine, site }: Process, steps = 1): boolean {
+  let meter = meters.get(machine);
+  if (meter === undefined) meters.set(machine, (meter = { at: site.now, owed: 0 }));
+  if (site.now !== meter.at) {
+    meter.owed = Math.max(0, meter.owed - (site.now - meter.at) * stepsPerMs);
+    meter.at = site.now;
+  }
+  meter.owed += steps;
+  return meter.owed > freeSteps;
+}
+
+/** Sleeps for the time that the steps beyond the free ones take. */
+export function* throttle({ machine }: Process): Coroutine {
+  const owed = (meters.get(machine)?.owed ?? 0) - freeSteps;
+  yield* sleep(Math.max(minPauseMs, Math.ceil(owed / stepsPerMs)));
+}
+
+/** Thrown when a computation that cannot pause exceeds its step budget. */
+export class StepLimitError extends Error {
+  override message = 'stopped: it would compute for longer than a program may here';
+}
+
+/** A step budget for a computation that cannot pause. */
+export class StepBudget {
+  private readonly limit: number;
+  private left: number;
+
+  constructor(most: number) {
+    this.limit = most;
+    this.left = most;
+  }
+
+  /** Whether more than half is spent. Callers with a budget per item then start a new one. */
+  get isHalfSpent(): boolean {
+    return this.left < this.limit / 2;
+  }
+
+  spend(steps = 1): void {
+    this.left -= steps;
+    if (this.left < 0) throw new StepLimitError();
+  }
+}
