@@ -13,9 +13,9 @@ import type { LessonModule, Solutions } from '../src/lesson/course.ts';
 import {
   type LessonSource,
   type Problem,
-  problemLine,
+  formatProblem,
   readCourse,
-  type Reading,
+  type ParseResult,
   readLesson,
 } from '../src/lesson/read/index.ts';
 
@@ -66,9 +66,9 @@ export function lessons(): Plugin {
 
 /** What the page needs of a lesson: its wrong ways, and where all of it stands, stay here. */
 function onlyPart(
-  { value, problems }: Reading<LessonSource>,
+  { value, problems }: ParseResult<LessonSource>,
   partOf: ((source: LessonSource) => unknown) | undefined,
-): Reading<unknown> {
+): ParseResult<unknown> {
   return { value: value && partOf?.(value), problems };
 }
 
@@ -95,7 +95,7 @@ function told(
   problems: readonly Problem[],
   folder: string,
 ): Parameters<Rolldown.PluginContext['error']>[0] {
-  const message = problems.map((problem) => problemLine(problem, `${folder}/`)).join('\n');
+  const message = problems.map((problem) => formatProblem(problem, `${folder}/`)).join('\n');
   const [first] = problems;
   if (first === undefined) return message;
   return { message, loc: { file: join(folder, first.file), line: first.line, column: 0 } };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
-import { problemLine, readLesson } from '../../src/lesson/read/index.ts';
+import { formatProblem, readLesson } from '../../src/lesson/read/index.ts';
 
 const id = 'nobody-opens';
 const manual = readFileSync('docs/lessons.md', 'utf8');
@@ -38,7 +38,7 @@ it.each([
   ],
 ])('%s → %s', (old, by, cause) => {
   expect(example).toContain(old);
-  const said = read(example.replace(old, () => by)).problems.map((each) => problemLine(each));
+  const said = read(example.replace(old, () => by)).problems.map((each) => formatProblem(each));
   expect(said.join('\n')).toContain(cause);
   expect(said[0]).toMatch(/^broken\/nobody-opens\.yaml:\d+: /);
 });

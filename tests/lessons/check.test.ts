@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { checkLesson } from '../../src/cli/lesson/check.ts';
 import { Findings } from '../../src/cli/lesson/findings.ts';
 import { playLesson } from '../../src/cli/lesson/play.ts';
-import { type Problem, problemLine, readLesson } from '../../src/lesson/read/index.ts';
+import { type Problem, formatProblem, readLesson } from '../../src/lesson/read/index.ts';
 import { broken, type Changes, readSample, sample, textAt, withFile } from './fixture.ts';
 
 const told = (problems: readonly Problem[]): string[] =>
-  problems.map((problem) => problemLine(problem).replace(`${sample}/`, ''));
+  problems.map((problem) => formatProblem(problem).replace(`${sample}/`, ''));
 
 it('finds nothing in a good one', { timeout: 600_000 }, () => {
   // Mutants are for the tests of the gates.

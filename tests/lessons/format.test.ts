@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
 import { bytesOf } from '../../src/kernel/bytes.ts';
-import { problemLine, readLesson } from '../../src/lesson/read/index.ts';
+import { formatProblem, readLesson } from '../../src/lesson/read/index.ts';
 import { YamlPart } from '../../src/lesson/read/yaml-part.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -38,6 +38,6 @@ it('lessons/FORMAT.md says what can be written', () => {
     (path) => bytesOf(files[path.replace('every-key/', '')] ?? ''),
     'every-key',
   );
-  expect(problems.map((problem) => problemLine(problem))).toEqual([]);
+  expect(problems.map((problem) => formatProblem(problem))).toEqual([]);
   expect([...known].filter((key) => !new RegExp(`\\b${key}:`).test(yaml))).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { TimedVerdict } from '../../src/cli/lesson/check.ts';
 import { contentsOf } from '../../src/cli/lesson/folder.ts';
 import type { Task } from '../../src/cli/lesson/thread.ts';
-import { problemLine } from '../../src/lesson/read/index.ts';
+import { formatProblem } from '../../src/lesson/read/index.ts';
 import { shardOf } from '../shards.ts';
 
 /**
@@ -42,7 +42,9 @@ export function testLessons(testFile: string): void {
   describe('lesson check', () => {
     it.each(shardOf(testFile, [...lessons, ...broken]))('%s', { timeout: 600_000 }, async (id) => {
       const { problems } = await check(id);
-      const lines = problems.map((each) => `${each.gate ?? 'G1'} ${problemLine(each, 'lessons/')}`);
+      const lines = problems.map(
+        (each) => `${each.gate ?? 'G1'} ${formatProblem(each, 'lessons/')}`,
+      );
       expect(lines, `npx kubarium lesson check ${id}`).toEqual([]);
     });
   });

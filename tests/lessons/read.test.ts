@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { bytesOf } from '../../src/kernel/bytes.ts';
-import { problemLine, readCourse, readLesson } from '../../src/lesson/read/index.ts';
+import { formatProblem, readCourse, readLesson } from '../../src/lesson/read/index.ts';
 import { broken, readSample, sample, textAt, withFile } from './fixture.ts';
 
 const found = ({ problems }: ReturnType<typeof readLesson>): string[] =>
-  problems.map((problem) => problemLine(problem));
+  problems.map((problem) => formatProblem(problem));
 
 describe('a lesson', () => {
   const { value, problems } = readLesson(readSample, sample);
@@ -293,7 +293,7 @@ describe('modules', () => {
       (path) => (path === `${sample}/lesson.yaml` ? undefined : readSample(path)),
       'sample',
     );
-    expect(problems.map((problem) => problemLine(problem))).toEqual([
+    expect(problems.map((problem) => formatProblem(problem))).toEqual([
       `courses/sample.yaml:3: there is no lesson "${sample}": it would be in ${sample}/lesson.yaml`,
     ]);
   });

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Problem, problemLine } from '../../lesson/read/index.ts';
+import { type Problem, formatProblem } from '../../lesson/read/index.ts';
 import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';
 import { checkAll } from '../lesson/check-all.ts';
@@ -99,7 +99,7 @@ async function check(words: Words, folder: string, asked: readonly string[]): Pr
 }
 
 const tell = (folder: string, problem: Problem): void =>
-  console.log(problemLine(problem, `${folder}/`));
+  console.log(formatProblem(problem, `${folder}/`));
 
 function tellVerdict(folder: string, id: string, verdict: TimedVerdict, port: number): void {
   const { problems, solutions, rejects, seconds } = verdict;

@@ -1,5 +1,5 @@
 /** What a lesson offers to click, and whether it is right where it is offered. */
-import type { Place } from '../../lesson/read/index.ts';
+import type { SourceLocation } from '../../lesson/read/index.ts';
 import type { Block } from '../../lesson/words.ts';
 import type { Learner } from './learner.ts';
 
@@ -10,7 +10,7 @@ export interface Button {
 }
 
 export interface Click extends Button {
-  readonly place: Place;
+  readonly place: SourceLocation;
 }
 
 export function buttonOf(block: Block): Button | undefined {
@@ -19,7 +19,7 @@ export function buttonOf(block: Block): Button | undefined {
   return 'visit' in block ? { type: 'visit', words: block.visit } : undefined;
 }
 
-export const clicksIn = (blocks: readonly Block[], place: Place): Click[] =>
+export const clicksIn = (blocks: readonly Block[], place: SourceLocation): Click[] =>
   blocks.flatMap((block) => buttonOf(block) ?? []).map((button) => ({ ...button, place }));
 
 /** Clicks one thing; gives why that does not work. */

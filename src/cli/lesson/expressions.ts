@@ -7,7 +7,12 @@ import {
   stepExpressions,
 } from '../../lesson/expressions.ts';
 import type { Expression, Lesson } from '../../lesson/lesson.ts';
-import { type LessonSource, nearest, type Place, type Problems } from '../../lesson/read/index.ts';
+import {
+  type LessonSource,
+  suggestName,
+  type SourceLocation,
+  type Problems,
+} from '../../lesson/read/index.ts';
 import { resourceTypes } from '../../lesson/resources.ts';
 import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../../lesson/scope.ts';
 import { suggestWorldNames, worldByName } from '../../world/index.ts';
@@ -27,7 +32,7 @@ const answer = ['answer', 'only a goal of that name has one'] as const;
 
 export function checkExpressions(source: LessonSource, problems: Problems): void {
   const { lesson, places } = source;
-  const at = (key: string): Place => places.get(key) as Place;
+  const at = (key: string): SourceLocation => places.get(key) as SourceLocation;
   const names = Object.keys(lesson.names);
   const machines = machinesOf(source, problems);
   const scope = new Expressions(lesson, machines, problems);
@@ -91,9 +96,9 @@ function machinesOf({ lesson, places }: LessonSource, problems: Problems): reado
   const world = worldByName(name);
   if (world !== undefined) return world.machines.map((machine) => machine.name);
   const names = suggestWorldNames(name);
-  const typo = name.includes('@') ? '' : nearest(name, names);
+  const typo = name.includes('@') ? '' : suggestName(name, names);
   const known = typo || `: there are ${names.join(', ')}`;
-  problems.add(places.get('world') as Place, `there is no world "${name}"${known}`);
+  problems.add(places.get('world') as SourceLocation, `there is no world "${name}"${known}`);
   return [];
 }
 
@@ -131,7 +136,7 @@ class Expressions {
 
   /** @param lacks variables that it cannot use, each with the reason. */
   check(
-    place: Place,
+    place: SourceLocation,
     expression: Expression,
     lacks: readonly (readonly [string, string])[],
     isTest = true,
@@ -154,13 +159,16 @@ class Expressions {
     this.checkLiterals(place, expression);
   }
 
-  checkMachine(place: Place, machine: string): void {
+  checkMachine(place: SourceLocation, machine: string): void {
     if (this.machines.length === 0 || this.machines.includes(machine)) return;
-    this.problems.add(place, `there is no machine "${machine}"${nearest(machine, this.machines)}`);
+    this.problems.add(
+      place,
+      `there is no machine "${machine}"${suggestName(machine, this.machines)}`,
+    );
   }
 
   /** Only the files and custom kinds that an expression names are watched. */
-  private checkLiterals(place: Place, expression: Expression): void {
+  private checkLiterals(place: SourceLocation, expression: Expression): void {
     const rest = expression
       .replaceAll(fileUse, '')
       .replaceAll(customUse, '')
@@ -182,6 +190,6 @@ class Expressions {
     const [line = ''] = problem.replace(/^ERROR: <input>:\d+:\d+: /, '').split('\n');
     const unknown = /^undeclared reference to '(\w+)'/.exec(line)?.[1];
     if (unknown === undefined) return line;
-    return `there is no "${unknown}"${nearest(unknown, this.variables)}`;
+    return `there is no "${unknown}"${suggestName(unknown, this.variables)}`;
   }
 }

@@ -9,7 +9,7 @@ import { fieldsOf, type Schema, schemaOf } from '../../api/schema.ts';
 import { addLessonFunctions } from '../../lesson/functions.ts';
 import type { Expression, Lesson } from '../../lesson/lesson.ts';
 import { machineValue } from '../../lesson/machine-value.ts';
-import { nearest } from '../../lesson/read/index.ts';
+import { suggestName } from '../../lesson/read/index.ts';
 import { emptyRequest } from '../../lesson/requests.ts';
 import { kindOfVariable, resourceTypes } from '../../lesson/resources.ts';
 import { hideableTypes } from '../../lesson/scope.ts';
@@ -46,7 +46,7 @@ export class Fields {
     const { problem = '' } = this.scope.compile(expression);
     const field = /undefined field '(.*)'/.exec(problem)?.[1];
     if (field === undefined) return undefined;
-    return `there is no field "${field}" at this place${nearest(field, this.known)}`;
+    return `there is no field "${field}" at this place${suggestName(field, this.known)}`;
   }
 }
 

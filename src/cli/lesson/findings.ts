@@ -1,5 +1,10 @@
 /** What the gates find: each with its place, the gate, and the way to play that shows it. */
-import { type Place, type Problem, problemLine, Problems } from '../../lesson/read/index.ts';
+import {
+  type SourceLocation,
+  type Problem,
+  formatProblem,
+  Problems,
+} from '../../lesson/read/index.ts';
 
 export type Gate = `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14}`;
 
@@ -11,7 +16,9 @@ export interface Finding extends Problem {
 }
 
 /** A gate that is wrong for a good lesson: why, by gate and subject (`G4 let-it-go/one-more`). */
-export type Waivers = Readonly<Record<string, { readonly place: Place; readonly reason: string }>>;
+export type Waivers = Readonly<
+  Record<string, { readonly place: SourceLocation; readonly reason: string }>
+>;
 
 interface Note {
   readonly gate: Gate;
@@ -29,14 +36,14 @@ export class Findings extends Problems {
   }
 
   /** @param subject what a waiver has to name; without one, nothing can be waived. */
-  tell(gate: Gate, place: Place, cause: string, subject?: string, way?: string): void {
+  tell(gate: Gate, place: SourceLocation, cause: string, subject?: string, way?: string): void {
     const waiver = `${gate} ${subject ?? ''}`;
     if (subject !== undefined && waiver in this.waivers) {
       this.waived.add(waiver);
       return;
     }
     const said = subject === undefined ? cause : `${cause} (or waive: {${waiver}: why})`;
-    const key = problemLine({ ...place, cause: said });
+    const key = formatProblem({ ...place, cause: said });
     if (!this.notes.has(key)) this.notes.set(key, { gate, ...(way === undefined ? {} : { way }) });
     this.add(place, said);
   }
@@ -55,6 +62,6 @@ export class Findings extends Problems {
   }
 
   get all(): readonly Finding[] {
-    return this.found.map((problem) => ({ ...problem, ...this.notes.get(problemLine(problem)) }));
+    return this.found.map((problem) => ({ ...problem, ...this.notes.get(formatProblem(problem)) }));
   }
 }

@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { Lesson, LessonMove, LessonView } from '../../lesson/lesson.ts';
 import type { ToldObject } from '../../world/session-file.ts';
-import { type PlacedAction, namesIn, withNames, wordsOf } from '../../lesson/read/index.ts';
+import { type PlacedAction, namesIn, withNames, actionText } from '../../lesson/read/index.ts';
 import { ClusterState } from '../../world/cluster-state.ts';
 import {
   type Input,
@@ -168,7 +168,7 @@ export class Learner {
   /** Does one thing after the other; gives whether all that they name was there, and came to its end. */
   act(actions: readonly PlacedAction[]): boolean {
     for (const [number, action] of actions.entries()) {
-      const missing = this.missingIn(wordsOf(action));
+      const missing = this.missingIn(actionText(action));
       if (missing !== undefined) {
         this.stuck = { action: number, cause: `nothing is called {${missing}} at this moment` };
         return false;

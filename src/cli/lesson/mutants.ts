@@ -2,7 +2,7 @@
  * Solutions with one thing wrong in them, made by machine. What the text asks for must be judged: a
  * mutant that solves the step all the same shows a goal that looks away.
  */
-import type { PlacedAction, LessonSource, Place } from '../../lesson/read/index.ts';
+import type { PlacedAction, LessonSource, SourceLocation } from '../../lesson/read/index.ts';
 import { compileLesson } from '../../lesson/compiled.ts';
 import { isReadOnlyCommand } from '../../lesson/read-only-commands.ts';
 import { machineKind } from '../../lesson/scope.ts';
@@ -12,7 +12,7 @@ export interface Mutant {
   readonly way: Way;
   /** `let-it-go/wrong-tag`: so it is waived, and played. */
   readonly id: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** What was changed; undefined: it is wrong whatever the text says. */
   readonly value?: string;
   /** In plain words. */
@@ -38,7 +38,7 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
   const add = (
     step: string,
     actions: readonly PlacedAction[],
-    place: Place,
+    place: SourceLocation,
     change: Omit<Change, 'text'>,
   ) => {
     const way: Way = { step, actions, clicks: [], isExpected: (seen) => !seen.isSolved };
@@ -79,7 +79,7 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
     if (all.some((action) => textOfAction(action).includes('kubectl delete '))) continue;
     // Goals about machines alone do not care, and to try it would cost a world.
     if (goals.every(({ kinds }) => [...kinds].every((kind) => unswept.has(kind)))) continue;
-    const place = places.get(step) as Place;
+    const place = places.get(step) as SourceLocation;
     const what = `\`${sweep}\``;
     add(step, [{ place, command: sweep }], place, { id: 'delete-all', what });
   }

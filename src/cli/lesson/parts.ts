@@ -2,7 +2,7 @@
 import { kinds } from '../../api/kinds/index.ts';
 import { childOf, type Schema, schemaOf } from '../../api/schema.ts';
 import type { PartialObject } from '../../lesson/lesson.ts';
-import { nearest } from '../../lesson/read/index.ts';
+import { suggestName } from '../../lesson/read/index.ts';
 import { fieldsOf } from '../../api/schema.ts';
 
 /** What is wrong with a partial object. A custom resource names its apiVersion, and is not checked. */
@@ -13,7 +13,7 @@ export function partProblem(part: PartialObject): string | undefined {
       typeof part['apiVersion'] === 'string' ? part['apiVersion'].split('/') : [];
     if (version !== undefined && kinds.every((each) => each.group !== group)) return undefined;
     return `there is no kind "${part.kind}"${
-      nearest(
+      suggestName(
         part.kind,
         kinds.map((each) => each.kind),
       ) || ': a custom resource needs its apiVersion'
@@ -37,7 +37,7 @@ function fieldProblem(
     if (child !== undefined) return fieldProblem(child, inside, `${path}.${name}`);
     return schema.type === 'map'
       ? undefined
-      : `${path} has no field "${name}"${nearest(name, fieldsOf(schema).keys())}`;
+      : `${path} has no field "${name}"${suggestName(name, fieldsOf(schema).keys())}`;
   });
 }
 

@@ -1,6 +1,6 @@
 /** Takes a lesson from its beginning to its end, as one of its solutions does. */
 import type { Step } from '../../lesson/lesson.ts';
-import type { LessonSource, Place } from '../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../lesson/read/index.ts';
 import { clicksIn, clickOn } from './click.ts';
 import type { Learner } from './learner.ts';
 import { lateMs, readingMs } from './play-ways.ts';
@@ -85,8 +85,11 @@ function lookAround(source: LessonSource, learner: Learner, step: string): void 
 /** What is offered when a step is solved; behind the last one the lesson's end is read, too. */
 export function clicksAfter({ lesson, words, files }: LessonSource, step: string) {
   const { places } = files.en;
-  const done = clicksIn(words.en.steps[step]?.done ?? [], places.get(`${step}/done`) as Place);
+  const done = clicksIn(
+    words.en.steps[step]?.done ?? [],
+    places.get(`${step}/done`) as SourceLocation,
+  );
   if (step !== lesson.steps.at(-1)?.id) return done;
-  const recap = clicksIn(words.en.recap?.blocks ?? [], places.get('recap') as Place);
-  return [...done, ...clicksIn(words.en.end, places.get('end') as Place), ...recap];
+  const recap = clicksIn(words.en.recap?.blocks ?? [], places.get('recap') as SourceLocation);
+  return [...done, ...clicksIn(words.en.end, places.get('end') as SourceLocation), ...recap];
 }

@@ -2,12 +2,12 @@
  * Which English text each piece of Chinese was written beside: `lesson.lock.json` keeps the hashes of
  * both. When only the English has changed since, the Chinese is stale (gate G7).
  */
-import { type Place, type ReadFile } from '../../lesson/read/index.ts';
+import { type SourceLocation, type ReadFile } from '../../lesson/read/index.ts';
 import { digest } from './kept.ts';
 
 export interface Piece {
   readonly text: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
 }
 
 export interface Stale {

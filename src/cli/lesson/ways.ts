@@ -1,6 +1,6 @@
 /** What is tried in a step to see where it leads: wrong ways, mutants, and all that the words offer. */
 import type { PlacedAction, LessonSource, Reject } from '../../lesson/read/index.ts';
-import { wordsOf } from '../../lesson/read/index.ts';
+import { actionText } from '../../lesson/read/index.ts';
 import { isReadOnlyCommand } from '../../lesson/read-only-commands.ts';
 import type { Click } from './click.ts';
 import type { Look } from './witness.ts';
@@ -25,8 +25,8 @@ export const textOfAction = (action: PlacedAction): string => {
   if ('waitMs' in action) return `# ${action.waitMs} ms later`;
   if ('quiz' in action) return `# ${action.quiz}: ${action.choice.join(', ')}`;
   if ('visit' in action) return `# visit ${action.visit}`;
-  if ('tell' in action) return `# ${action.tell}: ${wordsOf(action)}`;
-  return 'write' in action ? `# ${action.write}:\n${action.text}` : wordsOf(action);
+  if ('tell' in action) return `# ${action.tell}: ${actionText(action)}`;
+  return 'write' in action ? `# ${action.write}:\n${action.text}` : actionText(action);
 };
 
 const sameNames = (one: readonly string[], other: readonly string[]): boolean =>

@@ -1,7 +1,7 @@
 /** Whether both languages say the same, and let people act soon. */
 import { plainText, sentencesIn } from '../../lesson/plain-text.ts';
 import type { Block, LessonWords, StepWords } from '../../lesson/words.ts';
-import type { LessonSource, Place } from '../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../lesson/read/index.ts';
 import { buttonOf } from './click.ts';
 import type { Findings } from './findings.ts';
 
@@ -19,7 +19,7 @@ export function checkWords(source: LessonSource, findings: Findings): void {
     const [en, zh] = [words.en.steps[id], words.zh.steps[id]];
     if (en !== undefined && zh !== undefined) {
       for (const [key, actions] of actionsOf(en)) {
-        const place = files.zh.places.get(key === 'task' ? id : `${id}/${key}`) as Place;
+        const place = files.zh.places.get(key === 'task' ? id : `${id}/${key}`) as SourceLocation;
         compare(actions, actionsOf(zh).get(key) ?? [], place, findings);
       }
     }
@@ -27,19 +27,19 @@ export function checkWords(source: LessonSource, findings: Findings): void {
   compare(
     actionsIn(words.en.end),
     actionsIn(words.zh.end),
-    files.zh.places.get('end') as Place,
+    files.zh.places.get('end') as SourceLocation,
     findings,
   );
   const [enRecap, zhRecap] = [words.en.recap?.commands.length, words.zh.recap?.commands.length];
   if (enRecap !== zhRecap) {
-    const place = files.zh.places.get('recap') ?? (files.en.places.get('recap') as Place);
+    const place = files.zh.places.get('recap') ?? (files.en.places.get('recap') as SourceLocation);
     findings.tell('G7', place, 'both languages need a recap with the same number of commands');
   }
   for (const language of ['en', 'zh'] as const) {
     const count = readsBefore(source, language);
     if (count <= most[language]) continue;
     const unit = language === 'en' ? 'words' : 'characters';
-    const place = files[language].places.get(first?.id ?? '') as Place;
+    const place = files[language].places.get(first?.id ?? '') as SourceLocation;
     findings.tell(
       'G12',
       place,
@@ -51,7 +51,7 @@ export function checkWords(source: LessonSource, findings: Findings): void {
 function compare(
   en: readonly string[],
   zh: readonly string[],
-  place: Place,
+  place: SourceLocation,
   findings: Findings,
 ): void {
   if (en.join('\n') === zh.join('\n')) return;

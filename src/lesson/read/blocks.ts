@@ -1,18 +1,18 @@
-/** The text below a heading: paragraphs, lists, listings and buttons. */
+/** Parses the text below a heading: paragraphs, lists, listings and buttons. */
 import type { Block, Span } from '../words.ts';
-import { namesIn, withAnyNames } from './names.ts';
-import type { Place, Problems } from './problems.ts';
+import { namesIn, withDummyNames } from './names.ts';
+import type { SourceLocation, Problems } from './problems.ts';
 import { faultProblem } from './proofs.ts';
 import { joinLines, readSpans } from './spans.ts';
 
 export interface Line {
   readonly text: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
 }
 
-/** The beginning of a fenced block, and its language. */
+/** Matches a code fence, and captures its language. */
 export const fence = /^\s*(?:```+|~~~+)\s*([\w-]*)\s*$/;
-const ofShell = new Set(['', 'sh', 'bash', 'shell', 'console']);
+const shellLanguages = new Set(['', 'sh', 'bash', 'shell', 'console']);
 const listItem = /^\s*(?:[-*+]|\d+[.)])\s/;
 
 /** @param hasButtons false in a recap, where commands are listed and not run. */
@@ -68,7 +68,7 @@ function listingLanguage(
 ): 'yaml' | 'text' | 'sh' | undefined {
   if (language === 'yaml' || language === 'yml') return 'yaml';
   if (language === 'text') return language;
-  return !hasButtons && ofShell.has(language) ? 'sh' : undefined;
+  return !hasButtons && shellLanguages.has(language) ? 'sh' : undefined;
 }
 
 function readListing(start: Line, inside: readonly Line[], problems: Problems): string {
@@ -81,7 +81,7 @@ function readListing(start: Line, inside: readonly Line[], problems: Problems): 
   return listing;
 }
 
-/** One sentence or more that belong together. */
+/** Parses lines as one paragraph. */
 export function readParagraph(lines: readonly Line[], problems: Problems): Span[] {
   const [first] = lines;
   if (first === undefined) return [];
@@ -94,7 +94,9 @@ export function readParagraph(lines: readonly Line[], problems: Problems): Span[
   );
 }
 
-/** Each line is a command, a fault or an address; behind a `\` at its end the next one belongs to it. */
+/**
+ * Parses a block of buttons: one command, fault or URL per line. A trailing `\` continues a line.
+ */
 function readButtons(
   start: Line,
   language: string,
@@ -102,7 +104,7 @@ function readButtons(
   problems: Problems,
 ): Block[] {
   const isFault = language === 'fault';
-  if (!isFault && language !== 'visit' && !ofShell.has(language)) {
+  if (!isFault && language !== 'visit' && !shellLanguages.has(language)) {
     problems.add(
       start.place,
       `there are no "${language}" blocks: there are sh (or no language), fault, visit, yaml and text`,
@@ -117,7 +119,7 @@ function readButtons(
       if (/^[$#] /.test(text)) problems.add(place, `write the command without "${text[0]}"`);
       return { command: text };
     }
-    const problem = faultProblem(withAnyNames(text));
+    const problem = faultProblem(withDummyNames(text));
     if (problem !== undefined) problems.add(place, problem);
     return { fault: text };
   });

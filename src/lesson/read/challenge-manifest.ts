@@ -1,6 +1,6 @@
 /**
- * Manifests without what everybody writes in the same way: the apiVersion that belongs to a kind, a
- * Deployment's selector and labels (`app: NAME`), a container's name. The learner gets them whole.
+ * Expands the abbreviated manifests of challenges. It adds the apiVersion of a kind, a Deployment's
+ * selector and labels (`app: NAME`), and container names. The learner sees the full manifest.
  */
 import { stringify } from 'yaml';
 import { apiVersionOf } from '../../api/kind.ts';
@@ -16,27 +16,31 @@ interface PodSpec {
   readonly containers: readonly Container[];
 }
 
-interface Written {
+interface AbbreviatedManifest {
   readonly kind: string;
   readonly metadata: { readonly name: string };
   readonly spec?: JsonObject & { readonly template?: { readonly spec: PodSpec } };
 }
 
-/** A manifest's text, as `kubectl apply` takes it. */
-export function manifestOf(written: unknown): string {
-  const { kind, metadata, spec } = written as Written;
+/** Returns the full manifest as YAML. */
+export function expandManifest(written: unknown): string {
+  const { kind, metadata, spec } = written as AbbreviatedManifest;
   const known = kinds.find((each) => each.kind === kind);
   const whole = {
     ...(known === undefined ? {} : { apiVersion: apiVersionOf(known) }),
     ...(written as object),
     ...(spec?.template === undefined
       ? {}
-      : { spec: templated(metadata.name, spec, spec.template) }),
+      : { spec: expandTemplate(metadata.name, spec, spec.template) }),
   };
   return stringify(whole, { lineWidth: 0 });
 }
 
-function templated(name: string, spec: JsonObject, template: { readonly spec: PodSpec }): object {
+function expandTemplate(
+  name: string,
+  spec: JsonObject,
+  template: { readonly spec: PodSpec },
+): object {
   const labels = { app: name };
   const containers = template.spec.containers.map((each) => ({
     name: /([^/:]+)(:[^/]*)?$/.exec(each.image)?.[1],

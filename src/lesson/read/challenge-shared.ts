@@ -1,16 +1,16 @@
 /**
- * What many broken clusters have in common, written once: `broken/shared.yaml` has objects and goals with
- * gaps (`<of>`), which each of them fills in its own way, and why common repairs do not help.
+ * Parses `broken/shared.yaml`: templates for objects and goals with placeholders (`<of>`) that each
+ * challenge fills in, and explanations of why common repairs do not work.
  */
-import { nearest, type Problems } from './problems.ts';
+import { suggestName, type Problems } from './problems.ts';
 import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 
 const file = 'broken/shared.yaml';
-const gap = /<([a-z]+)>/g;
+const placeholder = /<([a-z]+)>/g;
 
-export class Shared {
-  /** Why a wrong repair does not help, by what it is called. */
+export class SharedTemplates {
+  /** The explanation for each wrong repair, by name. */
   readonly advice: ReadonlyMap<string, YamlPart>;
   private readonly parts: Readonly<Record<'objects' | 'goals', ReadonlyMap<string, YamlPart>>>;
 
@@ -25,39 +25,40 @@ export class Shared {
   }
 
   /**
-   * @param part `NAME: {of: web}`, as a broken cluster asks for something shared.
-   * @returns its name, and what it is with its gaps filled.
+   * Instantiates a template.
+   * @param part `NAME: {of: web}`, as written in a challenge.
+   * @returns the template's name, and its value with the placeholders filled in.
    */
-  take(what: 'objects' | 'goals', part: YamlPart): { name: string; value: unknown } {
+  instantiate(what: 'objects' | 'goals', part: YamlPart): { name: string; value: unknown } {
     const [[name, given] = ['', part]] = part.entries();
     const found = this.parts[what].get(name);
     if (found === undefined) {
       const known = [...this.parts[what].keys()];
-      const hint = nearest(name, known) || `: there are ${known.join(', ')}`;
-      part.complain(`${file} has no ${what.slice(0, -1)} "${name}"${hint}`);
+      const hint = suggestName(name, known) || `: there are ${known.join(', ')}`;
+      part.report(`${file} has no ${what.slice(0, -1)} "${name}"${hint}`);
       return { name, value: {} };
     }
     const values = new Map(given.entries().map(([key, value]) => [key, value.text()]));
     const used = new Set<string>();
-    const value = filled(found.data(), (key) => {
+    const value = fillPlaceholders(found.data(), (key) => {
       used.add(key);
       return values.get(key);
     });
     const needed = [...used].filter((key) => !values.has(key));
     const surplus = [...values.keys()].filter((key) => !used.has(key));
-    if (needed.length > 0) part.complain(`"${name}" needs ${needed.join(' and ')}`);
-    if (surplus.length > 0) part.complain(`"${name}" has no ${surplus.join(' and no ')}`);
+    if (needed.length > 0) part.report(`"${name}" needs ${needed.join(' and ')}`);
+    if (surplus.length > 0) part.report(`"${name}" has no ${surplus.join(' and no ')}`);
     return { name, value };
   }
 }
 
-function filled(value: unknown, valueOf: (key: string) => string | undefined): unknown {
+function fillPlaceholders(value: unknown, valueOf: (key: string) => string | undefined): unknown {
   if (typeof value === 'string') {
-    return value.replaceAll(gap, (whole, key: string) => valueOf(key) ?? whole);
+    return value.replaceAll(placeholder, (whole, key: string) => valueOf(key) ?? whole);
   }
-  if (Array.isArray(value)) return value.map((item) => filled(item, valueOf));
+  if (Array.isArray(value)) return value.map((item) => fillPlaceholders(item, valueOf));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, inside]) => [key, filled(inside, valueOf)]),
+    Object.entries(value).map(([key, inside]) => [key, fillPlaceholders(inside, valueOf)]),
   );
 }

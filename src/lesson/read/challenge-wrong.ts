@@ -1,51 +1,53 @@
 /**
- * Repairs of a broken cluster that do not mend it, each with one sentence of why: whoever tries one reads
- * that, and is not left alone with a cluster that is as broken as before.
+ * Parses a challenge's wrong repairs. Each has a sentence that explains why it does not work, which
+ * is shown to a learner who tries it.
  */
 import type { Expression } from '../lesson.ts';
-import type { Shared } from './challenge-shared.ts';
-import type { Place } from './problems.ts';
+import type { SharedTemplates } from './challenge-shared.ts';
+import type { SourceLocation } from './problems.ts';
 import { type PlacedAction, readActions } from './proofs.ts';
 import type { YamlPart } from './yaml-part.ts';
 
 export interface WrongRepair {
   readonly name: string;
-  readonly place: Place;
+  readonly place: SourceLocation;
   readonly run: readonly PlacedAction[];
   /** Goals that are not met afterwards. */
   readonly misses: readonly string[];
-  /** When somebody has tried it. */
+  /** True when the learner has tried it. */
   readonly when: Expression;
-  /** Why it does not help. */
+  /** The explanation of why it does not work. */
   readonly en: YamlPart;
   readonly zh: YamlPart;
 }
 
 /**
- * `NAME: [actions]` misses every goal, `NAME: {run: [actions], misses: [goals]}` those. Why it does not
- * help stands beside that, or under the same name in what is shared.
+ * Parses a wrong repair. `NAME: [actions]` misses every goal; `NAME: {run: [actions], misses:
+ * [goals]}` misses the listed ones. The explanation is given inline, or under the same name in
+ * `shared.yaml`.
  */
-export function readWrong(
-  [name, way]: readonly [string, YamlPart],
+export function readWrongRepair(
+  [name, part]: readonly [string, YamlPart],
   goals: readonly string[],
-  { advice }: Shared,
+  { advice }: SharedTemplates,
 ): WrongRepair {
-  const own = way.isList() ? undefined : way.fields(['run'], ['misses', 'when', 'en', 'zh']);
+  const own = part.isList() ? undefined : part.fields(['run'], ['misses', 'when', 'en', 'zh']);
   const misses = own?.misses?.items().map((goal) => goal.id()) ?? goals;
   const unknown = misses.find((goal) => !goals.includes(goal));
-  if (unknown !== undefined) own?.misses?.complain(`there is no goal "${unknown}"`);
-  const said = own?.when ?? own?.en ?? own?.zh;
-  const shared = said === undefined ? advice.get(name) : undefined;
-  if (said === undefined && shared === undefined) {
+  if (unknown !== undefined) own?.misses?.report(`there is no goal "${unknown}"`);
+  const inline = own?.when ?? own?.en ?? own?.zh;
+  const shared = inline === undefined ? advice.get(name) : undefined;
+  if (inline === undefined && shared === undefined) {
     const known = [...advice.keys()].join(', ');
-    way.complain(
+    part.report(
       `"${name}" needs when, en and zh: why it does not help; shared.yaml has that for ${known}`,
     );
   }
-  const why = shared ?? (said === undefined ? way.of({ when: 'false', en: '…', zh: '…' }) : way);
+  const why =
+    shared ?? (inline === undefined ? part.withData({ when: 'false', en: '…', zh: '…' }) : part);
   const { when, en, zh } = why.fields(['when', 'en', 'zh'], ['run', 'misses']);
   return {
-    ...{ name, place: way.place, run: readActions(own?.run ?? way), misses },
+    ...{ name, place: part.place, run: readActions(own?.run ?? part), misses },
     ...{ when: when.text(), en, zh },
   };
 }

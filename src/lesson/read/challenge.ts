@@ -1,57 +1,57 @@
 /**
- * A broken cluster out of its one file, `broken/ID.yaml`: how it is broken, what is to be so in the end,
- * what helps and what does not, in both languages. It becomes a lesson with one step.
+ * Parses a challenge from `broken/ID.yaml`: its setup, goals, hints and repairs, in both languages.
+ * The result is a lesson with one step.
  */
 import type { Goal, Lesson } from '../lesson.ts';
 import { plainText, sentencesIn } from '../plain-text.ts';
 import type { Block, LessonWords, Span, StepWords } from '../words.ts';
 import { readBlocks, readParagraph } from './blocks.ts';
-import { manifestOf } from './challenge-manifest.ts';
-import { Shared } from './challenge-shared.ts';
-import { readWrong } from './challenge-wrong.ts';
+import { expandManifest } from './challenge-manifest.ts';
+import { SharedTemplates } from './challenge-shared.ts';
+import { readWrongRepair } from './challenge-wrong.ts';
 import { readGoal } from './goal-part.ts';
 import { readNames } from './lesson-file.ts';
 import { parOf } from './par.ts';
-import { type Place, Problems } from './problems.ts';
+import { type SourceLocation, Problems } from './problems.ts';
 import { type PlacedAction, readActions, readWaivers } from './proofs.ts';
-import type { LessonSource, Reading } from './read-lesson.ts';
+import type { LessonSource, ParseResult } from './read-lesson.ts';
 import { readSetupRun } from './setup-part.ts';
 import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 
-/** The only step. */
+/** The id of the only step. */
 const step = 'mend';
 const world = { name: 'three-nodes', seed: 1 };
 const languages = ['en', 'zh'] as const;
-/** From a nudge over where to look to nearly the answer. */
+/** The hints, from the vaguest to the most specific. */
 const hintIds = ['nudge', 'where-to-look', 'nearly-there'] as const;
-const usualWaitMs = 60_000;
+const defaultWaitMs = 60_000;
 
-/** Something said in both languages. */
+/** A text in both languages. */
 type Both<Words> = Readonly<Record<(typeof languages)[number], Words>>;
 
-/** Where the one file of a broken cluster is. */
+/** Returns the path of a challenge's file. */
 export const challengeFile = (id: string): string => `broken/${id}.yaml`;
 
-export function readChallenge(read: ReadFile, id: string): Reading<LessonSource> {
+export function readChallenge(read: ReadFile, id: string): ParseResult<LessonSource> {
   const problems = new Problems();
   const file = challengeFile(id);
   const text = openText(read, file, problems);
   if (text === undefined) return { problems: problems.found };
-  const value = new Challenge(new Shared(read, problems), problems).read(
+  const value = new ChallengeParser(new SharedTemplates(read, problems), problems).read(
     id,
     parseYamlFile(file, text, problems),
   );
   return problems.found.length > 0 ? { problems: problems.found } : { value, problems: [] };
 }
 
-class Challenge {
-  private readonly shared: Shared;
+class ChallengeParser {
+  private readonly shared: SharedTemplates;
   private readonly problems: Problems;
-  private readonly places = new Map<string, Place>();
+  private readonly places = new Map<string, SourceLocation>();
 
-  constructor(shared: Shared, problems: Problems) {
+  constructor(shared: SharedTemplates, problems: Problems) {
     this.shared = shared;
     this.problems = problems;
   }
@@ -70,14 +70,14 @@ class Challenge {
     at('end', fields.mended);
     const goals = fields.goals.items().map((part) => this.goal(part));
     const hints = fields.hints.items();
-    if (hints.length !== hintIds.length) fields.hints.complain(`it needs ${hintIds.length} hints`);
+    if (hints.length !== hintIds.length) fields.hints.report(`it needs ${hintIds.length} hints`);
     const said = hints.map((part, i) => {
       at(`${step}/hint/${hintIds[i] ?? i}`, part);
       return this.hint(part);
     });
     const wrong = fields.wrong.entries().map((entry) => {
       const ids = goals.map(({ goal }) => goal.id);
-      const repair = readWrong(entry, ids, this.shared);
+      const repair = readWrongRepair(entry, ids, this.shared);
       this.places.set(`rejects/${repair.name}`, repair.place);
       this.places.set(`${step}/hint/${repair.name}`, repair.en.place);
       const why = { en: this.blocks(repair.en), zh: this.blocks(repair.zh) };
@@ -109,7 +109,7 @@ class Challenge {
     const [title, complaint] = [this.both(fields.title), this.both(fields.complaint)];
     const mended = this.both(fields.mended);
     const words = (language: 'en' | 'zh'): LessonWords => {
-      const mend: StepWords = {
+      const stepWords: StepWords = {
         task: complaint[language],
         goals: Object.fromEntries(goals.map(({ goal, said: all }) => [goal.id, all[language]])),
         hints: Object.fromEntries([
@@ -117,7 +117,7 @@ class Challenge {
           ...wrong.map(({ name, why }) => [name, why[language]] as const),
         ]),
         done: mended[language],
-        // Why a goal is not met is what there is to find out: nothing is said instead.
+        // The reason would give away the cause, so it is replaced by an empty text.
         fails: Object.fromEntries(goals.map(({ goal }) => [goal.id, []])),
         cues: {},
         notes: {},
@@ -125,7 +125,7 @@ class Challenge {
       return {
         title: plain(title[language]),
         about: plain(complaint[language]),
-        steps: { [step]: mend },
+        steps: { [step]: stepWords },
         end: [],
       };
     };
@@ -139,7 +139,7 @@ class Challenge {
       places,
       files: { en: { words: both.en, places }, zh: { words: both.zh, places } },
       proofs: {
-        waits: { [step]: fields.wait?.duration() ?? usualWaitMs },
+        waits: { [step]: fields.wait?.duration() ?? defaultWaitMs },
         waivers: fields.waive === undefined ? {} : readWaivers(fields.waive),
         solutions,
         rejects: Object.fromEntries(
@@ -152,40 +152,40 @@ class Challenge {
     };
   }
 
-  /** Whole manifests in the learner's home, each named after its object. */
+  /** Returns the full manifests for the learner's home directory, each named after its object. */
   private files(parts: readonly YamlPart[]): Lesson['setup']['apply'] {
     const files = new Map<string, string>();
     for (const part of parts) {
       const isWritten = part.entries().some(([key]) => key === 'kind');
-      const object = isWritten ? part.data() : this.shared.take('objects', part).value;
+      const object = isWritten ? part.data() : this.shared.instantiate('objects', part).value;
       const { metadata } = object as { readonly metadata?: { readonly name?: string } };
       if (metadata?.name === undefined) {
-        part.complain('an object needs metadata with a name');
+        part.report('an object needs metadata with a name');
         continue;
       }
       const path = `${metadata.name}.yaml`;
       const before = files.get(path);
-      files.set(path, `${before === undefined ? '' : `${before}---\n`}${manifestOf(object)}`);
+      files.set(path, `${before === undefined ? '' : `${before}---\n`}${expandManifest(object)}`);
     }
     return [...files].map(([path, text]) => ({ path, text }));
   }
 
-  /** `{ready: {of: web, count: 3}}`, or one of its own: `{id: …, cel: …, en: …, zh: …}`. */
+  /** Parses a shared goal, `{ready: {of: web, count: 3}}`, or `{id: …, cel: …, en: …, zh: …}`. */
   private goal(part: YamlPart): { goal: Goal; said: Both<readonly Span[]> } {
     const isOwn = part.entries().some(([key]) => key === 'id');
     const { name, value } = isOwn
       ? { name: '', value: part.data() }
-      : this.shared.take('goals', part);
+      : this.shared.instantiate('goals', part);
     const { en, zh, ...condition } = value as Record<string, unknown>;
-    const goal = readGoal(part.of({ id: name, ...condition }));
+    const goal = readGoal(part.withData({ id: name, ...condition }));
     const key = `${step}/goal/${goal.id}`;
-    if (this.places.has(key)) part.complain(`there is a goal "${goal.id}" already`);
+    if (this.places.has(key)) part.report(`there is a goal "${goal.id}" already`);
     this.places.set(key, part.place);
-    const said = part.of({ en, zh }).fields(languages);
+    const said = part.withData({ en, zh }).fields(languages);
     return { goal, said: { en: this.spans(said.en), zh: this.spans(said.zh) } };
   }
 
-  /** What it says, and a command that shows where to look. */
+  /** Parses a hint: its text, and an optional command that shows where to look. */
   private hint(part: YamlPart): Both<readonly Block[]> {
     const { en, zh, look } = part.fields(['en', 'zh'], ['look']);
     const command = look === undefined ? [] : [{ command: look.text() }];
@@ -197,7 +197,7 @@ class Challenge {
     return { en: this.blocks(en), zh: this.blocks(zh) };
   }
 
-  /** Each line is a paragraph. */
+  /** Parses each line as a paragraph. */
   private blocks(part: YamlPart): readonly Block[] {
     const { place } = part;
     const lines = part.text().split('\n');
@@ -208,7 +208,7 @@ class Challenge {
     return readParagraph([{ text: part.text(), place: part.place }], this.problems);
   }
 
-  /** Each of them mends it. */
+  /** Parses the correct repairs as solutions. */
   private repairs(part: YamlPart): LessonSource['proofs']['solutions'] {
     const all = part.items().map((repair, i): [string, Record<string, readonly PlacedAction[]>] => {
       const name = `repair-${i + 1}`;

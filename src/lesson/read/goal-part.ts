@@ -1,4 +1,4 @@
-/** A goal out of `lesson.yaml`: one condition, and what is said beside it. */
+/** Parses a goal in `lesson.yaml`: one condition and its options. */
 import type {
   AnswerRule,
   CommandRule,
@@ -10,7 +10,7 @@ import type {
 } from '../lesson.ts';
 import type { YamlPart } from './yaml-part.ts';
 
-/** How each condition is written; exactly one of them makes a goal. */
+/** The parser for each condition. A goal has exactly one of them. */
 const conditions: { readonly [Key in keyof Condition]-?: (part: YamlPart) => Condition[Key] } = {
   assert: readPartialObject,
   error: readPartialObject,
@@ -24,10 +24,10 @@ const conditions: { readonly [Key in keyof Condition]-?: (part: YamlPart) => Con
 };
 const names = Object.keys(conditions) as (keyof Condition)[];
 
-/** Conditions over a time, of which one can say when it ends. */
-const lasting: readonly (keyof Condition)[] = ['always', 'never'];
-/** Conditions that hold at a moment, and so for a while. */
-const momentary: readonly (keyof Condition)[] = [
+/** The conditions that accept `until`. */
+const acceptsUntil: readonly (keyof Condition)[] = ['always', 'never'];
+/** The conditions that accept `holdFor`. */
+const acceptsHoldFor: readonly (keyof Condition)[] = [
   'assert',
   'error',
   'cel',
@@ -40,15 +40,15 @@ export function readGoal(part: YamlPart): Goal {
   const fields = part.fields(['id'], [...names, 'until', 'holdFor', 'needs']);
   const id = fields.id.id();
   const given = names.filter((name) => fields[name] !== undefined);
-  if (given.length !== 1) part.complain(`goal "${id}" needs one of ${names.join(', ')}`);
+  if (given.length !== 1) part.report(`goal "${id}" needs one of ${names.join(', ')}`);
   const [name = 'cel'] = given;
   const value = fields[name];
   const { until, holdFor, needs } = fields;
-  if (until !== undefined && !lasting.includes(name)) {
-    until.complain(`until ends what must hold ${lasting.join(' or ')}: this goal has ${name}`);
+  if (until !== undefined && !acceptsUntil.includes(name)) {
+    until.report(`until ends what must hold ${acceptsUntil.join(' or ')}: this goal has ${name}`);
   }
-  if (holdFor !== undefined && !momentary.includes(name)) {
-    holdFor.complain(`holdFor stands beside ${momentary.join(', ')}: this goal has ${name}`);
+  if (holdFor !== undefined && !acceptsHoldFor.includes(name)) {
+    holdFor.report(`holdFor stands beside ${acceptsHoldFor.join(', ')}: this goal has ${name}`);
   }
   return {
     id,
@@ -61,7 +61,7 @@ export function readGoal(part: YamlPart): Goal {
 
 function readPartialObject(part: YamlPart): PartialObject {
   const { kind } = Object.fromEntries(part.entries());
-  if (kind === undefined) part.complain(`${part.name} must name the object's kind`);
+  if (kind === undefined) part.report(`${part.name} must name the object's kind`);
   return part.data() as PartialObject;
 }
 
@@ -83,7 +83,7 @@ function readTraffic(part: YamlPart): Traffic {
   const [type = '', written = ''] = to.text().split('/');
   const kind = targets[type];
   if (kind === undefined || written === '') {
-    to.complain('to must be svc/NAME, pod/NAME or ingress/NAME');
+    to.report('to must be svc/NAME, pod/NAME or ingress/NAME');
   }
   // Only a Service's name cannot contain a dot.
   const [name = '', suffix] = kind === 'Service' ? written.split('.') : [written];
@@ -103,19 +103,18 @@ function readSender(part: YamlPart): NonNullable<Traffic['from']> {
   if (label !== undefined) return { label, value };
   const [, type, name = ''] = /^(machine|pod)\/(.+)$/.exec(text) ?? [];
   if (type !== undefined) return type === 'pod' ? { pod: name } : { machine: name };
-  if (text !== 'browser')
-    part.complain('from must be browser, machine/NAME, pod/NAME or KEY=VALUE');
+  if (text !== 'browser') part.report('from must be browser, machine/NAME, pod/NAME or KEY=VALUE');
   return { isBrowser: true };
 }
 
-/** `>=0.99`, `==0`; in per cent, too: `>=99%`. */
+/** Parses `>=0.99`, `==0`, or a percentage: `>=99%`. */
 function readComparison(part: YamlPart): Comparison {
   const text = part.text();
   const [, is = '==', number = '', percent] =
     /^(>=|<=|==|>|<)?\s*(\d+(?:\.\d+)?)\s*(%)?$/.exec(text) ?? [];
   const than = Number(number) / (percent === undefined ? 1 : 100);
   if (number === '' || than > 1) {
-    part.complain(`"${text}" is no share of requests: write ">=0.99"`);
+    part.report(`"${text}" is no share of requests: write ">=0.99"`);
   }
   return { is: is as Comparison['is'], than };
 }
@@ -133,7 +132,7 @@ function readCommandRule(part: YamlPart): CommandRule {
     max === undefined &&
     rule.used.length + rule.notUsed.length + (rule.only?.length ?? 0) === 0
   ) {
-    part.complain('history needs commands under used, notUsed or only, or max: their number');
+    part.report('history needs commands under used, notUsed or only, or max: their number');
   }
   return rule;
 }
@@ -145,7 +144,7 @@ function readAnswerRule(part: YamlPart): AnswerRule {
   const { type, cel } = part.fields(['type', 'cel']);
   const given = type.text();
   if (given !== '' && !answers.includes(given)) {
-    type.complain(`there is no answer of type "${given}": there are ${answers.join(', ')}`);
+    type.report(`there is no answer of type "${given}": there are ${answers.join(', ')}`);
   }
   return { type: given as AnswerRule['type'], cel: cel.text() };
 }

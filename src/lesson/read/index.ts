@@ -1,7 +1,13 @@
-/** Lessons and courses out of their files, or what is wrong with them, each with its place. */
+/** Parses lessons and courses from their files, and reports problems with file and line. */
 export { namesIn, withNames } from './names.ts';
-export { nearest, type Place, type Problem, problemLine, Problems } from './problems.ts';
-export { type PlacedAction, type Proofs, type Reject, wordsOf } from './proofs.ts';
+export {
+  suggestName,
+  type SourceLocation,
+  type Problem,
+  formatProblem,
+  Problems,
+} from './problems.ts';
+export { type PlacedAction, type Proofs, type Reject, actionText } from './proofs.ts';
 export { readCourse } from './read-course.ts';
-export { type LessonSource, type Reading, readLesson } from './read-lesson.ts';
+export { type LessonSource, type ParseResult, readLesson } from './read-lesson.ts';
 export type { ReadFile } from './text.ts';

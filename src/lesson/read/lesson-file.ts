@@ -1,9 +1,9 @@
-/** `lesson.yaml`: what there is to do, how it is judged, how it is proven. */
+/** Parses `lesson.yaml`: the steps, their goals, and the solutions that test them. */
 import type { Lesson, LessonKind } from '../lesson.ts';
-import type { Place, Problems } from './problems.ts';
+import type { SourceLocation, Problems } from './problems.ts';
 import { type Proofs, readRejects, readSolutions, readWaivers } from './proofs.ts';
 import { readSetup } from './setup-part.ts';
-import { type Places, readStep } from './step-part.ts';
+import { type SourceLocations, readStep } from './step-part.ts';
 import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import type { ReadBeside } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
@@ -12,14 +12,14 @@ export interface LessonFile {
   readonly lesson: Lesson;
   readonly proofs: Proofs;
   /**
-   * Where things stand: `id`, `world`, `until`, `names/NAME`, `STEP`, `STEP/predict`, `STEP/option/ID`,
-   * `STEP/goal/ID`, `STEP/hint/ID`, `STEP/quiz/ID`, `STEP/cue/ID`, `STEP/fault/NUMBER`,
-   * `solutions/NAME`, `rejects/NAME`.
+   * Source locations by key: `id`, `world`, `until`, `names/NAME`, `STEP`, `STEP/predict`,
+   * `STEP/option/ID`, `STEP/goal/ID`, `STEP/hint/ID`, `STEP/quiz/ID`, `STEP/cue/ID`,
+   * `STEP/fault/NUMBER`, `solutions/NAME`, `rejects/NAME`.
    */
-  readonly places: ReadonlyMap<string, Place>;
+  readonly places: ReadonlyMap<string, SourceLocation>;
 }
 
-/** What there is to do, and what proves it. */
+/** The keys that a lesson needs and a sandbox must not have. */
 const tasks = ['steps', 'solutions', 'rejects'] as const;
 
 export function readLessonFile(
@@ -28,26 +28,26 @@ export function readLessonFile(
   readBeside: ReadBeside,
   problems: Problems,
 ): LessonFile {
-  const places = new Map<string, Place>();
+  const places = new Map<string, SourceLocation>();
   const whole = parseYamlFile(file, text, problems);
   const fields = whole.fields(
     ['format', 'id', 'minutes', 'world', 'setup'],
     ['kind', ...syllabusKeys, 'names', ...tasks, 'waive'],
   );
   places.set('id', fields.id.place);
-  if (fields.format.count() !== 1) fields.format.complain('format must be 1');
+  if (fields.format.count() !== 1) fields.format.report('format must be 1');
   const kind = fields.kind && readKind(fields.kind);
   for (const key of tasks) {
-    // Nobody takes a demo but whoever shows it.
+    // Only the presenter plays a demo, so it needs no rejects.
     const isNeeded = key !== 'rejects' || kind !== 'demo';
-    if (kind === 'sandbox') fields[key]?.complain(`a sandbox has no "${key}"`);
-    else if (isNeeded && fields[key] === undefined) whole.complain(`the file needs "${key}"`);
+    if (kind === 'sandbox') fields[key]?.report(`a sandbox has no "${key}"`);
+    else if (isNeeded && fields[key] === undefined) whole.report(`the file needs "${key}"`);
   }
   const steps = fields.steps?.items().map((part) => readStep(part, places, readBeside)) ?? [];
-  if (steps.length === 0) fields.steps?.complain('a lesson needs at least one step');
+  if (steps.length === 0) fields.steps?.report('a lesson needs at least one step');
   const editions = steps.map(({ step }) => step.edition ?? 1);
   if (editions.some((edition, i) => edition < (editions[i - 1] ?? 1))) {
-    fields.steps?.complain('the steps of a later edition must come after those of an earlier one');
+    fields.steps?.report('the steps of a later edition must come after those of an earlier one');
   }
   const lesson: Lesson = {
     id: fields.id.id(),
@@ -83,22 +83,22 @@ const kinds: readonly string[] = ['lesson', 'challenge', 'demo', 'sandbox'] sati
 function readKind(part: YamlPart): LessonKind {
   const kind = part.text();
   if (!kinds.includes(kind))
-    part.complain(`there is no kind "${kind}": there are ${kinds.join(', ')}`);
+    part.report(`there is no kind "${kind}": there are ${kinds.join(', ')}`);
   return kind as LessonKind;
 }
 
-function readWorld(part: YamlPart, places: Places): Lesson['world'] {
+function readWorld(part: YamlPart, places: SourceLocations): Lesson['world'] {
   const { name, seed, version } = part.fields(['name', 'seed'], ['version']);
   places.set('world', name.place);
   const suffix = version === undefined ? '' : `@${version.text()}`;
   return { name: name.text() + suffix, seed: seed.count() };
 }
 
-export function readNames(part: YamlPart, places: Places): Lesson['names'] {
+export function readNames(part: YamlPart, places: SourceLocations): Lesson['names'] {
   const names = part.entries().map(([name, expression]) => {
     places.set(`names/${name}`, expression.place);
     if (!/^[a-z][A-Za-z0-9]*$/.test(name)) {
-      expression.complain(`"${name}" is no name: write letters and digits (likeThis)`);
+      expression.report(`"${name}" is no name: write letters and digits (likeThis)`);
     }
     return [name, expression.text()] as const;
   });

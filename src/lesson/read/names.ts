@@ -1,19 +1,19 @@
-/** Names of a lesson's objects in words and commands: `kubectl delete pod {stray}`. */
+/** Finds and substitutes a lesson's names in texts and commands: `kubectl delete pod {stray}`. */
 
-/** Neither a variable of the shell (`${HOME}`) nor an output template's `{.items}`. */
+/** Matches `{name}`, but not a shell variable (`${HOME}`) or JSONPath (`{.items}`). */
 const inBraces = /(?<!\$)\{([A-Za-z]\w*)\}/g;
-/** Words of kubectl's own templates: `{range .items[*]}…{end}`. */
-const ofTemplates = new Set(['end']);
+/** Keywords of kubectl's JSONPath templates: `{range .items[*]}…{end}`. */
+const templateKeywords = new Set(['end']);
 
 export function namesIn(text: string): string[] {
   return [...text.matchAll(inBraces)]
     .map(([, name = '']) => name)
-    .filter((name) => !ofTemplates.has(name));
+    .filter((name) => !templateKeywords.has(name));
 }
 
-/** The text with what the names stand for; a name that stands for nothing stays. */
+/** Substitutes the names in a text. A name without a value is left as it is. */
 export const withNames = (text: string, names: Readonly<Record<string, string>>): string =>
   text.replaceAll(inBraces, (whole, name: string) => names[name] ?? whole);
 
-/** The text with a word for each name, to see whether it has the right form. */
-export const withAnyNames = (text: string): string => text.replaceAll(inBraces, 'name');
+/** Substitutes a dummy value for each name, so that the text's syntax can be validated. */
+export const withDummyNames = (text: string): string => text.replaceAll(inBraces, 'name');

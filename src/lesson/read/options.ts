@@ -1,4 +1,4 @@
-/** A question with its options: `- option: what it says`, and below one `> what is said to it`. */
+/** Parses a question and its options: `- option: text`, optionally followed by `> feedback`. */
 import type { Span } from '../words.ts';
 import { type Line, readParagraph } from './blocks.ts';
 import type { Problems } from './problems.ts';
@@ -12,7 +12,7 @@ export interface Option {
   readonly id: string;
   readonly line: Line;
   readonly says: readonly Span[];
-  /** Where its feedback begins, and what it is. */
+  /** The first line of its feedback, and the feedback's text. */
   readonly feedback?: { readonly line: Line; readonly says: readonly Span[] };
 }
 
@@ -21,10 +21,10 @@ export function readOptions(lines: readonly Line[], problems: Problems): Options
   const found: { id: string; line: Line; text: string; feedback: Line[] }[] = [];
   for (const line of lines) {
     const [, id, text = ''] = /^\s*[-*+]\s*([\w-]+)\s*[:：]\s*(.*)$/.exec(line.text) ?? [];
-    const [, said] = /^\s*>\s*(.*)$/.exec(line.text) ?? [];
+    const [, quoted] = /^\s*>\s*(.*)$/.exec(line.text) ?? [];
     if (id !== undefined) found.push({ id, line, text, feedback: [] });
-    else if (said !== undefined && found.length > 0) {
-      found.at(-1)?.feedback.push({ text: said, place: line.place });
+    else if (quoted !== undefined && found.length > 0) {
+      found.at(-1)?.feedback.push({ text: quoted, place: line.place });
     } else question.push(line);
   }
   const options = found.map(({ id, line, text, feedback }) => {

@@ -1,11 +1,11 @@
 /**
- * The fewest actions that solve each step: out of the solutions, never written by hand. `lesson check`
- * compares it with what they change when they are played.
+ * Derives the par of each step from the solutions: the fewest actions that solve it. `lesson check`
+ * compares it with the changes that the solutions really make.
  */
 import { isReadOnlyCommand } from '../read-only-commands.ts';
 import type { PlacedAction, Proofs } from './proofs.ts';
 
-/** By step. */
+/** The par of each step, by id. */
 export type Par = Readonly<Record<string, number>>;
 
 export function parOf({ solutions }: Pick<Proofs, 'solutions'>): Par {
@@ -19,7 +19,7 @@ export function parOf({ solutions }: Pick<Proofs, 'solutions'>): Par {
   return par;
 }
 
-/** Files in one's own home change no cluster. */
+/** Whether an action changes the cluster. Editing files in the home directory does not. */
 const isChanging = (action: PlacedAction): boolean => {
   if ('fault' in action) return true;
   if (!('command' in action)) return false;

@@ -1,22 +1,22 @@
-/** What is wrong in a lesson's files, each with its place. */
+/** Collects the problems in a lesson's files, each with its location. */
 
-export interface Place {
-  /** From the folder of all lessons: `a-pod-drifts-away/en.md`. */
+export interface SourceLocation {
+  /** Relative to the lessons folder: `a-pod-drifts-away/en.md`. */
   readonly file: string;
-  /** From 1. */
+  /** Starts at 1. */
   readonly line: number;
 }
 
-export interface Problem extends Place {
-  /** In plain words, with what to write instead. */
+export interface Problem extends SourceLocation {
+  /** The message, which also suggests a fix. */
   readonly cause: string;
 }
 
-/** Takes what is found while files are read: reading goes on, so that all is told at once. */
+/** Collects problems during parsing. Parsing continues, so that all are reported at once. */
 export class Problems {
   readonly found: Problem[] = [];
 
-  add({ file, line }: Place, cause: string): void {
+  add({ file, line }: SourceLocation, cause: string): void {
     if (
       this.found.some(
         (known) => known.file === file && known.line === line && known.cause === cause,
@@ -27,12 +27,12 @@ export class Problems {
   }
 }
 
-/** `a-pod-drifts-away/en.md:12: there is no goal "x"`, as compilers write it. */
-export const problemLine = ({ file, line, cause }: Problem, folder = ''): string =>
+/** Formats a problem as compilers do: `a-pod-drifts-away/en.md:12: there is no goal "x"`. */
+export const formatProblem = ({ file, line, cause }: Problem, folder = ''): string =>
   `${folder}${file}:${line}: ${cause}`;
 
-/** The nearest of some names, when one was mistyped: ` (is it "web"?)`. */
-export function nearest(name: string, known: Iterable<string>): string {
+/** Returns a suggestion for a mistyped name, ` (is it "web"?)`, or an empty string. */
+export function suggestName(name: string, known: Iterable<string>): string {
   let best = '';
   let least = Math.max(1, Math.floor(name.length / 3)) + 1;
   for (const other of known) {

@@ -1,17 +1,17 @@
-/** How a lesson is proven: what solves its steps, and what does not. */
+/** Parses the tests of a lesson: its solutions, and the wrong attempts that it must reject. */
 import { faultForms, faultOf } from '../../world/fault-words.ts';
 import type { LearnerAction } from '../course.ts';
 import type { Step } from '../lesson.ts';
 import { resolveKindName, namespace } from '../resources.ts';
-import type { Place } from './problems.ts';
+import type { SourceLocation } from './problems.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
 
-/** A action, where it is written. */
-export type PlacedAction = { readonly place: Place } & LearnerAction;
+/** An action with its source location. */
+export type PlacedAction = { readonly place: SourceLocation } & LearnerAction;
 
-/** What an action says, and may name objects in. */
-export function wordsOf(action: PlacedAction): string {
+/** Returns the text of an action, which may contain object names. */
+export function actionText(action: PlacedAction): string {
   if ('command' in action) return action.command;
   if ('fault' in action) return action.fault;
   if ('write' in action) return action.text;
@@ -20,28 +20,30 @@ export function wordsOf(action: PlacedAction): string {
   return typeof action.answer === 'string' ? action.answer : action.answer.name;
 }
 
-/** A wrong way, as people really go it. */
+/** A typical wrong attempt at a step. */
 export interface Reject {
-  readonly place: Place;
+  readonly place: SourceLocation;
   readonly step: string;
   readonly run: readonly PlacedAction[];
-  /** Goals that it misses: these and no other. */
+  /** Exactly the goals that it misses. */
   readonly fails: readonly string[];
-  /** The hint that comes by itself. */
+  /** The hint that must appear automatically. */
   readonly hint: string;
 }
 
 export interface Proofs {
-  /** Simulated ms that a step's proof may take, by step. */
+  /** The time limit of each step, in simulated ms. */
   readonly waits: Readonly<Record<string, number>>;
   /** Actions by solution and step. */
   readonly solutions: Readonly<Record<string, Readonly<Record<string, readonly PlacedAction[]>>>>;
   readonly rejects: Readonly<Record<string, Reject>>;
-  /** Why a gate of `lesson check` is wrong for this lesson, by gate and subject. */
-  readonly waivers: Readonly<Record<string, { readonly place: Place; readonly reason: string }>>;
+  /** The reasons for skipping gates of `lesson check`, by gate and subject. */
+  readonly waivers: Readonly<
+    Record<string, { readonly place: SourceLocation; readonly reason: string }>
+  >;
 }
 
-/** Parses the solutions. Each answers the question-only steps correctly without saying so. */
+/** Parses the solutions, and adds the correct answers to question-only steps. */
 export function readSolutions(
   part: YamlPart,
   steps: readonly Step[],
@@ -69,11 +71,11 @@ export function readRejects(part: YamlPart, readBeside: ReadBeside): Proofs['rej
 function readReject(part: YamlPart, readBeside: ReadBeside): Reject {
   const [[step, wrong] = ['', part], ...more] = part.entries();
   if (step === '' || more.length > 0) {
-    part.complain(`${part.name} needs one step with what is done wrongly in it`);
+    part.report(`${part.name} needs one step with what is done wrongly in it`);
   }
   const { run, fails, hint } = wrong.fields(['run', 'fails', 'hint']);
   const goals = fails.items().map((goal) => goal.id());
-  if (goals.length === 0) fails.complain('fails must name the goals that this way misses');
+  if (goals.length === 0) fails.report('fails must name the goals that this way misses');
   return {
     place: wrong.place,
     step,
@@ -104,7 +106,7 @@ function readAction(part: YamlPart, readBeside: ReadBeside | undefined): PlacedA
   if (what === 'visit') return { place, visit: part.fields(['visit']).visit.text() };
   if (what === 'answer') return { place, ...readAnswer(part) };
   if (!fields.has('do')) {
-    part.complain(
+    part.report(
       'this is no action: write a command, {do: FAULT, …}, {wait: 10s}, {write: FILE, text: …}, {visit: URL} or {answer: GOAL, type: …}',
     );
     return { place, waitMs: 0 };
@@ -116,41 +118,41 @@ function readAction(part: YamlPart, readBeside: ReadBeside | undefined): PlacedA
 function readAnswer(part: YamlPart): Extract<LearnerAction, { readonly tell: string }> {
   const { answer, type, click } = part.fields(['answer'], ['type', 'click']);
   if ((type === undefined) === (click === undefined)) {
-    part.complain('an answer is either typed or clicked: type or click');
+    part.report('an answer is either typed or clicked: type or click');
   }
   const tell = answer.id();
   if (click === undefined) return { tell, answer: type?.text() ?? '' };
   const [word = '', name = ''] = click.text().split('/');
   const kind = word === 'machine' ? word : resolveKindName(word);
   if (kind === undefined || name === '') {
-    click.complain('this cannot be clicked: write pod/{name}, deploy/web or machine/worker-1');
+    click.report('this cannot be clicked: write pod/{name}, deploy/web or machine/worker-1');
   }
   const isHere = kind !== 'machine' && kind !== 'Node';
   return { tell, answer: { kind: kind ?? '', name, ...(isHere ? { namespace } : {}) } };
 }
 
-/** @returns the words of a fault; what is wrong with them is told of the part that has the fields. */
+/** Parses a fault into the syntax of `faultOf`. Problems are reported at `part`. */
 export function readFault(part: YamlPart, fields: ReadonlyMap<string, YamlPart>): string {
-  const words = faultWords(fields);
+  const words = formatFault(fields);
   const problem = faultProblem(words);
-  if (problem !== undefined) part.complain(problem);
+  if (problem !== undefined) part.report(problem);
   return words;
 }
 
-/** `{do: stop-unit, unit: kubelet, machine: worker-1}` as `stop-unit worker-1 kubelet`. */
-function faultWords(fields: ReadonlyMap<string, YamlPart>): string {
+/** Converts `{do: stop-unit, unit: kubelet, machine: worker-1}` to `stop-unit worker-1 kubelet`. */
+function formatFault(fields: ReadonlyMap<string, YamlPart>): string {
   const what = fields.get('do')?.text() ?? '';
   const form = faultForms.find((each) => each.startsWith(`${what} `)) ?? '';
   const names = form.toLowerCase().split(' ').slice(1);
   for (const [name, part] of fields) {
     if (name !== 'do' && form !== '' && !names.includes(name)) {
-      part.complain(`${what} has no "${name}": it needs ${names.join(' and ')}`);
+      part.report(`${what} has no "${name}": it needs ${names.join(' and ')}`);
     }
   }
   return [what, ...names.flatMap((name) => fields.get(name)?.text() ?? [])].join(' ');
 }
 
-/** What is wrong with the words of a fault, in which names of objects stand in braces. */
+/** Returns the error message for an invalid fault. Object names may appear in braces. */
 export function faultProblem(words: string): string | undefined {
   try {
     faultOf(words);

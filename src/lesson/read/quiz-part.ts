@@ -1,4 +1,4 @@
-/** A quiz out of `lesson.yaml`: the answer's form follows the type. */
+/** Parses a quiz in `lesson.yaml`. The form of the answer depends on the type. */
 import type { Quiz } from '../lesson.ts';
 import type { YamlPart } from './yaml-part.ts';
 
@@ -13,25 +13,25 @@ export function readQuiz(part: YamlPart): Quiz {
   const id = fields.id.id();
   const given = fields.type?.text() ?? 'single';
   if (!types.includes(given)) {
-    fields.type?.complain(`there is no quiz of type "${given}": there are ${types.join(', ')}`);
+    fields.type?.report(`there is no quiz of type "${given}": there are ${types.join(', ')}`);
     return { id, type: 'single', options: [], answer: [] };
   }
   const type = given as Quiz['type'];
   const { answer, options } = fields;
   if (type === 'match') {
     const pairs = answer.entries().map(([name, partner]) => [name, partner.id()] as const);
-    if (pairs.length < 2) answer.complain('a match needs at least two pairs (left: right)');
+    if (pairs.length < 2) answer.report('a match needs at least two pairs (left: right)');
     const [left, right] = [pairs.map(([name]) => name), pairs.map(([, partner]) => partner)];
     return { id, type, options: left, answer: right };
   }
   const right = type === 'single' ? [answer.id()] : answer.items().map((each) => each.id());
   if (type === 'order') {
-    if (right.length < 2) answer.complain('an order needs at least two things');
+    if (right.length < 2) answer.report('an order needs at least two things');
     return { id, type, options: right, answer: right };
   }
   const all = options?.items().map((each) => each.id()) ?? [];
-  if (all.length < 2) (options ?? part).complain('a quiz needs at least two options');
+  if (all.length < 2) (options ?? part).report('a quiz needs at least two options');
   const unknown = right.find((each) => !all.includes(each));
-  if (unknown !== undefined) answer.complain(`"${unknown}" is none of the options`);
+  if (unknown !== undefined) answer.report(`"${unknown}" is none of the options`);
   return { id, type, options: all, answer: right };
 }

@@ -1,11 +1,11 @@
-/** A course out of `courses/ID.yaml`, with what a list of its lessons says of each. */
+/** Parses a course from `courses/ID.yaml`, with the title and summary of each lesson. */
 import type { Course } from '../course.ts';
 import { Problems } from './problems.ts';
-import { type Reading, readLesson } from './read-lesson.ts';
+import { type ParseResult, readLesson } from './read-lesson.ts';
 import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 
-export function readCourse(read: ReadFile, id: string): Reading<Course> {
+export function readCourse(read: ReadFile, id: string): ParseResult<Course> {
   const problems = new Problems();
   const file = `courses/${id}.yaml`;
   const text = openText(read, file, problems);
@@ -16,7 +16,7 @@ export function readCourse(read: ReadFile, id: string): Reading<Course> {
   );
   const { en, zh } = fields.title.fields(['en', 'zh']);
   if (fields.id.id() !== id)
-    fields.id.complain(`the course's id must be "${id}", as its file's name`);
+    fields.id.report(`the course's id must be "${id}", as its file's name`);
   const entries = (part: YamlPart | undefined): Entry[] =>
     (part?.items() ?? []).flatMap((each, at, all) => {
       const later = all.slice(at + 1).map((one) => one.id());
@@ -34,7 +34,7 @@ export function readCourse(read: ReadFile, id: string): Reading<Course> {
 
 type Entry = Course['lessons'][number];
 
-/** What the list says of one that it names; undefined when there is no such lesson. */
+/** Returns the course's entry for a lesson, or undefined if the lesson cannot be read. */
 function readEntry(
   read: ReadFile,
   part: YamlPart,
@@ -43,7 +43,7 @@ function readEntry(
 ): Entry | undefined {
   const id = part.id();
   if (read(`${id}/lesson.yaml`) === undefined) {
-    part.complain(`there is no lesson "${id}": it would be in ${id}/lesson.yaml`);
+    part.report(`there is no lesson "${id}": it would be in ${id}/lesson.yaml`);
     return undefined;
   }
   const { value, problems: inside } = readLesson(read, id);
@@ -51,7 +51,7 @@ function readEntry(
   if (value === undefined) return undefined;
   const { lesson, words } = value;
   const early = lesson.requires?.find((required) => later.includes(required));
-  if (early !== undefined) part.complain(`"${id}" requires "${early}", which comes after it`);
+  if (early !== undefined) part.report(`"${id}" requires "${early}", which comes after it`);
   return {
     id,
     minutes: lesson.minutes,

@@ -1,29 +1,29 @@
-/** A lesson out of its folder: `lesson.yaml`, its words in both languages, the files beside it. */
+/** Reads a lesson from its folder: `lesson.yaml`, its texts in both languages, and other files. */
 import type { LessonModule } from '../course.ts';
 import { challengeFile, readChallenge } from './challenge.ts';
 import { readGlossary } from './glossary.ts';
 import { type LessonFile, readLessonFile } from './lesson-file.ts';
 import { linkTerms } from './link-terms.ts';
-import { matchWords } from './match-words.ts';
+import { checkTextsComplete } from './check-texts.ts';
 import { parOf } from './par.ts';
-import { type Place, type Problem, Problems } from './problems.ts';
+import { type SourceLocation, type Problem, Problems } from './problems.ts';
 import { checkNames, checkReferences } from './references.ts';
 import { openText, type ReadFile } from './text.ts';
 import { readWordsFile, type WordsFile } from './words-file.ts';
 
-/** What was read, when nothing is wrong. */
-export interface Reading<Value> {
+/** The result of parsing. `value` is set only if there are no problems. */
+export interface ParseResult<Value> {
   readonly value?: Value;
   readonly problems: readonly Problem[];
 }
 
-/** A lesson with what proves it, and where all of it stands. */
+/** A lesson with its tests and source locations. */
 export interface LessonSource extends LessonModule, LessonFile {
   readonly files: { readonly en: WordsFile; readonly zh: WordsFile };
 }
 
-/** @param id the lesson's, and its folder's. */
-export function readLesson(read: ReadFile, id: string): Reading<LessonSource> {
+/** @param id the lesson's id, which is also its folder name. */
+export function readLesson(read: ReadFile, id: string): ParseResult<LessonSource> {
   const isGuided = read(`${id}/lesson.yaml`) !== undefined;
   const isChallenge = !isGuided && read(challengeFile(id)) !== undefined;
   const reading = isChallenge ? readChallenge(read, id) : readGuided(read, id);
@@ -32,7 +32,10 @@ export function readLesson(read: ReadFile, id: string): Reading<LessonSource> {
   const problems = new Problems();
   for (const required of source.lesson.requires ?? []) {
     if (required !== id && read(`${required}/lesson.yaml`) !== undefined) continue;
-    problems.add(source.places.get('requires') as Place, `there is no other lesson "${required}"`);
+    problems.add(
+      source.places.get('requires') as SourceLocation,
+      `there is no other lesson "${required}"`,
+    );
   }
   const { en, zh } = readGlossary(read, problems);
   if (problems.found.length > 0) return { problems: problems.found };
@@ -40,7 +43,7 @@ export function readLesson(read: ReadFile, id: string): Reading<LessonSource> {
   return { value: { ...source, words }, problems: [] };
 }
 
-function readGuided(read: ReadFile, id: string): Reading<LessonSource> {
+function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {
   const problems = new Problems();
   const text = openText(read, `${id}/lesson.yaml`, problems);
   if (text === undefined) return { problems: problems.found };
@@ -56,7 +59,7 @@ function readGuided(read: ReadFile, id: string): Reading<LessonSource> {
     problems.add(source.places.get('id') ?? { file, line: 1 }, cause);
   }
   if (problems.found.length === 0) checkReferences(source, problems);
-  // One thing after the other: what a lesson is, what it says, and the same in Chinese.
+  // Check each file only if the earlier ones are valid: the lesson, then English, then Chinese.
   const whole = (): LessonFile | undefined => (problems.found.length === 0 ? source : undefined);
   const en = readWords(read, `${id}/en.md`, whole(), problems);
   const zh = readWords(read, `${id}/zh-CN.md`, whole(), problems);
@@ -68,7 +71,7 @@ function readGuided(read: ReadFile, id: string): Reading<LessonSource> {
   return { value, problems: [] };
 }
 
-const ofFailure = { actual: '', want: '' };
+const failureNames = { actual: '', want: '' };
 
 function readWords(
   read: ReadFile,
@@ -80,12 +83,12 @@ function readWords(
   if (text === undefined) return undefined;
   const words = readWordsFile(file, text, problems);
   if (source === undefined) return words;
-  matchWords(source, file, words, problems);
+  checkTextsComplete(source, file, words, problems);
   const { names } = source.lesson;
   let known: Readonly<Record<string, string>> = names;
   for (const [i, line] of text.split('\n').entries()) {
-    // What is there and what is wanted have names of their own where somebody says why a goal fails.
-    if (/^#/.test(line)) known = /^###\s+fail\s/.test(line) ? { ...names, ...ofFailure } : names;
+    // `{actual}` and `{want}` are available only in `### fail` sections.
+    if (/^#/.test(line)) known = /^###\s+fail\s/.test(line) ? { ...names, ...failureNames } : names;
     checkNames(line, { file, line: i + 1 }, known, problems);
   }
   return words;

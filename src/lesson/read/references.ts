@@ -1,13 +1,14 @@
-/** Whether what a lesson names is there: objects in braces, steps, goals and hints in its proofs. */
+/** Checks a lesson's references: names in braces, and the steps, goals and hints in its tests. */
 import type { Step } from '../lesson.ts';
 import type { LessonFile } from './lesson-file.ts';
 import { namesIn } from './names.ts';
-import { nearest, type Place, type Problems } from './problems.ts';
-import { type PlacedAction, wordsOf } from './proofs.ts';
+import { suggestName, type SourceLocation, type Problems } from './problems.ts';
+import { type PlacedAction, actionText } from './proofs.ts';
 
 export function checkReferences({ lesson, proofs, places }: LessonFile, problems: Problems): void {
-  const known = (place: Place, what: string, id: string, ids: readonly string[]): void => {
-    if (!ids.includes(id)) problems.add(place, `there is no ${what} "${id}"${nearest(id, ids)}`);
+  const known = (place: SourceLocation, what: string, id: string, ids: readonly string[]): void => {
+    if (!ids.includes(id))
+      problems.add(place, `there is no ${what} "${id}"${suggestName(id, ids)}`);
   };
   const steps = lesson.steps.map(({ id }) => id);
   for (const step of lesson.steps) checkStep(step, lesson.names, places, problems);
@@ -16,12 +17,12 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
       .filter((step) => step.id === id)
       .flatMap(({ goals }) => goals.flatMap((goal) => (goal.answer === undefined ? [] : goal.id)));
     for (const action of actions) {
-      checkNames(wordsOf(action), action.place, lesson.names, problems);
+      checkNames(actionText(action), action.place, lesson.names, problems);
       if ('tell' in action) known(action.place, 'question', action.tell, asking);
     }
   };
   for (const [name, solution] of Object.entries(proofs.solutions)) {
-    const place = places.get(`solutions/${name}`) as Place;
+    const place = places.get(`solutions/${name}`) as SourceLocation;
     for (const step of Object.keys(solution)) known(place, 'step', step, steps);
     const missing = steps.filter((step) => solution[step] === undefined);
     if (missing.length > 0) {
@@ -48,7 +49,7 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
   }
 }
 
-/** What the parts of a step name: other goals, and objects. */
+/** Checks a step's references to other goals and to objects. */
 function checkStep(
   { id: step, goals, camera = [], faults = [] }: Step,
   names: Readonly<Record<string, string>>,
@@ -57,33 +58,33 @@ function checkStep(
 ): void {
   for (const [i, { id, needs = [] }] of goals.entries()) {
     const before = goals.slice(0, i).map((goal) => goal.id);
-    const place = places.get(`${step}/goal/${id}`) as Place;
+    const place = places.get(`${step}/goal/${id}`) as SourceLocation;
     for (const need of needs) {
       if (before.includes(need)) continue;
       const isLater = goals.some((goal) => goal.id === need);
-      const cause = isLater ? 'must stand before it' : `is not there${nearest(need, before)}`;
+      const cause = isLater ? 'must stand before it' : `is not there${suggestName(need, before)}`;
       problems.add(place, `goal "${id}" needs "${need}", which ${cause}`);
     }
   }
   for (const { id, follow = '', highlight } of camera) {
-    const place = places.get(`${step}/cue/${id}`) as Place;
+    const place = places.get(`${step}/cue/${id}`) as SourceLocation;
     for (const target of [follow, ...highlight]) checkNames(target, place, names, problems);
   }
   for (const [i, { fault }] of faults.entries()) {
-    checkNames(fault, places.get(`${step}/fault/${i}`) as Place, names, problems);
+    checkNames(fault, places.get(`${step}/fault/${i}`) as SourceLocation, names, problems);
   }
 }
 
-/** Whether each name in braces is one of the lesson's. */
+/** Reports each name in braces that the lesson does not define. */
 export function checkNames(
   text: string,
-  place: Place,
+  place: SourceLocation,
   names: Readonly<Record<string, string>>,
   problems: Problems,
 ): void {
   for (const name of namesIn(text)) {
     if (Object.hasOwn(names, name)) continue;
-    const hint = nearest(name, Object.keys(names)) || ': say under `names` what it is';
+    const hint = suggestName(name, Object.keys(names)) || ': say under `names` what it is';
     problems.add(place, `nothing has the name {${name}}${hint}`);
   }
 }

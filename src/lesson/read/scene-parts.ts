@@ -1,4 +1,4 @@
-/** What happens by itself in a step: cues for the camera, and faults. */
+/** Parses a step's camera cues and scripted faults. */
 import type { Cue, ScriptedFault } from '../lesson.ts';
 import { readFault } from './proofs.ts';
 import type { YamlPart } from './yaml-part.ts';
@@ -10,12 +10,12 @@ export function readCue(part: YamlPart): Cue {
     ['follow', 'depth', 'view', 'highlight', 'speed', 'pauseOn'],
   );
   const { follow, depth, view, highlight, speed, pauseOn } = fields;
-  if (depth?.text() !== 'pods') depth?.complain(`depth must be pods, not "${depth.text()}"`);
-  if (follow === undefined) depth?.complain('depth needs something to follow');
+  if (depth?.text() !== 'pods') depth?.report(`depth must be pods, not "${depth.text()}"`);
+  if (follow === undefined) depth?.report('depth needs something to follow');
   const seen = view?.text() ?? 'near';
-  if (seen !== 'near' && seen !== 'all') view?.complain(`view must be near or all, not "${seen}"`);
+  if (seen !== 'near' && seen !== 'all') view?.report(`view must be near or all, not "${seen}"`);
   const factor = speed?.count() ?? 1;
-  if (factor < 1 || factor > 60) speed?.complain('speed must be 1 to 60 seconds a second');
+  if (factor < 1 || factor > 60) speed?.report('speed must be 1 to 60 seconds a second');
   return {
     id: fields.cue.id(),
     when: fields.when.text(),
@@ -31,9 +31,7 @@ export function readCue(part: YamlPart): Cue {
 function readTarget(part: YamlPart): string {
   const text = part.text();
   if (text !== '' && !/^(\{\w+\}|[a-z]+\/[\w.{}-]+)$/.test(text)) {
-    part.complain(
-      `"${text}" is nothing on the stage: write deploy/web, machine/worker-1 or {name}`,
-    );
+    part.report(`"${text}" is nothing on the stage: write deploy/web, machine/worker-1 or {name}`);
   }
   return text;
 }
@@ -46,7 +44,7 @@ export function readScriptedFault(part: YamlPart): ScriptedFault {
   fields.delete('when');
   fields.delete('after');
   if ((when === undefined) === (after === undefined)) {
-    part.complain('a fault comes either when something is true, or after a time: when or after');
+    part.report('a fault comes either when something is true, or after a time: when or after');
   }
   return {
     ...(when === undefined ? {} : { when: when.text() }),

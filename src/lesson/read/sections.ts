@@ -1,17 +1,17 @@
-/** A Markdown file as headings with what stands below each. */
+/** Splits a Markdown file into sections by heading. */
 import { fence, type Line } from './blocks.ts';
-import type { Place } from './problems.ts';
+import type { SourceLocation } from './problems.ts';
 
 export interface Section {
-  /** How many `#` there are. */
+  /** The number of `#` in the heading. */
   readonly level: number;
   readonly title: string;
-  readonly place: Place;
-  /** Without the sections below it. */
+  readonly place: SourceLocation;
+  /** The section's own lines, without subsections. */
   readonly lines: readonly Line[];
 }
 
-/** @returns the sections in order; the first one is what stands before any heading. */
+/** Returns the sections in order. The first one is the text before any heading. */
 export function readSections(file: string, text: string): Section[] {
   const sections: (Section & { lines: Line[] })[] = [
     { level: 0, title: '', place: { file, line: 1 }, lines: [] },

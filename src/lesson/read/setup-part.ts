@@ -1,6 +1,6 @@
-/** Parses the `setup` of a lesson or a step: files, commands, faults, and time that passes. */
+/** Parses the `setup` of a lesson or a step: files, commands, faults and waits. */
 import type { Setup, SetupAction, StarterFile } from '../lesson.ts';
-import type { Place } from './problems.ts';
+import type { SourceLocation } from './problems.ts';
 import { readActions } from './proofs.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
@@ -8,7 +8,7 @@ import type { YamlPart } from './yaml-part.ts';
 /** @param prefix of its keys in `places`: `STEP/` for the setup of a step. */
 export function readSetup(
   part: YamlPart,
-  places: Map<string, Place>,
+  places: Map<string, SourceLocation>,
   readBeside: ReadBeside,
   prefix = '',
 ): Setup {
@@ -33,7 +33,7 @@ function readStarterFile(part: YamlPart, readBeside: ReadBeside): StarterFile {
   if (part.isText()) return fileBeside(part, readBeside);
   const { path, from, text, on } = part.fields(['path'], ['from', 'text', 'on']);
   if ((from === undefined) === (text === undefined)) {
-    part.complain('a file needs one of from, text');
+    part.report('a file needs one of from, text');
   }
   return {
     path: path.text(),
@@ -50,13 +50,13 @@ export function readSetupRun(part: YamlPart): readonly SetupAction[] {
     if ('command' in action) run.push({ command: action.command });
     else if ('waitMs' in action) run.push({ waitMs: action.waitMs });
     else if ('write' in action) {
-      parts[i]?.complain('a file that is there at the beginning belongs to `files` or `apply`');
+      parts[i]?.report('a file that is there at the beginning belongs to `files` or `apply`');
     } else if (!('fault' in action)) {
-      parts[i]?.complain('a setup runs commands and faults: only a learner answers or visits');
+      parts[i]?.report('a setup runs commands and faults: only a learner answers or visits');
     } else {
       run.push({ fault: action.fault });
       if (!isBusy) continue;
-      parts[i]?.complain(
+      parts[i]?.report(
         'nobody knows how long the command before it takes: put {wait: 10s} between',
       );
     }

@@ -1,24 +1,24 @@
-/** A step out of `lesson.yaml`: what is asked, what is to be reached, what helps, what happens. */
+/** Parses a step in `lesson.yaml`: its questions, goals, hints, cues and faults. */
 import type { Hint, Prediction, Step } from '../lesson.ts';
 import { readGoal } from './goal-part.ts';
-import type { Place } from './problems.ts';
+import type { SourceLocation } from './problems.ts';
 import { readQuiz } from './quiz-part.ts';
 import { readCue, readScriptedFault } from './scene-parts.ts';
 import { readSetup } from './setup-part.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
 
-export type Places = Map<string, Place>;
+export type SourceLocations = Map<string, SourceLocation>;
 
-/** Simulated time that a step's proof may take, unless the step says otherwise. */
-const usualWaitMs = 60_000;
+/** The default time limit of a step in `lesson check`, in simulated ms. */
+const defaultWaitMs = 60_000;
 
 /** Keys that have no meaning in a question-only step. */
 const taskKeys = ['goals', 'predict', 'quiz', 'open', 'faults', 'allow', 'deny'] as const;
 
 export function readStep(
   part: YamlPart,
-  places: Places,
+  places: SourceLocations,
   readBeside: ReadBeside,
 ): { step: Step; waitMs: number } {
   const fields = part.fields(
@@ -27,7 +27,7 @@ export function readStep(
   );
   const id = fields.id.id();
   claim(places, id, fields.id, 'step');
-  /** Reads what has an id; two of a name cannot be told apart. */
+  /** Parses an item with an id, and reports duplicates. */
   const read = <Thing extends { readonly id: string }>(
     each: YamlPart,
     what: string,
@@ -41,10 +41,10 @@ export function readStep(
   const goals = fields.goals?.items().map((each) => read(each, 'goal', readGoal)) ?? [];
   const questions = fields.questions?.items().map((each) => read(each, 'question', readQuiz));
   if (questions !== undefined) {
-    for (const key of taskKeys) fields[key]?.complain(`a step with questions has no "${key}"`);
+    for (const key of taskKeys) fields[key]?.report(`a step with questions has no "${key}"`);
   }
   if (goals.length + (questions?.length ?? 0) === 0) {
-    (fields.goals ?? part).complain(`step "${id}" needs at least one goal, or questions`);
+    (fields.goals ?? part).report(`step "${id}" needs at least one goal, or questions`);
   }
   const quiz = fields.quiz && read(fields.quiz, 'quiz', readQuiz);
   const faults = fields.faults?.items().map((each, number) => {
@@ -67,10 +67,10 @@ export function readStep(
     ...(fields.allow && { allow: fields.allow.items().map((each) => each.text()) }),
     ...(fields.deny && { deny: fields.deny.items().map((each) => each.text()) }),
   };
-  return { step, waitMs: fields.wait?.duration() ?? usualWaitMs };
+  return { step, waitMs: fields.wait?.duration() ?? defaultWaitMs };
 }
 
-function readPrediction(part: YamlPart, step: string, places: Places): Prediction {
+function readPrediction(part: YamlPart, step: string, places: SourceLocations): Prediction {
   const { id, done, after, options } = part.fields(['id', 'done', 'options'], ['after']);
   places.set(`${step}/predict`, id.place);
   places.set(`${step}/done`, done.place);
@@ -78,7 +78,7 @@ function readPrediction(part: YamlPart, step: string, places: Places): Predictio
     places.set(`${step}/option/${option}`, expression.place);
     return [option, expression.text()] as const;
   });
-  if (given.length < 2) options.complain('a prediction needs at least two options');
+  if (given.length < 2) options.report('a prediction needs at least two options');
   return {
     id: id.id(),
     done: done.text(),
@@ -92,11 +92,11 @@ function readHint(part: YamlPart): Hint {
   return { id: id.id(), ...(when === undefined ? {} : { when: when.text() }) };
 }
 
-/** Notes where something stands; two of a name cannot be told apart. */
-function claim(places: Places, key: string, part: YamlPart, what: string): void {
+/** Records the location of a key, or reports it as a duplicate. */
+function claim(places: SourceLocations, key: string, part: YamlPart, what: string): void {
   const first = places.get(key);
   if (first !== undefined) {
-    part.complain(
+    part.report(
       `there is a ${what} "${key.split('/').at(-1) ?? ''}" already, in line ${first.line}`,
     );
   } else places.set(key, part.place);

@@ -1,8 +1,8 @@
-/** What a lesson builds on, what it teaches, and for which exams that is of use. */
+/** Parses a lesson's prerequisites, topic, concepts and exam coverage. */
 import type { Difficulty, Syllabus, Topic } from '../lesson.ts';
 import { examBullets } from './exam-bullets-data.ts';
-import { nearest } from './problems.ts';
-import type { Places } from './step-part.ts';
+import { suggestName } from './problems.ts';
+import type { SourceLocations } from './step-part.ts';
 import type { YamlPart } from './yaml-part.ts';
 
 /** The domains of the CNCF's exams, as its curricula of 2025 name them. */
@@ -62,7 +62,7 @@ export function readSyllabus(
     teaches,
     curriculum,
   }: Partial<Record<keyof Syllabus, YamlPart>>,
-  places: Places,
+  places: SourceLocations,
 ): Syllabus {
   if (requires !== undefined) places.set('requires', requires.place);
   return {
@@ -78,7 +78,7 @@ export function readSyllabus(
 function readBullet(part: YamlPart): string {
   const id = part.text();
   if (!Object.hasOwn(examBullets, id)) {
-    part.complain(`there is no exam bullet "${id}": \`kubarium lesson coverage\` lists them`);
+    part.report(`there is no exam bullet "${id}": \`kubarium lesson coverage\` lists them`);
   }
   return id;
 }
@@ -94,8 +94,8 @@ function readCurriculum(part: YamlPart): Record<string, string[]> {
 function readDomain(part: YamlPart, exam: Exam): string {
   const domain = part.text();
   if (!exams[exam].includes(domain)) {
-    const known = nearest(domain, exams[exam]) || `: there are ${exams[exam].join(', ')}`;
-    part.complain(`${exam} has no domain "${domain}"${known}`);
+    const known = suggestName(domain, exams[exam]) || `: there are ${exams[exam].join(', ')}`;
+    part.report(`${exam} has no domain "${domain}"${known}`);
   }
   return domain;
 }

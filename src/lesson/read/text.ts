@@ -1,23 +1,23 @@
-/** The files of lessons, as people save them. */
+/** Reads and decodes the text files of lessons. */
 import { asMeant } from '../../api/as-meant.ts';
 import { noUnicode, savedText } from '../../api/saved-text.ts';
-import type { Place, Problems } from './problems.ts';
+import type { SourceLocation, Problems } from './problems.ts';
 
-/** Nobody wants them in a lesson. */
+/** Control characters, which are removed. */
 const controls = /[\0-\u0008\u000b-\u001f\u007f]/g;
 
-/** A file's bytes by its path from the folder of all lessons; undefined when there is none. */
+/** Returns a file's bytes by its path in the lessons folder, or undefined if it does not exist. */
 export type ReadFile = (path: string) => Uint8Array | undefined;
 
 /** Reads a file beside `lesson.yaml`. Reports a missing one at `from`, and returns an empty text. */
-export type ReadBeside = (path: string, from: Place) => string;
+export type ReadBeside = (path: string, from: SourceLocation) => string;
 
-/** @returns the text at a path. What is wrong is told at `from`, whatever asked for the file. */
+/** Returns a file's text. A missing file is reported at `from`, the location that refers to it. */
 export function openText(
   read: ReadFile,
   path: string,
   problems: Problems,
-  from: Place = { file: path, line: 1 },
+  from: SourceLocation = { file: path, line: 1 },
 ): string | undefined {
   const bytes = read(path);
   if (bytes === undefined) {

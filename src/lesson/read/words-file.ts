@@ -1,23 +1,24 @@
-/** `en.md`, `zh-CN.md`: what a lesson says. Each heading names what its text belongs to. */
+/** Parses a lesson's texts in `en.md` or `zh-CN.md`. Each heading names the part that it is for. */
 import { plainText } from '../plain-text.ts';
 import type { Block, LessonWords, QuizWords, Recap, Span, StepWords } from '../words.ts';
 import { type Line, readBlocks } from './blocks.ts';
 import { readOptions } from './options.ts';
-import type { Place, Problems } from './problems.ts';
+import type { SourceLocation, Problems } from './problems.ts';
 import { readSections, type Section } from './sections.ts';
 
 export interface WordsFile {
   readonly words: LessonWords;
   /**
-   * Where things stand: `STEP`, `STEP/predict` and `STEP/quiz` (their headings), `STEP/predict/ID`,
-   * `STEP/option/ID`, `STEP/goal/ID`, `STEP/fail/ID`, `STEP/hint/ID`, `STEP/quiz/ID`, `STEP/choice/ID`,
-   * `STEP/feedback/ID`, `STEP/cue/ID`, `STEP/notes/ID`, `STEP/done`, `end`, `recap`;
-   * `STEP/question/ID`, with `STEP/choice/ID.OPTION` and `STEP/feedback/ID.OPTION`.
+   * Source locations by key: `STEP`, `STEP/predict` and `STEP/quiz` (their headings),
+   * `STEP/predict/ID`, `STEP/option/ID`, `STEP/goal/ID`, `STEP/fail/ID`, `STEP/hint/ID`,
+   * `STEP/quiz/ID`, `STEP/choice/ID`, `STEP/feedback/ID`, `STEP/cue/ID`, `STEP/notes/ID`,
+   * `STEP/done`, `end`, `recap`; `STEP/question/ID`, with `STEP/choice/ID.OPTION` and
+   * `STEP/feedback/ID.OPTION`.
    */
-  readonly places: ReadonlyMap<string, Place>;
+  readonly places: ReadonlyMap<string, SourceLocation>;
 }
 
-/** What a step says, while it is read. */
+/** The step that is being parsed. */
 interface OpenStep {
   readonly id: string;
   readonly words: {
@@ -34,23 +35,23 @@ interface OpenStep {
   };
 }
 
-const saysNothing = (task: readonly Block[] = []): OpenStep['words'] => ({
+const emptyStepWords = (task: readonly Block[] = []): OpenStep['words'] => ({
   task,
   ...{ goals: {}, fails: {}, hints: {}, cues: {}, notes: {}, done: [] },
 });
 
-/** What stands below a step, each with an id. */
+/** The subsections of a step that have an id. */
 const parts = ['predict', 'goal', 'fail', 'hint', 'quiz', 'question', 'cue', 'notes'] as const;
 type Part = (typeof parts)[number];
 const isPart = (what: string): what is Part => (parts as readonly string[]).includes(what);
 
 export function readWordsFile(file: string, text: string, problems: Problems): WordsFile {
-  return new Reader(problems).read(file, text);
+  return new WordsFileParser(problems).read(file, text);
 }
 
-class Reader {
+class WordsFileParser {
   private readonly problems: Problems;
-  private readonly places = new Map<string, Place>();
+  private readonly places = new Map<string, SourceLocation>();
   private readonly steps: Record<string, StepWords> = {};
   private step: OpenStep | undefined;
   private end: readonly Block[] = [];
@@ -67,7 +68,7 @@ class Reader {
       this.problems.add({ file, line: 1 }, 'the file must begin with `# ` and the title');
     }
     const about = this.sentence(top?.lines ?? [], top?.place ?? { file, line: 1 }, 'the title');
-    for (const section of sections) this.take(section);
+    for (const section of sections) this.parseSection(section);
     const words = {
       title: top?.title ?? '',
       about: plainText(about),
@@ -78,7 +79,7 @@ class Reader {
     return { words, places: this.places };
   }
 
-  private take(section: Section): void {
+  private parseSection(section: Section): void {
     const [what = '', id, ...more] = section.title.split(/\s+/);
     const isNamed = id !== undefined && more.length === 0;
     if (section.level === 2 && what === 'step' && isNamed) return this.openStep(id, section);
@@ -96,15 +97,15 @@ class Reader {
         section.place,
         `"${heading}" should be \`## step ID\`, \`## recap\` or \`## end\``,
       );
-      // What follows belongs to it, whatever it was meant to be.
-      this.step = { id: `?${section.place.line}`, words: saysNothing() };
+      // Treat the invalid heading as a step, so that its subsections cause no further errors.
+      this.step = { id: `?${section.place.line}`, words: emptyStepWords() };
     } else if (this.step === undefined) {
       this.problems.add(section.place, `"${heading}" must stand below a \`## step ID\``);
     } else if (section.title === 'done') {
       this.claim(`${this.step.id}/done`, section);
       this.step.words.done = this.blocks(section);
     } else if (isNamed && isPart(what)) {
-      this.takePart(this.step, what, id, section);
+      this.parsePart(this.step, what, id, section);
     } else {
       const known = `${parts.map((part) => `\`### ${part} ID\``).join(', ')} or \`### done\``;
       this.problems.add(section.place, `"${heading}" should be ${known}`);
@@ -113,12 +114,12 @@ class Reader {
 
   private openStep(id: string, section: Section): void {
     this.claim(id, section);
-    const words = saysNothing(this.blocks(section));
+    const words = emptyStepWords(this.blocks(section));
     this.step = { id, words };
     this.steps[id] = words;
   }
 
-  private takePart({ id: step, words }: OpenStep, what: Part, id: string, section: Section): void {
+  private parsePart({ id: step, words }: OpenStep, what: Part, id: string, section: Section): void {
     const { lines, place } = section;
     this.claim(`${step}/${what}/${id}`, section);
     switch (what) {
@@ -184,15 +185,15 @@ class Reader {
     return blocks;
   }
 
-  /** One paragraph. */
-  private sentence(lines: readonly Line[], place: Place, of: string): Span[] {
+  /** Parses exactly one paragraph. */
+  private sentence(lines: readonly Line[], place: SourceLocation, of: string): Span[] {
     const [first, ...more] = readBlocks(lines, this.problems);
     if (first !== undefined && 'text' in first && more.length === 0) return [...first.text];
     this.problems.add(place, `${of} needs one paragraph below it, and no more`);
     return [];
   }
 
-  private claim(key: string, { place }: { readonly place: Place }): void {
+  private claim(key: string, { place }: { readonly place: SourceLocation }): void {
     const first = this.places.get(key);
     if (first !== undefined) {
       this.problems.add(place, `this is said already, in line ${first.line}`);

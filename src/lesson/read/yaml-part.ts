@@ -1,6 +1,6 @@
 /**
- * A place in a YAML file that is read with care: whatever is not as it should be is told with its
- * line, and reading goes on with a neutral value. Whoever reads must look at the problems at the end.
+ * Typed access to a node of a YAML file. An invalid value is reported with its line, and parsing
+ * continues with a neutral value. Callers must check the problems at the end.
  */
 import {
   type Document,
@@ -13,10 +13,10 @@ import {
   type Pair,
   parseDocument,
 } from 'yaml';
-import { nearest, type Place, type Problems } from './problems.ts';
+import { suggestName, type SourceLocation, type Problems } from './problems.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
-/** How ids are written: they stand in links and headings for good. */
+/** The syntax of ids, which appear permanently in links and headings. */
 const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
 interface Source {
@@ -26,12 +26,12 @@ interface Source {
   readonly problems: Problems;
 }
 
-/** The whole of a file. */
+/** Parses a file, and returns its root node. */
 export function parseYamlFile(file: string, text: string, problems: Problems): YamlPart {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
   const source = { file, lines, document, problems };
-  // The first one is the cause; what follows it is often its echo.
+  // Report only the first error; later ones often follow from it.
   const [first] = [...document.errors, ...document.warnings];
   if (first !== undefined) {
     const { line } = lines.linePos(first.pos[0]);
@@ -43,7 +43,7 @@ export function parseYamlFile(file: string, text: string, problems: Problems): Y
   return new YamlPart(source, document.contents, 'the file', 0);
 }
 
-/** YAML's reader says what it met; this is what people did. */
+/** Returns a suggestion for the likely cause of a YAML syntax error. */
 function adviceFor(message: string, line: string): string {
   if (/[=!<>]=|![\w(]|\[["']/.test(line)) return "; put expressions in 'single quotes'";
   return /indent|mapping/i.test(message)
@@ -52,45 +52,45 @@ function adviceFor(message: string, line: string): string {
 }
 
 export class YamlPart {
-  /** What it is called in sentences: `goals`, `the file`. */
+  /** The node's name in error messages: `goals`, `the file`. */
   readonly name: string;
   private readonly source: Source;
   private readonly node: Node | null | undefined;
   private readonly offset: number;
-  /** That it is missing has been told. */
-  private readonly isTold: boolean;
+  /** Whether the node is missing and that has already been reported. */
+  private readonly isReported: boolean;
 
   constructor(
     source: Source,
     node: Node | null | undefined,
     name: string,
     offset: number,
-    isTold = false,
+    isReported = false,
   ) {
     this.source = source;
     this.node = isAlias(node) ? node.resolve(source.document) : node;
     this.name = name;
     this.offset = offset;
-    this.isTold = isTold;
+    this.isReported = isReported;
   }
 
-  get place(): Place {
+  get place(): SourceLocation {
     const { file, lines } = this.source;
     return { file, line: Math.max(1, lines.linePos(this.offset).line) };
   }
 
-  complain(cause: string): void {
-    if (!this.isTold) this.source.problems.add(this.place, cause);
+  report(cause: string): void {
+    if (!this.isReported) this.source.problems.add(this.place, cause);
   }
 
-  /** The text as it is written: `true` and `1.30` are texts, too. */
+  /** Returns a scalar as it is written: `true` and `1.30` are strings too. */
   text(): string {
     if (isScalar(this.node) && this.node.value !== null) {
       const { value, source } = this.node;
       const text = typeof value === 'string' ? value : (source ?? String(value));
       if (text.trim() !== '') return text.trim();
     }
-    this.complain(`${this.name} must be a text`);
+    this.report(`${this.name} must be a text`);
     return '';
   }
 
@@ -100,12 +100,12 @@ export class YamlPart {
     return typeof value === 'string' ? value : this.text();
   }
 
-  /** Returns the text, and complains if it is none of the known ones. */
+  /** Returns the text, and reports it if it is not one of the known values. */
   oneOf<Known extends string>(known: readonly Known[]): Known {
     const text = this.text() as Known;
     if (text !== '' && !known.includes(text)) {
-      const hint = nearest(text, known) || `: there are ${known.join(', ')}`;
-      this.complain(`there is no ${this.name} "${text}"${hint}`);
+      const hint = suggestName(text, known) || `: there are ${known.join(', ')}`;
+      this.report(`there is no ${this.name} "${text}"${hint}`);
     }
     return text;
   }
@@ -113,25 +113,25 @@ export class YamlPart {
   id(): string {
     const text = this.text();
     if (text !== '' && !slug.test(text)) {
-      this.complain(`"${text}" is no id: write small letters, digits and hyphens (like-this)`);
+      this.report(`"${text}" is no id: write small letters, digits and hyphens (like-this)`);
     }
     return text;
   }
 
-  /** A whole number. */
+  /** Returns a non-negative integer. */
   count(): number {
     const value = isScalar(this.node) ? this.node.value : undefined;
     if (typeof value === 'number' && Number.isInteger(value) && value >= 0) return value;
-    this.complain(`${this.name} must be a whole number`);
+    this.report(`${this.name} must be a whole number`);
     return 0;
   }
 
-  /** `10s`, `7m`, in ms. */
+  /** Returns a duration such as `10s` or `7m`, in ms. */
   duration(): number {
     const text = this.text();
     const ms = parseGoDuration(text);
     if (ms !== undefined && ms >= 0) return ms;
-    if (text !== '') this.complain(`"${text}" is no duration: write 10s or 5m`);
+    if (text !== '') this.report(`"${text}" is no duration: write 10s or 5m`);
     return 0;
   }
 
@@ -149,11 +149,11 @@ export class YamlPart {
         this.part(item as Node | null, `an item of ${this.name}`),
       );
     }
-    this.complain(`${this.name} must be a list`);
+    this.report(`${this.name} must be a list`);
     return [];
   }
 
-  /** What a map has, by names that the author chose. */
+  /** Returns the entries of a map with arbitrary keys. */
   entries(): [string, YamlPart][] {
     if (isMap(this.node)) {
       return this.node.items.map((pair) => {
@@ -162,43 +162,43 @@ export class YamlPart {
         return [name, this.part(value, name, key)];
       });
     }
-    this.complain(`${this.name} must have names with values (name: value)`);
+    this.report(`${this.name} must have names with values (name: value)`);
     return [];
   }
 
-  /** What a map has, by names that are ours. */
-  fields<Needed extends string, Free extends string = never>(
-    needed: readonly Needed[],
-    free: readonly Free[] = [],
-  ): Record<Needed, YamlPart> & Partial<Record<Free, YamlPart>> {
-    const known: readonly string[] = [...needed, ...free];
+  /** Returns the fields of a map with fixed keys. Reports unknown and missing ones. */
+  fields<RequiredKey extends string, OptionalKey extends string = never>(
+    required: readonly RequiredKey[],
+    optional: readonly OptionalKey[] = [],
+  ): Record<RequiredKey, YamlPart> & Partial<Record<OptionalKey, YamlPart>> {
+    const known: readonly string[] = [...required, ...optional];
     const found: Record<string, YamlPart> = {};
     for (const [name, part] of this.entries()) {
       if (known.includes(name)) found[name] = part;
       else {
-        const hint = nearest(name, known) || `: there are ${known.join(', ')}`;
-        part.complain(`${this.name} has no "${name}"${hint}`);
+        const hint = suggestName(name, known) || `: there are ${known.join(', ')}`;
+        part.report(`${this.name} has no "${name}"${hint}`);
       }
     }
-    for (const name of needed) {
+    for (const name of required) {
       if (found[name] !== undefined) continue;
-      if (isMap(this.node)) this.complain(`${this.name} needs "${name}"`);
+      if (isMap(this.node)) this.report(`${this.name} needs "${name}"`);
       found[name] = new YamlPart(this.source, undefined, name, this.offset, true);
     }
-    return found as Record<Needed, YamlPart> & Partial<Record<Free, YamlPart>>;
+    return found as Record<RequiredKey, YamlPart> & Partial<Record<OptionalKey, YamlPart>>;
   }
 
-  /** Other data in this place. */
-  of(data: unknown): YamlPart {
+  /** Returns a node with other data at the same location. */
+  withData(data: unknown): YamlPart {
     return new YamlPart(this.source, this.source.document.createNode(data), this.name, this.offset);
   }
 
-  /** Plain data. */
+  /** Returns the node as plain JavaScript data. */
   data(): unknown {
     return this.node?.toJS(this.source.document);
   }
 
-  /** @param at what stands at its beginning: a value that has a name begins with that. */
+  /** @param at the node that gives the location: for a map value, its key. */
   private part(node: Node | null, name: string, at = node): YamlPart {
     return new YamlPart(this.source, node, name, at?.range?.[0] ?? this.offset);
   }

@@ -1,5 +1,5 @@
 /** The ways through a lesson by the names that findings give them, played as `lesson check` plays them. */
-import { type LessonSource, problemLine, readLesson } from '../../../lesson/read/index.ts';
+import { type LessonSource, formatProblem, readLesson } from '../../../lesson/read/index.ts';
 import { Mistake } from '../../command.ts';
 import { readerOf } from '../folder.ts';
 import { offeredWays } from '../gates/rejects.ts';
@@ -20,7 +20,7 @@ export interface NamedWay {
 export function sourceIn(folder: string, id: string): LessonSource {
   const { value, problems } = readLesson(readerOf(folder), id);
   if (value !== undefined) return value;
-  throw new Mistake(problems.map((problem) => problemLine(problem, `${folder}/`)).join('\n'), 1);
+  throw new Mistake(problems.map((problem) => formatProblem(problem, `${folder}/`)).join('\n'), 1);
 }
 
 /**

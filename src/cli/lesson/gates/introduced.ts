@@ -3,7 +3,7 @@ import { isCode, sentencesIn, textOfSpan } from '../../../lesson/plain-text.ts';
 import { type Glossary, readGlossary } from '../../../lesson/read/glossary.ts';
 import {
   type LessonSource,
-  type Place,
+  type SourceLocation,
   type ReadFile,
   readLesson,
 } from '../../../lesson/read/index.ts';
@@ -23,7 +23,7 @@ export function checkIntroduced(read: ReadFile, source: LessonSource, findings: 
     const seen = required.flatMap(({ words }) => textOf(words[language]));
     for (const { id } of source.lesson.steps) {
       const step = source.words[language].steps[id] as StepWords;
-      const place = source.files[language].places.get(id) as Place;
+      const place = source.files[language].places.get(id) as SourceLocation;
       seen.push(...step.task);
       const [terms, commands] = [termsIntroducedIn(seen), commandsShownIn(seen)];
       for (const [term, text] of termsUsedIn(step, glossaries[language])) {

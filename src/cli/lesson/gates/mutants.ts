@@ -2,7 +2,7 @@
  * Whether the goals ask for what the text asks for: no less (gate G4: mutants fail) and no more (gate G8:
  * what has to be so is said).
  */
-import type { LessonSource, Place } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
 import { isCode, plainText, sentencesIn, textOfSpan } from '../../../lesson/plain-text.ts';
 import type { Span, StepWords } from '../../../lesson/words.ts';
 import type { Findings } from '../findings.ts';
@@ -35,7 +35,7 @@ export function checkMutants(
     } else if (value !== undefined && isNeeded(source, step, value)) {
       for (const language of languages) {
         if (says(source.words[language].steps[step], value)) continue;
-        const told = source.files[language].places.get(step) as Place;
+        const told = source.files[language].places.get(step) as SourceLocation;
         const cause = `step "${step}" is not solved without "${value}", and the text does not say it`;
         findings.tell('G8', told, cause, id, `mutants/${id}`);
       }

@@ -1,7 +1,7 @@
 /** Gate G13: a lesson ends with a task that clicking cannot solve, and with a recap. */
 import { isReadOnlyCommand } from '../../../lesson/read-only-commands.ts';
 import { sentencesIn } from '../../../lesson/plain-text.ts';
-import type { LessonSource, Place } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
 import { type Click, clicksIn } from '../click.ts';
 import type { Findings } from '../findings.ts';
 import type { Plays } from '../rehearse.ts';
@@ -12,13 +12,17 @@ export function checkOwnTask(source: LessonSource, findings: Findings): void {
   const { lesson, places } = source;
   for (const key of ['topic', 'difficulty'] as const) {
     if (lesson[key] !== undefined) continue;
-    findings.tell('G13', places.get('id') as Place, `a lesson of this course needs "${key}"`);
+    findings.tell(
+      'G13',
+      places.get('id') as SourceLocation,
+      `a lesson of this course needs "${key}"`,
+    );
   }
   checkRecap(source, findings);
   const last = lesson.steps.at(-1);
   if (last?.goals.every(({ answer }) => answer?.type === 'object') === true) {
     const cause = `the last step "${last.id}" is solved by choosing: it must be a task`;
-    findings.tell('G13', places.get(last.id) as Place, cause);
+    findings.tell('G13', places.get(last.id) as SourceLocation, cause);
   }
   for (const { type, words, place } of buttonsOfLastStep(source)) {
     if (type === 'visit' || isReadOnlyCommand(words) || / --help$|^grep [^>|;&]*$/.test(words))
@@ -36,7 +40,7 @@ function checkRecap({ files }: LessonSource, findings: Findings): void {
       .some((span) => typeof span === 'object' && 'link' in span);
     if (blocks.some((block) => 'list' in block) && commands.length > 0 && hasLink) continue;
     const cause = 'the lesson needs a `## recap` with a list, a block of commands and a link';
-    findings.tell('G13', (places.get('recap') ?? places.get('end')) as Place, cause);
+    findings.tell('G13', (places.get('recap') ?? places.get('end')) as SourceLocation, cause);
   }
 }
 
@@ -44,7 +48,7 @@ function checkRecap({ files }: LessonSource, findings: Findings): void {
 function buttonsOfLastStep({ lesson, words, files }: LessonSource): Click[] {
   const { id = '' } = lesson.steps.at(-1) ?? {};
   const { task = [], hints = {} } = words.en.steps[id] ?? {};
-  const at = (key: string): Place => files.en.places.get(key) as Place;
+  const at = (key: string): SourceLocation => files.en.places.get(key) as SourceLocation;
   return [
     ...clicksIn(task, at(id)),
     ...Object.entries(hints).flatMap(([hint, blocks]) =>
@@ -56,7 +60,7 @@ function buttonsOfLastStep({ lesson, words, files }: LessonSource): Click[] {
 /** Returns the way of a learner who clicks Apply and every button of the last step; none if it has none. */
 export function clickingWays(source: LessonSource): Way[] {
   const { id: step = '', open } = source.lesson.steps.at(-1) ?? {};
-  const place = source.places.get(step) as Place;
+  const place = source.places.get(step) as SourceLocation;
   const actions = open === undefined ? [] : [{ place, command: `kubectl apply -f ${open}` }];
   const clicks = buttonsOfLastStep(source);
   if (actions.length + clicks.length === 0) return [];
@@ -69,6 +73,6 @@ export function checkClicking(source: LessonSource, { ways }: Plays, findings: F
     const looks = [key, ...way.clicks.map((_, number) => `${key} ${number}`)];
     if (!looks.some((look) => ways.get(look)?.isSolved === true)) continue;
     const cause = `the last step "${way.step}" is solved by clicking its buttons or Apply`;
-    findings.tell('G13', source.places.get(way.step) as Place, cause);
+    findings.tell('G13', source.places.get(way.step) as SourceLocation, cause);
   }
 }

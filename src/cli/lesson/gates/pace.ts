@@ -1,5 +1,5 @@
 /** Gate G12, too: a lesson takes no longer than it says, and than people stay. */
-import type { LessonSource, Place } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
 import { plainText, sentencesIn } from '../../../lesson/plain-text.ts';
 import type { LessonWords, StepWords } from '../../../lesson/words.ts';
 import type { Findings } from '../findings.ts';
@@ -20,7 +20,7 @@ export function checkPace(source: LessonSource, plays: Plays, findings: Findings
   const [[solution, sights] = ['', undefined]] = plays.solutions;
   if (sights === undefined || lesson.kind === 'challenge') return;
   const minutes = Math.round(minutesOf(source, sights));
-  const place = places.get('minutes') ?? (places.get('id') as Place);
+  const place = places.get('minutes') ?? (places.get('id') as SourceLocation);
   if (minutes > longestMinutes) {
     const cause = `it takes at least ${minutes} minutes: ${longestMinutes} are the most`;
     findings.tell('G12', place, cause, 'minutes', `solutions/${solution}`);

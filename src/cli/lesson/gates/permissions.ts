@@ -1,6 +1,6 @@
 /** What a step's `allow` and `deny` refuse is in no solution (G3), wrong way (G5) or text (G11). */
 import { commandProblem, findForbiddenCommand, ruleOf } from '../../../lesson/command-goal.ts';
-import type { LessonSource, Place, PlacedAction } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation, PlacedAction } from '../../../lesson/read/index.ts';
 import { clicksIn } from '../click.ts';
 import type { Findings, Gate } from '../findings.ts';
 
@@ -8,7 +8,8 @@ export function checkPermissions(source: LessonSource, findings: Findings): void
   for (const step of source.lesson.steps) {
     if ((step.allow ?? step.deny) === undefined) continue;
     const unclear = commandProblem(ruleOf(step));
-    if (unclear !== undefined) return findings.add(source.places.get(step.id) as Place, unclear);
+    if (unclear !== undefined)
+      return findings.add(source.places.get(step.id) as SourceLocation, unclear);
     for (const [gate, actions] of actionsIn(source, step.id)) {
       for (const action of actions) {
         const refused =
@@ -24,7 +25,7 @@ function actionsIn({ proofs, words, files }: LessonSource, id: string): [Gate, P
   const { task = [], hints = {} } = words.en.steps[id] ?? {};
   const offered = clicksIn(
     [task, ...Object.values(hints)].flat(),
-    files.en.places.get(id) as Place,
+    files.en.places.get(id) as SourceLocation,
   );
   return [
     ['G3', Object.values(proofs.solutions).flatMap((solution) => solution[id] ?? [])],

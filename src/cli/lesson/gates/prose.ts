@@ -1,5 +1,5 @@
 /** Whether what the words speak of is there (gate G11), and how the Chinese is set (gate G12). */
-import { type LessonSource, namesIn, type Place } from '../../../lesson/read/index.ts';
+import { type LessonSource, namesIn, type SourceLocation } from '../../../lesson/read/index.ts';
 import { plainText, sentencesIn } from '../../../lesson/plain-text.ts';
 import type { Block, Span, StepWords } from '../../../lesson/words.ts';
 import type { Findings } from '../findings.ts';
@@ -25,7 +25,7 @@ export function checkNarrative(source: LessonSource, plays: Plays, findings: Fin
       const cause = `nothing is called {${missing}} when this is read`;
       findings.tell(
         'G11',
-        source.files.en.places.get(key) as Place,
+        source.files.en.places.get(key) as SourceLocation,
         cause,
         undefined,
         `solutions/${solution}`,
@@ -57,7 +57,8 @@ export function checkStyle({ lesson, files }: LessonSource, findings: Findings):
         for (const [wrong, instead] of style) {
           const found = wrong.exec(text);
           if (found === null) continue;
-          const place = places.get(key === '' ? id : `${id}/${key}`) ?? (places.get(id) as Place);
+          const place =
+            places.get(key === '' ? id : `${id}/${key}`) ?? (places.get(id) as SourceLocation);
           findings.tell('G12', place, `"${found[0]}": ${instead}`);
         }
       }

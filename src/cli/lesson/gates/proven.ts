@@ -1,5 +1,5 @@
 /** Gate G9: each goal is missed by somebody, and each hint that comes by itself has come. */
-import type { LessonSource, Place } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
 import type { Findings } from '../findings.ts';
 import type { Mutant } from '../mutants.ts';
 import { lookAt } from '../play-solution.ts';
@@ -26,7 +26,7 @@ export function checkProven(
     const all = [...rejected, ...seen(mutants.map(({ way }) => way)), ...begun];
     for (const { id: goal } of goals) {
       if (all.some(({ missed }) => missed.includes(goal))) continue;
-      const place = places.get(`${id}/goal/${goal}`) as Place;
+      const place = places.get(`${id}/goal/${goal}`) as SourceLocation;
       findings.tell(
         'G9',
         place,
@@ -37,7 +37,7 @@ export function checkProven(
     }
     for (const { id: hint, when } of hints) {
       if (when === undefined || rejected.some(({ advised }) => advised.includes(hint))) continue;
-      const place = places.get(`${id}/hint/${hint}`) as Place;
+      const place = places.get(`${id}/hint/${hint}`) as SourceLocation;
       findings.tell(
         'G9',
         place,

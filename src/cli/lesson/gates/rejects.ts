@@ -1,5 +1,5 @@
 /** Whether wrong ways miss what they should and get their hint, and whether all that is offered works. */
-import type { LessonSource, Place, Reject } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation, Reject } from '../../../lesson/read/index.ts';
 import type { Findings } from '../findings.ts';
 import { type Click, clicksIn } from '../click.ts';
 import type { Plays } from '../rehearse.ts';
@@ -21,11 +21,11 @@ export function wayOfReject({ words, files }: LessonSource, reject: Reject): Way
 function readingWays({ lesson, words, files }: LessonSource): Way[] {
   return lesson.steps.map(({ id, hints }) => {
     const said = words.en.steps[id];
-    const task = clicksIn(said?.task ?? [], files.en.places.get(id) as Place);
+    const task = clicksIn(said?.task ?? [], files.en.places.get(id) as SourceLocation);
     const asked = hints
       .filter(({ when }) => when === undefined)
       .flatMap((hint) => {
-        const place = files.en.places.get(`${id}/hint/${hint.id}`) as Place;
+        const place = files.en.places.get(`${id}/hint/${hint.id}`) as SourceLocation;
         return clicksIn(said?.hints[hint.id] ?? [], place);
       });
     const clicks = [...task, ...asked];

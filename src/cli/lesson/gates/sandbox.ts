@@ -1,5 +1,5 @@
 /** All that can be proven of a sandbox: it opens (G1), and what it offers to click works (G11). */
-import type { LessonSource, Place } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
 import { clickOn, clicksIn } from '../click.ts';
 import type { Findings } from '../findings.ts';
 import { Learner } from '../learner.ts';
@@ -11,11 +11,15 @@ export function checkSandbox(
 ): void {
   const learner = new Learner(lesson);
   if (!learner.setUp()) {
-    findings.tell('G1', places.get('until') as Place, 'this does not become true in 15 minutes');
+    findings.tell(
+      'G1',
+      places.get('until') as SourceLocation,
+      'this does not become true in 15 minutes',
+    );
     return;
   }
   learner.begin('sandbox');
-  const place = files.en.places.get('sandbox') as Place;
+  const place = files.en.places.get('sandbox') as SourceLocation;
   for (const click of clicksIn(words.en.steps['sandbox']?.task ?? [], place)) {
     learner.wait(readingMs);
     const cause = clickOn(learner, click);

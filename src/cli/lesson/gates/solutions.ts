@@ -1,6 +1,6 @@
 /** Whether each solution solves each step, and nothing else does: gates G1, G2, G3 and G6. */
 import type { Step } from '../../../lesson/lesson.ts';
-import type { LessonSource, Place } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
 import type { Findings } from '../findings.ts';
 import { lookAtStepSetup } from '../learner.ts';
 import { clicksAfter, lookAfter, lookAt, lookAtSetup, type Moment } from '../play-solution.ts';
@@ -16,7 +16,7 @@ export function checkSolutions(source: LessonSource, plays: Plays, findings: Fin
     const own = played.includes(ofSeed) ? findings.as('G10') : findings;
     const unready = sights.get(lookAtSetup);
     if (unready !== undefined) {
-      const place = source.places.get('until') as Place;
+      const place = source.places.get('until') as SourceLocation;
       const cause = `this does not become true in 15 minutes${lastWords(unready)}`;
       findings.tell('G1', place, cause, undefined, wayOf(played));
       return;
@@ -44,7 +44,7 @@ function checkTwins({ places }: LessonSource, { twins }: Plays, findings: Findin
   for (const [solution, [one, other]] of twins) {
     if (one === other) continue;
     const [name = ''] = solution.split(ofSeed);
-    const place = places.get(`solutions/${name}`) ?? (places.get('solutions') as Place);
+    const place = places.get(`solutions/${name}`) ?? (places.get('solutions') as SourceLocation);
     const cause = `solution "${solution}" was played twice, and its histories differ`;
     findings.tell('G10', place, cause, undefined, wayOf(solution));
   }
@@ -59,7 +59,7 @@ function comparePar(
   for (const [step, changes] of fewest) {
     if (changes <= (par[step] ?? 0)) continue;
     const cause = `the solutions of "${step}" change ${changes} things at least, and the page would say ${par[step]}`;
-    findings.tell('G3', places.get(step) as Place, cause);
+    findings.tell('G3', places.get(step) as SourceLocation, cause);
   }
 }
 
@@ -70,14 +70,14 @@ function isSolved(
   sights: Sights,
   findings: Pick<Findings, 'tell'>,
 ): boolean {
-  const own = places.get(id) as Place;
+  const own = places.get(id) as SourceLocation;
   const [name = ''] = solution.split(ofSeed);
   const way = wayOf(solution);
   const at = (moment: Moment): Seen | undefined => sights.get(lookAt(id, moment));
   const setup = sights.get(lookAtStepSetup(id));
   if (setup?.cause !== undefined) {
     const cause = `${setup.cause}${lastWords(setup)}`;
-    findings.tell('G1', places.get(`${id}/until`) as Place, cause, undefined, way);
+    findings.tell('G1', places.get(`${id}/until`) as SourceLocation, cause, undefined, way);
     return false;
   }
   if (at('begun')?.isSolved === true) {
@@ -90,7 +90,7 @@ function isSolved(
   }
   if (at('read')?.isOpen === false) {
     const cause = 'this is true before anything is done: nobody could guess any more';
-    findings.tell('G6', places.get(`${id}/done`) as Place, cause, undefined, way);
+    findings.tell('G6', places.get(`${id}/done`) as SourceLocation, cause, undefined, way);
     return false;
   }
   const acted = at('acted');
@@ -108,7 +108,13 @@ function isSolved(
   for (const hint of hints) {
     if (!acted.advised.includes(hint.id)) continue;
     const cause = `hint "${hint.id}" comes by itself in solution "${solution}"`;
-    findings.tell('G3', places.get(`${id}/hint/${hint.id}`) as Place, cause, undefined, way);
+    findings.tell(
+      'G3',
+      places.get(`${id}/hint/${hint.id}`) as SourceLocation,
+      cause,
+      undefined,
+      way,
+    );
   }
   return true;
 }
@@ -123,11 +129,11 @@ function isForeseen(
   findings: Pick<Findings, 'tell'>,
 ): boolean {
   if (predict === undefined) return true;
-  const place = places.get(`${id}/predict`) as Place;
+  const place = places.get(`${id}/predict`) as SourceLocation;
   const way = wayOf(solution);
   if (sights.get(lookAt(id, 'guessed'))?.isOpen !== false) {
     const cause = `"done" of prediction "${predict.id}" does not become true in "${solution}"`;
-    findings.tell('G6', places.get(`${id}/done`) as Place, cause, undefined, way);
+    findings.tell('G6', places.get(`${id}/done`) as SourceLocation, cause, undefined, way);
     return false;
   }
   const [outcome, other] = sights.get(lookAt(id, 'foreseen'))?.outcomes ?? [];

@@ -1,11 +1,11 @@
-/** Whether a language says what the lesson has, all of it, and nothing else. */
+/** Checks that a language file has a text for everything in `lesson.yaml`, and for nothing else. */
 import type { Lesson, Quiz } from '../lesson.ts';
 import type { LessonFile } from './lesson-file.ts';
-import { nearest, type Place, type Problems } from './problems.ts';
+import { suggestName, type SourceLocation, type Problems } from './problems.ts';
 import type { WordsFile } from './words-file.ts';
 
-/** Everything that needs words, as its key among the places of a language's file, and its heading. */
-function needed(lesson: Lesson, hasRecap: boolean): Map<string, string> {
+/** Returns the required texts: the heading of each, by its key in the language file's `places`. */
+function requiredTexts(lesson: Lesson, hasRecap: boolean): Map<string, string> {
   if (lesson.kind === 'sandbox') return new Map([['sandbox', '## sandbox']]);
   const all = new Map<string, string>(hasRecap ? [] : [['end', '## end']]);
   for (const {
@@ -32,7 +32,7 @@ function needed(lesson: Lesson, hasRecap: boolean): Map<string, string> {
       for (const option of choicesOf(each)) {
         all.set(`${step}/choice/${prefix}${option}`, `- ${option}: …`);
       }
-      for (const option of isChosen(each) ? each.options : []) {
+      for (const option of needsFeedback(each) ? each.options : []) {
         all.set(`${step}/feedback/${prefix}${option}`, `> …" below "- ${option}: …`);
       }
     }
@@ -43,8 +43,8 @@ function needed(lesson: Lesson, hasRecap: boolean): Map<string, string> {
   return all;
 }
 
-/** What may be said and need not. */
-function free(lesson: Lesson): Set<string> {
+/** Returns the keys of the optional texts. */
+function optionalTexts(lesson: Lesson): Set<string> {
   const all = new Set(lesson.kind === 'sandbox' ? [] : ['end', 'recap']);
   for (const { id: step, goals, quiz, questions = [], camera = [] } of lesson.steps) {
     all.add(`${step}/notes/${step}`);
@@ -61,23 +61,23 @@ function free(lesson: Lesson): Set<string> {
   return all;
 }
 
-/** Each option on its own is right or wrong, so that there is something to say to it. */
-const isChosen = ({ type }: Quiz): boolean => type === 'single' || type === 'multi';
+/** Whether each option is right or wrong on its own, and so needs feedback. */
+const needsFeedback = ({ type }: Quiz): boolean => type === 'single' || type === 'multi';
 const choicesOf = ({ type, options, answer }: Quiz): readonly string[] =>
   type === 'match' ? [...new Set([...options, ...answer])] : options;
 
-export function matchWords(
+export function checkTextsComplete(
   { lesson }: LessonFile,
   file: string,
   { places }: WordsFile,
   problems: Problems,
 ): void {
-  const all = needed(lesson, places.has('recap'));
-  const others = free(lesson);
+  const all = requiredTexts(lesson, places.has('recap'));
+  const others = optionalTexts(lesson);
   for (const [key, heading] of all) {
     if (places.has(key)) continue;
     const [step = ''] = key.split('/');
-    // Of a step that is missing as a whole one line is enough.
+    // Report a missing step once, not each of its parts.
     if (key !== step && !places.has(step)) continue;
     problems.add(nearestPlace(key, places) ?? { file, line: 1 }, `"${heading}" is missing`);
   }
@@ -90,12 +90,15 @@ export function matchWords(
         kind === 'step' ? !other.includes('/') : other.startsWith(`${step}/${kind}/`),
       )
       .map((other) => other.split('/').at(-1) ?? '');
-    problems.add(place, `lesson.yaml has no ${kind} "${id}"${nearest(id, known)}`);
+    problems.add(place, `lesson.yaml has no ${kind} "${id}"${suggestName(id, known)}`);
   }
 }
 
-/** Where something that is missing belongs. */
-function nearestPlace(key: string, places: ReadonlyMap<string, Place>): Place | undefined {
+/** Returns the location at which to report a missing text. */
+function nearestPlace(
+  key: string,
+  places: ReadonlyMap<string, SourceLocation>,
+): SourceLocation | undefined {
   const [step = '', kind = '', id = ''] = key.split('/');
   const inside: Readonly<Record<string, string>> = {
     option: `${step}/predict`,
