@@ -1,6 +1,6 @@
 import type { FileTable, Program, Signal } from '../host/index.ts';
 import { type Image, parseReference } from '../host/runtime/index.ts';
-import { type UserLand, landOf } from './user-lands.ts';
+import { type UserLand, userLandContents } from './user-lands.ts';
 
 /** The programs that images share and that this folder does not make: the world hands them in. */
 export interface ImagePrograms {
@@ -111,7 +111,7 @@ class TaggedImage implements Image {
   }
 
   private get land() {
-    return landOf(this.field('userLand') ?? 'none');
+    return userLandContents(this.field('userLand') ?? 'none');
   }
 
   get sizeBytes(): number {

@@ -2,10 +2,10 @@
 import { type Process, type Program, take } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import type { Value } from './sql/expression.ts';
-import { statementsOf } from './sql/tokens.ts';
-import { connectSql, type SqlAnswer, type SqlLine } from './sql/wire.ts';
-import type { Outcome } from './sql/outcome.ts';
+import type { SqlValue } from './sql/expression.ts';
+import { splitStatements } from './sql/tokens.ts';
+import { connectSql, type SqlAnswer, type SqlConnection } from './sql/wire.ts';
+import type { QueryResult } from './sql/query-result.ts';
 
 interface Options {
   host: string;
@@ -77,7 +77,7 @@ function set(options: Options, letter: string, value: () => string): void {
 const warning = '[Warning] Using a password on the command line interface can be insecure.\n';
 
 /** Connects as the options say; the exit code, when that comes to nothing. */
-function* login(process: Process, options: Options): Coroutine<SqlLine | string> {
+function* login(process: Process, options: Options): Coroutine<SqlConnection | string> {
   const { host, port, user, database } = options;
   let { password } = options;
   if (password === undefined) {
@@ -116,9 +116,9 @@ export const mysql: Program = {
     const { statement } = options;
     if (statement === undefined && process.tty !== undefined) return yield* converse(process, line);
     const text = statement ?? (yield* all(process));
-    const { whole, rest } = statementsOf(text);
+    const { whole, rest } = splitStatements(text);
     for (const one of rest.trim() === '' ? whole : [...whole, rest]) {
-      const answer = yield* line.ask({ type: 'sql', text: one.trim() });
+      const answer = yield* line.send({ type: 'sql', text: one.trim() });
       if (answer?.type === 'sql-refused') {
         process.printError(`${answer.text.replace('):', `) at line ${lineOf(text, one)}:`)}\n`);
         return 1;
@@ -149,7 +149,7 @@ export function* all(process: Process): Coroutine<string> {
   }
 }
 
-function* converse(process: Process, line: SqlLine): Coroutine<number> {
+function* converse(process: Process, line: SqlConnection): Coroutine<number> {
   const { ready } = line;
   if (ready.type !== 'sql-ready') return 1;
   process.print(
@@ -168,9 +168,9 @@ function* converse(process: Process, line: SqlLine): Coroutine<number> {
     text += `${typed.trimEnd()}\n`;
     // Without a semicolon, too.
     if (/^\s*use \w+\s*$/i.test(text)) text += ';';
-    const { whole, rest } = statementsOf(text.replaceAll(/\\[gG]/g, ';'));
+    const { whole, rest } = splitStatements(text.replaceAll(/\\[gG]/g, ';'));
     for (const statement of whole) {
-      const answer = yield* line.ask({ type: 'sql', text: statement });
+      const answer = yield* line.send({ type: 'sql', text: statement });
       if (answer === undefined) return lost(process);
       process.print(said(answer));
     }
@@ -190,16 +190,16 @@ function said(answer: SqlAnswer): string {
   return `${table(outcome)}${count} row${count === 1 ? '' : 's'} in set (0.00 sec)\n\n`;
 }
 
-const shown = (value: Value): string =>
+const shown = (value: SqlValue): string =>
   value === null ? 'NULL' : typeof value === 'boolean' ? (value ? '1' : '0') : String(value);
 
-function plain({ columns = [], rows }: Outcome, isBare: boolean): string {
+function plain({ columns = [], rows }: QueryResult, isBare: boolean): string {
   if (rows === undefined || rows.length === 0) return '';
   const lines = rows.map((row) => row.map(shown).join('\t'));
   return `${(isBare ? lines : [columns.map(({ name }) => name).join('\t'), ...lines]).join('\n')}\n`;
 }
 
-function table({ columns = [], rows }: Outcome): string {
+function table({ columns = [], rows }: QueryResult): string {
   if (rows === undefined || rows.length === 0) return '';
   const cells = rows.map((row) => row.map(shown));
   const widths = columns.map(({ name }, i) =>

@@ -2,11 +2,11 @@
 import { type Daemon, type Process, type Program, parentOf } from '../host/index.ts';
 import { sha256 } from '../lib/sha256.ts';
 import { formatMicroTime, formatTime } from '../kernel/calendar.ts';
-import type { ProblemKind, SqlProblem } from './sql/problem.ts';
-import { answer, serveSql, type SqlServer } from './sql/server.ts';
-import { type Dialect, Session } from './sql/session.ts';
+import type { SqlErrorKind, SqlError } from './sql/sql-error.ts';
+import { runStatement, serveSql, type SqlServer } from './sql/server.ts';
+import { type SqlDialect, SqlSession } from './sql/session.ts';
 import { Databases, type Table } from './sql/tables.ts';
-import { statementsOf } from './sql/tokens.ts';
+import { splitStatements } from './sql/tokens.ts';
 
 const dataFolder = '/var/lib/mysql';
 const dataFile = `${dataFolder}/ibdata1`;
@@ -164,14 +164,14 @@ class MysqlServer {
       if (text === undefined || !name.endsWith('.sql')) continue;
       this.note(`/usr/local/bin/docker-entrypoint.sh: running ${path}`);
       const server = this.server(databases);
-      const session = new Session(databases, server.dialect, {
+      const session = new SqlSession(databases, server.dialect, {
         user: 'root',
         client: 'localhost',
         database: settings.database ?? '',
       });
-      const { whole, rest } = statementsOf(text);
+      const { whole, rest } = splitStatements(text);
       for (const statement of rest.trim() === '' ? whole : [...whole, rest]) {
-        const result = answer(server, session, statement);
+        const result = runStatement(server, session, statement);
         if (result.type !== 'sql-refused') continue;
         process.printError(`${result.text.replace('):', ') at line 1:')}\n`);
         return false;
@@ -200,7 +200,7 @@ class MysqlServer {
   private server(databases: Databases): SqlServer {
     const { process, flavour } = this;
     const now = () => formatTime(process.site.clock).replace('T', ' ').replace('Z', '');
-    const dialect: Dialect = {
+    const dialect: SqlDialect = {
       name: 'mysql',
       facts: {
         now,
@@ -228,7 +228,7 @@ class MysqlServer {
       version: `${flavour.version} ${flavour.banner}`,
       databases,
       dialect,
-      refusal: ({ user, password, database }, client) => {
+      loginError: ({ user, password, database }, client) => {
         const rows = databases.all.get('mysql')?.get('user')?.rows ?? [];
         if (!rows.some(([, name, secret]) => name === user && secret === digest(password))) {
           const from = client === '127.0.0.1' ? 'localhost' : client;
@@ -238,7 +238,7 @@ class MysqlServer {
           return `ERROR 1049 (42000): Unknown database '${database}'`;
         return undefined;
       },
-      complaint,
+      formatError: complaint,
     };
   }
 }
@@ -274,7 +274,7 @@ const syntaxHelp =
   'You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for ' +
   'the right syntax to use near';
 
-const complaints: Readonly<Record<ProblemKind, (names: readonly string[]) => string>> = {
+const complaints: Readonly<Record<SqlErrorKind, (names: readonly string[]) => string>> = {
   syntax: ([rest = '']) => `1064 (42000): ${syntaxHelp} '${rest.slice(0, 80)}' at line 1`,
   'no-database-selected': () => '1046 (3D000): No database selected',
   'no-database': ([name, , isDrop]) =>
@@ -296,4 +296,4 @@ const complaints: Readonly<Record<ProblemKind, (names: readonly string[]) => str
   'no-function': ([name]) => `1305 (42000): FUNCTION ${name} does not exist`,
 };
 
-const complaint = ({ kind, names }: SqlProblem): string => `ERROR ${complaints[kind](names)}`;
+const complaint = ({ kind, names }: SqlError): string => `ERROR ${complaints[kind](names)}`;

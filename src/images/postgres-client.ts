@@ -3,10 +3,10 @@ import { type Process, type Program, take } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { all } from './mysql-client.ts';
-import { aligned, unaligned } from './sql/aligned.ts';
-import { statementsOf } from './sql/tokens.ts';
-import { connectSql, type SqlLine } from './sql/wire.ts';
-import type { Outcome } from './sql/outcome.ts';
+import { formatAligned, formatUnaligned } from './sql/aligned.ts';
+import { splitStatements } from './sql/tokens.ts';
+import { connectSql, type SqlConnection } from './sql/wire.ts';
+import type { QueryResult } from './sql/query-result.ts';
 
 interface Options {
   host: string;
@@ -74,7 +74,7 @@ function set(options: Options, letter: string, value: () => string): void {
 const addressed =
   /^postgres(?:ql)?:\/\/(?:([^:@/]+)(?::([^@/]*))?@)?([^:/]+)(?::(\d+))?(?:\/(\w+))?/;
 
-function* login(process: Process, options: Options): Coroutine<SqlLine | string> {
+function* login(process: Process, options: Options): Coroutine<SqlConnection | string> {
   const [, user, secret, host, port, database] = addressed.exec(options.database ?? '') ?? [];
   if (host !== undefined) {
     Object.assign(options, {
@@ -134,7 +134,7 @@ export const psql: Program = {
     }
     const given = options.file === undefined ? undefined : process.files.read(options.file);
     const text = given ?? (options.statements.length > 0 ? '' : yield* all(process));
-    const { whole, rest } = statementsOf(text);
+    const { whole, rest } = splitStatements(text);
     const pieces = [
       ...options.statements,
       ...whole.map((one) => `${one};`),
@@ -147,16 +147,16 @@ export const psql: Program = {
 };
 
 interface Talk {
-  line: SqlLine;
+  line: SqlConnection;
   readonly options: Options;
 }
 
 /** One statement or backslash command; false when it was refused. */
 function* run(process: Process, talk: Talk, text: string): Coroutine<boolean> {
   if (text.trim().startsWith('\\')) return yield* slash(process, talk, text.trim());
-  const several = statementsOf(text);
+  const several = splitStatements(text);
   for (const one of several.whole.length > 1 ? several.whole.map((each) => `${each};`) : [text]) {
-    const answer = yield* talk.line.ask({ type: 'sql', text: one });
+    const answer = yield* talk.line.send({ type: 'sql', text: one });
     if (answer?.type === 'sql-refused') {
       process.printError(`${answer.text}\n`);
       return false;
@@ -170,12 +170,12 @@ function* run(process: Process, talk: Talk, text: string): Coroutine<boolean> {
   return true;
 }
 
-const shown = (outcome: Outcome, { isPlain, isBare }: Options): string =>
+const shown = (outcome: QueryResult, { isPlain, isBare }: Options): string =>
   outcome.rows === undefined
     ? `${outcome.tag}\n`
     : isPlain
-      ? unaligned(outcome, isBare)
-      : aligned(outcome, { isBare });
+      ? formatUnaligned(outcome, isBare)
+      : formatAligned(outcome, { isBare });
 
 const unknown = (text: string): string =>
   `invalid command ${text.split(' ')[0]}\nTry \\? for help.\n`;
@@ -197,7 +197,7 @@ function* slash(process: Process, talk: Talk, text: string): Coroutine<boolean> 
     );
     return true;
   }
-  const answer = yield* talk.line.ask({ type: 'sql', text });
+  const answer = yield* talk.line.send({ type: 'sql', text });
   if (answer?.type !== 'sql-outcome') {
     process.printError(answer?.type === 'sql-refused' ? `${answer.text}\n` : unknown(text));
     return false;
@@ -208,7 +208,9 @@ function* slash(process: Process, talk: Talk, text: string): Coroutine<boolean> 
       ? 'Did not find any relations.\n'
       : `Did not find any relation named "${name}".\n`;
   process.print(
-    outcome.rows?.length === 0 ? none : aligned(outcome, { title: outcome.tag, isBare: false }),
+    outcome.rows?.length === 0
+      ? none
+      : formatAligned(outcome, { title: outcome.tag, isBare: false }),
   );
   return true;
 }
@@ -231,7 +233,7 @@ function* converse(process: Process, talk: Talk): Coroutine<number> {
       continue;
     }
     text += `${typed.trimEnd()}\n`;
-    const { whole, rest } = statementsOf(text);
+    const { whole, rest } = splitStatements(text);
     for (const statement of whole) yield* run(process, talk, `${statement};`);
     text = rest.trim() === '' ? '' : rest;
   }

@@ -1,11 +1,11 @@
 /** PostgreSQL's server as its official image starts it: the entry point makes a cluster, once. */
 import { type Daemon, type Process, type Program } from '../host/index.ts';
 import { formatMicroTime } from '../kernel/calendar.ts';
-import type { ProblemKind, SqlProblem } from './sql/problem.ts';
-import { answer, serveSql, type SqlServer } from './sql/server.ts';
-import { type Dialect, Session } from './sql/session.ts';
+import type { SqlErrorKind, SqlError } from './sql/sql-error.ts';
+import { runStatement, serveSql, type SqlServer } from './sql/server.ts';
+import { type SqlDialect, SqlSession } from './sql/session.ts';
 import { Databases } from './sql/tables.ts';
-import { statementsOf } from './sql/tokens.ts';
+import { splitStatements } from './sql/tokens.ts';
 
 const scripts = '/docker-entrypoint-initdb.d';
 
@@ -162,9 +162,13 @@ class PostgresServer {
     for (const name of names) {
       const path = `${scripts}/${name}`;
       process.print(`${entryPoint}: running ${path}\n`);
-      const session = new Session(databases, server.dialect, { user, client: 'local', database });
-      for (const statement of statementsOf(process.files.read(path) ?? '').whole) {
-        const result = answer(server, session, `${statement};`);
+      const session = new SqlSession(databases, server.dialect, {
+        user,
+        client: 'local',
+        database,
+      });
+      for (const statement of splitStatements(process.files.read(path) ?? '').whole) {
+        const result = runStatement(server, session, `${statement};`);
         if (result.type === 'sql-refused') {
           process.printError(`psql:${path}:1: ${result.text}\n`);
           return false;
@@ -195,7 +199,7 @@ class PostgresServer {
     const { process, build, folder } = this;
     const owner = JSON.parse(process.files.read(`${folder}/global/pg_authid`) ?? '{}') as Owner;
     const now = () => formatMicroTime(process.site.clock).replace('T', ' ').replace('Z', '+00');
-    const dialect: Dialect = {
+    const dialect: SqlDialect = {
       name: 'postgresql',
       facts: {
         now,
@@ -214,7 +218,7 @@ class PostgresServer {
       version: build,
       databases,
       dialect,
-      refusal: ({ user, password, database }, client) => {
+      loginError: ({ user, password, database }, client) => {
         const isLocal = client === '127.0.0.1';
         if (!isLocal && !owner.isTrusting && (user !== owner.user || password !== owner.password)) {
           return password === ''
@@ -226,12 +230,12 @@ class PostgresServer {
           ? undefined
           : `FATAL:  database "${database}" does not exist`;
       },
-      complaint,
+      formatError: complaint,
     };
   }
 }
 
-const complaints: Readonly<Record<ProblemKind, (names: readonly string[]) => string>> = {
+const complaints: Readonly<Record<SqlErrorKind, (names: readonly string[]) => string>> = {
   syntax: ([rest = '']) => {
     const word = /^('[^']*'|\w+|\S)/.exec(rest)?.[0];
     return word === undefined
@@ -253,7 +257,7 @@ const complaints: Readonly<Record<ProblemKind, (names: readonly string[]) => str
   'no-function': ([name]) => `function ${name}() does not exist`,
 };
 
-function complaint({ kind, names, at }: SqlProblem, text: string): string {
+function complaint({ kind, names, at }: SqlError, text: string): string {
   const message = `ERROR:  ${complaints[kind](names)}`;
   if (at === undefined) return message;
   const before = text.slice(0, at).split('\n');

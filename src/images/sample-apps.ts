@@ -18,7 +18,7 @@ const MB = 1_000_000;
 const hostname = (process: Process): string => process.env['HOSTNAME'] ?? 'localhost';
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 
-/** A program that serves `page` on a port, and says `hello` first. */
+/** Creates a program that prints `hello` and then serves `page` on a port. */
 const server = (
   name: string,
   port: number,
@@ -85,11 +85,11 @@ export const nodeHello = defineImage({
   },
 });
 
-/** As JavaScript prints a date. */
+/** Formats the current time as JavaScript's `toISOString` does. */
 const isoTime = (process: Process): string =>
   formatMicroTime(process.site.clock).replace(/\d{3}Z$/, 'Z');
 
-/** The server of "Learn Kubernetes Basics". Node.js as first process ends at no signal. */
+/** The server of "Learn Kubernetes Basics". As PID 1, Node.js ignores termination signals. */
 const bootcamp = (version: number): Program => ({
   name: 'node',
   start: (process) => {
@@ -113,7 +113,7 @@ const bootcamp = (version: number): Program => ({
   },
 });
 
-const bootcampIn = (repository: string, versions: readonly number[]) =>
+const bootcampImage = (repository: string, versions: readonly number[]) =>
   defineImage({
     repository,
     command: ['node', 'server.js'],
@@ -130,9 +130,12 @@ const bootcampIn = (repository: string, versions: readonly number[]) =>
     ),
   });
 
-/** The tutorial takes its second version from somebody's own repository; there is no v10. */
-export const kubernetesBootcamp = bootcampIn('gcr.io/google-samples/kubernetes-bootcamp', [1, 2]);
-export const updatedBootcamp = bootcampIn('docker.io/jocatalin/kubernetes-bootcamp', [1, 2]);
+/** The tutorial pulls v2 from a personal repository. v10 deliberately does not exist. */
+export const kubernetesBootcamp = bootcampImage(
+  'gcr.io/google-samples/kubernetes-bootcamp',
+  [1, 2],
+);
+export const updatedBootcamp = bootcampImage('docker.io/jocatalin/kubernetes-bootcamp', [1, 2]);
 
 const httpEchoProgram: Program = {
   name: 'http-echo',
@@ -292,7 +295,7 @@ const hpaExample: Program = {
         'directive globally to suppress this message\n',
     );
     serveHttp(process, 80, () => {
-      // Its page adds up a million square roots for whoever asks.
+      // The page computes a million square roots for every request.
       runtimeOf(process.machine)?.useCpu(process, 12);
       return httpResponse(200, 'OK!', { 'Content-Type': 'text/html' });
     });
@@ -318,7 +321,7 @@ export const hpaExampleImage = defineImage({
   tags: { latest: {} },
 });
 
-/** Accepts connections and says nothing, unless told what: enough for a probe. */
+/** Creates a program that accepts connections and by default never responds: enough for a probe. */
 const listener = (
   name: string,
   port: number,
@@ -351,7 +354,7 @@ export const etcdExample = defineImage({
   tags: { '3.5.1-0': {} },
 });
 
-/** Accepts connections; nothing is asked of it but that. */
+/** Only accepts connections. */
 export const mongo = defineImage({
   repository: 'mongo',
   command: ['mongod'],
@@ -380,7 +383,7 @@ export const mongo = defineImage({
   },
 });
 
-/** Says nothing, and takes what comes. */
+/** Only accepts connections, and never responds. */
 export const memcached = defineImage({
   repository: 'memcached',
   command: ['memcached'],
@@ -408,7 +411,7 @@ export const rabbitmq = defineImage({
   tags: { '3': {}, '3-management': {}, '3.13': {}, '4': {}, '4-management': {}, latest: {} },
 });
 
-/** Collects logs for an Elasticsearch: without one it says so, and keeps them. */
+/** A log collector for Elasticsearch. It only prints its start-up messages. */
 const fluentd: Program = {
   name: 'fluentd',
   start: (process) => {

@@ -1,4 +1,4 @@
-/** Images that go wrong on purpose: Kubarium's own, for lessons; and a memory hog. */
+/** Images that fail on purpose, made for Kubarium's lessons, and stress tools. */
 import { type Program, sleep } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
@@ -10,9 +10,9 @@ import { klogHead } from '../k8s/client/klog.ts';
 const MB = 1_000_000;
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 
-/** Milliseconds out of an environment variable in seconds. */
-const secondsOf = (env: Readonly<Record<string, string>>, name: string, otherwise: number) =>
-  (Number.isFinite(Number(env[name])) && env[name] !== undefined ? Number(env[name]) : otherwise) *
+/** Reads a number of seconds from an environment variable, and returns it in ms. */
+const secondsOf = (env: Readonly<Record<string, string>>, name: string, fallback: number) =>
+  (Number.isFinite(Number(env[name])) && env[name] !== undefined ? Number(env[name]) : fallback) *
   1000;
 
 /** Works for three seconds (CRASH_AFTER_SECONDS), then dies with exit code 1. */
@@ -93,13 +93,13 @@ export const sick = defineImage({
 
 const units: Readonly<Record<string, number>> = { K: 1024, M: 1024 ** 2, G: 1024 ** 3 };
 
-/** Raised by a word that is no number, with the line of stress.c that complains. */
-class NoNumber extends Error {}
+/** Thrown for an invalid number. The message includes the line of stress.c that reports it. */
+class InvalidNumberError extends Error {}
 
-/** A number with a size's letter behind it, as stress.c 1.0.4 reads it (atoll_b). */
-function sizeOf(word: string): number {
+/** Parses a number with a size suffix, as stress.c 1.0.4 does (atoll_b). */
+function parseSize(word: string): number {
   const fail = (line: number, problem: string): never => {
-    throw new NoNumber(`stress: FAIL: [1] (${line}) ${problem}\n`);
+    throw new InvalidNumberError(`stress: FAIL: [1] (${line}) ${problem}\n`);
   };
   const suffix = word.slice(-1);
   if (suffix === '') return fail(622, 'invalid string');
@@ -109,14 +109,14 @@ function sizeOf(word: string): number {
   return Number(digits) * (units[suffix.toUpperCase()] ?? 1);
 }
 
-/** `--vm-bytes 150M` of memory, for as long as it may. */
+/** Allocates memory (`--vm-bytes 150M`) and holds it until it is killed. */
 const stressProgram: Program = {
   name: 'stress',
   *main(process) {
     const { args } = process;
-    const value = (names: readonly string[], otherwise: number) => {
+    const value = (names: readonly string[], fallback: number) => {
       const at = args.findIndex((word) => names.includes(word));
-      return at < 0 ? otherwise : sizeOf(args[at + 1] ?? '');
+      return at < 0 ? fallback : parseSize(args[at + 1] ?? '');
     };
     let workers = 0;
     let cpus = 0;
@@ -126,7 +126,7 @@ const stressProgram: Program = {
       cpus = value(['--cpu', '-c'], 0);
       bytes = value(['--vm-bytes'], 256 * 1024 ** 2) * workers;
     } catch (problem) {
-      if (!(problem instanceof NoNumber)) throw problem;
+      if (!(problem instanceof InvalidNumberError)) throw problem;
       process.printError(problem.message);
       return 1;
     }
@@ -150,13 +150,13 @@ export const stress = defineImage({
   tags: { latest: {}, '1.0.4': {} },
 });
 
-/** `-cpus 2 -mem-total 950Mi`: keeps processors busy and takes memory, as Vish Kannan's does. */
+/** Vish Kannan's stress: `-cpus 2 -mem-total 950Mi` keeps CPUs busy and allocates memory. */
 const goStressProgram: Program = {
   name: 'stress',
   *main(process) {
     const { args } = process;
-    const value = (name: string, otherwise: string) =>
-      args.includes(name) ? (args[args.indexOf(name) + 1] ?? otherwise) : otherwise;
+    const value = (name: string, fallback: string) =>
+      args.includes(name) ? (args[args.indexOf(name) + 1] ?? fallback) : fallback;
     const cpus = Number(value('-cpus', '0'));
     const memory = value('-mem-total', '0');
     const log = (line: number, text: string) =>

@@ -1,4 +1,4 @@
-/** What images have besides their own program: a shell and commands, and a few files. */
+/** The base contents of images besides their own program: a shell, commands and a few files. */
 import { type FileTable, executable } from '../host/index.ts';
 
 export type UserLand =
@@ -17,11 +17,11 @@ export type UserLand =
   | 'netshoot'
   | 'ubuntu';
 
-interface Land {
+interface UserLandContents {
   /** Path → the command's name. */
   readonly commands: Readonly<Record<string, string>>;
   readonly files: FileTable;
-  /** What is a link there: path → target. */
+  /** Symbolic links: path → target. */
   readonly links?: Readonly<Record<string, string>>;
 }
 
@@ -56,15 +56,15 @@ const accounts = {
   '/etc/group': 'root:x:0:\nnobody:x:65534:\n',
 };
 
-/** The files of accounts, with one more: a server's own. */
+/** Returns /etc/passwd and /etc/group with one more account, for a server. */
 export const withAccount = (name: string, id: number): FileTable => ({
   '/etc/passwd': `${accounts['/etc/passwd']}${name}:x:${id}:${id}:${name}:/nonexistent:/bin/false\n`,
   '/etc/group': `${accounts['/etc/group']}${name}:x:${id}:\n`,
 });
 
-/** What was under /var before there was a /run. */
+/** The legacy links from /var to /run. */
 const runLinks = { '/var/run': '/run', '/var/lock': '/run/lock' };
-/** Debian has all its programs under /usr since its release 12, Ubuntu since 20.04. */
+/** Merged /usr: the layout of Debian since release 12 and Ubuntu since 20.04. */
 const mergedLinks = {
   ...runLinks,
   '/bin': 'usr/bin',
@@ -73,7 +73,7 @@ const mergedLinks = {
   '/lib64': 'usr/lib64',
 };
 
-/** Directories that nothing is in. */
+/** Returns a file table of empty directories. */
 const empty = (names: string): FileTable =>
   Object.fromEntries(names.split(' ').map((name) => [`/${name}/`, '']));
 
@@ -96,7 +96,7 @@ const debianCommands = {
 };
 
 /** Commands are files, too: `ls /bin` shows them. */
-const withCommands = ({ commands, files, ...rest }: Land): Land => ({
+const withCommands = ({ commands, files, ...rest }: UserLandContents): UserLandContents => ({
   ...rest,
   commands,
   files: {
@@ -105,11 +105,11 @@ const withCommands = ({ commands, files, ...rest }: Land): Land => ({
   },
 });
 
-const busybox: Land = {
+const busybox: UserLandContents = {
   commands: { ...at('/bin', `${applets} httpd`), '/bin/ash': 'sh' },
   files: { ...accounts, ...empty('home lib lib64 sys usr var') },
 };
-const alpine: Land = {
+const alpine: UserLandContents = {
   commands: {
     ...at('/bin', applets),
     ...at('/usr/bin', applets),
@@ -128,7 +128,7 @@ const alpine: Land = {
   links: runLinks,
 };
 
-const lands: Readonly<Record<UserLand, Land>> = {
+const userLands: Readonly<Record<UserLand, UserLandContents>> = {
   none: { commands: {}, files: accounts },
   busybox,
   'busybox-curl': { ...busybox, commands: { ...busybox.commands, '/usr/bin/curl': 'curl' } },
@@ -150,7 +150,7 @@ const lands: Readonly<Record<UserLand, Land>> = {
         '/usr/bin',
         'bridge conntrack curl dig host iptables iptables-save jq openssl ss tc tcpdump',
       ),
-      // It has them, and they say that they are not simulated.
+      // These commands exist, but only report that they are not simulated.
       ...at('/usr/bin', 'ab drill ethtool iperf3 ipvsadm mtr nft nmap socat strace tshark'),
       '/bin/bash': 'sh',
       '/bin/zsh': 'sh',
@@ -208,7 +208,7 @@ const lands: Readonly<Record<UserLand, Land>> = {
     },
     links: mergedLinks,
   },
-  // Images for building, and what is made of them.
+  // Build images, and images based on them.
   'debian-ps': {
     commands: {
       ...debianCommands,
@@ -220,11 +220,11 @@ const lands: Readonly<Record<UserLand, Land>> = {
   },
 };
 
-const made = new Map<UserLand, Land>();
+const contentsCache = new Map<UserLand, UserLandContents>();
 
-/** What images of a kind have. Containers share it. */
-export function landOf(name: UserLand): Land {
-  const land = made.get(name) ?? withCommands(lands[name]);
-  made.set(name, land);
+/** Returns the contents of a userland. The result is cached, and shared by containers. */
+export function userLandContents(name: UserLand): UserLandContents {
+  const land = contentsCache.get(name) ?? withCommands(userLands[name]);
+  contentsCache.set(name, land);
   return land;
 }

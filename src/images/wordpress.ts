@@ -1,4 +1,7 @@
-/** WordPress on Apache: it copies itself into its volume, and has nothing to show without its database. */
+/**
+ * WordPress on Apache. It copies itself into its volume, and shows only an error without its
+ * database.
+ */
 import type { Connection, Process, Program } from '../host/index.ts';
 import { Inbox, take } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
@@ -12,7 +15,7 @@ import { connectSql } from './sql/wire.ts';
 const MB = 1_000_000;
 const home = '/var/www/html';
 
-interface Visit {
+interface QueuedRequest {
   readonly request: HttpRequest;
   readonly connection: Connection;
 }
@@ -32,7 +35,7 @@ const wordpressProgram = (version: string): Program => ({
         "No 'wp-config.php' found in /var/www/html, but 'WORDPRESS_...' variables supplied; copying 'wp-config-docker.php'\n",
       );
     }
-    const visits = new Inbox<Visit>();
+    const visits = new Inbox<QueuedRequest>();
     process.machine.spawn({
       program: { name: 'apache2', main: (worker) => serve(worker, process, visits, version) },
       args: ['apache2', '-DFOREGROUND'],
@@ -61,7 +64,7 @@ const wordpressProgram = (version: string): Program => ({
 function* serve(
   worker: Process,
   master: Process,
-  visits: Inbox<Visit>,
+  visits: Inbox<QueuedRequest>,
   version: string,
 ): Coroutine<number> {
   for (;;) {
@@ -113,7 +116,7 @@ const noDatabase: HttpResponse = httpResponse(
   html,
 );
 
-/** Nobody has installed it yet: every way leads there. */
+/** WordPress is not installed yet, so every path redirects to the installer. */
 function page(request: HttpRequest, version: string): HttpResponse {
   if (pathOf(request).endsWith('/install.php')) {
     const body = `<h1>Welcome</h1>\n\t<p class="step">WordPress ${version}</p>`;

@@ -1,28 +1,31 @@
-/** Answers as psql prints them: src/fe_utils/print.c. */
-import type { Value } from './expression.ts';
-import type { Outcome } from './outcome.ts';
+/** Formats query results as psql does: src/fe_utils/print.c. */
+import type { SqlValue } from './expression.ts';
+import type { QueryResult } from './query-result.ts';
 
-const shown = (value: Value): string =>
+const formatValue = (value: SqlValue): string =>
   value === null ? '' : typeof value === 'boolean' ? (value ? 't' : 'f') : String(value);
 
 const countOf = (count: number): string => `(${count} row${count === 1 ? '' : 's'})\n`;
 
-/** With `|` between, as scripts want it. */
-export function unaligned({ columns = [], rows = [] }: Outcome, isBare: boolean): string {
-  const lines = rows.map((row) => `${row.map(shown).join('|')}\n`).join('');
-  return isBare
+/** Formats rows with `|` between the columns, for scripts. */
+export function formatUnaligned(
+  { columns = [], rows = [] }: QueryResult,
+  isTuplesOnly: boolean,
+): string {
+  const lines = rows.map((row) => `${row.map(formatValue).join('|')}\n`).join('');
+  return isTuplesOnly
     ? lines
     : `${columns.map(({ name }) => name).join('|')}\n${lines}${countOf(rows.length)}`;
 }
 
-export function aligned(
-  { columns = [], rows = [], note }: Outcome,
-  { title, isBare }: { readonly title?: string; readonly isBare: boolean },
+export function formatAligned(
+  { columns = [], rows = [], note }: QueryResult,
+  { title, isBare: isTuplesOnly }: { readonly title?: string; readonly isBare: boolean },
 ): string {
-  const cells = rows.map((row) => row.map((value) => shown(value).split('\n')));
+  const cells = rows.map((row) => row.map((value) => formatValue(value).split('\n')));
   const widths = columns.map(({ name }, i) =>
     Math.max(
-      isBare ? 0 : name.length,
+      isTuplesOnly ? 0 : name.length,
       ...cells.flatMap((row) => row[i] ?? []).map((line) => line.length),
     ),
   );
@@ -30,7 +33,7 @@ export function aligned(
   const whole = widths.reduce((sum, width) => sum + width + 3, -1);
   if (title !== undefined)
     lines.push(`${' '.repeat(Math.max(0, Math.floor((whole - title.length) / 2)))}${title}`);
-  if (!isBare) {
+  if (!isTuplesOnly) {
     lines.push(columns.map(({ name }, i) => ` ${centred(name, widths[i] ?? 0)} `).join('|'));
     lines.push(widths.map((width) => '-'.repeat(width + 2)).join('+'));
   }
@@ -51,7 +54,7 @@ export function aligned(
       );
     }
   }
-  return `${lines.join('\n')}${lines.length === 0 ? '' : '\n'}${isBare ? '' : (note ?? countOf(rows.length))}\n`;
+  return `${lines.join('\n')}${lines.length === 0 ? '' : '\n'}${isTuplesOnly ? '' : (note ?? countOf(rows.length))}\n`;
 }
 
 function centred(text: string, width: number): string {

@@ -1,16 +1,16 @@
-/** What psql's backslash commands look up: databases, tables, columns, roles. */
-import type { Value } from './expression.ts';
-import { SqlProblem } from './problem.ts';
-import type { Session } from './session.ts';
+/** psql's backslash commands, which list databases, tables, columns and roles. */
+import type { SqlValue } from './expression.ts';
+import { SqlError } from './sql-error.ts';
+import type { SqlSession } from './session.ts';
 import type { Column, Table } from './tables.ts';
-import type { Outcome } from './outcome.ts';
+import type { QueryResult } from './query-result.ts';
 
 const list = (
   title: string,
   names: string,
-  rows: readonly (readonly Value[])[],
+  rows: readonly (readonly SqlValue[])[],
   note?: string,
-): Outcome => ({
+): QueryResult => ({
   tag: title,
   count: rows.length,
   columns: names.split('|').map((name) => ({ name, isNumeric: false })),
@@ -18,8 +18,8 @@ const list = (
   ...(note === undefined ? {} : { note }),
 });
 
-/** The answer's tag is its title. */
-export function lookedUp(session: Session, command: string): Outcome {
+/** Runs a backslash command. The result's tag is the title of the listing. */
+export function runMetaCommand(session: SqlSession, command: string): QueryResult {
   const [verb = '', name] = command.replace(/;$/, '').split(/\s+/);
   const { user } = session;
   const tables = [...session.tablesOf(session.database)].sort(([a], [b]) => (a < b ? -1 : 1));
@@ -51,18 +51,18 @@ export function lookedUp(session: Session, command: string): Outcome {
         '',
       );
     default:
-      throw new SqlProblem('syntax', [command]);
+      throw new SqlError('syntax', [command]);
   }
 }
 
-const relations = (rows: readonly (readonly string[])[], owner: string): Outcome =>
+const relations = (rows: readonly (readonly string[])[], owner: string): QueryResult =>
   list(
     'List of relations',
     'Schema|Name|Type|Owner',
     rows.map((row) => ['public', ...row, owner]),
   );
 
-function databases({ databases: { all }, user }: Session): Outcome {
+function databases({ databases: { all }, user }: SqlSession): QueryResult {
   const rows = [...all.keys()].sort().map((name) => {
     const rights = name.startsWith('template') ? `=c/${user}\n${user}=CTc/${user}` : '';
     return [name, user, 'UTF8', 'libc', 'en_US.utf8', 'en_US.utf8', '', '', rights];
@@ -87,7 +87,7 @@ const typeOf = ({ type }: Column): string => {
   return pattern === undefined ? type : type.replace(pattern, name ?? '');
 };
 
-function columnsOf(session: Session, name: string): Outcome {
+function columnsOf(session: SqlSession, name: string): QueryResult {
   const table: Table | undefined = session.tablesOf(session.database).get(name);
   if (table === undefined) return list('', '', []);
   const rows = table.columns.map((column) => [
@@ -105,7 +105,7 @@ function columnsOf(session: Session, name: string): Outcome {
   return list(`Table "public.${name}"`, 'Column|Type|Collation|Nullable|Default', rows, note);
 }
 
-const defaultOf = ({ otherwise }: Column): Value =>
+const defaultOf = ({ otherwise }: Column): SqlValue =>
   otherwise.type === 'call'
     ? otherwise.name.toUpperCase()
     : otherwise.type !== 'value'

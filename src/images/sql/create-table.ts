@@ -1,12 +1,12 @@
-import { type Expression, type Reader } from './expression.ts';
-import { SqlProblem } from './problem.ts';
-import type { Session } from './session.ts';
+import { type Expression, type SqlParser } from './expression.ts';
+import { SqlError } from './sql-error.ts';
+import type { SqlSession } from './session.ts';
 import type { Column } from './tables.ts';
-import { done, type Outcome } from './outcome.ts';
+import { commandResult, type QueryResult } from './query-result.ts';
 
-/** What stands behind `CREATE TABLE`. */
-export function createTable(session: Session, reader: Reader): Outcome {
-  const isSoft = reader.accept('if', 'not', 'exists');
+/** Parses and runs the rest of a `CREATE TABLE` statement. */
+export function createTable(session: SqlSession, reader: SqlParser): QueryResult {
+  const ifNotExists = reader.accept('if', 'not', 'exists');
   const first = reader.name();
   const second = reader.accept('.') ? reader.name() : undefined;
   const tables = session.tablesOf(
@@ -17,7 +17,7 @@ export function createTable(session: Session, reader: Reader): Outcome {
   const keys: string[] = [];
   const columns: Column[] = [];
   reader.list(() => {
-    if (reader.accept('foreign', 'key')) throw new SqlProblem('unsupported', ['FOREIGN KEY']);
+    if (reader.accept('foreign', 'key')) throw new SqlError('unsupported', ['FOREIGN KEY']);
     if (reader.accept('primary', 'key')) keys.push(...namesIn(reader));
     else columns.push(column(reader));
   });
@@ -25,24 +25,24 @@ export function createTable(session: Session, reader: Reader): Outcome {
   // `ENGINE=InnoDB DEFAULT CHARSET=utf8`
   while (reader.next.kind !== 'end') reader.take();
   if (tables.has(name)) {
-    if (isSoft) return done('CREATE TABLE');
-    throw new SqlProblem('table-exists', [name]);
+    if (ifNotExists) return commandResult('CREATE TABLE');
+    throw new SqlError('table-exists', [name]);
   }
   const keyed = columns.map((one) =>
     keys.includes(one.name) ? { ...one, isKey: true, isRequired: true } : one,
   );
   tables.set(name, { columns: keyed, rows: [], next: 1 });
-  return done('CREATE TABLE');
+  return commandResult('CREATE TABLE');
 }
 
-function namesIn(reader: Reader): string[] {
+function namesIn(reader: SqlParser): string[] {
   reader.expect('(');
   const names = reader.list(() => reader.name());
   reader.expect(')');
   return names;
 }
 
-function column(reader: Reader): Column {
+function column(reader: SqlParser): Column {
   const name = reader.name();
   const type = typeName(reader);
   let isKey = false;
@@ -56,16 +56,17 @@ function column(reader: Reader): Column {
     else if (reader.accept('unique')) isUnique = true;
     else if (reader.accept('auto_increment')) isCounted = true;
     else if (reader.accept('generated')) {
-      while (!reader.accept('identity')) if (reader.take().kind === 'end') throw reader.refusal();
+      while (!reader.accept('identity'))
+        if (reader.take().kind === 'end') throw reader.syntaxError();
       isCounted = true;
     } else if (reader.accept('default')) otherwise = reader.expression(4);
-    else if (reader.accept('references')) throw new SqlProblem('unsupported', ['FOREIGN KEY']);
+    else if (reader.accept('references')) throw new SqlError('unsupported', ['FOREIGN KEY']);
     else if (!reader.accept('null')) break;
   }
   return { name, type, isKey, isUnique, isRequired: isRequired || isKey, isCounted, otherwise };
 }
 
-function typeName(reader: Reader): string {
+function typeName(reader: SqlParser): string {
   let type = reader.name().toLowerCase();
   if (reader.accept('(')) {
     type += `(${reader.list(() => reader.take().text).join(',')})`;

@@ -1,12 +1,12 @@
-/** Expressions: how they are read, and what they come to for a row. */
+/** Parses SQL expressions and evaluates them for a row. */
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { SqlProblem } from './problem.ts';
+import { SqlError } from './sql-error.ts';
 import type { Token } from './tokens.ts';
 
-export type Value = string | number | boolean | null;
+export type SqlValue = string | number | boolean | null;
 
 export type Expression =
-  | { readonly type: 'value'; readonly value: Value }
+  | { readonly type: 'value'; readonly value: SqlValue }
   | { readonly type: 'column'; readonly name: string; readonly at: number }
   | {
       readonly type: 'call';
@@ -16,13 +16,13 @@ export type Expression =
     }
   | { readonly type: 'sign'; readonly sign: string; readonly args: readonly Expression[] };
 
-/** A cursor over a statement's words. */
-export class Reader {
+/** A cursor over a statement's tokens. */
+export class SqlParser {
   private readonly tokens: readonly Token[];
   private readonly sql: string;
   private at = 0;
 
-  /** Columns of an answer are called what was written for them. */
+  /** Whether result columns are titled with their source text, as in MySQL. */
   readonly titlesAreWritten: boolean;
 
   constructor(tokens: readonly Token[], sql: string, titlesAreWritten: boolean) {
@@ -31,7 +31,7 @@ export class Reader {
     this.titlesAreWritten = titlesAreWritten;
   }
 
-  /** What was written from a place up to here. */
+  /** Returns the source text from an offset to the current token. */
   between(from: number): string {
     return this.sql.slice(from, this.next.at).trim();
   }
@@ -46,7 +46,7 @@ export class Reader {
     return token;
   }
 
-  /** Takes these words if they come next. */
+  /** Consumes these words if they come next. */
   accept(...words: readonly string[]): boolean {
     const are = words.every((word, i) => {
       const token = this.tokens[this.at + i];
@@ -59,19 +59,19 @@ export class Reader {
   }
 
   expect(word: string): void {
-    if (!this.accept(word)) throw this.refusal();
+    if (!this.accept(word)) throw this.syntaxError();
   }
 
-  refusal(): SqlProblem {
+  syntaxError(): SqlError {
     const { at } = this.next;
-    return new SqlProblem('syntax', [this.sql.slice(at)], at);
+    return new SqlError('syntax', [this.sql.slice(at)], at);
   }
 
   name(): string {
     const token = this.take();
     if (token.kind !== 'word' && token.kind !== 'name') {
       this.at -= token.kind === 'end' ? 0 : 1;
-      throw this.refusal();
+      throw this.syntaxError();
     }
     return token.text;
   }
@@ -131,7 +131,7 @@ export class Reader {
       const to = this.expression(compareLevel + 1);
       return negated({ type: 'sign', sign: 'between', args: [left, from, to] }, isNot);
     }
-    if (isNot) throw this.refusal();
+    if (isNot) throw this.syntaxError();
     return undefined;
   }
 
@@ -151,7 +151,7 @@ export class Reader {
     }
     if (token.kind !== 'word' && token.kind !== 'name') {
       this.at -= token.kind === 'end' ? 0 : 1;
-      throw this.refusal();
+      throw this.syntaxError();
     }
     return this.cast(this.named(token));
   }
@@ -159,19 +159,20 @@ export class Reader {
   private named(token: Token): Expression {
     const word = token.text.toLowerCase();
     if (token.kind === 'word' && word in constants)
-      return { type: 'value', value: constants[word] as Value };
+      return { type: 'value', value: constants[word] as SqlValue };
     if (this.accept('(')) {
       const isStar = this.accept('*');
       const args = isStar || this.next.text === ')' ? [] : this.list(() => this.expression());
       this.expect(')');
       return { type: 'call', name: isStar ? `${word}(*)` : word, args, at: token.at };
     }
-    if (bare.has(word)) return { type: 'call', name: word, args: [], at: token.at };
+    if (functionsWithoutParens.has(word))
+      return { type: 'call', name: word, args: [], at: token.at };
     if (this.accept('.')) return { type: 'column', name: this.name(), at: token.at };
     return { type: 'column', name: token.text, at: token.at };
   }
 
-  /** `::text`: values know their kind themselves. */
+  /** Skips casts such as `::text`: values carry their own type. */
   private cast(inner: Expression): Expression {
     while (this.accept('::')) this.name();
     return inner;
@@ -188,20 +189,25 @@ const levels = [
 ];
 const notLevel = 2;
 const compareLevel = 3;
-const constants: Readonly<Record<string, Value>> = { null: null, true: true, false: false };
+const constants: Readonly<Record<string, SqlValue>> = { null: null, true: true, false: false };
 /** Functions that are called without brackets. */
-const bare = new Set(['current_user', 'current_timestamp', 'current_date', 'session_user']);
+const functionsWithoutParens = new Set([
+  'current_user',
+  'current_timestamp',
+  'current_date',
+  'session_user',
+]);
 
 const negated = (inner: Expression, isNot: boolean): Expression =>
   isNot ? { type: 'sign', sign: 'not', args: [inner] } : inner;
 
-/** What names mean where an expression stands. */
-export interface Scope {
-  column(name: string, at: number): Value;
-  call(name: string, args: readonly Expression[], at: number): Value;
+/** Resolves the column and function names in an expression. */
+export interface SqlScope {
+  column(name: string, at: number): SqlValue;
+  call(name: string, args: readonly Expression[], at: number): SqlValue;
 }
 
-export function valueOf(expression: Expression, scope: Scope): Value {
+export function evaluateExpression(expression: Expression, scope: SqlScope): SqlValue {
   switch (expression.type) {
     case 'value':
       return expression.value;
@@ -210,20 +216,20 @@ export function valueOf(expression: Expression, scope: Scope): Value {
     case 'call':
       return scope.call(expression.name, expression.args, expression.at);
     case 'sign':
-      return signed(
+      return applyOperator(
         expression.sign,
-        expression.args.map((one) => valueOf(one, scope)),
+        expression.args.map((one) => evaluateExpression(one, scope)),
       );
   }
 }
 
-/** A comparison as SQL makes it: with NULL there is none; a text that is a number counts as one. */
-export function compared(a: Value, b: Value): number {
+/** Compares two values as SQL does. A numeric string compares with a number as a number. */
+export function compareValues(a: SqlValue, b: SqlValue): number {
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0;
   return Number(a) - Number(b);
 }
 
-function signed(sign: string, values: readonly Value[]): Value {
+function applyOperator(sign: string, values: readonly SqlValue[]): SqlValue {
   const [a = null, b = null, c = null] = values;
   if (sign === 'is null') return a === null;
   if (sign === 'and') return isTrue(a) && isTrue(b);
@@ -233,33 +239,33 @@ function signed(sign: string, values: readonly Value[]): Value {
     case 'not':
       return !isTrue(a);
     case '=':
-      return compared(a, b) === 0;
+      return compareValues(a, b) === 0;
     case '<>':
     case '!=':
-      return compared(a, b) !== 0;
+      return compareValues(a, b) !== 0;
     case '<':
-      return compared(a, b) < 0;
+      return compareValues(a, b) < 0;
     case '>':
-      return compared(a, b) > 0;
+      return compareValues(a, b) > 0;
     case '<=':
-      return compared(a, b) <= 0;
+      return compareValues(a, b) <= 0;
     case '>=':
-      return compared(a, b) >= 0;
+      return compareValues(a, b) >= 0;
     case 'in':
-      return values.slice(1).some((one) => compared(a, one) === 0);
+      return values.slice(1).some((one) => compareValues(a, one) === 0);
     case 'between':
-      return compared(a, b) >= 0 && compared(a, c) <= 0;
+      return compareValues(a, b) >= 0 && compareValues(a, c) <= 0;
     case 'like':
     case 'ilike':
       return like(String(b), sign === 'ilike').test(String(a));
     case '||':
       return String(a) + String(b);
     default:
-      return calculated(sign, Number(a), Number(b));
+      return applyArithmetic(sign, Number(a), Number(b));
   }
 }
 
-function calculated(sign: string, a: number, b: number): Value {
+function applyArithmetic(sign: string, a: number, b: number): SqlValue {
   if (sign === '+') return a + b;
   if (sign === '-') return a - b;
   if (sign === '*') return a * b;
@@ -267,7 +273,7 @@ function calculated(sign: string, a: number, b: number): Value {
   return sign === '/' ? a / b : a % b;
 }
 
-export const isTrue = (value: Value): boolean =>
+export const isTrue = (value: SqlValue): boolean =>
   value === true || (typeof value === 'number' && value !== 0);
 
 const like = (pattern: string, ignoresCase: boolean): RegExp =>

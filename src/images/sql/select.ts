@@ -1,38 +1,38 @@
 /** `SELECT`: from one table or none, with conditions, groups, an order and a limit. */
 import {
-  compared,
+  compareValues,
   type Expression,
-  type Reader,
-  type Scope,
-  type Value,
-  valueOf,
+  type SqlParser,
+  type SqlScope,
+  type SqlValue,
+  evaluateExpression,
 } from './expression.ts';
-import { SqlProblem } from './problem.ts';
-import type { Session } from './session.ts';
+import { SqlError } from './sql-error.ts';
+import type { SqlSession } from './session.ts';
 import { isNumeric, type Table } from './tables.ts';
-import type { Outcome } from './outcome.ts';
+import type { QueryResult } from './query-result.ts';
 
-type Row = readonly Value[];
+type Row = readonly SqlValue[];
 
 interface Item {
   readonly name: string;
   readonly expression: Expression;
 }
 
-const sums: Readonly<Record<string, (values: readonly Value[]) => Value>> = {
+const aggregates: Readonly<Record<string, (values: readonly SqlValue[]) => SqlValue>> = {
   'count(*)': (values) => values.length,
   count: (values) => values.filter((value) => value !== null).length,
   sum: (values) =>
     values.length === 0 ? null : values.reduce<number>((sum, value) => sum + Number(value), 0),
   avg: (values) => values.reduce<number>((sum, value) => sum + Number(value), 0) / values.length,
-  min: (values) => values.toSorted(compared)[0] ?? null,
-  max: (values) => values.toSorted(compared).at(-1) ?? null,
+  min: (values) => values.toSorted(compareValues)[0] ?? null,
+  max: (values) => values.toSorted(compareValues).at(-1) ?? null,
 };
 
-const text = (make: (text: string) => Value) => (values: readonly Value[]) =>
+const text = (make: (text: string) => SqlValue) => (values: readonly SqlValue[]) =>
   make(String(values[0]));
 
-const functions: Readonly<Record<string, (values: readonly Value[]) => Value>> = {
+const functions: Readonly<Record<string, (values: readonly SqlValue[]) => SqlValue>> = {
   upper: text((value) => value.toUpperCase()),
   lower: text((value) => value.toLowerCase()),
   length: text((value) => value.length),
@@ -42,49 +42,49 @@ const functions: Readonly<Record<string, (values: readonly Value[]) => Value>> =
 };
 
 /** The value of an expression for a row of a table. */
-export const valueIn = (
-  session: Session,
+export const evaluateForRow = (
+  session: SqlSession,
   table: Table | undefined,
   row: Row,
   expression: Expression,
-  place = 'field list',
-): Value => valueOf(expression, scopeOf(session, table, [row], place));
+  clause = 'field list',
+): SqlValue => evaluateExpression(expression, scopeOf(session, table, [row], clause));
 
-/** @param rows the group that sums are made of; columns are its first row's. */
+/** @param rows the group that aggregates are computed over. Columns come from its first row. */
 function scopeOf(
-  session: Session,
+  session: SqlSession,
   table: Table | undefined,
   rows: readonly Row[],
-  place: string,
-): Scope {
-  const scope: Scope = {
+  clause: string,
+): SqlScope {
+  const scope: SqlScope = {
     column(name, at) {
       const found =
         table?.columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase()) ??
         -1;
-      if (found < 0) throw new SqlProblem('no-column', [name, place], at);
+      if (found < 0) throw new SqlError('no-column', [name, clause], at);
       return rows[0]?.[found] ?? null;
     },
     call(name, args, at) {
-      const sum = sums[name];
+      const sum = aggregates[name];
       if (sum !== undefined) {
         const [what] = args;
         const values = rows.map((row) =>
-          what === undefined ? 1 : valueIn(session, table, row, what, place),
+          what === undefined ? 1 : evaluateForRow(session, table, row, what, clause),
         );
         return sum(values);
       }
-      const made = functions[name]?.(args.map((one) => valueOf(one, scope)));
+      const made = functions[name]?.(args.map((one) => evaluateExpression(one, scope)));
       if (made !== undefined) return made;
       const fact = session.dialect.facts[name];
-      if (fact === undefined) throw new SqlProblem('no-function', [name], at);
+      if (fact === undefined) throw new SqlError('no-function', [name], at);
       return fact(session);
     },
   };
   return scope;
 }
 
-export function select(session: Session, reader: Reader): Outcome {
+export function select(session: SqlSession, reader: SqlParser): QueryResult {
   const isDistinct = reader.accept('distinct');
   const wanted = reader.list(() => itemOf(reader));
   const table = reader.accept('from') ? session.table(reader) : undefined;
@@ -92,7 +92,7 @@ export function select(session: Session, reader: Reader): Outcome {
     reader.accept(',') ||
     ['join', 'inner', 'left', 'right', 'cross'].some((word) => reader.accept(word))
   ) {
-    throw new SqlProblem('unsupported', ['JOIN']);
+    throw new SqlError('unsupported', ['JOIN']);
   }
   const items = wanted.flatMap((item) => (item === undefined ? columnsOf(table) : [item]));
   const matches = session.condition(reader, table);
@@ -103,13 +103,13 @@ export function select(session: Session, reader: Reader): Outcome {
     table,
     rows,
     keys,
-    items.some(({ expression }) => isSum(expression)),
+    items.some(({ expression }) => hasAggregate(expression)),
   );
   const ordered = order(session, reader, table, groups, items);
   const [from, to] = limits(reader);
   const all = ordered.map((group) =>
     items.map(({ expression }) =>
-      valueOf(expression, scopeOf(session, table, group, 'field list')),
+      evaluateExpression(expression, scopeOf(session, table, group, 'field list')),
     ),
   );
   const different = isDistinct
@@ -131,8 +131,8 @@ export function select(session: Session, reader: Reader): Outcome {
 
 const same = (a: Row, b: Row): boolean => a.every((value, i) => value === b[i]);
 
-/** Undefined: a star. */
-function itemOf(reader: Reader): Item | undefined {
+/** Parses one item of the select list. Returns undefined for `*`. */
+function itemOf(reader: SqlParser): Item | undefined {
   if (reader.accept('*')) return undefined;
   const from = reader.next.at;
   const expression = reader.expression();
@@ -150,8 +150,8 @@ function itemOf(reader: Reader): Item | undefined {
 
 const reserved = /^(from|where|order|group|limit|having|union|join|offset|for|into)$/i;
 
-/** MySQL shows what was written; PostgreSQL the function's name. */
-const titleOf = (reader: Reader, expression: Expression, written: string): string =>
+/** Returns a column's title: MySQL uses the source text, PostgreSQL the function name. */
+const titleOf = (reader: SqlParser, expression: Expression, written: string): string =>
   expression.type === 'column'
     ? expression.name
     : reader.titlesAreWritten
@@ -163,13 +163,13 @@ const titleOf = (reader: Reader, expression: Expression, written: string): strin
 const columnsOf = (table: Table | undefined): Item[] =>
   (table?.columns ?? []).map(({ name }) => ({ name, expression: { type: 'column', name, at: 0 } }));
 
-const isSum = (expression: Expression): boolean =>
+const hasAggregate = (expression: Expression): boolean =>
   expression.type === 'call'
-    ? expression.name in sums || expression.args.some(isSum)
-    : expression.type === 'sign' && expression.args.some(isSum);
+    ? expression.name in aggregates || expression.args.some(hasAggregate)
+    : expression.type === 'sign' && expression.args.some(hasAggregate);
 
 function groupsOf(
-  session: Session,
+  session: SqlSession,
   table: Table | undefined,
   rows: readonly Row[],
   keys: readonly Expression[],
@@ -178,15 +178,15 @@ function groupsOf(
   if (keys.length === 0) return hasSums ? [rows] : rows.map((row) => [row]);
   const groups = new Map<string, Row[]>();
   for (const row of rows) {
-    const key = JSON.stringify(keys.map((one) => valueIn(session, table, row, one)));
+    const key = JSON.stringify(keys.map((one) => evaluateForRow(session, table, row, one)));
     groups.set(key, [...(groups.get(key) ?? []), row]);
   }
   return [...groups.values()];
 }
 
 function order(
-  session: Session,
-  reader: Reader,
+  session: SqlSession,
+  reader: SqlParser,
   table: Table | undefined,
   groups: (readonly Row[])[],
   items: readonly Item[],
@@ -194,22 +194,22 @@ function order(
   if (!reader.accept('order', 'by')) return groups;
   const keys = reader.list(() => {
     const written = reader.expression();
-    const isDown = reader.accept('desc') || (reader.accept('asc'), false);
-    return { by: meant(written, items), isDown };
+    const isDescending = reader.accept('desc') || (reader.accept('asc'), false);
+    return { by: resolveOrderKey(written, items), isDown: isDescending };
   });
   const value = (group: readonly Row[], by: Expression) =>
-    valueOf(by, scopeOf(session, table, group, 'order clause'));
+    evaluateExpression(by, scopeOf(session, table, group, 'order clause'));
   return groups.toSorted((a, b) => {
-    for (const { by, isDown } of keys) {
-      const difference = compared(value(a, by), value(b, by));
-      if (difference !== 0) return isDown ? -difference : difference;
+    for (const { by, isDown: isDescending } of keys) {
+      const difference = compareValues(value(a, by), value(b, by));
+      if (difference !== 0) return isDescending ? -difference : difference;
     }
     return 0;
   });
 }
 
-/** A number or another name of a column of the answer. */
-function meant(written: Expression, items: readonly Item[]): Expression {
+/** Resolves a position or alias in `ORDER BY` to the expression of that result column. */
+function resolveOrderKey(written: Expression, items: readonly Item[]): Expression {
   if (written.type === 'value' && typeof written.value === 'number') {
     return items[written.value - 1]?.expression ?? written;
   }
@@ -218,7 +218,7 @@ function meant(written: Expression, items: readonly Item[]): Expression {
   return named?.expression ?? written;
 }
 
-function limits(reader: Reader): [number, number | undefined] {
+function limits(reader: SqlParser): [number, number | undefined] {
   if (!reader.accept('limit')) return [0, undefined];
   const first = Number(reader.take().text);
   if (reader.accept(',')) return [first, first + Number(reader.take().text)];

@@ -1,7 +1,7 @@
-/** The part of a database server that listens: who may come in, and what is asked. */
+/** The network side of a database server: handles logins and statements. */
 import type { Process } from '../../host/index.ts';
-import { SqlProblem } from './problem.ts';
-import { type Dialect, Session } from './session.ts';
+import { SqlError } from './sql-error.ts';
+import { type SqlDialect, SqlSession } from './session.ts';
 import type { Databases } from './tables.ts';
 import type { SqlAnswer, SqlRequest } from './wire.ts';
 
@@ -9,18 +9,18 @@ export interface SqlServer {
   readonly port: number;
   readonly version: string;
   readonly databases: Databases;
-  readonly dialect: Dialect;
-  /** Why somebody may not come in. */
-  refusal(login: SqlRequest & { type: 'sql-login' }, client: string): string | undefined;
-  /** A refused statement in the server's words. */
-  complaint(problem: SqlProblem, text: string): string;
+  readonly dialect: SqlDialect;
+  /** Returns an error message if the login is rejected. */
+  loginError(login: SqlRequest & { type: 'sql-login' }, client: string): string | undefined;
+  /** Formats an error as this server does. */
+  formatError(problem: SqlError, text: string): string;
 }
 
-/** False when the port is taken. */
+/** Listens on the server's port. Returns false if the port is in use. */
 export function serveSql(process: Process, server: SqlServer): boolean {
   let connections = 7;
   const listener = process.net.listen(process, server.port, () => {
-    let session: Session | undefined;
+    let session: SqlSession | undefined;
     connections += 1;
     const id = connections;
     return {
@@ -29,13 +29,13 @@ export function serveSql(process: Process, server: SqlServer): boolean {
         const client = connection.remote.ip;
         const send = (answer: SqlAnswer) => connection.send(answer, answer.type);
         if (request.type === 'sql-login') {
-          const text = server.refusal(request, client);
+          const text = server.loginError(request, client);
           if (text !== undefined) return send({ type: 'sql-refused', text });
-          session = new Session(server.databases, server.dialect, { ...request, client });
+          session = new SqlSession(server.databases, server.dialect, { ...request, client });
           return send({ type: 'sql-ready', version: server.version, id });
         }
         if (request.type === 'sql' && session !== undefined)
-          send(answer(server, session, request.text));
+          send(runStatement(server, session, request.text));
         return undefined;
       },
     };
@@ -44,11 +44,11 @@ export function serveSql(process: Process, server: SqlServer): boolean {
 }
 
 /** Runs one statement. */
-export function answer(server: SqlServer, session: Session, text: string): SqlAnswer {
+export function runStatement(server: SqlServer, session: SqlSession, text: string): SqlAnswer {
   try {
     return { type: 'sql-outcome', outcome: session.run(text), database: session.database };
   } catch (problem) {
-    if (!(problem instanceof SqlProblem)) throw problem;
-    return { type: 'sql-refused', text: server.complaint(problem, text) };
+    if (!(problem instanceof SqlError)) throw problem;
+    return { type: 'sql-refused', text: server.formatError(problem, text) };
   }
 }

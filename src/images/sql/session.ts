@@ -1,34 +1,34 @@
 /**
- * A small SQL: databases, tables, rows, conditions, groups. What it does not know it refuses in the
- * server's own words for what it does not support: joins, subqueries, transactions' isolation.
+ * A small SQL engine with databases, tables, rows, conditions and groups. It rejects joins,
+ * subqueries and transaction isolation with the server's own "not supported" error.
  */
-import { lookedUp } from './catalogue.ts';
+import { runMetaCommand } from './catalogue.ts';
 import { createTable } from './create-table.ts';
-import { type Expression, isTrue, Reader, type Value } from './expression.ts';
-import { SqlProblem } from './problem.ts';
-import { select, valueIn } from './select.ts';
+import { type Expression, isTrue, SqlParser, type SqlValue } from './expression.ts';
+import { SqlError } from './sql-error.ts';
+import { select, evaluateForRow } from './select.ts';
 import type { Database, Databases, Table } from './tables.ts';
-import { tokensOf } from './tokens.ts';
-import { type Outcome, done } from './outcome.ts';
+import { tokenizeSql } from './tokens.ts';
+import { type QueryResult, commandResult } from './query-result.ts';
 
-export interface Dialect {
+export interface SqlDialect {
   readonly name: 'mysql' | 'postgresql';
-  /** What only the server knows: `@@hostname`, `version()`. */
-  readonly facts: Readonly<Record<string, (session: Session) => Value>>;
-  /** Lets somebody in from now on; where there is none, nobody new comes. */
+  /** Server-specific variables and functions, such as `@@hostname` and `version()`. */
+  readonly facts: Readonly<Record<string, (session: SqlSession) => SqlValue>>;
+  /** Creates a user who can log in. If absent, `CREATE USER` is not supported. */
   readonly addUser?: (name: string, host: string, password: string) => void;
 }
 
-export class Session {
+export class SqlSession {
   readonly databases: Databases;
-  readonly dialect: Dialect;
+  readonly dialect: SqlDialect;
   readonly user: string;
   readonly client: string;
   database: string | undefined;
 
   constructor(
     databases: Databases,
-    dialect: Dialect,
+    dialect: SqlDialect,
     who: { user: string; client: string; database?: string },
   ) {
     this.databases = databases;
@@ -42,17 +42,17 @@ export class Session {
     return this.dialect.name === 'mysql';
   }
 
-  run(sql: string): Outcome {
-    if (!this.isMysql && sql.startsWith('\\')) return lookedUp(this, sql);
-    const reader = new Reader(tokensOf(sql, !this.isMysql), sql, this.isMysql);
+  run(sql: string): QueryResult {
+    if (!this.isMysql && sql.startsWith('\\')) return runMetaCommand(this, sql);
+    const reader = new SqlParser(tokenizeSql(sql, !this.isMysql), sql, this.isMysql);
     const outcome = this.statement(reader);
     reader.accept(';');
-    if (reader.next.kind !== 'end') throw reader.refusal();
+    if (reader.next.kind !== 'end') throw reader.syntaxError();
     if (outcome.rows === undefined) this.databases.save();
     return outcome;
   }
 
-  private statement(reader: Reader): Outcome {
+  private statement(reader: SqlParser): QueryResult {
     if (reader.accept('select')) return select(this, reader);
     if (reader.accept('insert', 'into')) return this.insert(reader);
     if (reader.accept('update')) return this.update(reader);
@@ -65,22 +65,22 @@ export class Session {
     if (this.isMysql && (reader.accept('describe') || reader.accept('desc')))
       return describe(this.table(reader));
     for (const word of ['begin', 'commit', 'rollback'] as const) {
-      if (reader.accept(word)) return done(word.toUpperCase());
+      if (reader.accept(word)) return commandResult(word.toUpperCase());
     }
-    if (reader.accept('flush', 'privileges')) return done('FLUSH');
+    if (reader.accept('flush', 'privileges')) return commandResult('FLUSH');
     if (this.dialect.addUser !== undefined && reader.accept('grant')) {
-      // Everybody who comes in may do everything: rights are not simulated.
+      // Privileges are not simulated: every user may do everything.
       while (reader.next.kind !== 'end') reader.take();
-      return done('GRANT');
+      return commandResult('GRANT');
     }
     for (const word of ['grant', 'alter', 'set', 'explain', 'with', 'revoke', 'lock', 'analyze']) {
-      if (reader.accept(word)) throw new SqlProblem('unsupported', [word.toUpperCase()]);
+      if (reader.accept(word)) throw new SqlError('unsupported', [word.toUpperCase()]);
     }
-    throw reader.refusal();
+    throw reader.syntaxError();
   }
 
-  /** The table that is named next: `t`, `db.t`. */
-  table(reader: Reader): Table {
+  /** Parses a table name (`t` or `db.t`) and returns the table. */
+  table(reader: SqlParser): Table {
     const { at } = reader.next;
     const first = reader.name();
     const second = reader.accept('.') ? reader.name() : undefined;
@@ -88,14 +88,14 @@ export class Session {
     const name = second ?? first;
     const tables = this.tablesOf(database);
     const table = tables.get(name) ?? this.catalogue(name);
-    if (table === undefined) throw new SqlProblem('no-table', [name, database ?? ''], at);
+    if (table === undefined) throw new SqlError('no-table', [name, database ?? ''], at);
     return table;
   }
 
   tablesOf(database: string | undefined): Database {
-    if (database === undefined) throw new SqlProblem('no-database-selected');
+    if (database === undefined) throw new SqlError('no-database-selected');
     const tables = this.databases.all.get(database);
-    if (tables === undefined) throw new SqlProblem('no-database', [database]);
+    if (tables === undefined) throw new SqlError('no-database', [database]);
     return tables;
   }
 
@@ -113,74 +113,70 @@ export class Session {
     return { columns: [column], rows: [...this.databases.all.keys()].map((one) => [one]), next: 1 };
   }
 
-  private create(reader: Reader): Outcome {
+  private create(reader: SqlParser): QueryResult {
     if (reader.accept('table')) return createTable(this, reader);
     if (reader.accept('user') || reader.accept('role')) return this.createUser(reader);
-    if (!reader.accept('database') && !reader.accept('schema')) throw reader.refusal();
-    const isSoft = reader.accept('if', 'not', 'exists');
+    if (!reader.accept('database') && !reader.accept('schema')) throw reader.syntaxError();
+    const isOptional = reader.accept('if', 'not', 'exists');
     const name = reader.name();
     if (this.databases.all.has(name)) {
-      if (isSoft) return done('CREATE DATABASE', 1);
-      throw new SqlProblem('database-exists', [name]);
+      if (isOptional) return commandResult('CREATE DATABASE', 1);
+      throw new SqlError('database-exists', [name]);
     }
     this.databases.all.set(name, new Map());
-    return done('CREATE DATABASE', 1);
+    return commandResult('CREATE DATABASE', 1);
   }
 
   /** `'app'@'%' IDENTIFIED BY 'secret'`. */
-  private createUser(reader: Reader): Outcome {
+  private createUser(reader: SqlParser): QueryResult {
     const { addUser } = this.dialect;
-    if (addUser === undefined) throw new SqlProblem('unsupported', ['CREATE USER']);
+    if (addUser === undefined) throw new SqlError('unsupported', ['CREATE USER']);
     reader.accept('if', 'not', 'exists');
     const name = reader.take().text;
     const host = reader.accept('@') ? reader.take().text : '%';
     addUser(name, host, reader.accept('identified', 'by') ? reader.take().text : '');
-    return done('CREATE USER');
+    return commandResult('CREATE USER');
   }
 
-  private drop(reader: Reader): Outcome {
+  private drop(reader: SqlParser): QueryResult {
     const isTable = reader.accept('table');
     if (!isTable) reader.expect('database');
-    const isSoft = reader.accept('if', 'exists');
+    const isOptional = reader.accept('if', 'exists');
     const name = reader.name();
     const all: Map<string, unknown> = isTable ? this.tablesOf(this.database) : this.databases.all;
-    if (!all.delete(name) && !isSoft) {
-      throw new SqlProblem(isTable ? 'no-table' : 'no-database', [
-        name,
-        this.database ?? '',
-        'drop',
-      ]);
+    if (!all.delete(name) && !isOptional) {
+      throw new SqlError(isTable ? 'no-table' : 'no-database', [name, this.database ?? '', 'drop']);
     }
     if (!isTable && this.database === name) this.database = undefined;
-    return done(isTable ? 'DROP TABLE' : 'DROP DATABASE');
+    return commandResult(isTable ? 'DROP TABLE' : 'DROP DATABASE');
   }
 
-  private truncate(reader: Reader): Outcome {
+  private truncate(reader: SqlParser): QueryResult {
     reader.accept('table');
     const table = this.table(reader);
     table.rows = [];
-    return done('TRUNCATE TABLE');
+    return commandResult('TRUNCATE TABLE');
   }
 
-  private use(name: string): Outcome {
+  private use(name: string): QueryResult {
     this.tablesOf(name);
     this.database = name;
-    return done('USE');
+    return commandResult('USE');
   }
 
-  private show(reader: Reader): Outcome {
+  private show(reader: SqlParser): QueryResult {
     if (reader.accept('databases'))
-      return listed('Database', [...this.databases.all.keys()].sort());
+      return singleColumnResult('Database', [...this.databases.all.keys()].sort());
     if (reader.accept('tables')) {
-      return listed(
+      return singleColumnResult(
         `Tables_in_${this.database ?? ''}`,
         [...this.tablesOf(this.database).keys()].sort(),
       );
     }
-    throw new SqlProblem('unsupported', [`SHOW ${reader.name().toUpperCase()}`]);
+    throw new SqlError('unsupported', [`SHOW ${reader.name().toUpperCase()}`]);
   }
 
-  private insert(reader: Reader): Outcome {
+  private insert(reader: SqlParser): QueryResult {
     const table = this.table(reader);
     let names: readonly string[] = table.columns.map(({ name }) => name);
     if (reader.accept('(')) {
@@ -195,25 +191,25 @@ export class Session {
       return values;
     });
     for (const values of rows) this.add(table, names, values);
-    return done(`INSERT 0 ${rows.length}`, rows.length);
+    return commandResult(`INSERT 0 ${rows.length}`, rows.length);
   }
 
   private add(table: Table, names: readonly string[], values: readonly Expression[]): void {
-    if (values.length !== names.length) throw new SqlProblem('column-count');
+    if (values.length !== names.length) throw new SqlError('column-count');
     const unknown = names.find((name) => !table.columns.some((column) => column.name === name));
-    if (unknown !== undefined) throw new SqlProblem('no-column', [unknown, 'field list']);
+    if (unknown !== undefined) throw new SqlError('no-column', [unknown, 'field list']);
     const row = table.columns.map((column) => {
       const at = names.indexOf(column.name);
       const given = this.value(at < 0 ? column.otherwise : (values[at] as Expression));
       if (given === null && column.isCounted) return table.next;
-      if (given === null && column.isRequired) throw new SqlProblem('no-value', [column.name]);
+      if (given === null && column.isRequired) throw new SqlError('no-value', [column.name]);
       return given;
     });
     table.columns.forEach((column, i) => {
       if (column.isCounted) table.next = Math.max(table.next, Number(row[i])) + 1;
       if (!column.isKey && !column.isUnique) return;
       if (row[i] !== null && table.rows.some((other) => other[i] === row[i])) {
-        throw new SqlProblem('duplicate', [
+        throw new SqlError('duplicate', [
           String(row[i]),
           column.name,
           column.isKey ? 'key' : 'unique',
@@ -223,13 +219,13 @@ export class Session {
     table.rows = [...table.rows, row];
   }
 
-  private update(reader: Reader): Outcome {
+  private update(reader: SqlParser): QueryResult {
     const table = this.table(reader);
     reader.expect('set');
     const changes = reader.list(() => {
       const name = reader.name();
       const at = table.columns.findIndex((column) => column.name === name);
-      if (at < 0) throw new SqlProblem('no-column', [name, 'field list']);
+      if (at < 0) throw new SqlError('no-column', [name, 'field list']);
       reader.expect('=');
       return { at, to: reader.expression() };
     });
@@ -239,50 +235,50 @@ export class Session {
       if (!matches(row)) return row;
       count += 1;
       const next = [...row];
-      for (const { at, to } of changes) next[at] = valueIn(this, table, row, to);
+      for (const { at, to } of changes) next[at] = evaluateForRow(this, table, row, to);
       return next;
     });
-    return done(`UPDATE ${count}`, count);
+    return commandResult(`UPDATE ${count}`, count);
   }
 
-  private remove(reader: Reader): Outcome {
+  private remove(reader: SqlParser): QueryResult {
     const table = this.table(reader);
     const matches = this.condition(reader, table);
     const rest = table.rows.filter((row) => !matches(row));
     const count = table.rows.length - rest.length;
     table.rows = rest;
-    return done(`DELETE ${count}`, count);
+    return commandResult(`DELETE ${count}`, count);
   }
 
-  /** `WHERE …`, or all. */
-  condition(reader: Reader, table: Table | undefined): (row: readonly Value[]) => boolean {
+  /** Parses an optional `WHERE` clause into a row predicate. */
+  condition(reader: SqlParser, table: Table | undefined): (row: readonly SqlValue[]) => boolean {
     if (!reader.accept('where')) return () => true;
     const wanted = reader.expression();
-    return (row) => isTrue(valueIn(this, table, row, wanted, 'where clause'));
+    return (row) => isTrue(evaluateForRow(this, table, row, wanted, 'where clause'));
   }
 
-  private value(expression: Expression): Value {
-    return valueIn(this, undefined, [], expression);
+  private value(expression: Expression): SqlValue {
+    return evaluateForRow(this, undefined, [], expression);
   }
 }
 
 const none: Expression = { type: 'value', value: null };
 
-const listed = (name: string, values: readonly string[]): Outcome => ({
+const singleColumnResult = (name: string, values: readonly string[]): QueryResult => ({
   tag: 'SHOW',
   count: values.length,
   columns: [{ name, isNumeric: false }],
   rows: values.map((value) => [value]),
 });
 
-const shown = (otherwise: Expression): Value =>
+const formatDefault = (otherwise: Expression): SqlValue =>
   otherwise.type === 'value'
     ? otherwise.value
     : otherwise.type === 'call'
       ? otherwise.name.toUpperCase()
       : '';
 
-const describe = ({ columns }: Table): Outcome => ({
+const describe = ({ columns }: Table): QueryResult => ({
   tag: 'DESCRIBE',
   count: columns.length,
   columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'].map((name) => ({
@@ -294,7 +290,7 @@ const describe = ({ columns }: Table): Outcome => ({
     type,
     isRequired ? 'NO' : 'YES',
     isKey ? 'PRI' : isUnique ? 'UNI' : '',
-    shown(otherwise),
+    formatDefault(otherwise),
     isCounted ? 'auto_increment' : '',
   ]),
 });

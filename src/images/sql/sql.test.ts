@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { Files } from '../../host/index.ts';
-import { SqlProblem } from './problem.ts';
-import { Session } from './session.ts';
+import { SqlError } from './sql-error.ts';
+import { SqlSession } from './session.ts';
 import { Databases } from './tables.ts';
 
 const sessionOn = (files: Files) => {
   const databases = new Databases(files, '/data');
   if (!databases.all.has('shop')) databases.all.set('shop', new Map());
-  return new Session(
+  return new SqlSession(
     databases,
     { name: 'mysql', facts: {} },
     { user: 'root', client: '', database: 'shop' },
@@ -47,11 +47,11 @@ test.each([
   ['select * form sales', 'syntax'],
   ["insert into sales (id, city) values (1, 'Oslo')", 'duplicate'],
   ['select * from sales join cities', 'unsupported'],
-])('%s is refused: %s', (statement, kind) => {
-  expect(() => session.run(statement)).toThrow(SqlProblem);
+])('rejects %s with %s', (statement, kind) => {
+  expect(() => session.run(statement)).toThrow(SqlError);
   expect(() => session.run(statement)).toThrow(kind);
 });
 
-test('what lies on the disk is there for the next server', () => {
+test('a new server reads the data that the previous one saved', () => {
   expect(sessionOn(files).run('select max(id) from sales').rows).toEqual([[4]]);
 });

@@ -1,6 +1,9 @@
-/** Databases of a server, and how they lie on its disk: a volume that outlives the Pod has them. */
+/**
+ * A server's databases and their storage on disk, so that a volume keeps them after the Pod is
+ * gone.
+ */
 import type { Files } from '../../host/index.ts';
-import type { Expression, Value } from './expression.ts';
+import type { Expression, SqlValue } from './expression.ts';
 
 export interface Column {
   readonly name: string;
@@ -9,15 +12,15 @@ export interface Column {
   readonly isKey: boolean;
   readonly isUnique: boolean;
   readonly isRequired: boolean;
-  /** Numbers its rows. */
+  /** Whether the column auto-increments. */
   readonly isCounted: boolean;
   readonly otherwise: Expression;
 }
 
 export interface Table {
   readonly columns: readonly Column[];
-  rows: readonly (readonly Value[])[];
-  /** The next number of a counted column. */
+  rows: readonly (readonly SqlValue[])[];
+  /** The next value of an auto-increment column. */
   next: number;
 }
 
@@ -28,7 +31,7 @@ export class Databases {
   private readonly files: Files;
   private readonly path: string;
 
-  /** @param path the file that it keeps everything in. */
+  /** @param path the file that stores all databases. */
   constructor(files: Files, path: string) {
     this.files = files;
     this.path = path;

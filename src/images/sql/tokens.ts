@@ -1,5 +1,5 @@
-/** SQL as words. */
-import { SqlProblem } from './problem.ts';
+/** The SQL tokenizer. */
+import { SqlError } from './sql-error.ts';
 
 export interface Token {
   readonly kind: 'word' | 'name' | 'text' | 'number' | 'variable' | 'sign' | 'end';
@@ -7,21 +7,23 @@ export interface Token {
   readonly at: number;
 }
 
-const mark =
+const tokenPattern =
   /\s+|--[^\n]*|#[^\n]*|\/\*[\s\S]*?\*\/|('(?:''|\\.|[^'\\])*')|("(?:""|\\.|[^"\\])*")|(`[^`]*`)|(@@?[\w.]+)|(\d+(?:\.\d+)?)|([A-Za-z_]\w*)|(<=|>=|<>|!=|\|\||::|[(),;.*=<>+\-/%@])/y;
 
-/** @param quotesNames double quotes mean a name, as the standard has it; in MySQL they mean a text. */
-export function tokensOf(sql: string, quotesNames: boolean): Token[] {
+/**
+ * @param quotesNames whether double quotes mean an identifier (standard SQL) or a string (MySQL).
+ */
+export function tokenizeSql(sql: string, quotesNames: boolean): Token[] {
   const tokens: Token[] = [];
-  mark.lastIndex = 0;
-  while (mark.lastIndex < sql.length) {
-    const at = mark.lastIndex;
-    const found = mark.exec(sql);
-    if (found === null) throw new SqlProblem('syntax', [sql.slice(at)], at);
+  tokenPattern.lastIndex = 0;
+  while (tokenPattern.lastIndex < sql.length) {
+    const at = tokenPattern.lastIndex;
+    const found = tokenPattern.exec(sql);
+    if (found === null) throw new SqlError('syntax', [sql.slice(at)], at);
     const [, single, double, tick, variable, number, word, sign] = found;
     const add = (kind: Token['kind'], text: string) => tokens.push({ kind, text, at });
-    if (single !== undefined) add('text', inner(single));
-    else if (double !== undefined) add(quotesNames ? 'name' : 'text', inner(double));
+    if (single !== undefined) add('text', unquote(single));
+    else if (double !== undefined) add(quotesNames ? 'name' : 'text', unquote(double));
     else if (tick !== undefined) add('name', tick.slice(1, -1));
     else if (variable !== undefined) add('variable', variable);
     else if (number !== undefined) add('number', number);
@@ -31,7 +33,7 @@ export function tokensOf(sql: string, quotesNames: boolean): Token[] {
   return [...tokens, { kind: 'end', text: '', at: sql.length }];
 }
 
-const inner = (quoted: string): string => {
+const unquote = (quoted: string): string => {
   const quote = quoted[0] ?? '';
   return quoted
     .slice(1, -1)
@@ -39,8 +41,8 @@ const inner = (quoted: string): string => {
     .replaceAll(/\\(.)/g, '$1');
 };
 
-/** Statements, each without its semicolon; the last may not have one yet. */
-export function statementsOf(text: string): {
+/** Splits text into complete statements, without their semicolons, and an unfinished rest. */
+export function splitStatements(text: string): {
   readonly whole: readonly string[];
   readonly rest: string;
 } {

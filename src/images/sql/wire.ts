@@ -1,8 +1,8 @@
-/** What SQL's clients and servers say to each other, and a client's end of it. */
+/** The protocol between SQL clients and servers, and its client side. */
 import { type Connection, Inbox, type Process, take } from '../../host/index.ts';
 import type { CloseReason } from '../../host/socket.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { Outcome } from './outcome.ts';
+import type { QueryResult } from './query-result.ts';
 
 export type SqlRequest =
   | {
@@ -17,25 +17,25 @@ export type SqlAnswer =
   | { readonly type: 'sql-ready'; readonly version: string; readonly id: number }
   | {
       readonly type: 'sql-outcome';
-      readonly outcome: Outcome;
+      readonly outcome: QueryResult;
       readonly database?: string | undefined;
     }
-  /** In the server's own words. */
+  /** An error, with the server's own message. */
   | { readonly type: 'sql-refused'; readonly text: string };
 
-export interface SqlLine {
+export interface SqlConnection {
   readonly ready: SqlAnswer;
-  ask(request: SqlRequest): Coroutine<SqlAnswer | undefined>;
+  send(request: SqlRequest): Coroutine<SqlAnswer | undefined>;
   close(): void;
 }
 
-/** Connects and logs in; the reason, where nobody answers. */
+/** Connects and logs in. Returns the close reason if the server does not respond. */
 export function* connectSql(
   process: Process,
   remote: { readonly ip: string; readonly port: number },
   login: SqlRequest,
   timeoutMs = 127_000,
-): Coroutine<SqlLine | CloseReason> {
+): Coroutine<SqlConnection | CloseReason> {
   const answers = new Inbox<SqlAnswer | CloseReason>();
   let open: Connection | undefined;
   const connection = process.net.connect(
@@ -58,7 +58,7 @@ export function* connectSql(
   if (ready === undefined || typeof ready === 'string') return ready ?? 'closed';
   return {
     ready,
-    *ask(request) {
+    *send(request) {
       open?.send(request, request.type === 'sql' ? request.text.slice(0, 60) : 'login');
       const answer = yield* take(answers);
       return typeof answer === 'string' ? undefined : answer;

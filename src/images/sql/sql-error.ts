@@ -1,5 +1,5 @@
-/** What a statement is refused for; each server has words of its own for it. */
-export type ProblemKind =
+/** Errors in SQL statements. Each server formats them with its own messages. */
+export type SqlErrorKind =
   | 'syntax'
   | 'no-database-selected'
   | 'no-database'
@@ -13,14 +13,14 @@ export type ProblemKind =
   | 'unsupported'
   | 'no-function';
 
-export class SqlProblem extends Error {
-  readonly kind: ProblemKind;
-  /** What it is about: a table, a column, the rest of the statement. */
+export class SqlError extends Error {
+  readonly kind: SqlErrorKind;
+  /** The subject of the error: a table, a column, or the rest of the statement. */
   readonly names: readonly string[];
-  /** Where in the statement. */
+  /** The offset in the statement. */
   readonly at: number | undefined;
 
-  constructor(kind: ProblemKind, names: readonly string[] = [], at?: number) {
+  constructor(kind: SqlErrorKind, names: readonly string[] = [], at?: number) {
     super(`${kind} ${names.join(' ')}`);
     this.kind = kind;
     this.names = names;
