@@ -1,5 +1,5 @@
 /** Schemas of kinds that a CustomResourceDefinition brings. */
-import type { JsonObject } from './object.ts';
+import type { JsonObject } from '../lib/json.ts';
 import { scalar, schemaOf, type Definition, type Schema } from './schema.ts';
 
 /**

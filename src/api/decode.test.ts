@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { cannotHandle, decode, strictDecodingError } from './decode.ts';
-import type { Json, JsonObject } from './object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 import { hasDefinition } from './schema.ts';
 
 const golden = 'tests/golden/examples-dryrun.jsonl';

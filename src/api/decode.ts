@@ -5,7 +5,7 @@
  */
 import { formatMicroTime, formatTime, parseTime } from '../kernel/calendar.ts';
 import { goQuote } from '../lib/go/text.ts';
-import type { Json, JsonObject } from './object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 import { ParseError } from '../lib/parse-error.ts';
 import { canonicalQuantity } from './quantity.ts';
 import { fieldsOf, toSchema, type Definition, type Schema } from './schema.ts';

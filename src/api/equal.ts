@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from './object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 
 /**
  * Deep equality of plain data. What is shared by reference is equal at once, so comparing an

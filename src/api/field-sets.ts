@@ -5,7 +5,7 @@
  * Follows sigs.k8s.io/structured-merge-diff fieldpath.
  */
 import { goQuote } from '../lib/go/text.ts';
-import type { Json, JsonObject } from './object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 
 /** A node of the tree; at the root the whole set. */
 export type FieldSet = JsonObject;

@@ -14,7 +14,7 @@ import {
   valueElement,
   type FieldSet,
 } from './field-sets.ts';
-import type { Json, JsonObject } from './object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 import { childOf, fieldsOf, type Schema } from './schema.ts';
 
 type Children = Record<string, FieldSet | undefined>;

@@ -3,7 +3,7 @@
  * Follows apimachinery pkg/util/validation/field/errors.go.
  */
 import { goQuote, showValue, type Shown } from '../lib/go/text.ts';
-import type { Json } from './object.ts';
+import type { Json } from '../lib/json.ts';
 
 export type FieldErrorType =
   | 'FieldValueRequired'

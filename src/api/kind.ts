@@ -5,7 +5,8 @@
  */
 import type { Decoded, FieldValidation } from './decode.ts';
 import type { FieldError } from './field.ts';
-import type { ApiObject, JsonObject } from './object.ts';
+import type { ApiObject } from './object.ts';
+import type { JsonObject } from '../lib/json.ts';
 import type { Schema } from './schema.ts';
 
 /** A cell of a Table: what `kubectl get` prints. */

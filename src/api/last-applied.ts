@@ -1,6 +1,6 @@
 /** The annotation in which `kubectl apply` keeps what was applied. */
 import { compactJson } from '../lib/go/json.ts';
-import type { JsonObject } from './object.ts';
+import type { JsonObject } from '../lib/json.ts';
 
 export const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration';
 

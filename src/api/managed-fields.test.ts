@@ -5,7 +5,8 @@ import { difference, intersection, pathsOf, union } from './field-sets.ts';
 import { fieldSetOf } from './field-walk.ts';
 import { freeze } from './freeze.ts';
 import { applyManaged, updateManagedFields, type ApplyWrite } from './managed-fields.ts';
-import type { ApiObject, JsonObject, ManagedFieldsEntry } from './object.ts';
+import type { ApiObject, ManagedFieldsEntry } from './object.ts';
+import type { JsonObject } from '../lib/json.ts';
 import { schemaOf } from './schema.ts';
 import { StatusError } from './status.ts';
 

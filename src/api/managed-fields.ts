@@ -17,7 +17,8 @@ import {
 import { compareObjects, fieldSetOf, mergeApplied, removeDropped } from './field-walk.ts';
 import { compactJson } from '../lib/go/json.ts';
 import { conflictStatus, type Conflict } from './apply-conflict.ts';
-import type { ApiObject, Json, JsonObject, ManagedFieldsEntry } from './object.ts';
+import type { ApiObject, ManagedFieldsEntry } from './object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 import { toSchema, type Schema } from './schema.ts';
 import { repeatedItems } from './repeated-items.ts';
 import { badRequest, StatusError, unknownError } from './status.ts';

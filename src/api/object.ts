@@ -1,8 +1,4 @@
-/** Anything that JSON can say. Stored objects are frozen: share them, never change them. */
-export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
-export interface JsonObject {
-  readonly [key: string]: Json | undefined;
-}
+import type { JsonObject } from '../lib/json.ts';
 
 /** metadata.ownerReferences[]: who owns this object; one owner at most is the controller. */
 export interface OwnerReference {

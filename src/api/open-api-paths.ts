@@ -1,6 +1,6 @@
 /** The paths of an OpenAPI v3 document: which verbs a kind has, and which parameters they take. */
 import { apiVersionOf, type Kind } from './kind.ts';
-import type { JsonObject } from './object.ts';
+import type { JsonObject } from '../lib/json.ts';
 import { longName, shortName } from './schema.ts';
 
 export const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1';

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { defineKind, type Kind } from './kind.ts';
-import type { ApiObject, JsonObject } from './object.ts';
+import type { ApiObject } from './object.ts';
+import type { JsonObject } from '../lib/json.ts';
 import { openApiIndex, openApiV3, type Descriptions } from './open-api.ts';
 import { buildTable } from './table.ts';
 import type { Deployment } from './types.gen.ts';

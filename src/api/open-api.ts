@@ -4,7 +4,7 @@
  * Follows the documents that kube-apiserver makes (client-go openapi/openapitest/testdata).
  */
 import type { Kind } from './kind.ts';
-import type { Json, JsonObject } from './object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 import {
   componentOf,
   meta,

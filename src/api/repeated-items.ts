@@ -4,7 +4,7 @@
  */
 import { elementText } from './field-sets.ts';
 import { itemElement } from './field-walk.ts';
-import type { Json } from './object.ts';
+import type { Json } from '../lib/json.ts';
 import { childOf, type Schema } from './schema.ts';
 
 /** A sentence for each, with its path: `.spec.ports: duplicate entries for key [port=80]`. */

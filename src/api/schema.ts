@@ -10,7 +10,7 @@
  */
 import structure from './schema/structure.json' with { type: 'json' };
 import moreStructure from './schema/structure-more.json' with { type: 'json' };
-import type { Json } from './object.ts';
+import type { Json } from '../lib/json.ts';
 
 export type SchemaType =
   | 'object'

@@ -3,7 +3,8 @@
  * Follows apiserver pkg/endpoints/handlers/response.go and pkg/printers/tablegenerator.go.
  */
 import type { Cell, ColumnContext, Kind } from './kind.ts';
-import type { ApiObject, JsonObject, ObjectMeta } from './object.ts';
+import type { ApiObject, ObjectMeta } from './object.ts';
+import type { JsonObject } from '../lib/json.ts';
 
 export interface TableColumn {
   readonly name: string;

@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from './object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 
 /** A body with its fields as a server writes them: what it is, its metadata, then the rest. */
 export function inWrittenOrder(body: Json): Json {

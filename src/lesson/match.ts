@@ -1,5 +1,6 @@
 /** Matches objects against a partial object, and lists the differences. */
-import type { ApiObject, Json, JsonObject } from '../api/object.ts';
+import type { ApiObject } from '../api/object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 import type { PartialObject } from './lesson.ts';
 import { namespace } from './resources.ts';
 

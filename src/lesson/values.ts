@@ -4,7 +4,8 @@
  */
 import { toCel } from '../api/cel/index.ts';
 import { kindByGvk } from '../api/kinds/index.ts';
-import type { ApiObject, Json, JsonObject } from '../api/object.ts';
+import type { ApiObject } from '../api/object.ts';
+import type { Json, JsonObject } from '../lib/json.ts';
 import { type Schema, fieldsOf, schemaOf } from '../api/schema.ts';
 
 type Value = unknown;

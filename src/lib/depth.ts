@@ -1,4 +1,4 @@
-import type { Json } from '../api/object.ts';
+import type { Json } from './json.ts';
 
 /** So deep may data from outside be: no object is near it, and every walk can follow. */
 export const depthMost = 1_000;

@@ -1,5 +1,4 @@
 /** The type of a flag's value. */
-import type { globalFlags } from '../shell/kubectl/help/flags.gen.ts';
 
 export type FlagType = 'boolean' | 'string' | 'int' | 'duration' | 'list' | 'array';
 
@@ -24,10 +23,6 @@ export type FlagValue<T extends FlagType> = T extends 'boolean'
     : T extends 'list' | 'array'
       ? readonly string[]
       : string;
-
-export type GlobalFlags = {
-  readonly [K in keyof typeof globalFlags]: FlagValue<(typeof globalFlags)[K]['type']>;
-};
 
 /** The positional arguments of a command, and the index of `--` among them (-1 if absent). */
 export interface PositionalArgs {

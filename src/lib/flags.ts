@@ -3,7 +3,7 @@
  * flags, `--`, and positional arguments between flags. Follows spf13/pflag flag.go.
  */
 import { pushAll } from '../kernel/lists.ts';
-import { CommandError } from '../shell/kubectl/errors.ts';
+import { CommandError } from './command-error.ts';
 import type { Flag, PositionalArgs } from './flag-types.ts';
 import { goDurationProblem, parseGoDuration } from './go/duration.ts';
 import { parseBool, parseProblem } from './go/strconv.ts';

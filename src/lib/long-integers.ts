@@ -2,7 +2,7 @@
  * Whole numbers of more than 53 bits, which Go has exactly and JavaScript rounds. The map or list that
  * holds one keeps its digits under a symbol: whoever computes sees a number, whoever prints asks here.
  */
-import type { Json, JsonObject } from '../api/object.ts';
+import type { Json, JsonObject } from './json.ts';
 
 const kept = Symbol('digits');
 

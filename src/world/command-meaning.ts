@@ -3,7 +3,7 @@
  * `kubectl delete pods web --force=true` mean the same.
  */
 import { kinds } from '../api/kinds/index.ts';
-import { CommandError } from '../shell/kubectl/errors.ts';
+import { CommandError } from '../lib/command-error.ts';
 import { findCommand } from '../shell/kubectl/find-command.ts';
 import { parseFlags } from '../lib/flags.ts';
 import { globalFlags } from '../shell/kubectl/help/flags.gen.ts';

@@ -2,7 +2,7 @@
  * flannel's manifest: the network add-on, which a cluster's user applies. Follows the one that
  * flannel's releases bring.
  */
-import type { JsonObject } from '../api/object.ts';
+import type { JsonObject } from '../lib/json.ts';
 import {
   account,
   clusterBinding,

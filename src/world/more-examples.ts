@@ -2,7 +2,7 @@
  * Manifests of the documentation that no recording has: those of its tutorial about changed ConfigMaps,
  * and two of its smaller examples.
  */
-import type { JsonObject } from '../api/object.ts';
+import type { JsonObject } from '../lib/json.ts';
 
 const nameLabel = 'app.kubernetes.io/name';
 const everyTenSeconds = (command: string): string[] => [

@@ -3,7 +3,7 @@
  * the addresses that they have there. A world has no other web. The objects are data (tests/world/
  * record-documentation.mjs); their text is made when it is asked for.
  */
-import type { JsonObject } from '../api/object.ts';
+import type { JsonObject } from '../lib/json.ts';
 import { hexDigest } from '../lib/sha256.ts';
 import { executable } from '../host/index.ts';
 import { bytesOf } from '../kernel/bytes.ts';

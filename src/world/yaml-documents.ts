@@ -1,5 +1,5 @@
 /** Parses a file of manifests as kubectl splits it. */
-import type { Json } from '../api/object.ts';
+import type { Json } from '../lib/json.ts';
 import { readYaml, YamlProblem } from '../lib/yaml/index.ts';
 import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
 

@@ -2,7 +2,7 @@
  * For tests: what recorded objects carry that a kind's own defaults do not give (admission,
  * allocators), and what 1.33 does otherwise than the recorded 1.25.
  */
-import type { JsonObject } from '../../src/api/object.ts';
+import type { JsonObject } from '../../src/lib/json.ts';
 
 /** A line of `tests/golden/examples-dryrun.jsonl`. */
 export interface Recorded {

@@ -5,7 +5,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import type { ApiObject, Json, JsonObject } from '../../src/api/object.ts';
+import type { ApiObject } from '../../src/api/object.ts';
+import type { Json, JsonObject } from '../../src/lib/json.ts';
 import type { Status } from '../../src/api/status.ts';
 import { startRig } from '../../src/k8s/apiserver/testing.ts';
 

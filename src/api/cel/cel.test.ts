@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { JsonSchema } from '../crd/json-schema.ts';
-import type { Json } from '../object.ts';
+import type { Json } from '../../lib/json.ts';
 import { CelScope, declareSchema, escapeName, toCel } from './index.ts';
 
 const schema: JsonSchema = {

@@ -5,7 +5,7 @@
  */
 import { Environment } from '@marcbachmann/cel-js';
 import { type JsonSchema, isObject, valuesOf } from '../crd/json-schema.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 
 const reserved = new Set(
   (

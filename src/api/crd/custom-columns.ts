@@ -2,7 +2,8 @@
  * Printer columns out of `additionalPrinterColumns`. Follows apiextensions-apiserver
  * pkg/registry/customresource/tableconvertor/tableconvertor.go.
  */
-import type { ApiObject, Json } from '../object.ts';
+import type { ApiObject } from '../object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Cell, Column } from '../kind.ts';
 import { since } from '../kinds/columns.ts';
 import { ageDescription, nameDescription } from '../kinds/column-descriptions.ts';

@@ -2,7 +2,7 @@
  * What OpenAPI says of a custom resource: its author's schema with what every resource has.
  * Follows apiextensions-apiserver pkg/controller/openapi/builder/builder.go.
  */
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { JsonSchema } from './json-schema.ts';
 
 const apiVersionText =

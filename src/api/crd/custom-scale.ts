@@ -3,7 +3,8 @@
  * Follows apiextensions-apiserver pkg/registry/customresource/etcd.go (ScaleREST).
  */
 import type { Kind } from '../kind.ts';
-import type { ApiObject, Json, JsonObject } from '../object.ts';
+import type { ApiObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { CustomResourceSubresourceScale } from '../types.gen.ts';
 import { isObject } from './json-schema.ts';
 import { fieldNames, findAll } from './simple-path.ts';

@@ -5,7 +5,8 @@
 import { type FieldError, invalid } from '../field.ts';
 import type { Kind } from '../kind.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
-import type { ApiObject, Json } from '../object.ts';
+import type { ApiObject } from '../object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { CustomResourceSubresourceScale } from '../types.gen.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../validation/object-meta.ts';
 import { validateEmbedded } from './embedded.ts';

@@ -5,7 +5,8 @@
  */
 import { type FieldError, at, child, invalid, required } from '../field.ts';
 import { isDns1035Label, nameIsPathSegment } from '../names.ts';
-import type { Json, JsonObject, ObjectMeta } from '../object.ts';
+import type { ObjectMeta } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { validateObjectMeta } from '../validation/object-meta.ts';
 import { type JsonSchema, fieldOf, isObject, valuesOf } from './json-schema.ts';
 

@@ -3,7 +3,7 @@
  * the default, or goes. Follows apiextensions-apiserver pkg/apiserver/schema/defaulting
  * (algorithm.go, prunenulls.go).
  */
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { type JsonSchema, fieldOf, isObject, valuesOf } from './json-schema.ts';
 
 /** The value itself if nothing had to change. */

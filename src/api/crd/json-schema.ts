@@ -2,7 +2,7 @@
  * The schema of a CustomResourceDefinition's version (`openAPIV3Schema`), as its author wrote it.
  * Follows apiextensions-apiserver pkg/apis/apiextensions/v1/types_jsonschema.go.
  */
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 
 /** One rule of `x-kubernetes-validations`. */
 export interface ValidationRule {

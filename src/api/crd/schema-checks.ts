@@ -13,7 +13,7 @@ import {
   notSupported,
   required,
 } from '../field.ts';
-import type { JsonObject } from '../object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { readFieldPath } from './field-path.ts';
 import { shownRule, shownStrings } from './go-structs.ts';
 import { type JsonSchema, type ValidationRule, resourceFields, valuesOf } from './json-schema.ts';

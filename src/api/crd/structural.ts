@@ -13,7 +13,7 @@ import {
   invalid,
   required,
 } from '../field.ts';
-import type { Json } from '../object.ts';
+import type { Json } from '../../lib/json.ts';
 import { goPattern } from './go-pattern.ts';
 import { type JsonSchema, valuesOf } from './json-schema.ts';
 

@@ -3,7 +3,7 @@
  * Follows apiextensions-apiserver pkg/apiserver/schema/listtype/validation.go.
  */
 import { type FieldError, at, child, duplicate, invalid } from '../field.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { type JsonSchema, fieldOf, isObject, valuesOf } from './json-schema.ts';
 
 export function validateLists(

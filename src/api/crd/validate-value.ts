@@ -13,7 +13,7 @@ import {
   tooMany,
   typeInvalid,
 } from '../field.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { isOfFormat } from './formats.ts';
 import { goPattern } from './go-pattern.ts';
 import { type JsonSchema, fieldOf, isObject } from './json-schema.ts';

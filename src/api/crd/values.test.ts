@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fieldErrorText } from '../field.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { fillDefaults } from './fill-defaults.ts';
 import type { JsonSchema } from './json-schema.ts';
 import { prune } from './prune.ts';

@@ -4,7 +4,7 @@
  */
 import { goQuantity } from '../kinds/go-quantity.ts';
 import { fnv32a } from '../names.ts';
-import type { Json } from '../object.ts';
+import type { Json } from '../../lib/json.ts';
 import { fieldsOf } from './diff/types.ts';
 import { goQuote, type GoText, goText } from '../../lib/go/text.ts';
 import { type Named, typeName, type Value, valueOf } from './value.ts';

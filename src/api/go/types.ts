@@ -1,6 +1,6 @@
 /** Go's names of types, and Go's words on times, where error texts show them. */
 import { goQuote } from '../../lib/go/text.ts';
-import type { Json } from '../object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Schema } from '../schema.ts';
 
 const scalarNames: Readonly<Partial<Record<Schema['type'], string>>> = {

@@ -1,5 +1,5 @@
 /** Go values: JSON with the types that Kubernetes' own structs give it. */
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { type FieldsOf, fieldsOf as clientFieldsOf } from './structs.ts';
 
 export type Value =

@@ -1,7 +1,7 @@
 /**
  * What Go's structs show of fields that are not set: JSON that clients of a real API server see.
  */
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Definition, Schema } from '../schema.ts';
 
 const noMetadata: JsonObject = Object.freeze({});

@@ -3,7 +3,7 @@
  * else that the object says travels in annotations.
  * Follows pkg/apis/autoscaling/v1/conversion.go and pkg/apis/autoscaling/annotations.go.
  */
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type {
   AutoscalingHorizontalPodAutoscaler as Old,
   HorizontalPodAutoscaler as New,

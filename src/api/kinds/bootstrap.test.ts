@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decode } from '../decode.ts';
-import type { ApiObject, JsonObject } from '../object.ts';
+import type { ApiObject } from '../object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { kindByGvk } from './index.ts';
 
 /** Objects that kubeadm and the API server itself had made, as a real server returned them. */

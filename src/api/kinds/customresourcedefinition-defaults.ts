@@ -5,7 +5,7 @@
  */
 import { decode } from '../decode.ts';
 import { isDeepEqual } from '../equal.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionNames,

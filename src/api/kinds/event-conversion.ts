@@ -2,7 +2,7 @@
  * Events are stored as the core group's; events.k8s.io has newer names for the same fields.
  * Follows pkg/apis/events/v1/conversion.go.
  */
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Event, EventsEvent } from '../types.gen.ts';
 
 /** events.k8s.io → core. */

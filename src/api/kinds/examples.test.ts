@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { cannotHandle, decode, strictDecodingError } from '../decode.ts';
-import type { ApiObject, JsonObject } from '../object.ts';
+import type { ApiObject } from '../object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { kindByGvk } from './index.ts';
 import { known, normalise, type Recorded } from '../../../tests/golden/normalise.ts';
 

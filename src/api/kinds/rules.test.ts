@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { fieldErrorText } from '../field.ts';
 import { freeze } from '../freeze.ts';
 import type { Kind } from '../kind.ts';
-import type { ApiObject, JsonObject } from '../object.ts';
+import type { ApiObject } from '../object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { kindByGvk, kindByResource, kindByWord, kinds } from './index.ts';
 
 /** Objects as the registry sees them, made from a few words; `patch` is laid over the spec. */

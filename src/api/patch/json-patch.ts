@@ -5,7 +5,7 @@
  */
 import { isDeepEqual } from '../equal.ts';
 import { goQuote } from '../../lib/go/text.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { PatchError } from './patch-error.ts';
 
 export interface JsonPatchOperation {

@@ -3,7 +3,7 @@
  * schema. Follows apimachinery pkg/util/jsonmergepatch/patch.go.
  */
 import { isDeepEqual } from '../equal.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 
 const isObject = (value: Json | undefined): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { freeze } from '../freeze.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { jsonPatch, mergePatch, PatchError, strategicMerge } from './index.ts';
 
 interface Golden {

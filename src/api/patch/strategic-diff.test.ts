@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { freeze } from '../freeze.ts';
-import type { JsonObject } from '../object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import {
   createMergePatch,
   createThreeWayMergePatch,

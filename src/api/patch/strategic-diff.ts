@@ -3,7 +3,7 @@
  * `kubectl apply` does. Follows apimachinery pkg/util/strategicpatch/patch.go.
  */
 import { isDeepEqual } from '../equal.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { childOf, toSchema, type Schema } from '../schema.ts';
 import {
   areMaps,

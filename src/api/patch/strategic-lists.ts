@@ -3,7 +3,7 @@
  * has keep the server's, and the two are woven together.
  * Follows normalizeElementOrder of apimachinery pkg/util/strategicpatch/patch.go.
  */
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { PatchError } from './patch-error.ts';
 import { goPlain } from '../../lib/go/text.ts';
 

@@ -3,7 +3,7 @@
  * Follows the law of apimachinery pkg/util/strategicpatch/patch.go, on frozen data.
  */
 import { isDeepEqual } from '../equal.ts';
-import type { Json, JsonObject } from '../object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { childOf, toSchema, type Schema } from '../schema.ts';
 import { PatchError } from './patch-error.ts';
 import {

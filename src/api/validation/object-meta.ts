@@ -15,7 +15,8 @@ import {
 } from '../field.ts';
 import { goStrings, goText, type Shown, goTimeText } from '../../lib/go/text.ts';
 import { isLabelValue, isQualifiedName, nameIsDnsLabel, type NameRule } from '../names.ts';
-import type { Json, ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../object.ts';
+import type { ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../object.ts';
+import type { Json } from '../../lib/json.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 
 export interface MetaRules {

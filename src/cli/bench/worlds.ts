@@ -1,6 +1,6 @@
 /** Whole worlds: booting, a thousand Pods, idling. */
 import type { Deployment } from '../../api/types.gen.ts';
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { type TimedInput, World, type WorldDefinition, worldByName } from '../../world/index.ts';
 import { usualEpoch } from '../open-world.ts';

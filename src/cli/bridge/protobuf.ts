@@ -4,7 +4,7 @@
  * JSON. Follows apimachinery pkg/runtime/serializer/protobuf; field numbers are those of the
  * structs' tags (tools/protobuf-fields.mjs).
  */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import messages from './protobuf-fields.json' with { type: 'json' };
 

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { isTooDeep } from '../../lib/depth.ts';
 import { repeatedFields } from '../../lib/go/json-repeats.ts';
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { ApiRequest, Credential, Method } from '../../k8s/client/wire.ts';
 import { readable } from './http-head.ts';
 import { jsonProblem } from './json-problem.ts';

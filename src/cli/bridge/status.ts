@@ -1,5 +1,5 @@
 /** Failures that the bridge itself answers, in the shape of Kubernetes' Status. */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { ApiResponse } from '../../k8s/client/wire.ts';
 
 /** A failed Status as a whole answer. */

@@ -4,7 +4,7 @@
  * each is written once, for however many read it.
  */
 import { kinds } from '../../api/kinds/index.ts';
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { WatchEvent } from '../../k8s/client/wire.ts';
 
 /** `group/version` of typed objects: custom ones are maps, whose keys are in order. */

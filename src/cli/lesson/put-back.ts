@@ -3,7 +3,8 @@
  * Opening a world takes ten times as long as a wrong way.
  */
 import { kindByGvk } from '../../api/kinds/index.ts';
-import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Files, Machine } from '../../host/index.ts';
 import type { MachineState } from '../../world/cluster-state.ts';
 import type { World } from '../../world/index.ts';

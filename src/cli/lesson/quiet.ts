@@ -1,5 +1,6 @@
 /** Whether a cluster has come to rest: nothing in it will change by itself that a lesson could see. */
-import type { ApiObject, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { ClusterState } from '../../world/cluster-state.ts';

@@ -4,7 +4,7 @@
  * (kube-aggregator pkg/controllers/autoregister, pkg/controlplane/apiserver/aggregator.go and
  * pkg/controlplane/controller/crdregistration) and pkg/controllers/status/local.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { APIService } from '../../api/types.gen.ts';
 import type { Server } from './request-context.ts';
 import { virtualResources } from './non-resource/discovery-facts.ts';

@@ -3,7 +3,7 @@
  * request. The first rule that fits decides. Simplified: no webhook, no batches.
  * Upstream: apiserver pkg/audit (policy/checker.go, request.go), plugin/pkg/audit/log.
  */
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { YamlProblem } from '../../lib/yaml/index.ts';
 import type { Files, Process } from '../../host/index.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';

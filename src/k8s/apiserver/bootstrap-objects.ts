@@ -1,5 +1,5 @@
 /** The objects that every cluster has from its first moment. See bootstrap.ts. */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { Ipv4Range } from './ipv4-range.ts';
 import type { ServerOptions } from './options.ts';
 import roles from './bootstrap-roles.json' with { type: 'json' };

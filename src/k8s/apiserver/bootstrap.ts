@@ -5,7 +5,8 @@
  * and pkg/registry/scheduling/rest.
  */
 import { isDeepEqual } from '../../api/equal.ts';
-import type { ApiObject, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { StatusError } from '../../api/status.ts';
 import type { APIService, FlowSchema, ServiceCIDR } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';

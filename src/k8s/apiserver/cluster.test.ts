@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ApiObject, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { ApiRequest, ApiResponse, Credential } from '../client/wire.ts';
 import { startRig } from './testing.ts';
 

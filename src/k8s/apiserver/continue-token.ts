@@ -2,7 +2,7 @@
  * Where the next page of a list begins. Follows apiserver pkg/storage/continue.go: JSON in base64
  * without padding, with the key relative to what is listed.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { StatusError, badRequest } from '../../api/status.ts';
 import { decodeBase64Url, encodeBase64Url } from '../../lib/base64.ts';
 

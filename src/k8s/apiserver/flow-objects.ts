@@ -3,7 +3,7 @@
  * queued by them. Follows apiserver pkg/apis/flowcontrol/bootstrap/default.go and, for what is said
  * of a schema's level, pkg/util/flowcontrol/apf_controller.go.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { FlowSchema } from '../../api/types.gen.ts';
 
 const apiVersion = 'flowcontrol.apiserver.k8s.io/v1';

@@ -3,7 +3,7 @@
  * refuses to give one out twice. And the ranges that ServiceCIDR objects name.
  * Follows pkg/registry/core/service/ipallocator/{ipallocator,cidrallocator}.go.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { StatusError } from '../../api/status.ts';
 import type { ServiceCIDR } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';

@@ -3,7 +3,7 @@
  * servers behind it), and since when tokens in Secrets have been watched.
  * Follows pkg/controlplane/controller/{clusterauthenticationtrust,legacytokentracking}.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { encodeCertificate } from '../../lib/x509/certificate.ts';

@@ -2,7 +2,8 @@
  * How objects go out: as they are, without managedFields, as metadata alone, or as a Table.
  * Follows apiserver pkg/endpoints/handlers/response.go and handlers/negotiation.
  */
-import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { type IncludeObject, buildTable, partialObject } from '../../api/table.ts';
 import { type RequestContext, header, param } from './request-context.ts';
 import { withHistory } from './field-history.ts';

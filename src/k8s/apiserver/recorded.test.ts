@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { kindByGvk } from '../../api/kinds/index.ts';
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { type Recorded, known } from '../../../tests/golden/normalise.ts';
 import { startRig } from './testing.ts';
 

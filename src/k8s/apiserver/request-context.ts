@@ -3,7 +3,8 @@
  * And how its coroutine asks etcd. The real server keeps the same in a Go context
  * (apiserver pkg/endpoints/request).
  */
-import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Descriptions } from '../../api/open-api.ts';
 import { type Status, StatusError, badRequest, internalError } from '../../api/status.ts';
 import type { Process } from '../../host/index.ts';

@@ -15,7 +15,8 @@
  */
 import { kinds as allKinds } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kind.ts';
-import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import {
   type FileTable,
   type Connection,

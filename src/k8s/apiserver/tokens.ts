@@ -3,7 +3,7 @@
  * to join, and of the static token file. A ServiceAccount's token is made by `signToken` of the client's side; those
  * in Secrets have the claims of old.
  */
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import { decodeBase64Url } from '../../lib/base64.ts';
 import { isSigned } from '../client/service-account-token.ts';
 import { readBootstrapToken } from './bootstrap-tokens.ts';

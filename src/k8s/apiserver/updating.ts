@@ -4,7 +4,8 @@
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { freeze } from '../../api/freeze.ts';
-import type { ApiObject, JsonObject, ObjectMeta } from '../../api/object.ts';
+import type { ApiObject, ObjectMeta } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { StatusError, notFound } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type RequestContext, readRange } from './request-context.ts';

@@ -4,7 +4,7 @@
  * Upstream: sigs.k8s.io/yaml.
  */
 import { isTooDeep } from '../../lib/depth.ts';
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
 import { readYaml, YamlProblem } from '../../lib/yaml/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';

@@ -2,7 +2,8 @@
  * What a controller is: which objects it watches, to which keys their changes map, and a pure
  * function from what it sees to what it wants written. The harness does the rest.
  */
-import type { ApiObject, Json } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { EventDraft } from './event-recorder.ts';
 import type { KindName, ObjectsByKind, Resource } from './resources.ts';
 import type { IndexFunction } from './store.ts';

@@ -1,7 +1,7 @@
 /**
  * What a server serves: asked for once, group by group. Upstream: client-go/discovery.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { ApiClient } from './api-client.ts';
 import { isOk } from './failure.ts';
 import type { KindName, Resource } from './resources.ts';

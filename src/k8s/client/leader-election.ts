@@ -2,7 +2,7 @@
  * Takes part in an election on a Lease in kube-system: performs what the chart asks.
  * Upstream: client-go/tools/leaderelection (leaderelection.go, resourcelock/leaselock.go).
  */
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Lease, LeaseSpec } from '../../api/types.gen.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { Actor } from '../../kernel/index.ts';

@@ -1,5 +1,5 @@
 /** One condition of a Pod's status, written as Go's clients do. Upstream: pkg/util/pod/pod.go. */
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Pod, PodCondition } from '../../api/types.gen.ts';
 
 /** The status of a strategic merge patch: the condition takes its old place, or the last one. */

@@ -2,7 +2,8 @@
  * Keeps a copy of one kind's objects: performs what the reflector's chart asks (list, watch) and
  * hands what comes to its target. Upstream: client-go/tools/cache/reflector.go.
  */
-import type { ApiObject, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { Actor } from '../../kernel/index.ts';
 import type { ApiClient, Stream } from './api-client.ts';
 import { Backoff, reflectorBackoff } from './backoff.ts';

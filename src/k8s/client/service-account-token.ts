@@ -5,7 +5,7 @@
  */
 import { encodeBase64Url } from '../../lib/base64.ts';
 import { fnv32a } from '../../api/names.ts';
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 
 const header = encodeBase64Url(JSON.stringify({ alg: 'RS256', kid: 'kubarium-sa-key' }));
 

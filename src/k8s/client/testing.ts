@@ -3,7 +3,8 @@
  * stores objects, lists and watches them. It validates nothing and defaults nothing.
  */
 import { storedVerbs } from '../../api/kinds/strategy.ts';
-import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import {
   type Connection,
   type ConnectionHandler,

@@ -2,7 +2,7 @@
  * HTTP at a port with TLS, which is spoken in the messages of the API's clients. Whoever speaks plain
  * HTTP there, or TLS at a plain port, is not understood.
  */
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Connection } from '../../host/index.ts';
 import {
   type HttpRequest,

@@ -3,7 +3,7 @@
  * connection: HTTP's requests and answers as plain data, many at once on one connection, as HTTP/2
  * does. The HTTP bridge turns the same data into bytes for real clients.
  */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Trust } from '../../lib/x509/verify.ts';
 
 /** Who a client says it is: what a TLS client certificate or a bearer token would carry. */

@@ -1,5 +1,6 @@
 /** Carries out a reconciler's writes, in order, and says how it went. */
-import type { ApiObject, Json } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { ApiClient } from './api-client.ts';
 import { failureFrom, type Write, type WriteFailure } from './controller.ts';
 import { isOk } from './failure.ts';

@@ -3,7 +3,7 @@ import { dump } from '../../api/go/dump.ts';
 import { valueOf } from '../../api/go/value.ts';
 import { compactJson } from '../../lib/go/json.ts';
 import { fnv32, fnv32a, safeEncodeString } from '../../api/names.ts';
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { PodTemplateSpec } from '../../api/types.gen.ts';
 
 /**

@@ -4,7 +4,8 @@
  * Upstream: pkg/controller/history/controller_history.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
-import { type ApiObject, type JsonObject, keyOf } from '../../api/object.ts';
+import { type ApiObject, keyOf } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { ControllerRevision, LabelSelector, PodTemplateSpec } from '../../api/types.gen.ts';
 import { type View, type Write, selectorMatches } from '../client/index.ts';
 import { type Claim, claim } from './claim.ts';

@@ -4,7 +4,8 @@
  * deletion/namespaced_resources_deleter.go).
  */
 import { isDeepEqual } from '../../api/equal.ts';
-import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Namespace, NamespaceCondition } from '../../api/types.gen.ts';
 import {
   type ApiClient,

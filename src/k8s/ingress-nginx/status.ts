@@ -2,7 +2,7 @@
  * Writes the controller's addresses into the status of Ingresses. Upstream:
  * internal/ingress/status/status.go.
  */
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Ingress, IngressLoadBalancerIngress, Node, Pod } from '../../api/types.gen.ts';
 import {

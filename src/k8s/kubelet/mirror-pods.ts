@@ -1,7 +1,8 @@
 /**
  * The API's stand-ins of static Pods. Upstream: pkg/kubelet/pod/mirror_client.go.
  */
-import { type Json, keyOf } from '../../api/object.ts';
+import { keyOf } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { assert } from '../../kernel/index.ts';
 import type { ApiClient } from '../client/api-client.ts';

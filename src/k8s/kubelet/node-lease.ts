@@ -3,7 +3,7 @@
  * Upstream: component-helpers/apimachinery/lease/controller.go.
  */
 import { goQuote } from '../../lib/go/text.ts';
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Node } from '../../api/types.gen.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { Actor } from '../../kernel/index.ts';

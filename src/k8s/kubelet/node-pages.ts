@@ -2,7 +2,7 @@
  * What a kubelet tells of itself: its Pods, and its configuration as far as it follows one.
  * Upstream: pkg/kubelet/server/server.go (getPods), component-base/configz.
  */
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';

@@ -3,7 +3,7 @@
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { goQuote } from '../../lib/go/text.ts';
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Node, NodeStatus } from '../../api/types.gen.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import type { EventDraft } from '../client/event-recorder.ts';

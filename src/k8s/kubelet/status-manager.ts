@@ -5,7 +5,7 @@
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { freeze } from '../../api/freeze.ts';
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Pod, PodStatus } from '../../api/types.gen.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import { isOk } from '../client/failure.ts';

@@ -3,7 +3,7 @@
  * Upstream: metrics-server pkg/api (node.go, pod.go).
  */
 import { formatGoDuration } from '../../lib/go/duration.ts';
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { matches, parseSelector } from '../../api/selectors.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';

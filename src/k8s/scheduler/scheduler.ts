@@ -3,7 +3,8 @@
  * tells why not. Upstream: pkg/scheduler/schedule_one.go, eventhandlers.go.
  */
 import { isPodFinished } from '../../api/kinds/pod/facts.ts';
-import { type Json, keyOf } from '../../api/object.ts';
+import { keyOf } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Node, Pod, PodCondition } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Process } from '../../host/index.ts';

@@ -5,7 +5,7 @@
 import { stringify } from 'yaml';
 import { apiVersionOf } from '../../api/kind.ts';
 import { kinds } from '../../api/kinds/index.ts';
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 
 interface Container {
   readonly name?: string;

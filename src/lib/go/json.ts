@@ -1,5 +1,5 @@
 /** JSON as Go writes it: keys in order, `<`, `>` and `&` escaped. */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../json.ts';
 
 const escapes: Readonly<Record<string, string>> = {
   '<': '\\u003c',

@@ -1,6 +1,6 @@
 /** Go's Sprintf, for the verbs that templates use. */
 import { goPlain } from './text.ts';
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../json.ts';
 
 export function sprintf(format: string, args: readonly (Json | undefined)[]): string {
   let next = 0;

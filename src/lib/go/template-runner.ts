@@ -1,7 +1,7 @@
 /** Runs Go templates. Follows Go's text/template exec.go and funcs.go. */
-import type { Json } from '../../api/object.ts';
+import { type Json, isList } from '../json.ts';
 import { decodeBase64 } from '../base64.ts';
-import { isList, keysOf } from '../../shell/kubectl/printers/json.ts';
+import { keysOf } from './json.ts';
 import {
   type Command,
   type ParsedTemplate,

@@ -1,7 +1,7 @@
 /**
  * Go's ways of writing values, where error texts show them: `%q` and `%#v`.
  */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../json.ts';
 import { keysOf } from './json.ts';
 
 const short: Readonly<Record<string, string>> = {

@@ -4,7 +4,7 @@
  */
 import { goNumber, goQuote } from '../go/text.ts';
 import { keepDigits } from '../long-integers.ts';
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../json.ts';
 import { type AliasNode, firstNode, type MapNode, type Node } from './nodes.ts';
 import { YamlProblem } from './problem.ts';
 import { int64Of, type Scalar, scalarOf, taggedScalar } from './scalar.ts';

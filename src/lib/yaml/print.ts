@@ -4,8 +4,7 @@
  * Follows sigs.k8s.io/yaml (goyaml.v2: encode.go, resolve.go, sorter.go, emitterc.go).
  */
 import { digitsAt } from '../long-integers.ts';
-import type { Json, JsonObject } from '../../api/object.ts';
-import { isList } from '../../shell/kubectl/printers/json.ts';
+import { type Json, type JsonObject, isList } from '../json.ts';
 import { goNumber } from '../go/text.ts';
 
 const foldAfter = 80;

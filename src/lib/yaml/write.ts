@@ -1,5 +1,5 @@
 /** YAML files of programs, written by programs: maps, lists, and texts of one line. */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../json.ts';
 import { scalarOf } from './scalar.ts';
 
 /** @param indentation of a list below its key. */

@@ -4,13 +4,8 @@
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
-import type {
-  FlagType,
-  Flag,
-  FlagValue,
-  GlobalFlags,
-  PositionalArgs,
-} from '../../lib/flag-types.ts';
+import type { FlagType, Flag, FlagValue, PositionalArgs } from '../../lib/flag-types.ts';
+import type { globalFlags } from './help/flags.gen.ts';
 
 /** A command's texts and flags, as recorded from the real kubectl. */
 export interface Help {
@@ -52,3 +47,7 @@ export const commandGroup = (help: Help, children: readonly Command[]): Command 
   help,
   children,
 });
+
+export type GlobalFlags = {
+  readonly [K in keyof typeof globalFlags]: FlagValue<(typeof globalFlags)[K]['type']>;
+};

@@ -9,7 +9,7 @@ import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { type NameSource, serverNames } from './completion-names.ts';
 import { Context, type FetchUrl } from './context.ts';
-import { CommandError } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { byLetter, parseFlags, takesValue, type FlagTable } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
 import { loadConfig } from './kubeconfig.ts';

@@ -1,5 +1,5 @@
 /** Which Pod and which container a command means (kubectl pkg/cmd/util/podcmd, polymorphichelpers). */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { isPodActive, isPodReady } from '../../api/kinds/pod/facts.ts';
 import { formatLabels } from '../../api/selectors.ts';
@@ -7,7 +7,8 @@ import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
 import { selectorText } from './describe/workloads.ts';
 import { type Resource, pathOf } from './discovery.ts';
-import { CommandError, failed } from './errors.ts';
+import { failed } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { pods } from './generate.ts';
 import { fieldAt } from './pod-spec.ts';
 import { itemsOf, metadataOf } from './targets.ts';

@@ -1,5 +1,5 @@
 /** What every command works with: the process it runs in, its flags, the server, the output. */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Process } from '../../host/index.ts';
 import {
@@ -16,7 +16,7 @@ import { askedOf, ConnectionError, errorOf, failed } from './errors.ts';
 import { type ClientSettings, clientSettings, configPaths, homeOf } from './kubeconfig.ts';
 import { withCause } from './record.ts';
 import { logRequest, logResponse, logStart } from './verbose.ts';
-import type { GlobalFlags } from '../../lib/flag-types.ts';
+import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
 /** Manifests that stand for URLs: what a world without an internet can still download. */

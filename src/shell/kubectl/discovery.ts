@@ -2,7 +2,7 @@
  * Which resources a server has, and what a learner's word for one means: `po`, `deploy`,
  * `deployments.v1.apps`, `Pod`. Follows client-go discovery and restmapper, and their cache.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 
 /** A resource that the server serves, in the version it prefers. */
 export interface Resource {

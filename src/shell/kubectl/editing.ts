@@ -3,16 +3,18 @@
  * wrong. Follows kubectl pkg/cmd/util/editor/editoptions.go and editor.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
-import type { Json, JsonObject } from '../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../lib/json.ts';
 import type { Process } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Help } from './command.ts';
 import type { Context } from './context.ts';
 import { pathOf } from './discovery.ts';
-import { CommandError, ServerError, bareMessage, failed, isNotFound, silently } from './errors.ts';
+import { ServerError, bareMessage, failed, isNotFound, silently } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { runExternal } from './external.ts';
 import { decodeDocuments, decodeYaml, headProblem } from './manifest/decode.ts';
-import { compactJson, isList, prettyJson } from './printers/json.ts';
+import { prettyJson } from './printers/json.ts';
+import { compactJson } from '../../lib/go/json.ts';
 import { Reporter } from './printers/output.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { type Info, infoOf, metadataOf, withMetadata } from './targets.ts';

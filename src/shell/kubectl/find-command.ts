@@ -1,7 +1,7 @@
 /** Which command words name, and what is said when there is none. Follows spf13/cobra (Find). */
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
-import { CommandError } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { type FlagTable, byLetter, parseFlags, takesValue } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';

@@ -1,5 +1,5 @@
 /** Objects that kubectl makes of flags, and how it sends them. */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { canonicalQuantity, quantityProblem } from '../../api/quantity.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { AnyFlags, Help } from './command.ts';

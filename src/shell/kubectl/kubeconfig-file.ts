@@ -2,7 +2,7 @@
  * Kubeconfig files as client-go writes them: known fields only, entries by name, paths relative to
  * the file; and which file of several a change goes to. Follows client-go tools/clientcmd/config.go.
  */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { type Process, normal } from '../../host/index.ts';
 import {
   type Kubeconfig,

@@ -2,7 +2,7 @@
  * kubeconfig files: where kubectl looks for them, how several merge, what the flags override, and
  * what a Pod without one falls back to. Follows client-go tools/clientcmd.
  */
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { type Process, normal } from '../../host/index.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
 import {
@@ -12,9 +12,10 @@ import {
   type Trust,
   trustIn,
 } from '../../k8s/client/index.ts';
-import { CommandError, failed } from './errors.ts';
+import { failed } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { decodeYaml } from './manifest/decode.ts';
-import type { GlobalFlags } from '../../lib/flag-types.ts';
+import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
 /** A named entry of a kubeconfig's clusters, contexts or users, as it stands in the file. */

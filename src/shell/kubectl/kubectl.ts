@@ -6,18 +6,18 @@
 import { PatchError } from '../../api/patch/patch-error.ts';
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { Command } from './command.ts';
+import type { Command, GlobalFlags } from './command.ts';
 import { commands } from './commands/index.ts';
 import { complete } from './complete.ts';
 import { Context, type FetchUrl } from './context.ts';
-import { CommandError, failed } from './errors.ts';
+import { failed } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { parseFlags } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
 import { runPlugin } from './plugins.ts';
 import { changeCause, recordFlag, recordWarning } from './record.ts';
 import { helpText, rootHelp, rootUsage } from './usage.ts';
 import { findCommand } from './find-command.ts';
-import type { GlobalFlags } from '../../lib/flag-types.ts';
 import { ParseError } from '../../lib/parse-error.ts';
 
 /** kubectl with what it finds at URLs. */

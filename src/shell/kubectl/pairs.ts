@@ -1,5 +1,6 @@
 /** Words of the form `KEY=VALUE` and `KEY-` after resources (cmdutil.GetResourcesAndPairs). */
-import { CommandError, failed } from './errors.ts';
+import { failed } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 
 export interface ResourcesAndPairs {
   readonly resources: readonly string[];

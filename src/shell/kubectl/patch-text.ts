@@ -5,7 +5,7 @@
  */
 import { isTooDeep } from '../../lib/depth.ts';
 import { goJsonError } from '../../lib/go/json-syntax.ts';
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { failed } from './errors.ts';
 import { decodeYaml } from './manifest/decode.ts';
 

@@ -4,7 +4,7 @@
  */
 import { type Process, programIn } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { CommandError } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { runExternal } from './external.ts';
 
 const pathOf = ({ env }: Process): readonly string[] =>

@@ -1,5 +1,5 @@
 /** Where a kind keeps its Pod spec, and how to change it (polymorphichelpers). */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { Container, PodSpec } from '../../api/types.gen.ts';
 
 const paths: Readonly<Record<string, readonly string[]>> = {

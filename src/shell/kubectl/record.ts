@@ -3,7 +3,7 @@
  * hidden, but in many tutorials. Follows cli-runtime pkg/genericclioptions/record_flags.go.
  * Simplified: the annotation rides on each write; `scale` makes a write of its own for it.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import type { FlagTable } from '../../lib/flags.ts';
 
 /** Commands that have the flag, as kubectl 1.33 has it. */

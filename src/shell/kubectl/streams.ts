@@ -5,7 +5,8 @@ import { type Inbox, select } from '../../host/index.ts';
 import { type OpenStream, type ServerMessage, channels } from '../../k8s/client/index.ts';
 import type { Stream } from './connection.ts';
 import type { Call, Context } from './context.ts';
-import { CommandError, failed, ServerError } from './errors.ts';
+import { failed, ServerError } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 
 export interface StreamTarget {
   readonly namespace: string;

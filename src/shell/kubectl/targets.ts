@@ -2,12 +2,14 @@
  * Which objects a command line is about: `pods`, `pods x y`, `deploy/x svc/y`, `-f file`, `-l a=b`.
  * Follows cli-runtime pkg/resource/builder.go and visitor.go.
  */
-import type { JsonObject, ObjectMeta } from '../../api/object.ts';
+import type { ObjectMeta } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { matches, parseSelector } from '../../api/selectors.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Call, Context } from './context.ts';
 import { type Resource, pathOf, resourceOfKind } from './discovery.ts';
-import { CommandError, ConnectionError, ServerError, failed } from './errors.ts';
+import { ConnectionError, ServerError, failed } from './errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { kustomized } from './commands/kustomize.ts';
 import { type ReadResult, readManifests } from './manifest/read.ts';
 

@@ -3,20 +3,20 @@
  * Follows kubectl pkg/util/apply.go and pkg/cmd/apply/patcher.go.
  */
 import { lastAppliedKey, withLastApplied } from '../../api/last-applied.ts';
-import type { Json, JsonObject } from '../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../lib/json.ts';
 import {
   createThreeWayMergePatch,
   createTwoWayPatch,
   strategicDiff,
+  createMergePatch,
 } from '../../api/patch/index.ts';
-import { createMergePatch } from '../../api/patch/index.ts';
 import { hasDefinition } from '../../api/schema.ts';
 import { sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
 import { type Resource, pathOf, resourceAndKind } from './discovery.ts';
 import { ServerError, bareMessage, isConflict } from './errors.ts';
-import { compactJson, isList } from './printers/json.ts';
+import { compactJson } from '../../lib/go/json.ts';
 import { type Info, metadataOf } from './targets.ts';
 
 export { lastAppliedKey, withLastApplied };

@@ -2,10 +2,10 @@
  * `-v=6` to `-v=10`: the requests and answers as client-go logs them, so that a learner sees what
  * kubectl asks. Follows client-go transport/round_trippers.go and rest/request.go.
  */
-import type { Json } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { ApiRequest, ApiResponse } from '../../k8s/client/index.ts';
 import type { Context } from './context.ts';
-import { compactJson } from './printers/json.ts';
+import { compactJson } from '../../lib/go/json.ts';
 
 const gates = [
   ['ClientsAllowCBOR', false],

@@ -2,7 +2,7 @@
  * Waiting until an object is as one wants it: a list, then a watch from there on.
  * Follows kubectl pkg/cmd/wait/wait.go and client-go tools/watch.
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { type Selected, select } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ServerMessage } from '../../k8s/client/index.ts';

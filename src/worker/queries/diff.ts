@@ -3,7 +3,8 @@
  * engine that has come to the same moment. kubectl runs there, and it is thrown away. So
  * the real world's history stays as it is.
  */
-import type { ApiObject, Json, JsonObject } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { minute } from '../../kernel/index.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { type SessionFile, worldByName } from '../../world/bare.ts';

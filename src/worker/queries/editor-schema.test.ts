@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import { editorSchema } from './editor-schema.ts';
 
 const schema = await editorSchema();

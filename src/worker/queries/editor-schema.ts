@@ -5,7 +5,7 @@
  */
 import { apiVersionOf, type Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/kinds/index.ts';
-import type { Json, JsonObject } from '../../api/object.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Descriptions } from '../../api/open-api.ts';
 import { type Schema, schemaOf } from '../../api/schema.ts';
 

@@ -3,7 +3,8 @@
  * watcher has of it, and what its machine tells (`machine-query.ts`), wherever that runs.
  */
 import { since } from '../../api/kinds/columns.ts';
-import { type ApiObject, type Json } from '../../api/object.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
 import type { Event, Pod } from '../../api/types.gen.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import type { Engine } from '../engine.ts';

@@ -4,7 +4,7 @@
  * what is there already stays as it is. The rig's one Node comes in the same way.
  */
 import { lastAppliedKey } from '../../api/last-applied.ts';
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { mergePatch } from '../../api/patch/index.ts';
 import { type Process, type Program, sleep } from '../../host/index.ts';
 import {

@@ -2,7 +2,7 @@
  * What `kubeadm init` and `join` are told, in the shape of kubeadm.k8s.io/v1beta4: from it all phases
  * take what they write. Defaults are kubeadm 1.33's (cmd/kubeadm/app/apis/kubeadm/v1beta4/defaults.go).
  */
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { writeSortedYaml } from '../../lib/yaml/write.ts';
 import { versions } from './versions.ts';
 

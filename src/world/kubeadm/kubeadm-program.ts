@@ -5,7 +5,7 @@
  */
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { CommandError } from '../../shell/kubectl/errors.ts';
+import { CommandError } from '../../lib/command-error.ts';
 import { parseFlags } from '../../lib/flags.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
 import type { KubeadmEvent } from '../setup-records.ts';

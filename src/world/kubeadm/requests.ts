@@ -1,6 +1,6 @@
 /** What the command and the boot of a finished cluster ask of the API alike. */
 import { kindByGvk } from '../../api/kinds/index.ts';
-import type { JsonObject } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { type ApiRequest, type ApiResponse, isOk } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 

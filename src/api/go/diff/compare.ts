@@ -4,7 +4,7 @@
  * what go-cmp's own heuristic finds for lists as short as these.
  */
 import { isDeepEqual } from '../../equal.ts';
-import type { Json } from '../../object.ts';
+import type { Json } from '../../../lib/json.ts';
 import type { Named, Value } from '../value.ts';
 
 export interface Node {

@@ -1,5 +1,5 @@
 /** The difference between two specs as the API server tells it. */
-import type { Json, JsonObject } from '../../object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { valueSyntax } from '../syntax.ts';
 import { diff } from './report.ts';
 import { valueOf } from '../value.ts';

@@ -3,10 +3,10 @@
  * step: what was done is its solution, and what is different at the end are its goals.
  */
 import { stringify } from 'yaml';
-import type { ApiObject, Json, JsonObject } from '../../../api/object.ts';
-import type { Fault, Input } from '../../../world/index.ts';
+import type { ApiObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Fault, type Input, replay, type SessionFile } from '../../../world/index.ts';
 import { ClusterState } from '../../../world/cluster-state.ts';
-import { replay, type SessionFile } from '../../../world/index.ts';
 import { namespace } from '../../../lesson/resources.ts';
 import { descriptions } from '../../descriptions.ts';
 import { machineGoals } from './machine-goals.ts';

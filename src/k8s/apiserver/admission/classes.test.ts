@@ -1,7 +1,8 @@
 /** Default classes, claims that grow, runtime classes, signers. */
 import { describe, expect, it } from 'vitest';
 import { encodeBase64 } from '../../../lib/base64.ts';
-import type { ApiObject, JsonObject } from '../../../api/object.ts';
+import type { ApiObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Ingress, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
 import { startRig } from '../testing.ts';
 import { organizationsOfRequest } from '../../client/certificate-request.ts';

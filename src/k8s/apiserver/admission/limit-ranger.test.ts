@@ -1,6 +1,6 @@
 /** Follows the cases of plugin/pkg/admission/limitranger/admission_test.go, and the recordings. */
 import { describe, expect, it } from 'vitest';
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { startRig } from '../testing.ts';
 import { type Need, itemProblems, podNeeds } from './limits.ts';

@@ -1,6 +1,6 @@
 /** Follows the cases of plugin/pkg/admission/noderestriction/admission_test.go. */
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type Rig, startRig } from '../testing.ts';
 
 const credential = {

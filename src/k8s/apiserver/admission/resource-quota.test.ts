@@ -1,6 +1,6 @@
 /** Quotas at the API server alone: what `status.hard` says is set by hand. */
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { ResourceQuota } from '../../../api/types.gen.ts';
 import { type Rig, startRig } from '../testing.ts';
 

@@ -5,7 +5,8 @@
  * cost limits.
  */
 import { type CelOutcome, type CelProgram, CelScope, toCel } from '../../../api/cel/index.ts';
-import type { ApiObject, Json } from '../../../api/object.ts';
+import type { ApiObject } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import { matches, toSelector } from '../../../api/selectors.ts';
 import { StatusError, forbiddenAction } from '../../../api/status.ts';
 import type {

@@ -2,10 +2,9 @@
  * What kinds there are: plain documents, or all in one. Follows apiserver pkg/endpoints/discovery
  * (legacy.go, group.go, version.go, aggregated/).
  */
-import type { Kind } from '../../../api/kind.ts';
+import { type Kind, apiVersionOf } from '../../../api/kind.ts';
 import { compareVersions } from '../../../api/crd/versions.ts';
-import { apiVersionOf } from '../../../api/kind.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { foreignResources, foreignVersions, unreachable } from '../aggregation.ts';
 import { type RequestContext, header } from '../request-context.ts';

@@ -3,7 +3,7 @@
  * Follows k8s.io/kube-openapi pkg/handler and pkg/schemaconv. Left out: the prose of most query
  * parameters, and media types beyond JSON and YAML.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { isObject } from '../read-body.ts';
 
 type Draft = Record<string, Json>;

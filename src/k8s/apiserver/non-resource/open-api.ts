@@ -4,7 +4,7 @@
  */
 import type { Kind } from '../../../api/kind.ts';
 import { fnv32a } from '../../../api/names.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { openApiIndex, openApiV3 } from '../../../api/open-api.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, header, type Server } from '../request-context.ts';

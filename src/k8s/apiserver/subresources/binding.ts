@@ -3,7 +3,7 @@
  * Follows pkg/registry/core/pod/storage/storage.go (BindingREST).
  */
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { goQuote } from '../../../lib/go/text.ts';
 import { required } from '../../../api/field.ts';
 import { StatusError, badRequest, conflict, invalidObject } from '../../../api/status.ts';

@@ -1,6 +1,6 @@
 /** Follows the cases of pkg/registry/core/pod/storage/eviction_test.go. */
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Pod, PodDisruptionBudget } from '../../../api/types.gen.ts';
 import { type Rig, startRig } from '../testing.ts';
 

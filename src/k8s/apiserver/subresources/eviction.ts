@@ -2,7 +2,8 @@
  * Asking politely for a Pod to go: its PodDisruptionBudget may say no. Follows
  * pkg/registry/core/pod/storage/eviction.go.
  */
-import type { ApiObject, Json, JsonObject } from '../../../api/object.ts';
+import type { ApiObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, conflict } from '../../../api/status.ts';
 import { isPodFinished, isPodReady } from '../../../api/kinds/pod/facts.ts';
 import type { Pod, PodCondition } from '../../../api/types.gen.ts';

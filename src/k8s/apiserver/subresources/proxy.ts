@@ -8,7 +8,7 @@ import { StatusError, badRequest, notFound, serviceUnavailable } from '../../../
 import type { Endpoints, Pod, Service } from '../../../api/types.gen.ts';
 import { type CloseReason, type Connection } from '../../../host/index.ts';
 import { type HttpResponse, httpRequest, isHttpResponse } from '../../../host/net/http.ts';
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiRequest, ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, statusAnswer } from '../request-context.ts';

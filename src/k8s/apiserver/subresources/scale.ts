@@ -5,7 +5,8 @@
 import type { Kind } from '../../../api/kind.ts';
 import { ageDescription, nameDescription } from '../../../api/kinds/column-descriptions.ts';
 import { ageColumn, integer, nameColumn } from '../../../api/kinds/columns.ts';
-import type { ApiObject, Json, JsonObject } from '../../../api/object.ts';
+import type { ApiObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { invalid } from '../../../api/field.ts';
 import { jsonPatch, mergePatch, strategicMerge } from '../../../api/patch/index.ts';
 import {

@@ -1,7 +1,7 @@
 /**
  * A token for a ServiceAccount. Follows pkg/registry/core/serviceaccount/storage/token.go.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { invalid } from '../../../api/field.ts';
 import { StatusError, badRequest, conflict, invalidObject, notFound } from '../../../api/status.ts';
 import { formatTime } from '../../../kernel/calendar.ts';

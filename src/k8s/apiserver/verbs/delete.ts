@@ -2,7 +2,7 @@
  * Deleting: at once, with a period of grace (Pods), or as far as finalizers let it.
  * Follows apiserver pkg/registry/generic/registry/store.go (Delete) and pkg/registry/rest/delete.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { type FieldError, invalid, notSupported } from '../../../api/field.ts';
 import { StatusError, invalidObject, success } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';

@@ -2,7 +2,8 @@
 import { cannotHandle, decode } from '../../../api/decode.ts';
 import { jsonKind } from '../../../lib/go/json.ts';
 import { applyManaged } from '../../../api/managed-fields.ts';
-import type { ApiObject, Json, JsonObject } from '../../../api/object.ts';
+import type { ApiObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { ParseError } from '../../../lib/parse-error.ts';
 import {
   PatchError,

@@ -2,7 +2,7 @@
  * Watching: the changes after a revision, or the state as ADDED events first.
  * Follows apiserver pkg/endpoints/handlers/{get,watch}.go and pkg/storage/cacher.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import {
   type Status,
   StatusError,

@@ -1,5 +1,5 @@
 /** May they? Follows pkg/registry/authorization. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type FieldError, invalid } from '../../../api/field.ts';
 import { goQuote, goText } from '../../../lib/go/text.ts';
 import { StatusError, badRequest, invalidObject, methodNotAllowed } from '../../../api/status.ts';

@@ -2,7 +2,7 @@
  * What may I do here? The rules of every authorizer that can tell them.
  * Follows pkg/registry/authorization/selfsubjectrulesreview/rest.go and the authorizers' RulesFor.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.ts';
 import type { PolicyRule } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

@@ -1,5 +1,5 @@
 /** Who am I, and whose token is this? Follows pkg/registry/authentication. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

@@ -1,6 +1,7 @@
 /** Quotas from end to end: the real API server and its controllers. */
 import { describe, expect, it } from 'vitest';
-import type { ApiObject, JsonObject } from '../../../api/object.ts';
+import type { ApiObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { ResourceQuota } from '../../../api/types.gen.ts';
 import { type Rig, startRig } from '../../apiserver/testing.ts';
 import { writeKubeconfig } from '../../client/kubeconfig.ts';

@@ -3,7 +3,7 @@
  * the error channel. Upstream: kubelet/cri/streaming/remotecommand and apimachinery
  * pkg/util/remotecommand; simplified: always the fourth version of that protocol.
  */
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import type { Connection } from '../../../host/index.ts';
 import { channels, type ServerMessage } from '../../client/wire.ts';
 

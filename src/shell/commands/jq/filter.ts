@@ -1,5 +1,5 @@
 /** jq's filters as trees. */
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 
 export type Filter =
   | { readonly type: 'identity' }

@@ -1,6 +1,6 @@
 /** What people ask of Pods with it; jq.test.ts has the answers of the real one. */
 import { expect, test } from 'vitest';
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import { Runner } from './run.ts';
 import { parseFilter } from './syntax.ts';
 

@@ -1,5 +1,5 @@
 /** `@base64`, `@csv` and their like: a value as a text for somewhere else. */
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { JqError, isList, shown } from './values.ts';
 

@@ -1,5 +1,5 @@
 /** jq's functions of values: `name/arity`, the input first. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import { byteLength } from '../../../kernel/bytes.ts';

@@ -1,5 +1,5 @@
 /** jq 1.6: its command line. Simplified: no modules, no streaming, no colours. */
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import { type Process, type Program, normal } from '../../../host/index.ts';
 import { splitLines, readInput, readOperand } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';

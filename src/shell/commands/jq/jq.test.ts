@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import { Runner } from './run.ts';
 import { parseFilter } from './syntax.ts';
 import { JqError } from './values.ts';

@@ -1,5 +1,5 @@
 /** Runs a filter: for one value that comes in, any number go out. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { StepBudget } from '../../step-limits.ts';
 import { formatted } from './formats.ts';
 import { functions } from './functions.ts';

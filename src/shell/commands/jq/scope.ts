@@ -1,5 +1,5 @@
 /** What a running filter works with. */
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import type { Definition, Filter } from './filter.ts';
 import type { Path } from './values.ts';
 

@@ -1,6 +1,6 @@
 /** What jq does with values: order, arithmetic, paths, and how it complains. */
 import { isDeepEqual } from '../../../api/equal.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 

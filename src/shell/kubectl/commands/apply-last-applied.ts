@@ -2,12 +2,13 @@
  * `kubectl apply view-last-applied`, `set-last-applied` and `edit-last-applied`.
  * Follows kubectl pkg/cmd/apply/apply_view_last_applied.go and apply_set_last_applied.go.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type Command, command } from '../command.ts';
 import { pathOf } from '../discovery.ts';
 import { failed, throwAll } from '../errors.ts';
 import { applyHelp } from '../help/apply.gen.ts';
-import { compactJson, prettyJson } from '../printers/json.ts';
+import { prettyJson } from '../printers/json.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { editObjects } from '../editing.ts';

@@ -2,7 +2,8 @@
  * What client-side apply owned becomes server-side apply's: else fields that leave the manifest
  * would stay. Follows client-go util/csaupgrade/upgrade.go and kubectl pkg/cmd/apply/apply.go.
  */
-import type { Json, JsonObject, ManagedFieldsEntry } from '../../../api/object.ts';
+import type { ManagedFieldsEntry } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
 import { pathOf } from '../discovery.ts';

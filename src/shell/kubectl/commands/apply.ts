@@ -1,20 +1,13 @@
 /**
  * `kubectl apply`: three-way, or by the server. Follows kubectl pkg/cmd/apply/apply.go, patcher.go.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { groupVersion, pathOf, resourceAndKind } from '../discovery.ts';
-import {
-  CommandError,
-  ServerError,
-  bareMessage,
-  failed,
-  isConflict,
-  isNotFound,
-  throwAll,
-} from '../errors.ts';
+import { ServerError, bareMessage, failed, isConflict, isNotFound, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { applyHelp } from '../help/apply.gen.ts';
 import { type DryRun, Reporter, dryRunOf, printerFor } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';

@@ -3,12 +3,13 @@
  * Follows kubectl pkg/cmd/auth/reconcile.go and component-helpers auth/rbac/reconciliation.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { pathOf } from '../discovery.ts';
-import { type CommandError, failed, isNotFound, throwAll } from '../errors.ts';
+import { failed, isNotFound, throwAll } from '../errors.ts';
+import type { CommandError } from '../../../lib/command-error.ts';
 import { authHelp } from '../help/auth.gen.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';

@@ -1,10 +1,11 @@
 /** `kubectl auth can-i` and `auth whoami`. Follows kubectl pkg/cmd/auth. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type FlagsOf, command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type PolicyRule, ruleRows } from '../describe/access.ts';
 import { findResource } from '../discovery.ts';
-import { CommandError, failed, silently } from '../errors.ts';
+import { failed, silently } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { authHelp } from '../help/auth.gen.ts';
 import { printerFor } from '../printers/output.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';

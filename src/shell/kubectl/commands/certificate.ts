@@ -1,5 +1,5 @@
 /** `kubectl certificate approve` and `deny`. Follows kubectl pkg/cmd/certificates. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, commandGroup } from '../command.ts';

@@ -1,11 +1,12 @@
 /** `kubectl cluster-info` and its dump. Follows kubectl pkg/cmd/clusterinfo. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
 import { normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { CommandError, bareMessage } from '../errors.ts';
+import { bareMessage } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { clusterInfoHelp } from '../help/cluster-info.gen.ts';
 import { printerFor } from '../printers/output.ts';
 import { itemsOf } from '../targets.ts';

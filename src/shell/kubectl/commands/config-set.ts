@@ -1,6 +1,6 @@
 /** `kubectl config set-cluster`, `set-credentials`, `set-context`. */
 import { encodeBase64 } from '../../../lib/base64.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normal } from '../../../host/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';

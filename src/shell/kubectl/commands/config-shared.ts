@@ -1,7 +1,8 @@
 /** What the subcommands of `kubectl config` have in common. */
 import type { Help } from '../command.ts';
 import type { Context } from '../context.ts';
-import { type CommandError, failed } from '../errors.ts';
+import { failed } from '../errors.ts';
+import type { CommandError } from '../../../lib/command-error.ts';
 import { type Kubeconfig, loadConfig, shownPath } from '../kubeconfig.ts';
 import { defaultFile } from '../kubeconfig-file.ts';
 import { helpText } from '../usage.ts';

@@ -1,10 +1,11 @@
 /** `kubectl config`: what the files hold, and which context counts. Follows kubectl pkg/cmd/config. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normal } from '../../../host/index.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
-import { CommandError, failed } from '../errors.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { configHelp } from '../help/config.gen.ts';
 import { type Kubeconfig, type NamedEntry, loadConfig } from '../kubeconfig.ts';
 import {

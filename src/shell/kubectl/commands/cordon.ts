@@ -1,10 +1,11 @@
 /** `kubectl cordon` and `kubectl uncordon`. Follows kubectl pkg/cmd/drain/drain.go. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { pathOf } from '../discovery.ts';
-import { CommandError, bareMessage, throwAll } from '../errors.ts';
+import { bareMessage, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { cordonHelp } from '../help/cordon.gen.ts';
 import { uncordonHelp } from '../help/uncordon.gen.ts';
 import { usageError } from '../pairs.ts';

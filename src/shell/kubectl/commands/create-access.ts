@@ -1,9 +1,10 @@
 /** `kubectl create serviceaccount`, `token`, `role`, `rolebinding` and the cluster's. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { findResource } from '../discovery.ts';
-import { CommandError, failed } from '../errors.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import {
   builtIn,
   create,

@@ -1,6 +1,6 @@
 /** `kubectl create configmap` and `secret`. Follows kubectl pkg/cmd/create. */
 import { isConfigMapKey, isEnvName } from '../../../api/name-rules.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type Process, normal } from '../../../host/index.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { command, commandGroup } from '../command.ts';
@@ -10,7 +10,7 @@ import { type Labels, builtIn, create, givenNamespace, metadata, objectOf } from
 import { createHelp } from '../help/create.gen.ts';
 import { nameHash } from '../name-hash.ts';
 import { oneName } from '../pairs.ts';
-import { compactJson } from '../printers/json.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 
 const { configmap, secret } = createHelp.children;
 const configMaps = builtIn('v1', 'ConfigMap', 'configmaps');

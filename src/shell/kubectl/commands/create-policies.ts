@@ -1,5 +1,5 @@
 /** `kubectl create namespace`, `quota`, `priorityclass`, `poddisruptionbudget`, `ingress`. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { parseToLabelSelector } from '../../../api/selectors.ts';
 import { command } from '../command.ts';
 import { failed } from '../errors.ts';

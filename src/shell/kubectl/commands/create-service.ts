@@ -1,11 +1,10 @@
 /** `kubectl create service …`. Follows kubectl pkg/cmd/create/create_service.go. */
 import { isPortName, isPortNumber } from '../../../api/name-rules.ts';
-import type { Json } from '../../../api/object.ts';
-import { command, commandGroup } from '../command.ts';
+import type { Json } from '../../../lib/json.ts';
+import { command, commandGroup, type Help } from '../command.ts';
 import type { Context } from '../context.ts';
 import { failed } from '../errors.ts';
 import { create, givenNamespace, intOrString, metadata, objectOf, services } from '../generate.ts';
-import type { Help } from '../command.ts';
 import { createHelp } from '../help/create.gen.ts';
 import { oneName, requireFlags } from '../pairs.ts';
 import { parseProblem } from '../../../lib/go/strconv.ts';

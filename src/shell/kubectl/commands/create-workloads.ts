@@ -1,5 +1,5 @@
 /** `kubectl create deployment`, `job`, `cronjob`. Follows kubectl pkg/cmd/create. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { failed, throwAll } from '../errors.ts';

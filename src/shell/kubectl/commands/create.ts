@@ -1,6 +1,7 @@
 /** `kubectl create`. Follows kubectl pkg/cmd/create/create.go. */
 import { command } from '../command.ts';
-import { CommandError, ServerError, failed, throwAll } from '../errors.ts';
+import { ServerError, failed, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { editObjects } from '../editing.ts';
 import { createHelp } from '../help/create.gen.ts';
 import { usageError } from '../pairs.ts';

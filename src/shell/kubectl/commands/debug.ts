@@ -2,7 +2,7 @@
  * `kubectl debug`: a container added to a Pod, a changed copy of it, or a Pod on a node.
  * Follows kubectl pkg/cmd/debug/debug.go.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { createTwoWayPatch, strategicMerge } from '../../../api/patch/index.ts';
 import type { Container, ContainerStatus, Pod, PodSpec } from '../../../api/types.gen.ts';
 import { normal } from '../../../host/index.ts';
@@ -11,7 +11,8 @@ import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { containerOf, type DebugStyle, profileNames, withProfile } from '../debug-profiles.ts';
 import { pathOf } from '../discovery.ts';
-import { CommandError, bareMessage, failed } from '../errors.ts';
+import { bareMessage, failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { debugHelp } from '../help/debug.gen.ts';
 import { isImageName } from '../image-name.ts';

@@ -1,11 +1,13 @@
 /** `kubectl delete`. Follows kubectl pkg/cmd/delete/delete.go. */
-import type { JsonObject, ObjectMeta } from '../../../api/object.ts';
+import type { ObjectMeta } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { take } from '../../../host/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { kindName, pathOf } from '../discovery.ts';
-import { CommandError, ServerError, failed, isNotFound, throwAll } from '../errors.ts';
+import { ServerError, failed, isNotFound, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { deleteHelp } from '../help/delete.gen.ts';
 import { type DryRun, dryRunOf } from '../printers/output.ts';
 import { type Info, type Source, findSources, fetchInfos } from '../targets.ts';

@@ -4,7 +4,8 @@ import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { describerFor } from '../describe/index.ts';
 import { DescribeWriter } from '../describe/writer.ts';
-import { CommandError, failed, isNotFound, throwAll } from '../errors.ts';
+import { failed, isNotFound, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { describeHelp } from '../help/describe.gen.ts';
 import { type Info, fetchInfos, findSources } from '../targets.ts';
 

@@ -2,13 +2,14 @@
  * `kubectl diff`: the live objects against what applying the files would make of them, as the
  * `diff -u -N` that kubectl starts shows it. Follows kubectl pkg/cmd/diff/diff.go.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { pathOf } from '../discovery.ts';
-import { CommandError, bareMessage, isNotFound, silently } from '../errors.ts';
+import { bareMessage, isNotFound, silently } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { diffHelp } from '../help/diff.gen.ts';
 import { withoutManagedFields } from '../printers/output.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';

@@ -1,12 +1,13 @@
 /** `kubectl events`. Follows kubectl pkg/cmd/events. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Event } from '../../../api/types.gen.ts';
 import { command } from '../command.ts';
 import { nextEvent } from '../connection.ts';
 import type { Context } from '../context.ts';
 import { ageText, lastSeen } from '../describe/events.ts';
 import { findResource, groupVersion } from '../discovery.ts';
-import { CommandError, failed } from '../errors.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { eventsHelp } from '../help/events.gen.ts';
 import { goSort } from '../go-sort.ts';
 import { printerFor, wrongFormat } from '../printers/output.ts';

@@ -2,14 +2,15 @@
  * `kubectl explain`: the server's OpenAPI v3 in plain words.
  * Follows kubectl pkg/explain/v2/templates/plaintext.tmpl.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type Resource, findResource } from '../discovery.ts';
-import { CommandError, failed } from '../errors.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { explainHelp } from '../help/explain.gen.ts';
-import { compactJson } from '../printers/json.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 
 /** An OpenAPI schema, as far as it is read here. */
 interface Schema {

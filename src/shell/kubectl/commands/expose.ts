@@ -1,5 +1,5 @@
 /** `kubectl expose`. Follows kubectl pkg/cmd/expose/expose.go. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { type FlagsOf, command } from '../command.ts';
 import { type Context } from '../context.ts';
 import { failed, throwAll } from '../errors.ts';

@@ -1,13 +1,14 @@
 /** `kubectl get`. Follows kubectl pkg/cmd/get/get.go. */
 import { humanDuration } from '../../../api/duration.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type AnyFlags, type FlagsOf, command } from '../command.ts';
 import { nextEvent } from '../connection.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName, pathOf } from '../discovery.ts';
-import { CommandError, ServerError, failed, throwAll } from '../errors.ts';
+import { ServerError, failed, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { getHelp } from '../help/get.gen.ts';
 import { printerFor } from '../printers/output.ts';
 import { rawRequest } from './raw.ts';

@@ -1,5 +1,5 @@
 /** `kubectl kustomize`. Follows kubectl pkg/cmd/kustomize and kustomize/commands/build. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { normal } from '../../../host/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';

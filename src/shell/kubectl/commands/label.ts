@@ -1,16 +1,17 @@
 /** `kubectl label` and `kubectl annotate`. Follows kubectl pkg/cmd/label and pkg/cmd/annotate. */
 import { isLabelValue } from '../../../api/name-rules.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { createMergePatch } from '../../../api/patch/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { pathOf } from '../discovery.ts';
-import { CommandError, failed, throwAll } from '../errors.ts';
+import { failed, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { annotateHelp } from '../help/annotate.gen.ts';
 import { labelHelp } from '../help/label.gen.ts';
 import { splitPairs } from '../pairs.ts';
-import { compactJson } from '../printers/json.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
 import { type Info, fetchInfos, findSources, metadataOf, withMetadata } from '../targets.ts';
 

@@ -1,6 +1,6 @@
 /** `kubectl logs`. Follows kubectl pkg/cmd/logs/logs.go and polymorphichelpers/logsforobject.go. */
 import { parseTime } from '../../../kernel/calendar.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { type Source, select } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -10,7 +10,8 @@ import type { Stream } from '../connection.ts';
 import { defaultContainer, hasContainer, podOf, podsOf } from '../containers.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName } from '../discovery.ts';
-import { CommandError, bareMessage, failed, isNotFound } from '../errors.ts';
+import { bareMessage, failed, isNotFound } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { logsHelp } from '../help/logs.gen.ts';
 import { fetchAll } from '../targets.ts';

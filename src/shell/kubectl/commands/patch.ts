@@ -1,13 +1,14 @@
 /** `kubectl patch` and `kubectl replace`. Follows kubectl pkg/cmd/patch and pkg/cmd/replace. */
 import { isDeepEqual } from '../../../api/equal.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { jsonPatch, mergePatch, strategicMerge } from '../../../api/patch/index.ts';
 import { normal } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { pathOf } from '../discovery.ts';
-import { CommandError, ServerError, failed, isNotFound, throwAll } from '../errors.ts';
+import { ServerError, failed, isNotFound, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { patchHelp } from '../help/patch.gen.ts';
 import { replaceHelp } from '../help/replace.gen.ts';
 import { checkLocalPatch, type PatchText, readPatch } from '../patch-text.ts';

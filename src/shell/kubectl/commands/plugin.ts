@@ -1,6 +1,6 @@
 /** `kubectl plugin list`, and `kubectl alpha`, which has nothing in it. */
 import { type Command, command, commandGroup } from '../command.ts';
-import { CommandError } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { groups } from '../help/groups.gen.ts';
 import { pluginHelp } from '../help/plugin.gen.ts';
 import { findPlugins } from '../plugins.ts';

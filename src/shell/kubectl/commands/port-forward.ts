@@ -3,7 +3,7 @@
  * pkg/cmd/portforward and client-go tools/portforward. Simplified: this machine has no IPv6, so what
  * is said to listen on ::1 does not; connections carry HTTP or text.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
 import { type Connection, type ConnectionHandler, Inbox, select } from '../../../host/index.ts';
 import { ResponseReader, textOfPayload } from '../../../host/net/http-text.ts';

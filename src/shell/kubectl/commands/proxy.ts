@@ -3,7 +3,7 @@
  * pkg/cmd/proxy and pkg/proxy/proxy_server.go. Simplified: an answer comes whole, so a watch is told
  * when it has ended; no unix sockets.
  */
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import { type Connection, Inbox, normal, select } from '../../../host/index.ts';
 import {
   type HttpRequest,

@@ -1,5 +1,5 @@
 /** `--raw`: a request to a path as it stands. Follows kubectl pkg/rawhttp/raw.go. */
-import type { Json } from '../../../api/object.ts';
+import type { Json } from '../../../lib/json.ts';
 import { inWrittenOrder } from '../../../api/written-order.ts';
 import { normal } from '../../../host/index.ts';
 import type { Method } from '../../../k8s/client/index.ts';

@@ -1,5 +1,5 @@
 /** `kubectl rollout history`. Follows kubectl pkg/polymorphichelpers/history.go. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { strategicMerge } from '../../../api/patch/index.ts';
 import type { ControllerRevision, Deployment, PodTemplateSpec } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

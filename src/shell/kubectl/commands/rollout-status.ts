@@ -1,5 +1,5 @@
 /** `kubectl rollout status`. Follows kubectl pkg/polymorphichelpers/rollout_status.go. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { DaemonSet, Deployment, StatefulSet } from '../../../api/types.gen.ts';
 import { command } from '../command.ts';
 import { failed, throwAll } from '../errors.ts';

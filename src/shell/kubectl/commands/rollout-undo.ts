@@ -1,6 +1,6 @@
 /** `kubectl rollout undo`. Follows kubectl pkg/polymorphichelpers/rollback.go. */
 import { isDeepEqual } from '../../../api/equal.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';

@@ -1,11 +1,12 @@
 /** `kubectl rollout` and its subcommands. Follows kubectl pkg/cmd/rollout. */
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { pathOf, resourceName } from '../discovery.ts';
-import { CommandError, ServerError, bareMessage, failed, throwAll } from '../errors.ts';
+import { ServerError, bareMessage, failed, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { fieldAt, withField } from '../pod-spec.ts';
 import { Reporter } from '../printers/output.ts';

@@ -1,12 +1,13 @@
 /** `kubectl run`. Follows kubectl pkg/cmd/run/run.go and pkg/generate/versioned/run.go. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { mergePatch, strategicMerge } from '../../../api/patch/index.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { pathOf } from '../discovery.ts';
-import { CommandError, bareMessage, failed, silently } from '../errors.ts';
+import { bareMessage, failed, silently } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { readOverrides } from '../patch-text.ts';
 import { runHelp } from '../help/run.gen.ts';
 import { isImageName } from '../image-name.ts';

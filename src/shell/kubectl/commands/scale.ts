@@ -1,5 +1,5 @@
 /** `kubectl scale`. Follows kubectl pkg/cmd/scale/scale.go and pkg/scale/scale.go. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';

@@ -1,18 +1,12 @@
 /** What all subcommands of `kubectl set` do: fetch objects, change them, send the patches. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import type { Help } from '../command.ts';
 import type { Context } from '../context.ts';
 import { kindName, pathOf } from '../discovery.ts';
-import {
-  CommandError,
-  ServerError,
-  bareMessage,
-  failed,
-  failedAlways,
-  throwAll,
-} from '../errors.ts';
+import { ServerError, bareMessage, failed, failedAlways, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { fieldAt, podSpecPath, withField } from '../pod-spec.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
 import { type Info, fetchInfos, findSources, mixedForms } from '../targets.ts';

@@ -2,7 +2,7 @@
 import { isEnvName } from '../../../api/name-rules.ts';
 import type { EnvVar } from '../../../api/types.gen.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';

@@ -1,5 +1,5 @@
 /** `kubectl set subject`. Follows kubectl pkg/cmd/set/set_subject.go. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { command } from '../command.ts';
 import { failed, throwAll } from '../errors.ts';

@@ -1,5 +1,5 @@
 /** Commands of a few lines: options, autoscale. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type Command, command } from '../command.ts';
 import { clusterInfo } from './cluster-info.ts';
 import { failed, throwAll } from '../errors.ts';

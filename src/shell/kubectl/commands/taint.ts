@@ -1,10 +1,11 @@
 /** `kubectl taint`. Follows kubectl pkg/cmd/taint. */
 import { isLabelValue, isQualifiedName } from '../../../api/name-rules.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Node, Taint } from '../../../api/types.gen.ts';
 import { type FlagsOf, command } from '../command.ts';
 import { pathOf } from '../discovery.ts';
-import { CommandError, failed, throwAll } from '../errors.ts';
+import { failed, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { taintHelp } from '../help/taint.gen.ts';
 
 import { usageError } from '../pairs.ts';

@@ -3,7 +3,7 @@
  * kubectl pkg/cmd/top and pkg/metricsutil (metrics_printer.go).
  */
 import { amountOf } from '../../../api/kinds/pod/facts.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { quantityMillis } from '../../../api/quantity.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

@@ -1,5 +1,5 @@
 /** `kubectl version`. Follows kubectl pkg/cmd/version/version.go. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { buildOf } from '../../../k8s/client/index.ts';
 import { command } from '../command.ts';
 import { failed } from '../errors.ts';

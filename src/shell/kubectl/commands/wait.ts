@@ -1,10 +1,12 @@
 /** `kubectl wait`. Follows kubectl pkg/cmd/wait. */
-import type { JsonObject, ObjectMeta } from '../../../api/object.ts';
+import type { ObjectMeta } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { CommandError, failed, isNotFound, throwAll } from '../errors.ts';
+import { failed, isNotFound, throwAll } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { waitHelp } from '../help/wait.gen.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { pathFinder, relaxedPath } from '../printers/json-path.ts';

@@ -1,5 +1,5 @@
 /** `describe deployment`. Follows kubectl pkg/describe/describe.go describeDeployment. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { Deployment, ReplicaSet } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

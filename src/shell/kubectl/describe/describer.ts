@@ -1,5 +1,6 @@
 /** What describers work with, and what most of them begin with. */
-import type { JsonObject, ObjectMeta } from '../../../api/object.ts';
+import type { ObjectMeta } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Event, Pod } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';

@@ -1,10 +1,10 @@
 /** The events at the end of a description. Follows kubectl pkg/describe/describe.go. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { Event } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
-import { CommandError } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { itemsOf } from '../targets.ts';
 import { type DescribeWriter, sinceText } from './writer.ts';
 

@@ -1,6 +1,6 @@
 /** `describe` of kinds without a layout of their own: every field, titled by its name. */
-import type { Json, JsonObject, ObjectMeta } from '../../../api/object.ts';
-import { isList } from '../printers/json.ts';
+import type { ObjectMeta } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { type Describer, eventsOf } from './describer.ts';
 import { writeEvents } from './events.ts';
 import { writeAnnotations, writeLabels } from './metadata.ts';

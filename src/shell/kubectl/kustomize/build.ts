@@ -4,10 +4,11 @@
  * transformerAnnotations.
  * Follows kustomize api/krusty/kustomizer.go, api/internal/target/kusttarget.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Files } from '../../../host/index.ts';
 import type { FetchUrl } from '../context.ts';
-import { CommandError, bareMessage, failed } from '../errors.ts';
+import { bareMessage, failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { malformed, readObjects } from './documents.ts';

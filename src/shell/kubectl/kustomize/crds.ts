@@ -3,8 +3,9 @@
  * OpenAPI definitions as code generators write them (not CustomResourceDefinitions).
  * Follows kustomize api/internal/accumulator/loadconfigfromcrds.go.
  */
-import type { JsonObject } from '../../../api/object.ts';
-import { CommandError, bareMessage, failed } from '../errors.ts';
+import type { JsonObject } from '../../../lib/json.ts';
+import { bareMessage, failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import type { FieldSpec } from './field-spec.ts';
 import type { NameReference, Tables } from './field-tables.ts';

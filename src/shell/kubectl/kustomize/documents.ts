@@ -2,10 +2,9 @@
  * The objects of a resource file: YAML as go-yaml v3 reads it (`yes` is a text), lists taken
  * apart. Follows kustomize api/resource/factory.go, kyaml/kio/byteio_reader.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { type Scalar, readYaml, scalarOf, YamlProblem } from '../../../lib/yaml/index.ts';
 import { failed } from '../errors.ts';
-import { isList } from '../printers/json.ts';
 
 /** Said of files that are no YAML; they are not tried as directories. */
 export const malformed = 'MalformedYAMLError';

@@ -2,7 +2,7 @@
  * Fields by their paths, as kustomize's configuration names them: `spec/template/spec/containers/image`
  * goes through lists by itself. Follows kustomize api/filters/fieldspec/fieldspec.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { failed } from '../errors.ts';
 import { type Gvk, type Resource, idText, isSelected } from './resource.ts';
 

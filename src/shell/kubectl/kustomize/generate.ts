@@ -4,8 +4,9 @@
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { isConfigMapKey } from '../../../api/name-rules.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
-import { CommandError, bareMessage, failed } from '../errors.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
+import { bareMessage, failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import type { Generator, GeneratorOptions } from './kustomization.ts';
 import type { Loader } from './loader.ts';
 import { type Behavior, Resource } from './resource.ts';

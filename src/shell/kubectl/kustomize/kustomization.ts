@@ -2,10 +2,9 @@
  * A kustomization file: its fields and their types, which Go's JSON decoder checks strictly.
  * Follows kustomize api/types/kustomization.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { failed } from '../errors.ts';
 import { decodeYaml } from '../manifest/decode.ts';
-import { isList } from '../printers/json.ts';
 import type { FieldSpec } from './field-spec.ts';
 import type { Gvk } from './resource.ts';
 

@@ -3,10 +3,9 @@
  * and `$patch: delete` take away. Differs from the API server's in the order of lists.
  * Follows kustomize kyaml/yaml/merge2, kyaml/yaml/walk.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { type Schema, childOf } from '../../../api/schema.ts';
 import { failed } from '../errors.ts';
-import { isList } from '../printers/json.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 
 type List = readonly Json[];

@@ -3,9 +3,8 @@
  * is the one that once was called so, in the same namespace, with the same prefixes.
  * Follows kustomize api/filters/nameref/nameref.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { failed } from '../errors.ts';
-import { isList } from '../printers/json.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { changeField } from './field-spec.ts';
 import type { NameReference } from './field-tables.ts';

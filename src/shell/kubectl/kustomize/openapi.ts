@@ -2,11 +2,10 @@
  * A schema of one's own (`openapi: {path}`): merge keys of custom resources. It takes the place of
  * the built-in ones, as in the real one. Follows kustomize kyaml/openapi/openapi.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import type { Definition, Schema } from '../../../api/schema.ts';
 import { failed } from '../errors.ts';
 import { decodeYaml } from '../manifest/decode.ts';
-import { isList } from '../printers/json.ts';
 import type { Loader } from './loader.ts';
 import type { Gvk } from './resource.ts';
 

@@ -2,11 +2,11 @@
  * `patches`, `patchesStrategicMerge` and `patchesJson6902`.
  * Follows kustomize api/internal/builtins/Patch*Transformer.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { PatchError, jsonPatch } from '../../../api/patch/index.ts';
 import { hasDefinition, schemaOf } from '../../../api/schema.ts';
-import { CommandError, bareMessage, failed } from '../errors.ts';
-import { isList } from '../printers/json.ts';
+import { bareMessage, failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { readObjects, readScalars } from './documents.ts';
 import type { Kustomization, Patch, Selector } from './kustomization.ts';

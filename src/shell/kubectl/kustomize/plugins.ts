@@ -3,8 +3,9 @@
  * file of its own. Left out, by name: charts, IAMPolicyGenerator, ValueAddTransformer, and plugins
  * that are programs. Follows kustomize api/internal/plugins/loader, api/internal/builtins.
  */
-import type { Json } from '../../../api/object.ts';
-import { CommandError, bareMessage, failed } from '../errors.ts';
+import type { Json } from '../../../lib/json.ts';
+import { bareMessage, failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import type { FieldSpec } from './field-spec.ts';
 import type { Tables } from './field-tables.ts';

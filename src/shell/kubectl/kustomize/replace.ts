@@ -2,11 +2,11 @@
  * `replacements`: a field's value copied into other fields.
  * Follows kustomize api/filters/replacement/replacement.go, kyaml/yaml/match.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { matches, parseSelector } from '../../../api/selectors.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { CommandError, bareMessage, failed } from '../errors.ts';
-import { isList } from '../printers/json.ts';
+import { bareMessage, failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { newerScalarOf, readScalars } from './documents.ts';
 import type { FieldOptions, Kustomization, Replacement, Selector } from './kustomization.ts';
 import type { Loader } from './loader.ts';

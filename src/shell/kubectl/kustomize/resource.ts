@@ -4,7 +4,7 @@
  */
 import { kinds } from '../../../api/kinds/index.ts';
 import { apiVersionOf } from '../../../api/kind.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 
 /** Group, version and kind; in a selector `''` matches all. */
 export interface Gvk {

@@ -2,9 +2,8 @@
  * What a kustomization does to all of its objects: namespace, prefix and suffix, labels,
  * annotations, replicas, images, hashes. Follows kustomize api/internal/builtins, api/filters.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { failed } from '../errors.ts';
-import { isList } from '../printers/json.ts';
 import { nameHash } from '../name-hash.ts';
 import { type FieldSpec, changeField } from './field-spec.ts';
 import type { Tables } from './field-tables.ts';

@@ -1,7 +1,6 @@
 /** `vars`: `$(NAME)` in commands and the like. Follows kustomize api/filters/refvar, api/types/var.go. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { failed } from '../errors.ts';
-import { isList } from '../printers/json.ts';
 import { type FieldSpec, changeField } from './field-spec.ts';
 import type { Var } from './kustomization.ts';
 import { splitFieldPath } from './replace.ts';

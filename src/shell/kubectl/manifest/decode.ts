@@ -1,8 +1,9 @@
 /** The objects of a manifest as kubectl takes them, and its words for those that are none. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { readYaml, YamlProblem, type YamlReading } from '../../../lib/yaml/index.ts';
-import { CommandError, failed } from '../errors.ts';
-import { compactJson, isList } from '../printers/json.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 import { documentsOf } from './documents.ts';
 
 export interface Decoded {

@@ -2,13 +2,14 @@
  * Manifests from files, directories, standard input and known URLs: documents of YAML or
  * JSON as plain data, in order. Follows cli-runtime pkg/resource/visitor.go and builder.go.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { utf16 } from '../../../api/saved-text.ts';
 import { type Process, normal, take } from '../../../host/index.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { FetchUrl } from '../context.ts';
-import { CommandError, failed } from '../errors.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { decodeDocuments } from './decode.ts';
 import { patternToRegExp } from '../../pattern.ts';
 

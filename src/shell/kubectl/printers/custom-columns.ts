@@ -1,7 +1,7 @@
 /** `-o custom-columns=NAME:.metadata.name,…`. Follows kubectl pkg/cmd/get/customcolumn.go. */
-import type { JsonObject } from '../../../api/object.ts';
-import { CommandError, failed } from '../errors.ts';
-import { isList } from './json.ts';
+import { type JsonObject, isList } from '../../../lib/json.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { type PathFinder, pathFinder, relaxedPath } from './json-path.ts';
 import { PathError } from './json-path-parse.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';

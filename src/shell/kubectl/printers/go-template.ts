@@ -1,7 +1,8 @@
 /** `-o go-template=…`: Go's text/template on decoded JSON. Follows cli-runtime printers/template.go. */
-import type { Json } from '../../../api/object.ts';
-import { CommandError, failed } from '../errors.ts';
-import { compactJson } from './json.ts';
+import type { Json } from '../../../lib/json.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
+import { compactJson } from '../../../lib/go/json.ts';
 import { TemplateRunner } from '../../../lib/go/template-runner.ts';
 import { TemplateError, parseTemplate } from '../../../lib/go/template-parser.ts';
 import { goPlain } from '../../../lib/go/text.ts';

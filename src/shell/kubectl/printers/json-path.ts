@@ -1,8 +1,10 @@
 /** Runs kubectl's JSONPath templates on data. Follows client-go util/jsonpath/jsonpath.go. */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { pushAll } from '../../../kernel/lists.ts';
-import { CommandError, failed } from '../errors.ts';
-import { compactJson, isList, keysOf, prettyJson } from './json.ts';
+import { failed } from '../errors.ts';
+import { CommandError } from '../../../lib/command-error.ts';
+import { prettyJson } from './json.ts';
+import { compactJson, keysOf } from '../../../lib/go/json.ts';
 import { type Bounds, type PathNode, PathError, parsePath } from './json-path-parse.ts';
 import { goPlain, goSyntax } from '../../../lib/go/text.ts';
 

@@ -1,9 +1,7 @@
 /** JSON as Go writes it: keys in order, `<`, `>` and `&` escaped, four spaces of indent. */
 import { compactJson, goJsonString, keysOf } from '../../../lib/go/json.ts';
 import { digitsAt } from '../../../lib/long-integers.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
-
-export { compactJson, goJsonString, keysOf };
+import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 
 /** Over many lines, keys in order. */
 export const prettyJson = (value: Json): string => indented(value, '', keysOf);
@@ -29,5 +27,3 @@ function indented(
   if (parts.length === 0) return open + close;
   return `${open}\n${parts.map((part) => inner + part).join(',\n')}\n${outer}${close}`;
 }
-
-export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);

@@ -2,12 +2,13 @@
  * `-o`: which printer a format means, and the one line that commands print without it.
  * Follows cli-runtime pkg/genericclioptions/print_flags.go and printers/name.go.
  */
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normal } from '../../../host/index.ts';
 import type { AnyFlags, Help } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName } from '../discovery.ts';
-import { type CommandError, failed } from '../errors.ts';
+import { failed } from '../errors.ts';
+import type { CommandError } from '../../../lib/command-error.ts';
 import { metadataOf } from '../targets.ts';
 import { customColumns } from './custom-columns.ts';
 import { goTemplate } from './go-template.ts';

@@ -1,6 +1,6 @@
 /** `--sort-by`. Follows kubectl pkg/cmd/get/sorter.go. */
 import { parseQuantity, quantityProblem, compareQuantities } from '../../../api/quantity.ts';
-import type { Json, JsonObject } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import { failed } from '../errors.ts';
 import { goSort } from '../go-sort.ts';
 import { pathFinder, relaxedPath } from './json-path.ts';

@@ -2,7 +2,8 @@
  * Tables as `kubectl get` prints them: the server gives columns and cells, kubectl adds namespace,
  * kind, labels and event types. Follows cli-runtime pkg/printers/tableprinter.go.
  */
-import type { Json, JsonObject, ObjectMeta } from '../../../api/object.ts';
+import type { ObjectMeta } from '../../../api/object.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { TabWriter } from '../../../lib/go/tab-writer.ts';
 
 export interface TableColumn {

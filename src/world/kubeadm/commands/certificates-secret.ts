@@ -3,7 +3,7 @@
  * one key opens and which is gone after two hours. Follows cmd/kubeadm/app/phases/copycerts.
  */
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { sha256 } from '../../../lib/sha256.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type ClientConfig, credentialPaths } from '../../../k8s/client/index.ts';

@@ -1,5 +1,5 @@
 /** Creates objects through the API, and updates those that are there. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { sleep } from '../../../host/index.ts';
 import { type ClientConfig, isOk } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

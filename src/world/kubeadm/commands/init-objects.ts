@@ -1,5 +1,5 @@
 /** The phases of `kubeadm init` that speak with the new API server. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import type { ClientConfig } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

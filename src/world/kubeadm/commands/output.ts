@@ -1,5 +1,5 @@
 /** Tables, and `--output`. Follows cmd/kubeadm/app/util/output. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { goTemplate } from '../../../shell/kubectl/printers/go-template.ts';
 import { jsonPath, jsonPathAsJson } from '../../../shell/kubectl/printers/json-path.ts';

@@ -1,5 +1,5 @@
 /** `--patches`: files called `target[suffix][+type].yaml` change what kubeadm writes. Follows cmd/kubeadm/app/util/patches. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { jsonPatch, mergePatch, PatchError, strategicMerge } from '../../../api/patch/index.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { normal } from '../../../host/index.ts';

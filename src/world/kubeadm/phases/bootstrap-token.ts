@@ -3,7 +3,7 @@
  * cluster-info for those who know nothing yet. Follows cmd/kubeadm/app/phases/bootstraptoken.
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import { clusterBinding, clusterRole, configMap, group, reader, user } from './objects.ts';
 

@@ -1,5 +1,5 @@
 /** The phase `addon coredns`. Follows cmd/kubeadm/app/phases/addons/dns. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { addressIn, type ClusterConfiguration, imagesOf } from '../configuration.ts';
 import { account, clusterBinding, clusterRole, configMap, serviceAccount } from './objects.ts';
 

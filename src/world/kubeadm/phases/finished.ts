@@ -3,7 +3,7 @@
  * a machine's disk, and create through the API.
  */
 import { withLastApplied } from '../../../api/last-applied.ts';
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import type { FileTable } from '../../../host/index.ts';
 import {
   credentialPaths,

@@ -2,7 +2,7 @@
  * The phase `mark-control-plane`: what a kubelet may not say of its own Node (NodeRestriction), and
  * what keeps Pods away from it. Follows cmd/kubeadm/app/phases/markcontrolplane.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 
 export interface Taint {
   readonly key: string;

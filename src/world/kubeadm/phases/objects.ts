@@ -1,5 +1,5 @@
 /** Short ways to write the API objects that kubeadm and flannel's manifest create. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { mergePatch } from '../../../api/patch/index.ts';
 import { sha256 } from '../../../lib/sha256.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';

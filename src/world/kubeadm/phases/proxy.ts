@@ -1,5 +1,5 @@
 /** The phase `addon kube-proxy`. Follows cmd/kubeadm/app/phases/addons/proxy. */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
 import {

@@ -2,7 +2,7 @@
  * The phase `upload-config`: kubeadm's own configuration and the kubelets', for those that join.
  * Follows cmd/kubeadm/app/phases/{uploadconfig,kubelet}.
  */
-import type { JsonObject } from '../../../api/object.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, clusterYaml } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
 import { dnsAddress } from './dns.ts';

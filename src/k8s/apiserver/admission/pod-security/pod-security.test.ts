@@ -3,7 +3,7 @@
  * once with all 3,821 Pods of its test/testdata (v0.33.1).
  */
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../../api/object.ts';
+import type { JsonObject } from '../../../../lib/json.ts';
 import type { ApiResponse } from '../../../client/wire.ts';
 import { startRig } from '../../testing.ts';
 import { detailsText, evaluate } from './evaluate.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from '../../../../api/object.ts';
+import type { JsonObject } from '../../../../lib/json.ts';
 import { startRig } from '../../testing.ts';
 
 const configurations = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';

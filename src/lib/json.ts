@@ -1,0 +1,10 @@
+/** The types of parsed JSON, which all layers share. */
+
+/** Anything that JSON can say. Stored objects are frozen: share them, never change them. */
+export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
+
+export interface JsonObject {
+  readonly [key: string]: Json | undefined;
+}
+
+export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
