@@ -5,7 +5,7 @@ import { runtimeOf } from '../host/runtime/index.ts';
 import { defineImage } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { slashTime } from './log-times.ts';
-import { klogHead } from '../k8s/client/klog.ts';
+import { klogHeader } from '../k8s/client/klog.ts';
 
 const MB = 1_000_000;
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
@@ -160,7 +160,7 @@ const goStressProgram: Program = {
     const cpus = Number(value('-cpus', '0'));
     const memory = value('-mem-total', '0');
     const log = (line: number, text: string) =>
-      process.printError(`${klogHead('I', process.site.clock, 1)} main.go:${line}] ${text}\n`);
+      process.printError(`${klogHeader('I', process.site.clock, 1)} main.go:${line}] ${text}\n`);
     log(
       26,
       `Allocating "${memory}" memory, in "${value('-mem-alloc-size', '4Ki')}" chunks, ` +

@@ -50,7 +50,7 @@ export const machineKind = 'machine';
 export const lineKind = 'line';
 export const clockKind = 'clock';
 export const containerKind = 'container';
-/** The pseudo-kind for a finished request; see `calls.ts`. */
+/** The pseudo-kind for a finished request; see `in-flight-requests.ts`. */
 export const callKind = 'call';
 
 /** Returns the paths in `files["PATH"]` and `"PATH" in x.files`. Only these files are watched. */

@@ -1,6 +1,6 @@
 /** What agnhost's commands have in common: their flags, their log, their way to end. */
 import type { Process } from '../../host/index.ts';
-import { klogHead } from '../../k8s/client/klog.ts';
+import { klogHeader } from '../../k8s/client/klog.ts';
 
 /** The value of `--name=value` or `--name value`. */
 export function option({ args }: Process, name: string, otherwise: string): string {
@@ -20,4 +20,4 @@ export const hostname = (process: Process): string => process.env['HOSTNAME'] ??
 
 /** A line of the log, as its library writes them. */
 export const log = (process: Process, text: string): void =>
-  process.printError(`${klogHead('I', process.site.clock, 1)} log.go:195] ${text}\n`);
+  process.printError(`${klogHeader('I', process.site.clock, 1)} log.go:195] ${text}\n`);

@@ -1,7 +1,7 @@
 /** agnhost's commands that print something and end. */
 import { type FileError, type Process, type Program, sleep } from '../../host/index.ts';
 import { resolverConfig } from '../../host/net/resolver.ts';
-import { klogHead } from '../../k8s/client/klog.ts';
+import { klogHeader } from '../../k8s/client/klog.ts';
 import { option } from './options.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
@@ -28,7 +28,7 @@ const logsGenerator: Program = {
       const pod = Array.from({ length: 3 + chance.below(2) }, () => pick([...alphabet])).join('');
       const url = `/api/v1/namespaces/${pick(['kube-system', 'default', 'ns'])}/pods/${pod}`;
       process.printError(
-        `${klogHead('I', process.site.clock, 1)} logs_generator.go:76] ` +
+        `${klogHeader('I', process.site.clock, 1)} logs_generator.go:76] ` +
           `${id} ${pick(['GET', 'POST', 'PUT'])} ${url} ${200 + chance.below(400)}\n`,
       );
       yield* sleep(duration / total);

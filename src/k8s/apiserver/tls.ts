@@ -4,7 +4,7 @@
  * would check. Programs in Pods check no certificate, and curl only this one and etcd's.
  */
 import { type Certificate, decodeCertificate, publicKeyOf } from '../../lib/x509/certificate.ts';
-import type { Failure } from '../client/failure.ts';
+import type { NetworkFailure } from '../client/network-failure.ts';
 import type { Trust } from '../client/wire.ts';
 import { expiryProblem, handshakeProblem, signerProblem } from '../../lib/x509/verify.ts';
 import type { Server } from './request-context.ts';
@@ -22,7 +22,10 @@ function certificateAt({ process }: Server, path: string | undefined): Certifica
 }
 
 /** What a client gets instead of an answer when it does not believe this server. */
-export function failedHandshake(server: Server, trust: Trust | undefined): Failure | undefined {
+export function failedHandshake(
+  server: Server,
+  trust: Trust | undefined,
+): NetworkFailure | undefined {
   const shown = trust && certificateAt(server, server.options.certificateFile);
   const body = trust && shown && handshakeProblem(shown, trust, server.site);
   return body === undefined ? undefined : { status: 0, reason: 'tls', body };

@@ -1,12 +1,13 @@
 /**
- * How programs of the cluster, and commands, ask the API server. What client-go's rest.Client does:
- * one connection, many requests at once, a brake of its own (QPS and burst), time limits, and
- * Retry-After obeyed. Simplified: no protobuf, no compression.
- * Upstream: client-go/rest/request.go, client-go/rest/with_retry.go.
+ * The API client of cluster components and commands. Like client-go's rest.Client, it sends many
+ * concurrent requests on one connection, has a rate limiter (QPS and burst) and timeouts, and obeys
+ * Retry-After. Upstream: client-go/rest/request.go, client-go/rest/with_retry.go.
+ *
+ * Simplified: API clients use neither protobuf nor compression.
  */
 import { type Endpoint, Inbox, type Process, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { Calls, type StreamHandlers } from './calls.ts';
+import { InFlightRequests, type StreamHandlers } from './in-flight-requests.ts';
 import { TokenBucket } from './token-bucket.ts';
 import type {
   ApiRequest,
@@ -19,27 +20,27 @@ import type {
 
 export interface ClientOptions {
   readonly server: Endpoint;
-  /** A function where it is renewed while the client lives. */
+  /** A function if the credential is renewed during the client's lifetime. */
   readonly credential?: Credential | (() => Credential | undefined) | undefined;
   readonly trust?: Trust | undefined;
   /** `kubelet/v1.33.1 (linux/amd64) kubernetes/8adc0f0`. */
   readonly userAgent: string;
-  /** Requests a second, and how many at once; no brake when absent. */
+  /** The rate limit, in requests per second, and its burst. Unlimited if absent. */
   readonly qps?: number;
   readonly burst?: number;
-  /** How long to wait for an answer, in ms; a stream's first answer likewise. Default 60 s. */
+  /** The timeout for a response, or for a stream's first response, in ms. Default 60 s. */
   readonly timeoutMs?: number;
 }
 
-/** A stream that goes on until its end or `cancel`. */
-export interface Stream {
+/** A stream that stays open until the server ends it or `cancel` is called. */
+export interface ApiStream {
   readonly id: number;
   send(channel: number, text: string, isEnd?: boolean): void;
   cancel(): void;
 }
 
 export class ApiClient {
-  private readonly shared: Calls;
+  private readonly shared: InFlightRequests;
   private readonly options: ClientOptions;
   private credential: ClientOptions['credential'];
   private readonly bucket: TokenBucket | undefined;
@@ -47,7 +48,7 @@ export class ApiClient {
   constructor(
     process: Process,
     options: ClientOptions,
-    shared = new Calls(process, options.server),
+    shared = new InFlightRequests(process, options.server),
   ) {
     this.shared = shared;
     this.options = options;
@@ -60,28 +61,28 @@ export class ApiClient {
     return this.shared.process;
   }
 
-  /** From the next request on it is somebody else, or has a fresh token. */
+  /** Uses another credential, such as a renewed token, from the next request on. */
   setCredential(credential: Credential): void {
     this.credential = credential;
   }
 
-  /** Another client over the same connection, with a brake (and name) of its own. */
+  /** Returns a client that shares the connection but has its own rate limiter and options. */
   with(options: Partial<Omit<ClientOptions, 'server'>>): ApiClient {
     return new ApiClient(this.process, { ...this.options, ...options }, this.shared);
   }
 
-  /** Asks once; `answered` gets the answer, or a `Failure` (status 0). Returns the request's id. */
+  /** Sends a request and returns its ID. The callback gets the response or a `NetworkFailure`. */
   request(
     request: ApiRequest,
-    answered: (response: ApiResponse) => void,
+    onResponse: (response: ApiResponse) => void,
     timeoutMs?: number,
   ): number {
-    return this.begin(request, answered, undefined, timeoutMs);
+    return this.enqueue(request, onResponse, undefined, timeoutMs);
   }
 
   /** Opens a stream: a watch, logs, exec. */
-  stream(request: ApiRequest, handlers: StreamHandlers, timeoutMs?: number): Stream {
-    const id = this.begin(request, undefined, handlers, timeoutMs);
+  stream(request: ApiRequest, handlers: StreamHandlers, timeoutMs?: number): ApiStream {
+    const id = this.enqueue(request, undefined, handlers, timeoutMs);
     return {
       id,
       send: (channel, text, isEnd = false) =>
@@ -90,12 +91,12 @@ export class ApiClient {
     };
   }
 
-  /** Forgets a request; whoever asked hears nothing more. */
+  /** Cancels a request. Its callback is not called. */
   cancel(id: number): void {
     this.shared.cancel(id);
   }
 
-  /** For coroutines: asks, and waits for the answer (or a `Failure`, status 0). */
+  /** Coroutine form of `request`: returns the response or a `NetworkFailure` (status 0). */
   *call(request: ApiRequest, timeoutMs?: number): Coroutine<ApiResponse> {
     const inbox = new Inbox<ApiResponse>();
     const id = this.request(request, (response) => inbox.push(response), timeoutMs);
@@ -107,8 +108,8 @@ export class ApiClient {
   }
 
   /**
-   * For coroutines: opens a stream and gives its messages as they come. `failed` is set and the inbox
-   * closed when it ends without the server's `end`.
+   * Coroutine form of `stream`: messages arrive in an inbox. If the stream ends without the
+   * server's `end` message, `failure` is set and the inbox is closed.
    */
   open(request: ApiRequest, timeoutMs?: number): OpenStream {
     const opened = new OpenStream();
@@ -116,14 +117,14 @@ export class ApiClient {
     return opened;
   }
 
-  /** Closes the connection: for commands that go on without the API. */
+  /** Closes the connection, for commands that continue without the API. */
   close(): void {
     this.shared.link.close();
   }
 
-  private begin(
+  private enqueue(
     request: ApiRequest,
-    answered: ((response: ApiResponse) => void) | undefined,
+    onResponse: ((response: ApiResponse) => void) | undefined,
     handlers: StreamHandlers | undefined,
     timeoutMs = this.options.timeoutMs ?? 60_000,
   ): number {
@@ -139,15 +140,15 @@ export class ApiClient {
         : { ...request, headers, credential };
     if (trust !== undefined) complete.trust = trust;
     const wait = this.bucket?.reserve(this.process.site.now) ?? 0;
-    return this.shared.begin(complete, answered, handlers, timeoutMs, wait);
+    return this.shared.add(complete, onResponse, handlers, timeoutMs, wait);
   }
 }
 
-/** A stream as a coroutine sees it. */
+/** A stream whose messages a coroutine reads from an inbox. */
 export class OpenStream implements StreamHandlers {
   readonly inbox = new Inbox<ServerMessage>();
-  stream!: Stream;
-  /** Why it is over, when the server did not end it in order. */
+  stream!: ApiStream;
+  /** The error, if the server did not end the stream normally. */
   failure: ApiResponse | undefined;
 
   opened(response: ApiResponse): void {
@@ -174,8 +175,8 @@ export class OpenStream implements StreamHandlers {
   }
 }
 
-/** For coroutines that ask once: a client of its own, closed after the answer. */
-export function* call(
+/** Sends one request with a temporary client, which is closed after the response. */
+export function* callApi(
   process: Process,
   options: ClientOptions,
   request: ApiRequest,
@@ -188,7 +189,7 @@ export function* call(
   }
 }
 
-/** For coroutines that want one stream: a client of its own. Cancel the stream to end it. */
+/** Opens one stream with a temporary client. Cancel the stream to end it. */
 export const openStream = (
   process: Process,
   options: ClientOptions,

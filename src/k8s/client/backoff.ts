@@ -1,17 +1,17 @@
 import type { SeededRandom } from '../../kernel/index.ts';
 
-/** How a back-off grows: client-go's wait.Backoff with jitter. All times in ms. */
+/** Exponential backoff with jitter, like client-go's wait.Backoff. All times are in ms. */
 export interface BackoffRule {
   readonly firstMs: number;
   readonly maxMs: number;
   readonly factor: number;
-  /** Up to so many times the duration is added by chance. */
+  /** A random amount of up to this multiple of the duration is added. */
   readonly jitter: number;
-  /** After so long without a failure it starts anew. */
+  /** The backoff resets after this long without a failure. */
   readonly resetMs: number;
 }
 
-/** The reflector's (client-go/tools/cache/reflector.go, defaultBackoff…). */
+/** The reflector's backoff (client-go/tools/cache/reflector.go, defaultBackoff…). */
 export const reflectorBackoff: BackoffRule = {
   firstMs: 800,
   maxMs: 30_000,

@@ -1,17 +1,17 @@
 /**
- * The subject of a certificate request (PEM): of a real one (PKCS #10) the values of CN and O, found
- * by their attribute types; or in our machines' own words, as certificates have them.
+ * Reads the subject of a PEM certificate request. In a real one (PKCS #10), CN and O are found by
+ * their attribute types. Simulated machines use a plain-text format, as their certificates do.
  */
 import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import type { CertificateSubject } from '../../lib/x509/certificate.ts';
 
 const block = /-----BEGIN CERTIFICATE REQUEST-----([A-Za-z0-9+/=\s]+)-----END/;
-/** OBJECT IDENTIFIER 2.5.4, as DER; then which attribute. */
+/** The DER prefix of OBJECT IDENTIFIER 2.5.4. The attribute's number follows it. */
 const attributeType = [0x06, 0x03, 0x55, 0x04];
 const commonNameType = 3;
 const organizationType = 10;
 
-/** A request in our machines' own words. */
+/** Encodes a request in the plain-text format of simulated machines. */
 export function encodeCertificateRequest({
   commonName,
   organizations,
@@ -24,7 +24,7 @@ export function encodeCertificateRequest({
   return [`-----BEGIN ${title}-----`, ...body, `-----END ${title}-----`, ''].join('\n');
 }
 
-/** Undefined when the text is no request, or names nobody. */
+/** Returns undefined if the text is not a request or has no common name. */
 export function subjectOfRequest(pem: string): CertificateSubject | undefined {
   const found = valuesIn(pem);
   const [commonName] = found(commonNameType);
@@ -38,7 +38,7 @@ export function subjectOfRequest(pem: string): CertificateSubject | undefined {
       };
 }
 
-/** The organizations of a request's subject; what is no request has none. */
+/** Returns the organizations of a request's subject; empty if the text is not a request. */
 export const organizationsOfRequest = (pem: string): readonly string[] =>
   valuesIn(pem)(organizationType);
 
@@ -71,7 +71,7 @@ const derValues =
     for (let at = 0; at + attributeType.length + 3 < bytes.length; at++) {
       if (!attributeType.every((byte, i) => bytes[at + i] === byte)) continue;
       if (bytes[at + attributeType.length] !== type) continue;
-      // A string's tag, its length (a subject's is short), its letters.
+      // Skip the string's tag and its one-byte length.
       const start = at + attributeType.length + 3;
       const length = bytes[start - 1] ?? 0;
       if (length < 0x80) found.push(String.fromCharCode(...bytes.slice(start, start + length)));

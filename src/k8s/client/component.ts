@@ -1,6 +1,6 @@
 /**
- * What every component of the control plane begins with: flags, kubeconfig, log lines, the health
- * port, and (if told so) an election. Upstream: component-base, cmd/kube-*.
+ * Start-up code that all control plane components share: flags, kubeconfig, logging, the health
+ * port and optional leader election. Upstream: component-base, cmd/kube-*.
  */
 import type { Connection, Process } from '../../host/index.ts';
 import { ApiClient, type ClientOptions } from './api-client.ts';
@@ -11,7 +11,7 @@ import { releaseOf } from './release.ts';
 import type { ClientMessage } from './wire.ts';
 import { refusePlain } from './tls-port.ts';
 
-/** `--name=value`, `--name value` and `--name` (which is `true`), later ones winning. */
+/** Parses `--name=value`, `--name value` and `--name` (which means `true`). The last value wins. */
 export function parseFlags(args: readonly string[]): ReadonlyMap<string, string> {
   const flags = new Map<string, string>();
   for (let i = 1; i < args.length; i++) {
@@ -26,12 +26,12 @@ export function parseFlags(args: readonly string[]): ReadonlyMap<string, string>
   return flags;
 }
 
-/** What went wrong, when a component cannot begin. */
+/** The error that prevents a component from starting. */
 export interface StartProblem {
   readonly problem: string;
 }
 
-/** A client after the `--kubeconfig` flag's file. */
+/** Creates a client from the file that `--kubeconfig` names. */
 export function clientFromFlags(
   process: Process,
   flags: ReadonlyMap<string, string>,
@@ -47,29 +47,29 @@ export function clientFromFlags(
   return new ApiClient(process, { ...options, server, credential, trust, userAgent });
 }
 
-/** `ok` to /healthz, /livez and /readyz. */
-export const healthAt = (path: string): { status: number; body: string } =>
+/** Responds with `ok` to /healthz, /livez and /readyz. */
+export const healthResponse = (path: string): { status: number; body: string } =>
   /^\/(healthz|livez|readyz)(\/|\?|$)/.test(path)
     ? { status: 200, body: 'ok' }
     : { status: 404, body: '404 page not found\n' };
 
 /**
- * Answers health checks on a port of its own, whoever asks: a kubelet's probe, or somebody with
- * `curl -k https://localhost:10259/healthz`.
+ * Serves health checks without authentication, for a kubelet's probe or for `curl -k
+ * https://localhost:10259/healthz`.
  */
 export function serveHealth(process: Process, port: number, ip?: string): boolean {
   const received = (payload: unknown, connection: Connection): void => {
     const message = payload as ClientMessage;
     if (refusePlain(payload, connection) || message.type !== 'request') return;
-    const response = healthAt(message.request.path);
+    const response = healthResponse(message.request.path);
     connection.send({ type: 'response', id: message.id, response }, String(response.status));
   };
   const options = ip === undefined ? {} : { ip };
   return process.net.listen(process, port, () => ({ received }), options) !== undefined;
 }
 
-/** Begins at once, or (with `--leader-elect`, the default) when this copy has been elected. */
-export function whenLeading(
+/** Calls `begin` once this replica is the leader, or at once with `--leader-elect=false`. */
+export function runWhenLeader(
   client: ApiClient,
   flags: ReadonlyMap<string, string>,
   lease: string,
@@ -87,7 +87,7 @@ export function whenLeading(
     `attempting to acquire leader lease kube-system/${lease}...`,
   );
   return new LeaderElection(client, lease, {
-    lead: () => {
+    onStartedLeading: () => {
       klog(
         process,
         'I',
@@ -96,7 +96,7 @@ export function whenLeading(
       );
       begin();
     },
-    lost: () => {
+    onStoppedLeading: () => {
       klog(process, 'E', 'server.go:337', '"Leaderelection lost"');
       process.end(1);
     },

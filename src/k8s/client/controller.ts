@@ -1,6 +1,6 @@
 /**
- * What a controller is: which objects it watches, to which keys their changes map, and a pure
- * function from what it sees to what it wants written. The harness does the rest.
+ * The definition of a controller: the kinds it watches, the keys that their changes map to, and a
+ * pure function from the cached objects to the writes it wants. `ControllerRunner` does the rest.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
@@ -9,9 +9,9 @@ import type { KindName, ObjectsByKind, Resource } from './resources.ts';
 import type { IndexFunction } from './store.ts';
 import type { View } from './view.ts';
 
-/** Why a write did not happen: the Status of the answer, or the network's words. */
+/** Why a write failed: the response's Status, or a network error. */
 export interface WriteFailure {
-  /** HTTP status; 0 when no answer came. */
+  /** The HTTP status; 0 if there was no response. */
   readonly code: number;
   readonly reason: string;
   readonly message: string;
@@ -20,7 +20,7 @@ export interface WriteFailure {
 }
 
 /** One request to the API server, as data. */
-export interface Write {
+export interface ApiWrite {
   readonly verb: 'create' | 'update' | 'patch' | 'delete';
   readonly kind: KindName | Resource;
   /** `namespace/name`, or `name`; to create with generateName, `namespace/`. */
@@ -33,33 +33,33 @@ export interface Write {
   readonly because: string;
   /** Creates in slow-start batches (1, 2, 4…), deletes all at once; otherwise one by one. */
   readonly isBatched?: boolean;
-  /** Status codes that are as good as success: `[404]` of a delete. */
+  /** Status codes that count as success, such as `[404]` for a delete. */
   readonly accepts?: readonly number[];
-  /** What to tell when it is done, or could not be. */
-  readonly done?: (result: ApiObject) => AboutEvent | undefined;
-  readonly failed?: (failure: WriteFailure) => AboutEvent | undefined;
+  /** Return the Event to record after the write has succeeded or failed. */
+  readonly done?: (result: ApiObject) => ObjectEvent | undefined;
+  readonly failed?: (failure: WriteFailure) => ObjectEvent | undefined;
 }
 
-/** An event, and whom it is about. */
-export interface AboutEvent {
+/** An Event and the object that it is about. */
+export interface ObjectEvent {
   readonly about: ApiObject;
   readonly draft: EventDraft;
 }
 
-/** What a look at the world comes to. */
-export interface Outcome {
-  readonly writes: readonly Write[];
-  /** Written after the others, also when one failed: the status, as a rule. */
-  readonly finish?: (failure: WriteFailure | undefined) => readonly Write[];
-  readonly events?: readonly AboutEvent[];
-  /** Look again after so many ms, even if nothing changes. */
+/** The result of reconciling one key. */
+export interface ReconcileResult {
+  readonly writes: readonly ApiWrite[];
+  /** Writes to perform after the others, even if one failed. Usually the status. */
+  readonly finish?: (failure: WriteFailure | undefined) => readonly ApiWrite[];
+  readonly events?: readonly ObjectEvent[];
+  /** Reconcile again after this many ms, even if nothing changes. */
   readonly requeueAfterMs?: number;
 }
 
 /** Nothing to do. */
-export const settled: Outcome = Object.freeze({ writes: [] });
+export const nothingToDo: ReconcileResult = Object.freeze({ writes: [] });
 
-/** Keys that an object's change concerns. Called for the new and for the old object. */
+/** Maps a changed object to the keys to reconcile. Called for both the new and the old object. */
 export type KeysOf<T> = (object: T, view: View) => readonly string[];
 
 export interface Controller {
@@ -68,25 +68,25 @@ export interface Controller {
   /** Upstream's concurrent syncs. Default 5. */
   readonly workers?: number;
   readonly watches: { readonly [K in KindName]?: KeysOf<ObjectsByKind[K]> };
-  /** Kinds that it reads, though their changes wake nobody. */
+  /** Kinds that it reads, but whose changes trigger no reconcile. */
   readonly reads?: readonly KindName[];
   readonly indexes?: {
     readonly [K in KindName]?: Readonly<Record<string, IndexFunction<ObjectsByKind[K]>>>;
   };
-  readonly reconcile: (view: View, key: string) => Outcome;
+  readonly reconcile: (view: View, key: string) => ReconcileResult;
 }
 
 export const defineController = (controller: Controller): Controller => controller;
 
 const none: readonly string[] = [];
 
-/** The object itself is the key. */
-export const itself = ({ metadata: { namespace, name } }: ApiObject): readonly string[] => [
+/** Maps an object to its own key. */
+export const enqueueSelf = ({ metadata: { namespace, name } }: ApiObject): readonly string[] => [
   namespace === undefined ? name : `${namespace}/${name}`,
 ];
 
-/** The controller (by ownerReferences) of the object, if it is of this kind. */
-export const controllerOf =
+/** Maps an object to the key of its controlling owner, if the owner is of this kind. */
+export const enqueueOwner =
   (kind: string) =>
   ({ metadata: { namespace, ownerReferences } }: ApiObject): readonly string[] => {
     if (ownerReferences === undefined) return none;
@@ -95,8 +95,8 @@ export const controllerOf =
     return [namespace === undefined ? owner.name : `${namespace}/${owner.name}`];
   };
 
-/** The failure that a response is. */
-export function failureFrom(status: number, body: Json): WriteFailure {
+/** Converts an error response into a `WriteFailure`. */
+export function toWriteFailure(status: number, body: Json): WriteFailure {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {
     return { code: status, reason: '', message: String(body), causes: [] };
   }

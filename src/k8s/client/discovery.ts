@@ -1,12 +1,12 @@
 /**
- * What a server serves: asked for once, group by group. Upstream: client-go/discovery.
+ * API discovery: fetches the served resources once, group by group. Upstream: client-go/discovery.
  */
 import type { JsonObject } from '../../lib/json.ts';
 import type { ApiClient } from './api-client.ts';
-import { isOk } from './failure.ts';
+import { isOk } from './network-failure.ts';
 import type { KindName, Resource } from './resources.ts';
 
-/** A resource, and what can be done with it. */
+/** A resource and the verbs that it supports. */
 export interface ServedResource extends Resource {
   readonly verbs: readonly string[];
 }
@@ -35,7 +35,7 @@ interface DiscoveredFreshness {
   readonly versions?: readonly { readonly version: string; readonly freshness?: string }[];
 }
 
-/** The groups and versions of an `APIGroupDiscoveryList` whose servers do not answer. */
+/** Returns the group versions in an `APIGroupDiscoveryList` whose servers do not respond. */
 export function staleVersions(list: JsonObject): readonly string[] {
   const groups = (list['items'] ?? []) as unknown as readonly DiscoveredFreshness[];
   return groups
@@ -52,12 +52,12 @@ export const incompleteDiscovery = (stale: readonly string[]): string =>
   'unable to retrieve the complete list of server APIs: ' +
   stale.map((one) => `${one}: stale GroupVersion discovery: ${one}`).join(', ');
 
-/** Asks for all preferred resources (no subresources); tries again each second until it is told. */
+/** Fetches all preferred resources (no subresources). Retries every second until it succeeds. */
 export function discover(
   client: ApiClient,
   found: (resources: readonly ServedResource[]) => void,
 ): void {
-  new Discovery(client, found).begin();
+  new Discovery(client, found).start();
 }
 
 class Discovery {
@@ -75,9 +75,9 @@ class Discovery {
     process.onExit(() => process.site.unregister(this.address));
   }
 
-  begin(): void {
+  start(): void {
     this.client.request({ method: 'GET', path: '/apis' }, (response) => {
-      if (!isOk(response)) return this.later();
+      if (!isOk(response)) return this.retryLater();
       const { groups = [] } = response.body as unknown as GroupList;
       const versions = groups.flatMap(
         ({ preferredVersion }) => preferredVersion?.groupVersion ?? [],
@@ -90,10 +90,10 @@ class Discovery {
 
   /** Called by the kernel only: time to try again. */
   receive(): void {
-    this.begin();
+    this.start();
   }
 
-  private later(): void {
+  private retryLater(): void {
     this.client.process.site.after(1_000, this.address, {});
   }
 

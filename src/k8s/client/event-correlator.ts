@@ -1,8 +1,8 @@
 /**
- * Keeps events from flooding the cluster: the same one again only counts up, many alike become
- * one, and an object may cause 25 and then one in five minutes.
- * Upstream: client-go/tools/record/events_cache.go. The cache is bounded as upstream's (4,096), by
- * age of the entry.
+ * Keeps Events from flooding the cluster: a repeated Event only increments a count, many similar
+ * Events are combined, and an object may cause 25 Events and then one every five minutes. Upstream:
+ * client-go/tools/record/events_cache.go. The cache holds 4,096 entries, as upstream's does, and
+ * evicts the oldest.
  */
 import { TokenBucket } from './token-bucket.ts';
 
@@ -12,28 +12,28 @@ const aggregateWithinMs = 600_000;
 const spamBurst = 25;
 const spamQps = 1 / 300;
 
-/** What the correlator needs of an event. */
-export interface EventFacts {
-  /** Source, involved object and type: what spam is counted by. */
+/** The fields of an Event that the correlator uses. */
+export interface EventKeyFields {
+  /** Source, involved object and type: the key of the spam filter. */
   readonly subject: string;
   readonly fieldPath: string;
   readonly reason: string;
   readonly message: string;
 }
 
-/** What is known of an event that was sent. */
+/** An Event that was already sent. */
 export interface KnownEvent {
   readonly name: string;
   readonly firstTimestamp: string;
   count: number;
 }
 
-/** What to do with an event. */
+/** The decision to create a new Event or to update an earlier one. */
 export interface Correlation {
   readonly message: string;
-  /** The one to count up; undefined makes a new one. */
+  /** The Event whose count to increment; undefined to create a new one. */
   readonly known: KnownEvent | undefined;
-  /** Where `remember` puts the new one. */
+  /** The key under which to `remember` a new Event. */
   readonly key: string;
 }
 
@@ -42,18 +42,21 @@ export class EventCorrelator {
   private readonly observed = new Map<string, KnownEvent>();
   private readonly spam = new Map<string, TokenBucket>();
 
-  /** @param nowMs any clock. Undefined: the event is spam, drop it. */
-  correlate(facts: EventFacts, nowMs: number): Correlation | undefined {
-    const aggregateKey = `${facts.subject}|${facts.reason}`;
-    const isMany = this.countSimilar(aggregateKey, facts.message, nowMs) >= aggregateAt;
-    const key = isMany ? aggregateKey : `${aggregateKey}|${facts.fieldPath}|${facts.message}`;
+  /**
+   * Returns undefined if the Event is spam.
+   * @param nowMs the time on any clock.
+   */
+  correlate(fields: EventKeyFields, nowMs: number): Correlation | undefined {
+    const aggregateKey = `${fields.subject}|${fields.reason}`;
+    const isMany = this.countSimilar(aggregateKey, fields.message, nowMs) >= aggregateAt;
+    const key = isMany ? aggregateKey : `${aggregateKey}|${fields.fieldPath}|${fields.message}`;
     const known = this.observed.get(key);
     if (known !== undefined) known.count += 1;
-    if (!this.accepts(facts.subject, nowMs)) {
+    if (!this.accepts(fields.subject, nowMs)) {
       if (known === undefined) this.observed.delete(key);
       return undefined;
     }
-    const message = isMany ? `(combined from similar events): ${facts.message}` : facts.message;
+    const message = isMany ? `(combined from similar events): ${fields.message}` : fields.message;
     return { message, known, key };
   }
 
@@ -61,7 +64,7 @@ export class EventCorrelator {
     put(this.observed, key, event);
   }
 
-  /** The server knows it no more. */
+  /** Forgets an Event that no longer exists on the server. */
   forget(key: string): void {
     this.observed.delete(key);
   }
@@ -89,7 +92,7 @@ export class EventCorrelator {
   }
 }
 
-/** Puts an entry; the oldest one goes when there are too many. */
+/** Adds an entry, and evicts the oldest one if the map is full. */
 function put<T>(map: Map<string, T>, key: string, value: T): void {
   if (map.size >= entriesMax && !map.has(key)) map.delete(map.keys().next().value as string);
   map.set(key, value);

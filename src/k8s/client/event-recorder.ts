@@ -1,8 +1,9 @@
 /**
- * Writes Events: what `kubectl describe` and `kubectl get events` show. One at a time, in order;
- * a repeated one is counted up by a patch. Upstream: client-go/tools/record/event.go, and for
- * `series` (the scheduler's way, events.k8s.io) client-go/tools/events/event_broadcaster.go.
- * Simplified: both are written as core v1 Events.
+ * Writes the Events that `kubectl describe` and `kubectl get events` show, one at a time and in
+ * order. A repeated Event is patched with a higher count. Upstream: client-go/tools/record/event.go
+ * and, for the scheduler's `series` (events.k8s.io), client-go/tools/events/event_broadcaster.go.
+ *
+ * Simplified: all components write core v1 Events, including those that use events.k8s.io upstream.
  */
 import type { ApiObject } from '../../api/object.ts';
 import { formatMicroTime, formatTime } from '../../kernel/calendar.ts';
@@ -17,11 +18,11 @@ export interface EventDraft {
   readonly message: string;
   /** `spec.containers{nginx}`: the part of the object that it is about. */
   readonly fieldPath?: string;
-  /** What was attempted, for recorders of the newer style: `Binding`. */
+  /** The attempted action, such as `Binding`. Only for events.k8s.io-style recorders. */
   readonly action?: string;
 }
 
-/** Whom an event is about, when there is no object at hand. */
+/** A reference to the object that an Event is about. */
 export interface EventSubject {
   readonly apiVersion?: string;
   readonly kind: string;
@@ -31,20 +32,22 @@ export interface EventSubject {
   readonly resourceVersion?: string | undefined;
 }
 
-/** Who tells. */
+/** The component that reports an Event. */
 export interface EventSource {
   /** `deployment-controller`, `kubelet`, `default-scheduler`. */
   readonly component: string;
-  /** The node, of a kubelet. */
+  /** The node name, for a kubelet. */
   readonly host?: string;
-  /** The newer style: `eventTime` and `series`; `reportingInstance` is the component and this. */
+  /**
+   * If set, uses `eventTime` and `series`. `reportingInstance` is the component plus this value.
+   */
   readonly instance?: string;
 }
 
 interface Pending {
   readonly request: ApiRequest;
   readonly key: string;
-  /** How often it was tried; upstream gives up after 12. */
+  /** The number of attempts so far. Upstream gives up after 12. */
   tries: number;
 }
 
@@ -73,7 +76,7 @@ export class EventRecorder {
     process.onExit(() => process.site.unregister(this.address));
   }
 
-  /** Tells of an object. */
+  /** Records an Event about an object. */
   record(about: ApiObject, draft: EventDraft): void {
     const {
       apiVersion,
@@ -86,7 +89,7 @@ export class EventRecorder {
   recordAbout(subject: EventSubject, draft: EventDraft): void {
     if (this.source.instance !== undefined) return this.recordSeries(subject, draft);
     const { component, host = '' } = this.source;
-    const facts = {
+    const fields = {
       subject: [
         component,
         host,
@@ -100,10 +103,10 @@ export class EventRecorder {
       reason: draft.reason,
       message: draft.message,
     };
-    const correlation = this.correlator.correlate(facts, this.client.process.site.now);
+    const correlation = this.correlator.correlate(fields, this.client.process.site.now);
     if (correlation === undefined) return;
     if (correlation.known === undefined) this.create(subject, draft, correlation);
-    else this.countUp(subject, correlation.known, correlation);
+    else this.incrementCount(subject, correlation.known, correlation);
   }
 
   /** Called by the kernel only: time to try again. */
@@ -122,7 +125,7 @@ export class EventRecorder {
     const name = this.nameFor(subject.name);
     this.correlator.remember(key, { name, firstTimestamp: now, count: 1 });
     this.post(key, subject.namespace, {
-      ...this.head(name, subject, { ...draft, message }),
+      ...this.commonFields(name, subject, { ...draft, message }),
       count: 1,
       eventTime: null,
       firstTimestamp: now,
@@ -133,7 +136,11 @@ export class EventRecorder {
     });
   }
 
-  private countUp(subject: EventSubject, known: KnownEvent, { key, message }: Correlation): void {
+  private incrementCount(
+    subject: EventSubject,
+    known: KnownEvent,
+    { key, message }: Correlation,
+  ): void {
     const body = { count: known.count, lastTimestamp: this.now, message };
     this.patch(key, subject, known.name, body);
   }
@@ -164,7 +171,7 @@ export class EventRecorder {
     if (this.series.size >= seriesMax) this.series.delete(this.series.keys().next().value ?? '');
     this.series.set(key, { name, firstTimestamp: time, count: 1, lastAt: site.now });
     this.post(key, subject.namespace, {
-      ...this.head(name, subject, draft),
+      ...this.commonFields(name, subject, draft),
       action: draft.action ?? '',
       eventTime: time,
       firstTimestamp: null,
@@ -175,7 +182,7 @@ export class EventRecorder {
     });
   }
 
-  private head(name: string, subject: EventSubject, draft: EventDraft) {
+  private commonFields(name: string, subject: EventSubject, draft: EventDraft) {
     const { kind, apiVersion = 'v1', uid, resourceVersion } = subject;
     const { fieldPath } = draft;
     const place = subject.namespace === undefined ? {} : { namespace: subject.namespace };
@@ -198,7 +205,7 @@ export class EventRecorder {
     };
   }
 
-  /** `web-0.17f3c1d2a4b5c6d7`: the moment in nanoseconds, never the same twice. */
+  /** Returns a unique name from the time in nanoseconds, such as `web-0.17f3c1d2a4b5c6d7`. */
   private nameFor(name: string): string {
     const { clock, now } = this.client.process.site;
     let nanos = BigInt(clock) * 1_000_000n + BigInt(Math.floor((now % 1) * 1_000_000));
@@ -228,14 +235,15 @@ export class EventRecorder {
     const [next] = this.queue;
     if (next === undefined || this.isSending) return;
     this.isSending = true;
-    this.client.request(next.request, (response) => this.answered(next, response));
+    this.client.request(next.request, (response) => this.handleResponse(next, response));
   }
 
-  private answered(pending: Pending, { status }: ApiResponse): void {
+  private handleResponse(pending: Pending, { status }: ApiResponse): void {
     pending.tries += 1;
     const { site } = this.client.process;
     if (status === 0 && pending.tries < triesMax) {
-      // The first retry is spread, so that clients of a restarted server do not come at once.
+      // Randomize the first retry, so that the clients of a restarted server do not all retry at
+      // once.
       const delay = pending.tries === 1 ? retryMs * site.random.fraction() : retryMs;
       site.after(delay, this.address, {});
       return;

@@ -1,14 +1,14 @@
 /**
- * What a controller has written and its cache has not seen yet. A key does not run again before
- * that, or it would do its work twice on a stale view.
- * Upstream: pkg/controller/controller_utils.go (ControllerExpectations); here for every write, by
- * resourceVersion, where upstream counts creations and deletions.
+ * Tracks a controller's writes that its cache has not seen yet. A key is not reconciled again until
+ * then, or it would repeat its work on stale data. Upstream: pkg/controller/controller_utils.go
+ * (ControllerExpectations). Upstream counts creations and deletions; this tracks every write by
+ * resourceVersion.
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 
-interface Expected {
+interface Expectation {
   readonly key: string;
-  /** The version that must be seen, or a later one; undefined waits for the object's end. */
+  /** The minimum resourceVersion to wait for; undefined to wait for the object's deletion. */
   readonly version: number | undefined;
   readonly uid: string;
   readonly since: number;
@@ -18,7 +18,7 @@ interface Expected {
 const timeoutMs = 300_000;
 
 export class Expectations {
-  private readonly byKind = new Map<string, Map<string, Expected>>();
+  private readonly byKind = new Map<string, Map<string, Expectation>>();
   private readonly open = new Map<string, number>();
   private readonly fulfilled: (key: string) => void;
 
@@ -27,12 +27,12 @@ export class Expectations {
     this.fulfilled = fulfilled;
   }
 
-  /** Whether the cache has seen all that this key wrote. */
+  /** Whether the cache has seen all writes made for this key. */
   areMet(key: string): boolean {
     return !this.open.has(key);
   }
 
-  /** The key wrote this; `cached` is what the cache has now. */
+  /** Records a write made for a key. `cached` is the object currently in the cache. */
   expect(key: string, written: ApiObject, cached: ApiObject | undefined, now: number): void {
     const version = Number(written.metadata.resourceVersion);
     const { uid } = written.metadata;
@@ -40,8 +40,8 @@ export class Expectations {
     this.put(written.kind, keyOf(written), { key, version, uid, since: now });
   }
 
-  /** The key deleted this object for good. */
-  expectGone(
+  /** Records that reconciling a key deleted an object. */
+  expectDeletion(
     key: string,
     cached: ApiObject | undefined,
     uid: string | undefined,
@@ -52,40 +52,40 @@ export class Expectations {
     this.put(cached.kind, keyOf(cached), expected);
   }
 
-  /** The cache has got this. */
-  seen(object: ApiObject): void {
+  /** Called when the cache adds or updates an object. */
+  observe(object: ApiObject): void {
     const { metadata } = object;
     const expected = this.byKind.get(object.kind)?.get(keyOf(object));
     if (expected === undefined) return;
     const isNewer =
       expected.version !== undefined && Number(metadata.resourceVersion) >= expected.version;
-    if (isNewer || metadata.uid !== expected.uid) this.meet(object.kind, keyOf(object), expected);
+    if (isNewer || metadata.uid !== expected.uid) this.fulfil(object.kind, keyOf(object), expected);
   }
 
-  /** The cache has lost this. */
-  gone(object: ApiObject): void {
+  /** Called when the cache removes an object. */
+  observeDeletion(object: ApiObject): void {
     const expected = this.byKind.get(object.kind)?.get(keyOf(object));
-    if (expected !== undefined) this.meet(object.kind, keyOf(object), expected);
+    if (expected !== undefined) this.fulfil(object.kind, keyOf(object), expected);
   }
 
-  /** The cache was listed anew: what is not in it was made and unmade while nobody looked. */
-  replaced(kind: string, has: (objectKey: string) => boolean, now: number): void {
+  /** Called after a relist. An object that is missing was created and deleted unobserved. */
+  observeRelist(kind: string, has: (objectKey: string) => boolean, now: number): void {
     for (const [objectKey, expected] of [...(this.byKind.get(kind) ?? [])]) {
       if (has(objectKey) && now - expected.since < timeoutMs) continue;
-      this.meet(kind, objectKey, expected);
+      this.fulfil(kind, objectKey, expected);
     }
   }
 
-  private put(kind: string, objectKey: string, expected: Expected): void {
+  private put(kind: string, objectKey: string, expected: Expectation): void {
     let objects = this.byKind.get(kind);
     if (objects === undefined) this.byKind.set(kind, (objects = new Map()));
     const old = objects.get(objectKey);
-    if (old !== undefined) this.meet(kind, objectKey, old);
+    if (old !== undefined) this.fulfil(kind, objectKey, old);
     objects.set(objectKey, expected);
     this.open.set(expected.key, (this.open.get(expected.key) ?? 0) + 1);
   }
 
-  private meet(kind: string, objectKey: string, { key }: Expected): void {
+  private fulfil(kind: string, objectKey: string, { key }: Expectation): void {
     this.byKind.get(kind)?.delete(objectKey);
     const left = (this.open.get(key) ?? 1) - 1;
     if (left > 0) {

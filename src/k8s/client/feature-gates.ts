@@ -1,9 +1,10 @@
 /**
- * `--feature-gates`: the names that 1.33 knows, as its programs list them.
- * Simplified: a gate is checked, and changes nothing, but for WatchList.
+ * `--feature-gates`: the names that Kubernetes 1.33 knows, as its programs list them.
+ *
+ * Simplified: feature gates are validated but have no effect, except for WatchList.
  */
 
-const free =
+const unlockedGates =
   (): string => `APIResponseCompression APIServerIdentity APIServerTracing APIServingWithRoutine
   AggregatedDiscoveryRemoveBetaType AllAlpha AllBeta AllowDNSOnlyNodeCSR
   AllowInsecureKubeletCertificateSigningRequests AllowOverwriteTerminationGracePeriodSeconds
@@ -49,8 +50,8 @@ const free =
   VolumeAttributesClass WatchCacheInitializationPostStartHook WatchList WatchListClient WinDSR
   WinOverlay WindowsCPUAndMemoryAffinity WindowsGracefulNodeShutdown WindowsHostNetwork featureC`;
 
-/** Those that cannot be changed any more; a `!` stands before one that is off for good. */
-const locked =
+/** The gates that are locked to their default. `!` marks a gate that is locked to false. */
+const lockedGates =
   (): string => `!AllowServiceLBStatusOnNonLB AnyVolumeDataSource BtreeWatchCache CPUManagerPolicyOptions
   CRDValidationRatcheting CSIMigrationPortworx ComponentSLIs CronJobsScheduledAnnotation
   CustomResourceFieldSelectors DevicePluginCDIDevices ElasticIndexedJob HonorPVReclaimPolicy
@@ -64,7 +65,7 @@ const locked =
   StrictCostEnforcementForVAP StrictCostEnforcementForWebhooks
   StructuredAuthorizationConfiguration TopologyAwareHints !WatchFromStorageWithoutResourceVersion`;
 
-/** What is wrong with `Name=true,Other=false`; undefined when nothing is. */
+/** Validates `Name=true,Other=false`. Returns an error message, or undefined. */
 export function gatesProblem(list: string): string | undefined {
   for (const pair of list.split(',').filter(Boolean)) {
     const [name = '', value] = pair.split('=').map((word) => word.trim());
@@ -72,10 +73,10 @@ export function gatesProblem(list: string): string | undefined {
     const isOn = /^(1|t|T|true|True|TRUE)$/.test(value);
     if (!isOn && !/^(0|f|F|false|False|FALSE)$/.test(value))
       return `invalid value of ${name}=${value}, err: strconv.ParseBool: parsing "${value}": invalid syntax`;
-    const fixed = locked()
+    const fixed = lockedGates()
       .split(/\s+/)
       .find((one) => one.replace('!', '') === name);
-    if (fixed === undefined && !free().split(/\s+/).includes(name))
+    if (fixed === undefined && !unlockedGates().split(/\s+/).includes(name))
       return `unrecognized feature gate: ${name}`;
     if (fixed?.startsWith('!') === isOn)
       return `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`;

@@ -1,6 +1,6 @@
 /** Flags that several components have in common (apiserver/pkg/server/options, component-base). */
 
-/** Of whoever serves over TLS, and of who looks up there who asks. */
+/** The flags for secure serving, and for delegated authentication and authorization. */
 export const servingFlags = (): string => `bool authentication-skip-lookup contention-profiling
 bool authentication-tolerate-lookup-failure permit-address-sharing permit-port-sharing profiling
 bool disable-http2-serving
@@ -13,7 +13,7 @@ list requestheader-username-headers tls-cipher-suites tls-sni-cert-key
 text allow-metric-labels allow-metric-labels-manifest cert-dir emulated-version
 text show-hidden-metrics-for-version tls-cert-file tls-min-version tls-private-key-file`;
 
-/** Of whoever may have a second copy, and asks the API server. */
+/** The flags for leader election and for the API client. */
 export const electionFlags = (): string => `duration leader-elect-lease-duration
 duration leader-elect-renew-deadline leader-elect-retry-period
 float kube-api-qps

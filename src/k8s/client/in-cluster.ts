@@ -1,13 +1,14 @@
 /**
- * How a program in a Pod finds the API server and proves who it is: two environment variables and
- * the token that the kubelet mounts. Upstream: client-go/rest/config.go, InClusterConfig.
+ * The client configuration of a program in a Pod: two environment variables locate the API server,
+ * and the token that the kubelet mounts authenticates. Upstream: client-go/rest/config.go,
+ * InClusterConfig.
  */
 import type { Process } from '../../host/index.ts';
 import type { ClientConfig } from './kubeconfig.ts';
 
 const directory = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-/** The configuration; or, as a text, why there is none. */
+/** Returns the configuration, or an error message. */
 export function inClusterConfig(process: Process): ClientConfig | string {
   const { KUBERNETES_SERVICE_HOST: ip = '', KUBERNETES_SERVICE_PORT: port = '' } = process.env;
   if (ip === '' || port === '') {

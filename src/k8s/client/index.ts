@@ -1,11 +1,11 @@
-/** The client side of the API: connection, caches, queues, controllers' harness. */
+/** The client side of the API: connections, caches, work queues and the controller runner. */
 export * from './wire.ts';
 export * from './api-client.ts';
 export * from './backoff.ts';
-export type { Answered, StreamHandlers } from './calls.ts';
+export type { ResponseCallback, StreamHandlers } from './in-flight-requests.ts';
 export * from '../../lib/x509/certificate.ts';
 export * from './certificate-request.ts';
-export * from './failure.ts';
+export * from './network-failure.ts';
 export * from './informer.ts';
 export * from './kubeconfig.ts';
 export * from './kubelet-credentials.ts';
@@ -20,7 +20,7 @@ export * from './store.ts';
 export * from './token-bucket.ts';
 export * from './controller.ts';
 export * from './event-recorder.ts';
-export * from './harness.ts';
+export * from './controller-runner.ts';
 export * from './leader-election.ts';
 export * from './view.ts';
 export * from './work-queue.ts';

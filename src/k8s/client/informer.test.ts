@@ -13,7 +13,7 @@ const pod = (name: string, labels = {}) => ({
   spec: {},
 });
 
-function begin() {
+function setUp() {
   const rig = new Rig();
   let client!: ApiClient;
   const process = rig.start({
@@ -32,8 +32,8 @@ function begin() {
   return { rig, client, process, log, factory };
 }
 
-it('lists, then follows', () => {
-  const { rig, log, factory } = begin();
+it('lists, then watches', () => {
+  const { rig, log, factory } = setUp();
   rig.server.put(`${path}/a`, pod('a'));
   factory.start();
   expect(factory.hasSynced).toBe(false);
@@ -52,8 +52,8 @@ it('lists, then follows', () => {
   ).toEqual(['a']);
 });
 
-it('backs off while the server is away, lists again and tells what it missed', () => {
-  const { rig, log, factory } = begin();
+it('backs off while the server is down, then relists and reports the missed changes', () => {
+  const { rig, log, factory } = setUp();
   rig.server.put(`${path}/a`, pod('a'));
   factory.start();
   rig.run(100);
@@ -68,8 +68,8 @@ it('backs off while the server is away, lists again and tells what it missed', (
   expect(factory.of('Pod').state).toBe('watching');
 });
 
-it('lists anew when the watch says 410', () => {
-  const { rig, log, factory } = begin();
+it('relists when the watch returns 410', () => {
+  const { rig, log, factory } = setUp();
   factory.start();
   rig.run(100);
   rig.server.intercept = (request) =>
@@ -85,8 +85,8 @@ it('lists anew when the watch says 410', () => {
   expect(log).toEqual(['+late']);
 });
 
-it('keeps to its rate: burst first, then one token at a time', () => {
-  const { rig, client } = begin();
+it('rate-limits requests: the burst first, then one token at a time', () => {
+  const { rig, client } = setUp();
   const slow = client.with({ qps: 20, burst: 3 });
   const times: number[] = [];
   const from = rig.shard.now;
@@ -97,8 +97,8 @@ it('keeps to its rate: burst first, then one token at a time', () => {
   expect(times).toEqual([1, 1, 1, 51, 101, 151]);
 });
 
-it('a request fails when its time is over, and a dead connection is dialled anew', () => {
-  const { rig, client } = begin();
+it('times out a request and drops the dead connection', () => {
+  const { rig, client } = setUp();
   const answers: ApiResponse[] = [];
   rig.server.take = () => undefined;
   client.request({ method: 'GET', path }, (response) => answers.push(response), 10_000);
@@ -107,8 +107,8 @@ it('a request fails when its time is over, and a dead connection is dialled anew
   expect(rig.server.connections.size).toBe(0);
 });
 
-it('asks again when told to', () => {
-  const { rig, client } = begin();
+it('retries after Retry-After', () => {
+  const { rig, client } = setUp();
   let times = 0;
   rig.server.intercept = () =>
     times++ === 0 ? { status: 429, headers: { 'retry-after': '1' }, body: null } : undefined;
@@ -120,7 +120,7 @@ it('asks again when told to', () => {
   expect(answers.map(({ status }) => status)).toEqual([200]);
 });
 
-it('coroutines call, and read streams', () => {
+it('lets coroutines send requests and read streams', () => {
   const rig = new Rig();
   const seen: string[] = [];
   rig.start({
@@ -142,8 +142,8 @@ it('coroutines call, and read streams', () => {
   expect(seen).toEqual(['200', 'ADDED']);
 });
 
-it('a watch that is ended at once is taken up again with a pause, not in a circle', () => {
-  const { rig, factory } = begin();
+it('backs off before reopening a watch that ends immediately', () => {
+  const { rig, factory } = setUp();
   const answerWatch = rig.server.take.bind(rig.server);
   rig.server.take = (message, connection) => {
     answerWatch(message, connection);

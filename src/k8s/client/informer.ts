@@ -1,7 +1,7 @@
 /**
- * A cache that tells of its changes, and a factory so that all parts of a process share one cache
- * a kind. Handlers run in the moment the change arrives; objects are frozen and shared.
- * Upstream: client-go/tools/cache/shared_informer.go, client-go/informers/factory.go.
+ * An informer is a cache that reports its changes. The factory lets all parts of a process share
+ * one informer per kind. Handlers run as soon as a change arrives, and objects are frozen and
+ * shared. Upstream: client-go/tools/cache/shared_informer.go, client-go/informers/factory.go.
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { ApiClient } from './api-client.ts';
@@ -9,12 +9,15 @@ import { Reflector, type ReflectorTarget, type Selection } from './reflector.ts'
 import { type KindName, type ObjectsByKind, type Resource, resources } from './resources.ts';
 import { Store } from './store.ts';
 
-/** What happens to a cache's objects. A name that was made anew is deleted and added. */
+/**
+ * Callbacks for changes in the cache. An object recreated with the same name is deleted, then
+ * added.
+ */
 export interface InformerHandler<T> {
   added?(object: T): void;
   updated?(object: T, old: T): void;
   deleted?(object: T): void;
-  /** A list has been taken in: after the first one, `hasSynced` holds. */
+  /** Called after each list. After the first one, `hasSynced` is true. */
   replaced?(): void;
 }
 
@@ -33,17 +36,17 @@ export class Informer<T extends ApiObject> implements ReflectorTarget {
     this.selection = selection;
   }
 
-  /** The first list has been taken in. */
+  /** Whether the first list has been received. */
   get hasSynced(): boolean {
     return this.isSynced;
   }
 
-  /** What its reflector is doing: `listing`, `watching`, `resting`, `pausing`. */
+  /** The reflector's state: `listing`, `watching`, `resting` or `pausing`. */
   get state(): string {
     return this.reflector?.state ?? 'stopped';
   }
 
-  /** Tells the handler of what is there, as additions, and of every change. */
+  /** Adds a handler. It receives the existing objects as additions, and then every change. */
   on(handler: InformerHandler<T>): void {
     this.handlers.push(handler);
     if (handler.added !== undefined) for (const object of this.store.list()) handler.added(object);
@@ -91,29 +94,29 @@ export class Informer<T extends ApiObject> implements ReflectorTarget {
   }
 }
 
-/** One cache a kind for a whole process. */
+/** Shares one informer per kind within a process. */
 export class InformerFactory {
   private readonly client: ApiClient;
   private readonly informers = new Map<string, Informer<never>>();
-  /** Those of all objects of a kind: every look into a cache asks for one. */
-  private readonly ofAll = new Map<KindName, Informer<never>>();
+  /** The unfiltered informers by kind: a fast path, because every cache read looks one up. */
+  private readonly byKind = new Map<KindName, Informer<never>>();
   private isStarted = false;
 
   constructor(client: ApiClient) {
     this.client = client;
   }
 
-  /** All objects of a kind; the same informer for whoever asks. */
+  /** Returns the shared informer for all objects of a kind. */
   of<K extends KindName>(kind: K): Informer<ObjectsByKind[K]> {
-    let informer = this.ofAll.get(kind);
+    let informer = this.byKind.get(kind);
     if (informer === undefined) {
       informer = this.select(resources[kind]) as unknown as Informer<never>;
-      this.ofAll.set(kind, informer);
+      this.byKind.set(kind, informer);
     }
     return informer as unknown as Informer<ObjectsByKind[K]>;
   }
 
-  /** A selection of a kind's objects: `spec.nodeName=worker-1`. */
+  /** Returns the shared informer for a selection of objects, such as `spec.nodeName=worker-1`. */
   select(resource: Resource, selection: Selection = {}): Informer<ApiObject> {
     const { namespace = '', labelSelector = '', fieldSelector = '' } = selection;
     const id = [resource.group, resource.plural, namespace, labelSelector, fieldSelector].join('|');
@@ -126,15 +129,15 @@ export class InformerFactory {
     return informer;
   }
 
-  /** Ends the informer of all objects of a resource that is no longer served. */
+  /** Stops the unfiltered informer of a resource that is no longer served. */
   drop(resource: Resource): void {
     const id = [resource.group, resource.plural, '', '', ''].join('|');
     this.informers.get(id)?.stop();
     this.informers.delete(id);
-    this.ofAll.clear();
+    this.byKind.clear();
   }
 
-  /** Starts all, those that are asked for later too. */
+  /** Starts all informers, including those created later. */
   start(): void {
     this.isStarted = true;
     for (const informer of this.informers.values()) informer.start();
@@ -144,7 +147,7 @@ export class InformerFactory {
     return [...this.informers.values()].every((informer) => informer.hasSynced);
   }
 
-  /** Calls once when all informers known now have taken in their first list. */
+  /** Calls `then` once, when all current informers have synced. */
   whenSynced(then: () => void): void {
     let isDone = false;
     const check = () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { clientConfig, parseKubeconfig, parseServer, writeKubeconfig } from './kubeconfig.ts';
 
-it('what is written is read', () => {
+it('parses the kubeconfig that it writes', () => {
   const text = writeKubeconfig({
     clusterName: 'kubernetes',
     server: 'https://172.30.0.10:6443',
@@ -28,7 +28,7 @@ it('what is written is read', () => {
   });
 });
 
-it('a token, a namespace, a context that leads nowhere', () => {
+it('reads a token and a namespace, and returns undefined for an unknown context', () => {
   const text = writeKubeconfig({
     clusterName: 'c',
     server: 'http://127.0.0.1:8080',
@@ -50,9 +50,9 @@ it.each([
   ['https://control-plane', { ip: 'control-plane', port: 443 }],
   ['127.0.0.1:8080', { ip: '127.0.0.1', port: 8080 }],
   ['', undefined],
-])('server %s', (url, endpoint) => expect(parseServer(url)).toEqual(endpoint));
+])('parses the server URL %s', (url, endpoint) => expect(parseServer(url)).toEqual(endpoint));
 
-it.each(['', 'a', 'ab', 'abc', 'Grüße, 世界 🚀'])('base64 of "%s" and back', (text) => {
+it.each(['', 'a', 'ab', 'abc', 'Grüße, 世界 🚀'])('round-trips "%s" through base64', (text) => {
   expect(encodeBase64(text)).toBe(Buffer.from(text).toString('base64'));
   expect(decodeBase64(encodeBase64(text))).toBe(text);
 });

@@ -1,6 +1,7 @@
 /**
- * kubeconfig files: which server, as whom, in which namespace. The real format; certificates are
- * `certificate.ts`'s. Follows client-go/tools/clientcmd (api/v1/types.go, client_config.go).
+ * Reads and writes kubeconfig files, which select a server, a user and a namespace. The format is
+ * the real one; certificates are those of `certificate.ts`. Upstream: client-go/tools/clientcmd
+ * (api/v1/types.go, client_config.go).
  */
 import { writeSortedYaml } from '../../lib/yaml/write.ts';
 import type { Endpoint } from '../../host/index.ts';
@@ -35,7 +36,7 @@ export interface Kubeconfig {
   readonly currentContext: string;
 }
 
-/** What a client takes out of a kubeconfig. */
+/** The settings that a client needs from a kubeconfig. */
 export interface ClientConfig {
   readonly server: Endpoint;
   /** As written: `https://172.30.0.10:6443`. */
@@ -56,8 +57,8 @@ interface File {
 }
 
 /**
- * Reads a file's text. Throws a `YamlProblem` when it is none.
- * @param read gives the files that it points to.
+ * Parses a kubeconfig. Throws if it is not valid YAML.
+ * @param read reads the files it refers to.
  */
 export function parseKubeconfig(
   text: string,
@@ -114,7 +115,7 @@ function credentialOf(
   return text === undefined ? undefined : certificateCredential(text);
 }
 
-/** The credential of a certificate file's text; undefined if it is none. */
+/** Returns the credential in a certificate file's text, or undefined if it has no certificate. */
 export function certificateCredential(text: string): Credential | undefined {
   const found = decodeCertificate(text);
   if (found === undefined) return undefined;
@@ -128,7 +129,7 @@ export function certificateCredential(text: string): Credential | undefined {
   };
 }
 
-/** What the named context (or the current one) says; undefined when it leads nowhere. */
+/** Resolves the named or current context. Returns undefined if it or its cluster is invalid. */
 export function clientConfig(config: Kubeconfig, contextName?: string): ClientConfig | undefined {
   const context = config.contexts.get(contextName ?? config.currentContext);
   const cluster = config.clusters.get(context?.cluster ?? '');
@@ -145,7 +146,7 @@ export function clientConfig(config: Kubeconfig, contextName?: string): ClientCo
   };
 }
 
-/** `https://172.30.0.10:6443` as an address; undefined if it is none. */
+/** Parses a URL such as `https://172.30.0.10:6443`. Returns undefined if it is invalid. */
 export function parseServer(url: string): Endpoint | undefined {
   const parts = /^(?:(https?):\/\/)?([^/:]+)(?::(\d+))?(?:\/.*)?$/.exec(url);
   if (parts === null) return undefined;
@@ -153,28 +154,28 @@ export function parseServer(url: string): Endpoint | undefined {
   return { ip, port: port === undefined ? (scheme === 'https' ? 443 : 80) : Number(port) };
 }
 
-/** What `writeKubeconfig` is told. */
-export interface KubeconfigFacts {
+/** The options of `writeKubeconfig`. */
+export interface KubeconfigOptions {
   readonly clusterName: string;
   readonly server: string;
   readonly userName: string;
   readonly contextName?: string;
   readonly namespace?: string;
-  /** The CA's certificate; without one, what names the cluster only. */
+  /** The CA certificate. The default is a certificate that only names the cluster. */
   readonly authority?: string;
   /** The user's certificate, or a token. */
   readonly subject?: Certificate;
   readonly token?: string;
-  /** Where the user's certificate and key lie, when they do not stand in the file. */
+  /** The file with the user's certificate and key, if they are not embedded. */
   readonly certificateFile?: string;
 }
 
 /** The text of a kubeconfig with one cluster, one user and one context, as kubeadm writes it. */
-export function writeKubeconfig(facts: KubeconfigFacts): string {
-  const { clusterName, server, userName, namespace } = facts;
-  const contextName = facts.contextName ?? `${userName}@${clusterName}`;
+export function writeKubeconfig(options: KubeconfigOptions): string {
+  const { clusterName, server, userName, namespace } = options;
+  const contextName = options.contextName ?? `${userName}@${clusterName}`;
   const authority =
-    facts.authority ?? encodeCertificate({ commonName: clusterName, organizations: [] });
+    options.authority ?? encodeCertificate({ commonName: clusterName, organizations: [] });
   return writeSortedYaml({
     apiVersion: 'v1',
     clusters: [
@@ -196,19 +197,20 @@ export function writeKubeconfig(facts: KubeconfigFacts): string {
     'current-context': contextName,
     kind: 'Config',
     preferences: {},
-    users: [{ name: userName, user: userData(facts) }],
+    users: [{ name: userName, user: userData(options) }],
   });
 }
 
-/** Stands for a private key that nothing is done with. */
-export const unseenKey = '-----BEGIN PRIVATE KEY-----\nnot simulated\n-----END PRIVATE KEY-----\n';
+/** A placeholder for a private key that is never used. */
+export const placeholderKey =
+  '-----BEGIN PRIVATE KEY-----\nnot simulated\n-----END PRIVATE KEY-----\n';
 
-function userData(facts: KubeconfigFacts): Readonly<Record<string, string>> {
-  const { subject, token, certificateFile: file } = facts;
+function userData(options: KubeconfigOptions): Readonly<Record<string, string>> {
+  const { subject, token, certificateFile: file } = options;
   if (file !== undefined) return { 'client-certificate': file, 'client-key': file };
   if (subject === undefined) return token === undefined ? {} : { token };
   return {
     'client-certificate-data': encodeBase64(encodeCertificate(subject)),
-    'client-key-data': encodeBase64(unseenKey),
+    'client-key-data': encodeBase64(placeholderKey),
   };
 }

@@ -1,4 +1,4 @@
-/** Where a kubelet has who it is: its kubeconfig, and the certificate that it renews by itself. */
+/** The files of a kubelet's identity: its kubeconfig, and the client certificate that it renews. */
 import { formatTime } from '../../kernel/calendar.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 
@@ -9,7 +9,10 @@ export const credentialPaths = {
   current: '/var/lib/kubelet/pki/kubelet-client-current.pem',
 } as const;
 
-/** The kubeconfig of a kubelet that renews its own certificate. @param authority the CA's, as PEM. */
+/**
+ * Returns the kubeconfig of a kubelet that renews its certificate.
+ * @param authority the CA, as PEM.
+ */
 export const kubeletKubeconfig = (server: string, authority: string): string =>
   writeKubeconfig({
     clusterName: 'default-cluster',
@@ -21,12 +24,12 @@ export const kubeletKubeconfig = (server: string, authority: string): string =>
     certificateFile: credentialPaths.current,
   });
 
-/** A kubeconfig that keeps its user's certificate in itself points to that file instead. */
-export const pointingToFile = (kubeconfig: string): string =>
+/** Replaces a kubeconfig's embedded certificate with a reference to the kubelet's current one. */
+export const withCertificateFile = (kubeconfig: string): string =>
   kubeconfig
     .replace(/client-certificate-data: \S+/, `client-certificate: ${credentialPaths.current}`)
     .replace(/client-key-data: \S+/, `client-key: ${credentialPaths.current}`);
 
-/** Where a kubelet's certificate of this moment lies. */
+/** Returns the path of a kubelet certificate issued at this time. */
 export const certificateFileOf = (clock: number): string =>
   `${credentialPaths.folder}/kubelet-client-${formatTime(clock).slice(0, 19).replaceAll(/[:T]/g, '-')}.pem`;

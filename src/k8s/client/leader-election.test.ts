@@ -11,8 +11,8 @@ function candidate(rig: Rig, log: string[], name: string) {
     start: (self) => {
       const client = new ApiClient(self, { server, userAgent: name });
       election = new LeaderElection(client, 'test', {
-        lead: () => log.push(`${name} leads`),
-        lost: () => {
+        onStartedLeading: () => log.push(`${name} leads`),
+        onStoppedLeading: () => {
           log.push(`${name} lost`);
           self.end(1);
         },
@@ -30,7 +30,7 @@ const holder = (rig: Rig) =>
     }
   ).spec;
 
-it('the first leads; when it dies, the second waits for the lease to grow stale', () => {
+it("the second candidate becomes leader only after the dead leader's lease expires", () => {
   const rig = new Rig();
   const log: string[] = [];
   const a = candidate(rig, log, 'a');
@@ -47,7 +47,7 @@ it('the first leads; when it dies, the second waits for the lease to grow stale'
   expect(holder(rig)).toMatchObject({ holderIdentity: b.election.identity, leaseTransitions: 1 });
 });
 
-it('who cannot renew for 10 s gives up', () => {
+it('a leader that cannot renew for 10 s gives up', () => {
   const rig = new Rig();
   const log: string[] = [];
   const a = candidate(rig, log, 'a');

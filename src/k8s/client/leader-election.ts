@@ -1,6 +1,6 @@
 /**
- * Takes part in an election on a Lease in kube-system: performs what the chart asks.
- * Upstream: client-go/tools/leaderelection (leaderelection.go, resourcelock/leaselock.go).
+ * Leader election on a Lease in kube-system: performs the effects of the statechart. Upstream:
+ * client-go/tools/leaderelection (leaderelection.go, resourcelock/leaselock.go).
  */
 import type { Json } from '../../lib/json.ts';
 import type { Lease, LeaseSpec } from '../../api/types.gen.ts';
@@ -8,7 +8,7 @@ import { formatMicroTime } from '../../kernel/calendar.ts';
 import { Actor } from '../../kernel/index.ts';
 import type { ApiClient } from './api-client.ts';
 import { EventRecorder } from './event-recorder.ts';
-import { isOk } from './failure.ts';
+import { isOk } from './network-failure.ts';
 import { leaderChart, type leaderMachine } from './leader-chart.ts';
 import { collectionPath, objectPath, resources } from './resources.ts';
 import type { ApiResponse } from './wire.ts';
@@ -19,10 +19,10 @@ const jitterFactor = 1.2;
 const namespace = 'kube-system';
 
 export interface LeaderCallbacks {
-  /** This copy leads from now on. */
-  lead(): void;
-  /** It leads no more: upstream's programs exit with `leaderelection lost`. */
-  lost(): void;
+  /** Called when this replica becomes the leader. */
+  onStartedLeading(): void;
+  /** Called when leadership is lost. Upstream's programs then exit with `leaderelection lost`. */
+  onStoppedLeading(): void;
 }
 
 export class LeaderElection {
@@ -35,7 +35,7 @@ export class LeaderElection {
   private observed: Lease | undefined;
   private observedAt = 0;
 
-  /** @param name the Lease: `kube-scheduler`. */
+  /** @param name the name of the Lease, such as `kube-scheduler`. */
   constructor(client: ApiClient, name: string, callbacks: LeaderCallbacks) {
     this.client = client;
     this.name = name;
@@ -54,17 +54,17 @@ export class LeaderElection {
   }
 
   private perform(effect: 'try' | 'lead' | 'lost'): void {
-    if (effect === 'try') return this.attempt();
-    if (effect === 'lost') return this.callbacks.lost();
+    if (effect === 'try') return this.tryAcquireOrRenew();
+    if (effect === 'lost') return this.callbacks.onStoppedLeading();
     if (this.observed !== undefined) {
       const message = `${this.identity} became leader`;
       this.recorder.record(this.observed, { type: 'Normal', reason: 'LeaderElection', message });
     }
-    this.callbacks.lead();
+    this.callbacks.onStartedLeading();
   }
 
-  /** The leader writes without reading first; who is not reads, and takes what is stale. */
-  private attempt(): void {
+  /** The leader renews without reading first. Other candidates read, and take an expired Lease. */
+  private tryAcquireOrRenew(): void {
     const { observed } = this;
     if (observed?.spec.holderIdentity === this.identity) {
       return this.put(observed, (response) => (isOk(response) ? this.won(response) : this.read()));
@@ -81,9 +81,9 @@ export class LeaderElection {
       const { spec } = this.observed as Lease;
       const isFree = !spec.holderIdentity || spec.holderIdentity === this.identity;
       const { now } = this.client.process.site;
-      const isStale = now - this.observedAt > (spec.leaseDurationSeconds ?? 0) * 1000;
-      if (!isFree && !isStale) return this.denied();
-      this.put(this.observed as Lease, (answer) => this.settle(answer));
+      const isExpired = now - this.observedAt > (spec.leaseDurationSeconds ?? 0) * 1000;
+      if (!isFree && !isExpired) return this.denied();
+      this.put(this.observed as Lease, (answer) => this.handleWriteResponse(answer));
     });
   }
 
@@ -102,10 +102,10 @@ export class LeaderElection {
       },
     };
     const path = collectionPath(resources.Lease, namespace);
-    this.request({ method: 'POST', path, body }, (answer) => this.settle(answer));
+    this.request({ method: 'POST', path, body }, (answer) => this.handleWriteResponse(answer));
   }
 
-  private put(lease: Lease, answered: (response: ApiResponse) => void): void {
+  private put(lease: Lease, onResponse: (response: ApiResponse) => void): void {
     const { spec } = lease;
     const isMine = spec.holderIdentity === this.identity;
     const next: LeaseSpec = {
@@ -123,20 +123,20 @@ export class LeaderElection {
     const path = objectPath(resources.Lease, `${namespace}/${this.name}`);
     this.request(
       { method: 'PUT', path, body: { ...lease, spec: next } as unknown as Json },
-      answered,
+      onResponse,
     );
   }
 
   private request(
     request: { method: 'GET' | 'PUT' | 'POST'; path: string; body?: Json },
-    answered: (response: ApiResponse) => void,
+    onResponse: (response: ApiResponse) => void,
   ): void {
     const because = `leader election of ${this.name}`;
-    // Upstream's client for this has half the renew deadline as its timeout.
-    this.client.request({ ...request, because }, answered, 5_000);
+    // Upstream's timeout for these requests is half the renew deadline.
+    this.client.request({ ...request, because }, onResponse, 5_000);
   }
 
-  private settle(response: ApiResponse): void {
+  private handleWriteResponse(response: ApiResponse): void {
     if (isOk(response)) this.won(response);
     else this.denied();
   }

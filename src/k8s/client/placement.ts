@@ -1,7 +1,7 @@
 /**
- * May this Pod be on that node? Taints and tolerations, node selector and node affinity, ports of
- * the node: the scheduler, the DaemonSet controller and the kubelet ask the same.
- * Upstream: component-helpers scheduling/corev1 (helpers.go, nodeaffinity/nodeaffinity.go).
+ * Checks whether a Pod may run on a node: taints and tolerations, node selector, node affinity and
+ * host ports. The scheduler, the DaemonSet controller and the kubelet share these checks. Upstream:
+ * component-helpers scheduling/corev1 (helpers.go, nodeaffinity/nodeaffinity.go).
  */
 import { meets } from '../../api/selectors.ts';
 import type {
@@ -51,7 +51,7 @@ export function matchesTerm(
   );
 }
 
-/** Any of the terms will do. */
+/** Whether any of the terms matches. */
 export const matchesNodeSelector = ({ nodeSelectorTerms }: NodeSelector, node: Node): boolean =>
   nodeSelectorTerms.some((term) => matchesTerm(term, node));
 
@@ -63,7 +63,7 @@ export function matchesRequiredAffinity({ nodeSelector, affinity }: PodSpec, nod
   return required === undefined || matchesNodeSelector(required, node);
 }
 
-/** A port of a node that a container wants for itself. */
+/** A host port that a container requests. */
 export interface HostPort {
   readonly ip: string;
   readonly protocol: string;
@@ -81,8 +81,8 @@ export function hostPortsOf({ spec }: Pod): readonly HostPort[] {
   return ports;
 }
 
-/** Whether two cannot be had on one node. */
-export const isSamePort = (a: HostPort, b: HostPort): boolean =>
+/** Whether two host ports conflict on one node. */
+export const hostPortsConflict = (a: HostPort, b: HostPort): boolean =>
   a.port === b.port &&
   a.protocol === b.protocol &&
   (a.ip === b.ip || a.ip === '0.0.0.0' || b.ip === '0.0.0.0');

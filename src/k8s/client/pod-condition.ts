@@ -1,8 +1,8 @@
-/** One condition of a Pod's status, written as Go's clients do. Upstream: pkg/util/pod/pod.go. */
+/** Patches one condition of a Pod's status, as Go clients do. Upstream: pkg/util/pod/pod.go. */
 import type { Json } from '../../lib/json.ts';
 import type { Pod, PodCondition } from '../../api/types.gen.ts';
 
-/** The status of a strategic merge patch: the condition takes its old place, or the last one. */
+/** Returns the `status` of a strategic merge patch that replaces the condition or appends it. */
 export function conditionPatch({ status }: Pod, condition: PodCondition): Record<string, Json> {
   const types = new Set((status?.conditions ?? []).map(({ type }) => type)).add(condition.type);
   return {

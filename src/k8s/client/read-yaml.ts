@@ -1,19 +1,19 @@
 /**
- * YAML configuration files. Every node has the same ones, and a replay has them again: each text is
- * read once (a tenth of a node's boot otherwise). A pure memory: it changes no answer.
+ * Parses YAML configuration files, with a cache. All nodes and replays have the same files, and
+ * parsing them would otherwise take a tenth of a node's boot. The cache never changes a result.
  */
 import { freeze } from '../../api/freeze.ts';
 import { readYaml as read } from '../../lib/yaml/index.ts';
 
-const known = new Map<string, unknown>();
-const knownMax = 200;
+const cache = new Map<string, unknown>();
+const cacheMax = 200;
 
-/** What a text says, frozen. Throws a `YamlProblem` when it is none. */
+/** Returns the parsed value, frozen. Throws if the text is not valid YAML. */
 export function readYaml(text: string): unknown {
-  const kept = known.get(text);
-  if (kept !== undefined) return kept;
+  const cached = cache.get(text);
+  if (cached !== undefined) return cached;
   const value: unknown = freeze(read(text) ?? {});
-  if (known.size >= knownMax) known.clear();
-  known.set(text, value);
+  if (cache.size >= cacheMax) cache.clear();
+  cache.set(text, value);
   return value;
 }

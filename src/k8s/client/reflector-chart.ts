@@ -1,5 +1,5 @@
 /**
- * How a cache follows the server: list once, then watch from there; list again when the server has
+ * Keeps a cache in sync with the server: lists once, then watches. Lists again when the server has
  * forgotten where we were. Simplified: no streaming lists.
  * Upstream: client-go/tools/cache/reflector.go.
  *
@@ -18,13 +18,13 @@ export const reflectorMachine = setup({
     context: {} as { delayMs: number },
     events: {} as
       | { type: 'listed' }
-      /** The list failed. `delayMs` is the back-off that the reflector drew. */
+      /** The list failed. `delayMs` is the backoff that the reflector chose. */
       | { type: 'failed'; delayMs: number }
-      /** The watch ended in order (its time was over). */
+      /** The watch ended normally, at its timeout. */
       | { type: 'ended' }
-      /** The watch could not begin: nobody listens, or too many do. */
+      /** The watch could not start: the server is down or overloaded. */
       | { type: 'refused'; delayMs: number }
-      /** The server has forgotten our resourceVersion (410), or the watch broke. */
+      /** The resourceVersion is too old (410), or the watch broke. */
       | { type: 'expired'; delayMs: number },
     emitted: {} as { type: 'list' } | { type: 'watch' },
   },

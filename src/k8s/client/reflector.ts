@@ -5,10 +5,10 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { Actor } from '../../kernel/index.ts';
-import type { ApiClient, Stream } from './api-client.ts';
+import type { ApiClient, ApiStream } from './api-client.ts';
 import { Backoff, reflectorBackoff } from './backoff.ts';
-import type { StreamHandlers } from './calls.ts';
-import { failureOf, isOk } from './failure.ts';
+import type { StreamHandlers } from './in-flight-requests.ts';
+import { networkFailureOf, isOk } from './network-failure.ts';
 import { reflectorChart, type reflectorMachine } from './reflector-chart.ts';
 import { collectionPath, type Resource } from './resources.ts';
 import type { ApiResponse, WatchEvent } from './wire.ts';
@@ -45,7 +45,7 @@ export class Reflector implements StreamHandlers {
   private readonly target: ReflectorTarget;
   private readonly backoff: Backoff;
   private readonly actor: Actor<typeof reflectorMachine>;
-  private stream: Stream | undefined;
+  private stream: ApiStream | undefined;
   private listId = 0;
   private isStopped = false;
   private watchedSince = 0;
@@ -97,7 +97,7 @@ export class Reflector implements StreamHandlers {
     this.stream = undefined;
     if (this.isStopped) return;
     if (response === undefined) return this.endedInOrder();
-    const reason = failureOf(response)?.reason;
+    const reason = networkFailureOf(response)?.reason;
     // A connection that ends in order is an end of the watch like any other; see watch() upstream.
     if (reason === 'closed') return this.endedInOrder();
     if (response.status === 410) this.resourceVersion = '';

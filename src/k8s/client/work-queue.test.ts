@@ -61,10 +61,10 @@ it('expectations hold a key until the cache has caught up', () => {
   expectations.expect('rs', pod('a', '10'), undefined, 0);
   expectations.expect('rs', pod('b', '11'), undefined, 0);
   expectations.expect('rs', pod('c', '12'), pod('c', '12'), 0);
-  expectations.seen(pod('a', '10'));
-  expectations.seen(pod('b', '9'));
+  expectations.observe(pod('a', '10'));
+  expectations.observe(pod('b', '9'));
   expect([expectations.areMet('rs'), met]).toEqual([false, []]);
-  expectations.gone(pod('b', '13'));
+  expectations.observeDeletion(pod('b', '13'));
   expect([expectations.areMet('rs'), met]).toEqual([true, ['rs']]);
 });
 

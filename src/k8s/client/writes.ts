@@ -2,18 +2,18 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { ApiClient } from './api-client.ts';
-import { failureFrom, type Write, type WriteFailure } from './controller.ts';
-import { isOk } from './failure.ts';
+import { toWriteFailure, type ApiWrite, type WriteFailure } from './controller.ts';
+import { isOk } from './network-failure.ts';
 import { collectionPath, objectPath, type Resource, resources, splitKey } from './resources.ts';
 import type { ApiRequest, ApiResponse } from './wire.ts';
 
 /** Who hears of each write. */
 export interface WriteListener {
-  wrote(write: Write, result: ApiObject): void;
-  failed(write: Write, failure: WriteFailure): void;
+  wrote(write: ApiWrite, result: ApiObject): void;
+  failed(write: ApiWrite, failure: WriteFailure): void;
 }
 
-export const resourceOfWrite = ({ kind }: Write): Resource =>
+export const resourceOfWrite = ({ kind }: ApiWrite): Resource =>
   typeof kind === 'string' ? resources[kind] : kind;
 
 const patchTypes = {
@@ -23,7 +23,7 @@ const patchTypes = {
 } as const;
 
 /** The request that a write is. */
-export function requestOf(write: Write): ApiRequest {
+export function requestOf(write: ApiWrite): ApiRequest {
   const { verb, key, body, subresource, because } = write;
   const resource = resourceOfWrite(write);
   if (verb === 'create' && subresource === undefined) {
@@ -50,7 +50,7 @@ export function requestOf(write: Write): ApiRequest {
 /** Writes the list; `done` gets the first failure, after which nothing more is begun. */
 export function performWrites(
   client: ApiClient,
-  writes: readonly Write[],
+  writes: readonly ApiWrite[],
   listener: WriteListener,
   done: (failure: WriteFailure | undefined) => void,
 ): void {
@@ -59,7 +59,7 @@ export function performWrites(
 
 class Performance {
   private readonly client: ApiClient;
-  private readonly writes: readonly Write[];
+  private readonly writes: readonly ApiWrite[];
   private readonly listener: WriteListener;
   private readonly done: (failure: WriteFailure | undefined) => void;
   private at = 0;
@@ -69,7 +69,7 @@ class Performance {
 
   constructor(
     client: ApiClient,
-    writes: readonly Write[],
+    writes: readonly ApiWrite[],
     listener: WriteListener,
     done: (failure: WriteFailure | undefined) => void,
   ) {
@@ -94,7 +94,7 @@ class Performance {
    * Upstream's slow start (pkg/controller/replicaset, slowStartBatch): if creating is forbidden by
    * a quota, one request finds out, not five hundred.
    */
-  private batchSize(first: Write): number {
+  private batchSize(first: ApiWrite): number {
     if (!first.isBatched) {
       this.batch = 1;
       return 1;
@@ -107,7 +107,7 @@ class Performance {
     return size;
   }
 
-  private send(write: Write): void {
+  private send(write: ApiWrite): void {
     this.client.request(requestOf(write), (response) => {
       this.answered(write, response);
       this.flying -= 1;
@@ -115,16 +115,16 @@ class Performance {
     });
   }
 
-  private answered(write: Write, response: ApiResponse): void {
+  private answered(write: ApiWrite, response: ApiResponse): void {
     if (isOk(response)) {
       this.listener.wrote(write, response.body as unknown as ApiObject);
     } else if (!write.accepts?.includes(response.status)) {
-      const failure = failureFrom(response.status, response.body);
+      const failure = toWriteFailure(response.status, response.body);
       this.failure ??= failure;
       this.listener.failed(write, failure);
     }
   }
 }
 
-const isAlike = (write: Write | undefined, first: Write): boolean =>
+const isAlike = (write: ApiWrite | undefined, first: ApiWrite): boolean =>
   write?.isBatched === true && write.verb === first.verb && write.kind === first.kind;

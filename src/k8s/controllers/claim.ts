@@ -4,20 +4,20 @@
  * Upstream: pkg/controller/controller_ref_manager.go.
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
-import type { KindName, Matches, Write } from '../client/index.ts';
+import type { KindName, LabelPredicate, ApiWrite } from '../client/index.ts';
 import { controllerReference, controllerRefOf, isTerminating } from './owner.ts';
 
 /** What a controller owns from now on, and the patches that make it so. */
 export interface Claim<T> {
   readonly owned: readonly T[];
-  readonly writes: readonly Write[];
+  readonly writes: readonly ApiWrite[];
 }
 
 /** Keys of those whose selectors match a Pod: an orphan may be wanted by several. */
 export function setsThatSelect<T extends ApiObject>(
   sets: readonly T[],
   { metadata: { labels } }: ApiObject,
-  matcherOf: (set: T) => Matches,
+  matcherOf: (set: T) => LabelPredicate,
 ): readonly string[] {
   return labels === undefined ? [] : sets.filter((set) => matcherOf(set)(labels)).map(keyOf);
 }
@@ -27,10 +27,10 @@ export function claim<T extends ApiObject>(
   owner: ApiObject,
   kind: KindName,
   candidates: readonly T[],
-  matches: Matches,
+  matches: LabelPredicate,
 ): Claim<T> {
   const owned: T[] = [];
-  const writes: Write[] = [];
+  const writes: ApiWrite[] = [];
   const isGoing = isTerminating(owner);
   for (const object of candidates) {
     const reference = controllerRefOf(object);
@@ -47,7 +47,7 @@ export function claim<T extends ApiObject>(
   return { owned, writes };
 }
 
-const adopt = (owner: ApiObject, kind: KindName, object: ApiObject): Write => ({
+const adopt = (owner: ApiObject, kind: KindName, object: ApiObject): ApiWrite => ({
   verb: 'patch',
   kind,
   key: keyOf(object),
@@ -58,7 +58,7 @@ const adopt = (owner: ApiObject, kind: KindName, object: ApiObject): Write => ({
 });
 
 /** Gone already, or somebody else's by now: either way it is no longer ours. */
-const release = (owner: ApiObject, kind: KindName, object: ApiObject): Write => ({
+const release = (owner: ApiObject, kind: KindName, object: ApiObject): ApiWrite => ({
   verb: 'patch',
   kind,
   key: keyOf(object),

@@ -6,9 +6,9 @@ import { isDeepEqual } from '../../api/equal.ts';
 import type { ClusterRole, PolicyRule } from '../../api/types.gen.ts';
 import {
   defineController,
-  type Outcome,
+  type ReconcileResult,
   selectorMatches,
-  settled,
+  nothingToDo,
   type View,
 } from '../client/index.ts';
 
@@ -33,9 +33,9 @@ const isPart = ({ metadata }: ClusterRole, { aggregationRule }: ClusterRole): bo
   aggregationRule?.clusterRoleSelectors?.some((one) => selectorMatches(one)(metadata.labels)) ===
     true;
 
-function reconcile(view: View, name: string): Outcome {
+function reconcile(view: View, name: string): ReconcileResult {
   const sum = view.get('ClusterRole', name);
-  if (sum?.aggregationRule === undefined) return settled;
+  if (sum?.aggregationRule === undefined) return nothingToDo;
   const parts = view
     .of('ClusterRole')
     .list()
@@ -45,7 +45,7 @@ function reconcile(view: View, name: string): Outcome {
   for (const rule of parts.flatMap((part) => part.rules ?? [])) {
     if (!rules.some((one) => isDeepEqual(one, rule))) rules.push(rule);
   }
-  if (isDeepEqual(rules, sum.rules ?? [])) return settled;
+  if (isDeepEqual(rules, sum.rules ?? [])) return nothingToDo;
   return {
     writes: [
       {

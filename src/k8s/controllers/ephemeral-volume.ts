@@ -3,7 +3,13 @@
  * Upstream: pkg/controller/volume/ephemeral/controller.go.
  */
 import type { Pod } from '../../api/types.gen.ts';
-import { defineController, type Outcome, settled, type View, type Write } from '../client/index.ts';
+import {
+  defineController,
+  type ReconcileResult,
+  nothingToDo,
+  type View,
+  type ApiWrite,
+} from '../client/index.ts';
 import { controllerReference, isControlledBy, isTerminating } from './owner.ts';
 
 const volumesOf = ({ spec }: Pod) => (spec?.volumes ?? []).filter(({ ephemeral }) => ephemeral);
@@ -21,11 +27,11 @@ export const ephemeralVolume = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const pod = view.get('Pod', key);
-  if (pod === undefined || isTerminating(pod)) return settled;
+  if (pod === undefined || isTerminating(pod)) return nothingToDo;
   const { namespace, name } = pod.metadata;
-  const missing: Write[] = [];
+  const missing: ApiWrite[] = [];
   for (const volume of volumesOf(pod)) {
     const claimName = `${name}-${volume.name}`;
     const claim = view.get('PersistentVolumeClaim', `${namespace}/${claimName}`);

@@ -7,7 +7,7 @@ import { isDeepEqual } from '../../api/equal.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { ControllerRevision, LabelSelector, PodTemplateSpec } from '../../api/types.gen.ts';
-import { type View, type Write, selectorMatches } from '../client/index.ts';
+import { type View, type ApiWrite, selectorMatches } from '../client/index.ts';
 import { type Claim, claim } from './claim.ts';
 import { controllerReference } from './owner.ts';
 
@@ -23,7 +23,7 @@ export interface Revised {
   /** What tells this revision from others: the last part of its name. */
   readonly hash: string;
   readonly number: number;
-  readonly writes: readonly Write[];
+  readonly writes: readonly ApiWrite[];
 }
 
 /**
@@ -80,12 +80,12 @@ export function forget(
   owner: Revisable,
   revisions: readonly ControllerRevision[],
   live: ReadonlySet<string>,
-): Write[] {
+): ApiWrite[] {
   const limit = owner.spec.revisionHistoryLimit ?? 10;
   const old = revisions
     .filter(({ metadata }) => !live.has(metadata.name))
     .toSorted((a, b) => a.revision - b.revision);
-  return old.slice(0, Math.max(0, old.length - limit)).map((revision): Write => ({
+  return old.slice(0, Math.max(0, old.length - limit)).map((revision): ApiWrite => ({
     verb: 'delete',
     kind: 'ControllerRevision',
     key: keyOf(revision),
@@ -122,7 +122,7 @@ interface Draft {
   readonly number: number;
 }
 
-function create(owner: Revisable, { name, labels, data, number }: Draft): Write {
+function create(owner: Revisable, { name, labels, data, number }: Draft): ApiWrite {
   const { namespace, annotations } = owner.metadata;
   return {
     verb: 'create',
@@ -146,7 +146,7 @@ function create(owner: Revisable, { name, labels, data, number }: Draft): Write 
   };
 }
 
-const renumber = (revision: ControllerRevision, number: number): Write => ({
+const renumber = (revision: ControllerRevision, number: number): ApiWrite => ({
   verb: 'patch',
   kind: 'ControllerRevision',
   key: keyOf(revision),

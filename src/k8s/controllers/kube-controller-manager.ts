@@ -11,7 +11,7 @@ import {
   commandFailed,
   type ControllerContext,
   discover,
-  Harness,
+  ControllerRunner,
   InformerFactory,
   isFlags,
   type KindName,
@@ -21,7 +21,7 @@ import {
   serveHealth,
   servesAll,
   startFlags,
-  whenLeading,
+  runWhenLeader,
 } from '../client/index.ts';
 import { controllerManagerFiles, controllerManagerFlags, tokenFiles } from './flags.ts';
 import { loops, reconcilers } from './list.ts';
@@ -47,7 +47,7 @@ function start(process: Process): Daemon {
   if (missing !== undefined) return commandFailed(process, missing);
   klog(process, 'I', 'controllermanager.go:184', `"Starting" version="${releaseOf(process)}"`);
   serveHealth(process, Number(flags.get('secure-port') ?? healthPort), flags.get('bind-address'));
-  whenLeading(client, flags, 'kube-controller-manager', () =>
+  runWhenLeader(client, flags, 'kube-controller-manager', () =>
     discover(client, (served) => {
       const problem = missingFile(process.files, flags, tokenFiles);
       if (problem === undefined) {
@@ -78,7 +78,7 @@ function run(client: ApiClient, options: LoopOptions, isEnabled: IsEnabled): voi
     if (controller === undefined || !isEnabled(name, isOnRequest)) continue;
     const kinds = [...Object.keys(controller.watches), ...(controller.reads ?? [])] as KindName[];
     if (!servesAll(options.served, kinds)) continue;
-    begin(account, (context) => new Harness(context, controller).start());
+    begin(account, (context) => new ControllerRunner(context, controller).start());
   }
   for (const [name, { account, loop, haste }] of Object.entries(loops)) {
     if (isEnabled(name)) begin(account, (context) => loop(context, options), haste);

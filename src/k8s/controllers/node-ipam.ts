@@ -4,7 +4,13 @@
  */
 import { keyOf } from '../../api/object.ts';
 import type { Node } from '../../api/types.gen.ts';
-import { defineController, type Outcome, settled, type View, type Write } from '../client/index.ts';
+import {
+  defineController,
+  type ReconcileResult,
+  nothingToDo,
+  type View,
+  type ApiWrite,
+} from '../client/index.ts';
 import type { MakeController } from './options.ts';
 
 const nodeMaskSize = 24;
@@ -21,15 +27,15 @@ export const nodeIpamController: MakeController = ({ allocateNodeCidrs, clusterC
   });
 };
 
-function allocate(view: View, ranges: Ranges): Outcome {
+function allocate(view: View, ranges: Ranges): ReconcileResult {
   const nodes = view.of('Node').list();
   const without = nodes.filter(({ spec }) => !spec.podCIDR);
-  if (without.length === 0) return settled;
+  if (without.length === 0) return nothingToDo;
   // What was given a moment ago may not be written yet.
   const used = new Set(
     nodes.flatMap(({ metadata, spec }) => spec.podCIDR ?? ranges.givenTo(metadata.uid) ?? []),
   );
-  const writes: Write[] = [];
+  const writes: ApiWrite[] = [];
   const left: Node[] = [];
   for (const node of without) {
     const podCIDR = ranges.rangeFor(node.metadata.uid, used);
@@ -52,7 +58,7 @@ function allocate(view: View, ranges: Ranges): Outcome {
   };
 }
 
-const assign = (node: Node, podCIDR: string): Write => ({
+const assign = (node: Node, podCIDR: string): ApiWrite => ({
   verb: 'patch',
   kind: 'Node',
   key: keyOf(node),

@@ -4,7 +4,7 @@
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Pod, PodTemplateSpec } from '../../api/types.gen.ts';
-import type { AboutEvent, Write, WriteFailure } from '../client/index.ts';
+import type { ObjectEvent, ApiWrite, WriteFailure } from '../client/index.ts';
 import { controllerReference } from './owner.ts';
 
 const told = (
@@ -12,7 +12,7 @@ const told = (
   type: 'Normal' | 'Warning',
   reason: string,
   message: string,
-): AboutEvent => ({ about, draft: { type, reason, message } });
+): ObjectEvent => ({ about, draft: { type, reason, message } });
 
 export const podEvents = {
   created: (owner: ApiObject, name: string) =>
@@ -43,7 +43,7 @@ export function podFromTemplate(owner: ApiObject, template: PodTemplateSpec | un
 }
 
 /** A write that makes one Pod; `body` is from `podFromTemplate`. */
-export const createPod = (owner: ApiObject, body: object, because: string): Write => ({
+export const createPod = (owner: ApiObject, body: object, because: string): ApiWrite => ({
   verb: 'create',
   kind: 'Pod',
   key: `${owner.metadata.namespace}/`,
@@ -55,7 +55,7 @@ export const createPod = (owner: ApiObject, body: object, because: string): Writ
 });
 
 /** A write that deletes one Pod; one that is gone already is no failure. */
-export const deletePod = (owner: ApiObject, pod: Pod, because: string): Write => ({
+export const deletePod = (owner: ApiObject, pod: Pod, because: string): ApiWrite => ({
   verb: 'delete',
   kind: 'Pod',
   key: keyOf(pod),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../api/types.gen.ts';
-import { type Controller, FixedView, type Write } from '../client/index.ts';
+import { type Controller, FixedView, type ApiWrite } from '../client/index.ts';
 import { daemonSetController } from './daemonset/daemonset.ts';
 import { deploymentController } from './deployment/deployment.ts';
 import { templateHash } from './hashes.ts';
@@ -24,7 +24,7 @@ function look({ reconcile, indexes = {} }: Controller, key: string, objects: rea
   return [...outcome.writes, ...(outcome.finish?.(undefined) ?? [])].map(summary);
 }
 
-function summary({ verb, kind, key, body, subresource }: Write): string {
+function summary({ verb, kind, key, body, subresource }: ApiWrite): string {
   const { spec, status } = (body ?? {}) as { spec?: { replicas?: number }; status?: object };
   const name = typeof kind === 'string' ? kind : kind.kind;
   const size =

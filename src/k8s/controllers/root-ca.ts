@@ -4,7 +4,7 @@
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { keyOf } from '../../api/object.ts';
-import { defineController, encodeCertificate, settled, type View } from '../client/index.ts';
+import { defineController, encodeCertificate, nothingToDo, type View } from '../client/index.ts';
 import type { MakeController } from './options.ts';
 
 const name = 'kube-root-ca.crt';
@@ -27,7 +27,7 @@ export const rootCaController: MakeController = ({ rootCa }) => {
 
 function reconcile(view: View, namespace: string, text: string) {
   const object = view.get('Namespace', namespace);
-  if (object === undefined || object.metadata.deletionTimestamp !== undefined) return settled;
+  if (object === undefined || object.metadata.deletionTimestamp !== undefined) return nothingToDo;
   const current = view.get('ConfigMap', `${namespace}/${name}`);
   const data = { 'ca.crt': text };
   const annotations = { 'kubernetes.io/description': description };
@@ -46,7 +46,7 @@ function reconcile(view: View, namespace: string, text: string) {
       ] as const,
     };
   }
-  if (isDeepEqual(current.data, data)) return settled;
+  if (isDeepEqual(current.data, data)) return nothingToDo;
   return {
     writes: [
       {

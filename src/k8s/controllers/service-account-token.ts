@@ -9,8 +9,8 @@ import type { Secret } from '../../api/types.gen.ts';
 import {
   defineController,
   encodeCertificate,
-  type Outcome,
-  settled,
+  type ReconcileResult,
+  nothingToDo,
   signToken,
   type View,
 } from '../client/index.ts';
@@ -37,11 +37,11 @@ export const serviceAccountTokens: MakeController = ({ rootCa }) => {
   });
 };
 
-function reconcile(view: View, key: string, ca: string): Outcome {
+function reconcile(view: View, key: string, ca: string): ReconcileResult {
   const secret = view.get('Secret', key);
-  if (secret === undefined || !isToken(secret)) return settled;
+  if (secret === undefined || !isToken(secret)) return nothingToDo;
   const { namespace = '', name, annotations = {} } = secret.metadata;
-  if (secret.metadata.deletionTimestamp !== undefined) return settled;
+  if (secret.metadata.deletionTimestamp !== undefined) return nothingToDo;
   const account = view.get('ServiceAccount', `${namespace}/${annotations[nameKey] ?? ''}`);
   const wanted = annotations[uidKey];
   if (account === undefined || (wanted !== undefined && wanted !== account.metadata.uid)) {
@@ -67,7 +67,7 @@ function reconcile(view: View, key: string, ca: string): Outcome {
     data['ca.crt'] === encodedCa &&
     data['namespace'] === encodedNamespace
   )
-    return settled;
+    return nothingToDo;
   const claims = 'kubernetes.io/serviceaccount';
   const token =
     data['token'] ??

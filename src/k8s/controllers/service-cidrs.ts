@@ -7,11 +7,11 @@ import type { IPAddress, ServiceCIDR } from '../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../kernel/calendar.ts';
 import {
   defineController,
-  itself,
-  type Outcome,
-  settled,
+  enqueueSelf,
+  type ReconcileResult,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../client/index.ts';
 
 const finalizer = 'networking.k8s.io/service-cidr-finalizer';
@@ -25,7 +25,7 @@ const blocked =
 export const serviceCidrController = defineController({
   name: 'service-cidr-controller',
   watches: {
-    ServiceCIDR: itself,
+    ServiceCIDR: enqueueSelf,
     // Another address, or range, may hold up or set free the ranges that are going.
     IPAddress: (object, view) => goingWith(view, (cidr) => holds(cidr, object.metadata.name)),
   },
@@ -42,9 +42,9 @@ const goingWith = (view: View, isMeant: (cidr: string) => boolean): string[] =>
     )
     .map(({ metadata }) => metadata.name);
 
-function reconcile(view: View, name: string): Outcome {
+function reconcile(view: View, name: string): ReconcileResult {
   const range = view.get('ServiceCIDR', name);
-  if (range === undefined) return settled;
+  if (range === undefined) return nothingToDo;
   if (range.metadata.deletionTimestamp !== undefined) return release(view, range);
   const ready = {
     type: 'Ready',
@@ -53,10 +53,10 @@ function reconcile(view: View, name: string): Outcome {
     message: 'Kubernetes Service CIDR is ready',
   };
   const writes = [...protect(range), ...say(view, range, ready)];
-  return writes.length === 0 ? settled : { writes };
+  return writes.length === 0 ? nothingToDo : { writes };
 }
 
-function protect({ metadata }: ServiceCIDR): Write[] {
+function protect({ metadata }: ServiceCIDR): ApiWrite[] {
   if (metadata.finalizers?.includes(finalizer) === true) return [];
   return [
     {
@@ -78,7 +78,7 @@ interface Condition {
 }
 
 /** One condition, unless it is said already. */
-function say({ nowMs }: View, range: ServiceCIDR, condition: Condition): Write[] {
+function say({ nowMs }: View, range: ServiceCIDR, condition: Condition): ApiWrite[] {
   const known = range.status?.conditions?.find(({ type }) => type === condition.type);
   // The default range's own words (the API server's) are left as they are.
   if (known?.status === condition.status && (known.reason ?? '') === condition.reason) return [];
@@ -96,9 +96,9 @@ function say({ nowMs }: View, range: ServiceCIDR, condition: Condition): Write[]
   ];
 }
 
-function release(view: View, range: ServiceCIDR): Outcome {
+function release(view: View, range: ServiceCIDR): ReconcileResult {
   const { name, deletionTimestamp = '', finalizers = [] } = range.metadata;
-  if (!finalizers.includes(finalizer)) return settled;
+  if (!finalizers.includes(finalizer)) return nothingToDo;
   if (isNeeded(view, range)) {
     const going = { type: 'Ready', status: 'False', reason: 'Terminating', message: blocked };
     return { writes: say(view, range, going) };

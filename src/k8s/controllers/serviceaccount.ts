@@ -2,7 +2,7 @@
  * Every namespace has a ServiceAccount named default; Pods that name none get it.
  * Upstream: pkg/controller/serviceaccount/serviceaccounts_controller.go.
  */
-import { defineController, type Outcome, settled, type View } from '../client/index.ts';
+import { defineController, type ReconcileResult, nothingToDo, type View } from '../client/index.ts';
 
 export const serviceAccountController = defineController({
   name: 'serviceaccount-controller',
@@ -14,10 +14,10 @@ export const serviceAccountController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, namespace: string): Outcome {
+function reconcile(view: View, namespace: string): ReconcileResult {
   const object = view.get('Namespace', namespace);
-  if (object === undefined || object.metadata.deletionTimestamp !== undefined) return settled;
-  if (view.get('ServiceAccount', `${namespace}/default`) !== undefined) return settled;
+  if (object === undefined || object.metadata.deletionTimestamp !== undefined) return nothingToDo;
+  if (view.get('ServiceAccount', `${namespace}/default`) !== undefined) return nothingToDo;
   return {
     writes: [
       {

@@ -1,7 +1,12 @@
 /** For tests of reconcilers: what a look at just these objects comes to, in short words. */
 import type { ApiObject } from '../../api/object.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { type Controller, FixedView, type Outcome, type Write } from '../client/index.ts';
+import {
+  type Controller,
+  FixedView,
+  type ReconcileResult,
+  type ApiWrite,
+} from '../client/index.ts';
 
 /** 2025-01-02 12:00 UTC. */
 export const nowMs = 1_735_819_200_000;
@@ -12,7 +17,7 @@ export function outcomeOf(
   key: string,
   objects: readonly object[],
   at = nowMs,
-): Outcome {
+): ReconcileResult {
   const view = new FixedView(objects as ApiObject[], at);
   for (const [kind, functions] of Object.entries(indexes)) {
     for (const [name, of] of Object.entries(functions ?? {})) {
@@ -51,7 +56,7 @@ export function look(
   };
 }
 
-function words({ verb, kind, key, subresource }: Write): string {
+function words({ verb, kind, key, subresource }: ApiWrite): string {
   const name = typeof kind === 'string' ? kind : kind.kind;
   return `${verb} ${name} ${key}${subresource === undefined ? '' : `/${subresource}`}`;
 }

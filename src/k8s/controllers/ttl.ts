@@ -2,7 +2,13 @@
  * Tells kubelets how long they may keep Secrets and ConfigMaps: the longer the more nodes there are.
  * Upstream: pkg/controller/ttl/ttl_controller.go.
  */
-import { defineController, itself, type Outcome, settled, type View } from '../client/index.ts';
+import {
+  defineController,
+  enqueueSelf,
+  type ReconcileResult,
+  nothingToDo,
+  type View,
+} from '../client/index.ts';
 
 const annotation = 'node.alpha.kubernetes.io/ttl';
 
@@ -17,18 +23,18 @@ const steps = [
 
 export const ttlController = defineController({
   name: 'ttl-controller',
-  watches: { Node: itself },
+  watches: { Node: enqueueSelf },
   reconcile,
 });
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const node = view.get('Node', key);
-  if (node === undefined) return settled;
+  if (node === undefined) return nothingToDo;
   const { annotations } = node.metadata;
   const now = Number(annotations?.[annotation] ?? Number.NaN);
   const count = view.of('Node').size;
   const known = steps.find(({ seconds }) => seconds === now);
-  if (known !== undefined && known.from <= count && count <= known.to) return settled;
+  if (known !== undefined && known.from <= count && count <= known.to) return nothingToDo;
   const { seconds } = steps.find(({ to }) => count <= to) ?? steps[0];
   return {
     writes: [

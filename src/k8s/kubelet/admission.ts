@@ -8,7 +8,7 @@ import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/facts.ts
 import type { Node, Pod } from '../../api/types.gen.ts';
 import {
   hostPortsOf,
-  isSamePort,
+  hostPortsConflict,
   matchesRequiredAffinity,
   untoleratedTaint,
 } from '../client/placement.ts';
@@ -87,7 +87,7 @@ function checkPredicates(pod: Pod, others: readonly Pod[], node: Node): Eviction
   }
   const ports = hostPortsOf(pod);
   const used = ports.length === 0 ? [] : others.flatMap(hostPortsOf);
-  if (ports.some((port) => used.some((other) => isSamePort(port, other)))) {
+  if (ports.some((port) => used.some((other) => hostPortsConflict(port, other)))) {
     return fail('NodePorts', "didn't have free ports for the requested pod ports");
   }
   const isStatic = pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file';

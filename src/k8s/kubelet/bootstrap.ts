@@ -22,7 +22,7 @@ import {
   kubeletKubeconfig,
   parseKubeconfig,
   releaseOf,
-  unseenKey,
+  placeholderKey,
   validityOf,
 } from '../client/index.ts';
 import type { Alarms } from './alarms.ts';
@@ -119,7 +119,7 @@ function* obtainCertificate(client: ApiClient, nodeName: string, alarms: Alarms)
       else if (certificate !== undefined) {
         const file = certificateFileOf(site.clock);
         files.makeDirectory(credentialPaths.folder);
-        files.write(file, (decodeBase64(certificate) ?? '') + unseenKey, 0o600);
+        files.write(file, (decodeBase64(certificate) ?? '') + placeholderKey, 0o600);
         files.link(credentialPaths.current, file);
         return;
       }

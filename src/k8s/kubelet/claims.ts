@@ -5,7 +5,7 @@
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { isOk } from '../client/failure.ts';
+import { isOk } from '../client/network-failure.ts';
 import { objectPath, type Resource, resources } from '../client/resources.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { messageOf } from './object-reader.ts';

@@ -1,4 +1,4 @@
-import { failureOf } from '../client/failure.ts';
+import { networkFailureOf } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import type { NodeContext } from './context.ts';
 import { messageOf } from './object-reader.ts';
@@ -15,7 +15,7 @@ export function failedCall(
   response: ApiResponse,
   query = '',
 ): string {
-  const failure = failureOf(response);
+  const failure = networkFailureOf(response);
   if (failure === undefined) return messageOf(response);
   const { ip = '', port = 0 } = config.server ?? {};
   return `${verb} "https://${ip}:${port}${path}?${query}timeout=10s": ${failure.body}`;

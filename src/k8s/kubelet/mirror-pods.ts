@@ -6,7 +6,7 @@ import type { Json } from '../../lib/json.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { assert } from '../../kernel/index.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { isOk } from '../client/failure.ts';
+import { isOk } from '../client/network-failure.ts';
 import { objectPath, resources } from '../client/resources.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';

@@ -8,7 +8,7 @@ import type { Node } from '../../api/types.gen.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { Actor } from '../../kernel/index.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { isOk } from '../client/failure.ts';
+import { isOk } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';

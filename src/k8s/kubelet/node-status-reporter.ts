@@ -7,7 +7,7 @@ import type { Json } from '../../lib/json.ts';
 import type { Node, NodeStatus } from '../../api/types.gen.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
-import { isOk } from '../client/failure.ts';
+import { isOk } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';

@@ -8,7 +8,7 @@ import type { ConfigMap, Pod, RuntimeClass, Secret } from '../../api/types.gen.t
 import { refersTo } from '../../api/kinds/pod/references.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { isOk } from '../client/failure.ts';
+import { isOk } from '../client/network-failure.ts';
 import { objectPath, resources } from '../client/resources.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { wait } from './task.ts';

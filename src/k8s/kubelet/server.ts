@@ -5,7 +5,7 @@
  */
 import { badRequest, notFound } from '../../api/status.ts';
 import type { Connection } from '../../host/index.ts';
-import { healthAt } from '../client/component.ts';
+import { healthResponse } from '../client/component.ts';
 import { type ApiRequest, channels, type ClientMessage } from '../client/wire.ts';
 import type { NodeContext } from './context.ts';
 import { loggedContainer, logOptions, LogReader } from './log-reader.ts';
@@ -40,7 +40,7 @@ export class KubeletServer {
     const { process, config } = this.kubelet;
     // Plain HTTP, for who is on the machine: `curl -sSL http://localhost:10248/healthz`.
     const answer = ({ path }: HttpRequest) => {
-      const { status, body } = healthAt(path);
+      const { status, body } = healthResponse(path);
       return httpResponse(status, body, { 'Content-Type': 'text/plain; charset=utf-8' });
     };
     serveHttp(process, config.healthzPort, answer, '127.0.0.1');
@@ -63,7 +63,9 @@ export class KubeletServer {
   private readOnly({ path }: HttpRequest): HttpResponse {
     const page = path === '/configz' ? undefined : nodePage(this.kubelet, path);
     const { status, body } =
-      page === undefined ? healthAt(path) : { status: 200, body: `${JSON.stringify(page)}\n` };
+      page === undefined
+        ? healthResponse(path)
+        : { status: 200, body: `${JSON.stringify(page)}\n` };
     return httpResponse(status, body);
   }
 

@@ -8,7 +8,7 @@ import { freeze } from '../../api/freeze.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Pod, PodStatus } from '../../api/types.gen.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { isOk } from '../client/failure.ts';
+import { isOk } from '../client/network-failure.ts';
 import { objectPath, resources } from '../client/resources.ts';
 import type { Alarms } from './alarms.ts';
 

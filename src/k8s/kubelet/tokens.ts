@@ -6,7 +6,7 @@ import type { Pod, TokenRequest } from '../../api/types.gen.ts';
 import type { Site, Coroutine } from '../../kernel/index.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { isOk } from '../client/failure.ts';
+import { isOk } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { messageOf } from './object-reader.ts';
 import { wait } from './task.ts';

@@ -9,16 +9,16 @@ import { type Daemon, type Process, type Program, endOnSignal } from '../../host
 import { keyOf } from '../../api/object.ts';
 import type { PersistentVolumeClaim, StorageClass } from '../../api/types.gen.ts';
 import {
-  type AboutEvent,
+  type ObjectEvent,
   ApiClient,
   defineController,
-  Harness,
+  ControllerRunner,
   InformerFactory,
-  itself,
+  enqueueSelf,
   klog,
-  type Outcome,
+  type ReconcileResult,
   parseFlags,
-  settled,
+  nothingToDo,
   type View,
   waitsForConsumer,
 } from '../client/index.ts';
@@ -50,7 +50,7 @@ function start(process: Process): Daemon {
   const file = parseFlags(process.args).get('config') ?? '/etc/config/config.json';
   const directory = /"paths"\s*:\s*\[\s*"([^"]+)"/.exec(process.files.read(file) ?? '')?.[1];
   const informers = new InformerFactory(client);
-  new Harness(
+  new ControllerRunner(
     { client, informers },
     provisioner(directory ?? '/opt/local-path-provisioner'),
   ).start();
@@ -62,32 +62,32 @@ function start(process: Process): Daemon {
 const provisioner = (directory: string) =>
   defineController({
     name: driver,
-    watches: { PersistentVolumeClaim: itself, PersistentVolume: itself },
+    watches: { PersistentVolumeClaim: enqueueSelf, PersistentVolume: enqueueSelf },
     reads: ['StorageClass'],
     reconcile: (view, key) =>
       key.includes('/') ? provision(view, key, directory) : remove(view, key),
   });
 
-function provision(view: View, key: string, directory: string): Outcome {
+function provision(view: View, key: string, directory: string): ReconcileResult {
   const claim = view.get('PersistentVolumeClaim', key);
   if (
     claim === undefined ||
     claim.spec.volumeName ||
     claim.metadata.deletionTimestamp !== undefined
   ) {
-    return settled;
+    return nothingToDo;
   }
   const { annotations } = claim.metadata;
-  if (annotations?.[provisionerAnnotation] !== driver) return settled;
+  if (annotations?.[provisionerAnnotation] !== driver) return nothingToDo;
   const storageClass = view.get('StorageClass', storageClassOf(claim));
-  if (storageClass?.provisioner !== driver) return settled;
+  if (storageClass?.provisioner !== driver) return nothingToDo;
   const node = annotations[nodeAnnotation];
-  if (node === undefined && waitsForConsumer(storageClass)) return settled;
+  if (node === undefined && waitsForConsumer(storageClass)) return nothingToDo;
   const refusal = refusalOf(claim);
   if (refusal !== undefined) return failed(claim, refusal);
   if (node === undefined) return failed(claim, 'configuration error, no node was specified');
   const name = `pvc-${claim.metadata.uid}`;
-  if (view.get('PersistentVolume', name) !== undefined) return settled;
+  if (view.get('PersistentVolume', name) !== undefined) return nothingToDo;
   const begun = `External provisioner is provisioning volume for claim "${keyOf(claim)}"`;
   return {
     events: [told(claim, 'Normal', 'Provisioning', begun)],
@@ -116,7 +116,7 @@ function refusalOf({ spec }: PersistentVolumeClaim): string | undefined {
     : 'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes';
 }
 
-const failed = (claim: PersistentVolumeClaim, why: string): Outcome => ({
+const failed = (claim: PersistentVolumeClaim, why: string): ReconcileResult => ({
   writes: [],
   events: [
     told(
@@ -133,7 +133,7 @@ const told = (
   type: 'Normal' | 'Warning',
   reason: string,
   message: string,
-): AboutEvent => ({ about, draft: { type, reason, message } });
+): ObjectEvent => ({ about, draft: { type, reason, message } });
 
 interface Place {
   readonly name: string;
@@ -176,13 +176,13 @@ function volumeFor(
   };
 }
 
-function remove(view: View, name: string): Outcome {
+function remove(view: View, name: string): ReconcileResult {
   const volume = view.get('PersistentVolume', name);
-  if (volume?.metadata.annotations?.[madeBy] !== driver) return settled;
+  if (volume?.metadata.annotations?.[madeBy] !== driver) return nothingToDo;
   if (volume.status?.phase !== 'Released' || volume.metadata.deletionTimestamp !== undefined) {
-    return settled;
+    return nothingToDo;
   }
-  if (volume.spec.persistentVolumeReclaimPolicy !== 'Delete') return settled;
+  if (volume.spec.persistentVolumeReclaimPolicy !== 'Delete') return nothingToDo;
   return {
     writes: [
       {

@@ -15,7 +15,7 @@ import {
   releaseOf,
   serveHealth,
   startFlags,
-  whenLeading,
+  runWhenLeader,
 } from '../client/index.ts';
 import { schedulerFiles, schedulerFlags } from './flags.ts';
 import { Scheduler } from './scheduler.ts';
@@ -41,6 +41,6 @@ function start(process: Process): Daemon {
   // Caches fill before the election, so that a new leader can begin at once.
   const scheduler = new Scheduler(client);
   const election = client.with({ qps: 50, burst: 100 });
-  whenLeading(election, flags, 'kube-scheduler', () => scheduler.lead());
+  runWhenLeader(election, flags, 'kube-scheduler', () => scheduler.lead());
   return { signal: endOnSignal(process) };
 }

@@ -10,7 +10,7 @@ import {
   isFullyBound,
   performWrites,
   reservedFor,
-  type Write,
+  type ApiWrite,
 } from '../client/index.ts';
 import type { Match } from './plugins/volume-binding.ts';
 
@@ -72,7 +72,11 @@ export class VolumeBinder {
   }
 }
 
-const reserved = (volume: PersistentVolume, claim: PersistentVolumeClaim, pod: string): Write => ({
+const reserved = (
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+  pod: string,
+): ApiWrite => ({
   verb: 'update',
   kind: 'PersistentVolume',
   key: volume.metadata.name,
@@ -81,7 +85,7 @@ const reserved = (volume: PersistentVolume, claim: PersistentVolumeClaim, pod: s
 });
 
 /** The claim learns where its volume is to be made. */
-function placed(claim: PersistentVolumeClaim, node: string, pod: string): Write {
+function placed(claim: PersistentVolumeClaim, node: string, pod: string): ApiWrite {
   const annotations = { ...claim.metadata.annotations, 'volume.kubernetes.io/selected-node': node };
   return {
     verb: 'update',

@@ -9,10 +9,10 @@ import {
   ApiClient,
   type ApiRequest,
   type ApiResponse,
-  type Failure,
+  type NetworkFailure,
   type OpenStream,
   type WatchEvent,
-  failureOf,
+  networkFailureOf,
   parseServer,
 } from '../../k8s/client/index.ts';
 import { ConnectionError } from './errors.ts';
@@ -78,7 +78,7 @@ export class ServerConnection {
   }
 
   private check(response: ApiResponse): void {
-    const failure = failureOf(response);
+    const failure = networkFailureOf(response);
     if (failure !== undefined) throw connectionError(failure, this.host);
   }
 
@@ -114,7 +114,7 @@ function known(process: Process, name: string): string | undefined {
 }
 
 /** What kubectl says when a server cannot be reached. */
-function connectionError({ reason, body }: Failure, host: string): ConnectionError {
+function connectionError({ reason, body }: NetworkFailure, host: string): ConnectionError {
   const kind = reason === 'deadline' ? 'timeout' : reason;
   return new ConnectionError(
     kind,

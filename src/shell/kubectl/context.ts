@@ -9,7 +9,7 @@ import {
   type Method,
   staleVersions,
 } from '../../k8s/client/index.ts';
-import { klogHead } from '../../k8s/client/klog.ts';
+import { klogHeader } from '../../k8s/client/klog.ts';
 import { ServerConnection, type Stream, userAgent } from './connection.ts';
 import { type Resource, expandCategory, findResource, pathOf, readDiscovery } from './discovery.ts';
 import { askedOf, ConnectionError, errorOf, failed } from './errors.ts';
@@ -274,7 +274,7 @@ export class Context {
 
   /** A line as klog writes it. */
   log(level: 'E' | 'W' | 'I', place: string, text: string): void {
-    this.printError(`${klogHead(level, this.nowMs, this.process.pid)} ${place}] ${text}\n`);
+    this.printError(`${klogHeader(level, this.nowMs, this.process.pid)} ${place}] ${text}\n`);
   }
 
   /** The same, unless it was written before. */

@@ -10,7 +10,7 @@ import { type Process, type Program, sleep } from '../../host/index.ts';
 import {
   type ApiRequest,
   type ApiResponse,
-  call,
+  callApi,
   type ClientConfig,
   clientConfig,
   encodeCertificate,
@@ -88,7 +88,7 @@ export const creatorProgram = (creator: Creator): Program => ({
 
 function ask(process: Process, config: ClientConfig, request: ApiRequest): Coroutine<ApiResponse> {
   const { server, credential } = config;
-  return call(process, { server, credential, userAgent: 'kubeadm/v1.33.1' }, request);
+  return callApi(process, { server, credential, userAgent: 'kubeadm/v1.33.1' }, request);
 }
 
 function* isUp(process: Process, config: ClientConfig): Coroutine<boolean> {

@@ -8,7 +8,12 @@ import { decodeBase64 } from '../../../lib/base64.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Secret } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
-import { defineController, type Outcome, settled, type View } from '../../client/index.ts';
+import {
+  defineController,
+  type ReconcileResult,
+  nothingToDo,
+  type View,
+} from '../../client/index.ts';
 import { detachedSignature } from './jws.ts';
 
 const tokenType = 'bootstrap.kubernetes.io/token';
@@ -29,10 +34,10 @@ export const tokenCleaner = defineController({
   name: 'token-cleaner',
   workers: 1,
   watches: { Secret: (secret) => (isToken(secret) ? [keyOf(secret)] : []) },
-  reconcile: (view: View, key: string): Outcome => {
+  reconcile: (view: View, key: string): ReconcileResult => {
     const secret = view.get('Secret', key);
     const end = secret === undefined ? undefined : endOf(secret);
-    if (end === undefined) return settled;
+    if (end === undefined) return nothingToDo;
     if (end > view.nowMs) return { writes: [], requeueAfterMs: end - view.nowMs };
     return {
       writes: [
@@ -55,10 +60,10 @@ export const bootstrapSigner = defineController({
     ConfigMap: (map) => (keyOf(map) === infoKey ? [infoKey] : []),
     Secret: (secret) => (isToken(secret) ? [infoKey] : []),
   },
-  reconcile: (view: View): Outcome => {
+  reconcile: (view: View): ReconcileResult => {
     const map = view.get('ConfigMap', infoKey);
     const kubeconfig = map?.data?.['kubeconfig'];
-    if (map === undefined || kubeconfig === undefined) return settled;
+    if (map === undefined || kubeconfig === undefined) return nothingToDo;
     const data: Record<string, string> = {};
     for (const [name, text] of Object.entries(map.data ?? {})) {
       if (!name.startsWith(signaturePrefix)) data[name] = text;
@@ -70,7 +75,7 @@ export const bootstrapSigner = defineController({
       if (id === '' || word === '' || (end !== undefined && end <= view.nowMs)) continue;
       data[`${signaturePrefix}${id}`] = detachedSignature(kubeconfig, id, word);
     }
-    if (isDeepEqual(data, map.data)) return settled;
+    if (isDeepEqual(data, map.data)) return nothingToDo;
     return {
       writes: [
         {

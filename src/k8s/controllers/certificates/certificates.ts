@@ -13,13 +13,13 @@ import {
   decodeCertificate,
   defineController,
   encodeCertificate,
-  itself,
-  type Outcome,
+  enqueueSelf,
+  type ReconcileResult,
   type Resource,
-  settled,
+  nothingToDo,
   signatureOf,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import type { LoopOptions } from '../options.ts';
 import {
@@ -34,7 +34,7 @@ type Request = CertificateSigningRequest;
 
 type Signer = Pick<LoopOptions, 'signingCa' | 'signingDurationMs'>;
 
-const watches = { CertificateSigningRequest: itself };
+const watches = { CertificateSigningRequest: enqueueSelf };
 const hourMs = 3_600_000;
 
 export const csrSigning = (signer: Signer) =>
@@ -55,7 +55,12 @@ export const csrCleaner = defineController({
   reconcile: clean,
 });
 
-const change = (request: Request, subresource: string, status: object, because: string): Write => ({
+const change = (
+  request: Request,
+  subresource: string,
+  status: object,
+  because: string,
+): ApiWrite => ({
   verb: 'update',
   kind: 'CertificateSigningRequest',
   key: request.metadata.name,
@@ -78,14 +83,15 @@ const signers: Readonly<Record<string, Check>> = {
 
 const clientOnly = new Set(['digital signature', 'key encipherment', 'client auth', 'signing']);
 
-function sign(view: View, name: string, { signingCa, signingDurationMs }: Signer): Outcome {
+function sign(view: View, name: string, { signingCa, signingDurationMs }: Signer): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
-  if (request === undefined || request.status?.certificate) return settled;
-  if (!has(request, 'Approved') || has(request, 'Denied') || has(request, 'Failed')) return settled;
+  if (request === undefined || request.status?.certificate) return nothingToDo;
+  if (!has(request, 'Approved') || has(request, 'Denied') || has(request, 'Failed'))
+    return nothingToDo;
   const { signerName, usages = [] } = request.spec;
   const check = signers[signerName];
   const subject = subjectOf(request);
-  if (check === undefined || subject === undefined) return settled;
+  if (check === undefined || subject === undefined) return nothingToDo;
   const isClient = signerName === `${prefix}kube-apiserver-client`;
   const stranger = isClient ? usages.find((usage) => !clientOnly.has(usage)) : undefined;
   const problem =
@@ -123,14 +129,14 @@ const reviews: Resource = {
 };
 
 /** A kubelet that asks for its client certificate gets it, if it may ask for that. */
-function approve(view: View, name: string): Outcome {
+function approve(view: View, name: string): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
-  if (request === undefined || request.status?.certificate) return settled;
-  if (conditionOf(request, 'Approved') ?? conditionOf(request, 'Denied')) return settled;
+  if (request === undefined || request.status?.certificate) return nothingToDo;
+  if (conditionOf(request, 'Approved') ?? conditionOf(request, 'Denied')) return nothingToDo;
   const isKubelet =
     request.spec.signerName === `${prefix}kube-apiserver-client-kubelet` &&
     kubeletClientProblem(request) === undefined;
-  if (!isKubelet) return settled;
+  if (!isKubelet) return nothingToDo;
   const isSelf = request.spec.username === subjectOf(request)?.commonName;
   const tries = isSelf ? ['selfnodeclient', 'nodeclient'] : ['nodeclient'];
   const allowed = new Set<string>();
@@ -145,7 +151,7 @@ function approve(view: View, name: string): Outcome {
   };
 }
 
-function review(request: Request, subresource: string, yes: () => void): Write {
+function review(request: Request, subresource: string, yes: () => void): ApiWrite {
   const { username = '', uid, groups = [], extra } = request.spec;
   return {
     verb: 'create',
@@ -175,7 +181,7 @@ function review(request: Request, subresource: string, yes: () => void): Write {
   };
 }
 
-function approval(request: Request, subresource: string, nowMs: number): Write {
+function approval(request: Request, subresource: string, nowMs: number): ApiWrite {
   const own = subresource === 'selfnodeclient' ? 'self ' : '';
   const condition = {
     type: 'Approved',
@@ -189,14 +195,14 @@ function approval(request: Request, subresource: string, nowMs: number): Write {
 }
 
 /** Decided ones go after an hour, undecided ones after a day. */
-function clean(view: View, name: string): Outcome {
+function clean(view: View, name: string): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
-  if (request === undefined) return settled;
+  if (request === undefined) return nothingToDo;
   const decided =
     conditionOf(request, 'Denied') ??
     conditionOf(request, 'Failed') ??
     (request.status?.certificate ? conditionOf(request, 'Approved') : undefined);
-  if (decided === undefined && conditionOf(request, 'Approved') !== undefined) return settled;
+  if (decided === undefined && conditionOf(request, 'Approved') !== undefined) return nothingToDo;
   const since = decided?.lastUpdateTime ?? request.metadata.creationTimestamp;
   const left = (parseTime(since) ?? view.nowMs) + (decided ? hourMs : 24 * hourMs) - view.nowMs;
   if (left > 0) return { writes: [], requeueAfterMs: left };

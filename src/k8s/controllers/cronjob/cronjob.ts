@@ -9,14 +9,14 @@ import { timeZone } from '../../../api/time-zones.ts';
 import type { CronJob, CronJobStatus, Job, ObjectReference } from '../../../api/types.gen.ts';
 import { formatTime, parseTime, monthNames } from '../../../kernel/calendar.ts';
 import {
-  type AboutEvent,
-  controllerOf,
+  type ObjectEvent,
+  enqueueOwner,
   defineController,
-  itself,
-  type Outcome,
-  settled,
+  enqueueSelf,
+  type ReconcileResult,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import { isTerminating } from '../owner.ts';
 import { history } from './history.ts';
@@ -28,13 +28,13 @@ const paddingMs = 100;
 
 export const cronJobController = defineController({
   name: 'cronjob-controller',
-  watches: { CronJob: itself, Job: controllerOf('CronJob') },
+  watches: { CronJob: enqueueSelf, Job: enqueueOwner('CronJob') },
   reconcile,
 });
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const cron = view.get('CronJob', key);
-  if (cron === undefined) return settled;
+  if (cron === undefined) return nothingToDo;
   const jobs = view.ownedBy(cron, 'Job');
   const cleared = history(cron, jobs);
   const known = takeStock(cron, jobs);
@@ -51,11 +51,11 @@ function reconcile(view: View, key: string): Outcome {
   };
 }
 
-const warning = (about: CronJob, reason: string, message: string): AboutEvent => ({
+const warning = (about: CronJob, reason: string, message: string): ObjectEvent => ({
   about,
   draft: { type: 'Warning', reason, message },
 });
-const normal = (about: CronJob, reason: string, message: string): AboutEvent => ({
+const normal = (about: CronJob, reason: string, message: string): ObjectEvent => ({
   about,
   draft: { type: 'Normal', reason, message },
 });
@@ -67,12 +67,12 @@ const endOf = ({ status }: Job): string | undefined =>
 
 interface Stock {
   readonly status: CronJobStatus;
-  readonly events: readonly AboutEvent[];
+  readonly events: readonly ObjectEvent[];
 }
 
 /** Which Jobs still run: the ended and the lost leave the list. */
 function takeStock(cron: CronJob, jobs: readonly Job[]): Stock {
-  const events: AboutEvent[] = [];
+  const events: ObjectEvent[] = [];
   let active = cron.status?.active ?? [];
   let last = cron.status?.lastSuccessfulTime;
   for (const job of jobs) {
@@ -120,8 +120,8 @@ const statusOf = (
 });
 
 interface Step {
-  readonly writes: readonly Write[];
-  readonly events: readonly AboutEvent[];
+  readonly writes: readonly ApiWrite[];
+  readonly events: readonly ObjectEvent[];
   /** Asked when the writes are done. */
   readonly status: () => CronJobStatus;
   readonly waitMs?: number;
@@ -129,7 +129,7 @@ interface Step {
 
 /** What is due, if anything, and when to look again. */
 function schedule(cron: CronJob, jobs: readonly Job[], status: CronJobStatus, now: number): Step {
-  const rest = (...events: AboutEvent[]): Step => ({ writes: [], events, status: () => status });
+  const rest = (...events: ObjectEvent[]): Step => ({ writes: [], events, status: () => status });
   const { spec } = cron;
   const zoneName = spec.timeZone ?? 'UTC';
   const zone = timeZone(zoneName);
@@ -167,7 +167,7 @@ function schedule(cron: CronJob, jobs: readonly Job[], status: CronJobStatus, no
     );
   }
   const missed = mostRecent(times, sinceDeadline(cron, since, now), now);
-  const later = (...events: AboutEvent[]): Step => {
+  const later = (...events: ObjectEvent[]): Step => {
     const wait = untilNext(times, since, now);
     return wait === undefined ? rest(...events) : { ...rest(...events), waitMs: wait };
   };
@@ -210,7 +210,7 @@ const untilNext = (times: Schedule, since: number, now: number): number | undefi
   return next === undefined ? undefined : Math.max(0, next - now) + paddingMs;
 };
 
-const tooMany = (cron: CronJob, count: number): AboutEvent =>
+const tooMany = (cron: CronJob, count: number): ObjectEvent =>
   warning(
     cron,
     'TooManyMissedTimes',
@@ -248,7 +248,7 @@ function begin(
   };
 }
 
-function report(cron: CronJob, status: CronJobStatus): Write[] {
+function report(cron: CronJob, status: CronJobStatus): ApiWrite[] {
   if (isDeepEqual(cron.status, status)) return [];
   return [
     {

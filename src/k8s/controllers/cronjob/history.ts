@@ -1,10 +1,10 @@
 /** Ended Jobs above the limits go, the oldest first. */
 import type { CronJob, Job } from '../../../api/types.gen.ts';
-import type { Write } from '../../client/index.ts';
+import type { ApiWrite } from '../../client/index.ts';
 import { isTerminating } from '../owner.ts';
 import { deleteJob } from './jobs.ts';
 
-export function history(cron: CronJob, jobs: readonly Job[]): Write[] {
+export function history(cron: CronJob, jobs: readonly Job[]): ApiWrite[] {
   const { successfulJobsHistoryLimit: won, failedJobsHistoryLimit: lost } = cron.spec;
   return [...surplus(cron, jobs, 'Complete', won), ...surplus(cron, jobs, 'Failed', lost)];
 }
@@ -14,7 +14,7 @@ function surplus(
   jobs: readonly Job[],
   end: string,
   limit: number | undefined,
-): Write[] {
+): ApiWrite[] {
   if (limit === undefined) return [];
   const ended = jobs
     .filter(

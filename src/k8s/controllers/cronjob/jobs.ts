@@ -3,7 +3,7 @@ import { type ApiObject, keyOf } from '../../../api/object.ts';
 import { offsetAt, timeZone } from '../../../api/time-zones.ts';
 import type { CronJob, Job, ObjectReference } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { Write } from '../../client/index.ts';
+import type { ApiWrite } from '../../client/index.ts';
 import { controllerReference } from '../owner.ts';
 
 /** Named by the minute, so that no moment has two. */
@@ -11,7 +11,7 @@ export const jobName = ({ metadata }: CronJob, at: number): string =>
   `${metadata.name}-${Math.floor(at / 60_000)}`;
 
 /** @param made called with the Job when it is there. */
-export function createJob(cron: CronJob, at: number, made: (job: ApiObject) => void): Write {
+export function createJob(cron: CronJob, at: number, made: (job: ApiObject) => void): ApiWrite {
   const { metadata, spec } = cron.spec.jobTemplate;
   const name = jobName(cron, at);
   const { namespace } = cron.metadata;
@@ -61,7 +61,7 @@ function localTime({ spec }: CronJob, at: number): string {
   return formatTime(at + minutes * 60_000).replace('Z', offset);
 }
 
-export const deleteJob = (cron: CronJob, job: Job, because: string): Write => ({
+export const deleteJob = (cron: CronJob, job: Job, because: string): ApiWrite => ({
   verb: 'delete',
   kind: 'Job',
   key: keyOf(job),

@@ -9,15 +9,15 @@ import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds
 import { keyOf } from '../../../api/object.ts';
 import type { DaemonSet, DaemonSetStatus, Node, Pod } from '../../../api/types.gen.ts';
 import {
-  type AboutEvent,
-  controllerOf,
+  type ObjectEvent,
+  enqueueOwner,
   defineController,
-  itself,
-  type Outcome,
+  enqueueSelf,
+  type ReconcileResult,
   selectorMatches,
-  settled,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import { claim, setsThatSelect } from '../claim.ts';
 import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
@@ -28,13 +28,13 @@ import { hashLabel, revise } from './history.ts';
 import { rollingDeletes } from './rolling.ts';
 
 const burstReplicas = 250;
-const ofDaemonSet = controllerOf('DaemonSet');
+const ofDaemonSet = enqueueOwner('DaemonSet');
 
 export const daemonSetController = defineController({
   name: 'daemonset-controller',
   workers: 2,
   watches: {
-    DaemonSet: itself,
+    DaemonSet: enqueueSelf,
     Pod: (pod, view) =>
       controllerRefOf(pod) === undefined ? setsFor(view, pod) : ofDaemonSet(pod),
     Node: (_, view) => view.of('DaemonSet').list().map(keyOf),
@@ -49,9 +49,9 @@ const setsFor = (view: View, pod: Pod): readonly string[] => {
   return setsThatSelect(sets, pod, ({ spec }) => selectorMatches(spec.selector));
 };
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const set = view.get('DaemonSet', key);
-  if (set === undefined) return settled;
+  if (set === undefined) return nothingToDo;
   const candidates = [
     ...view.of('Pod').ownedBy(set.metadata.uid),
     ...view.of('Pod').byIndex('orphans', set.metadata.namespace ?? ''),
@@ -75,8 +75,8 @@ function reconcile(view: View, key: string): Outcome {
 }
 
 interface Plan {
-  readonly writes: readonly Write[];
-  readonly events: readonly AboutEvent[];
+  readonly writes: readonly ApiWrite[];
+  readonly events: readonly ObjectEvent[];
   /** The Pods of each node, by its name. */
   readonly byNode: ReadonlyMap<string, readonly Pod[]>;
 }
@@ -89,9 +89,9 @@ function place(set: DaemonSet, nodes: readonly Node[], pods: readonly Pod[], has
     if (known === undefined) byNode.set(name, [pod]);
     else known.push(pod);
   }
-  const creates: Write[] = [];
-  const deletes: Write[] = [];
-  const events: AboutEvent[] = [];
+  const creates: ApiWrite[] = [];
+  const deletes: ApiWrite[] = [];
+  const events: ObjectEvent[] = [];
   for (const node of nodes) {
     const { name } = node.metadata;
     const { shouldRun, mayStay } = fitOn(set, node);
@@ -124,7 +124,7 @@ function place(set: DaemonSet, nodes: readonly Node[], pods: readonly Pod[], has
   return { writes: [...creates, ...deletes], events, byNode };
 }
 
-const failedEvent = (about: DaemonSet, { metadata }: Pod, node: string): AboutEvent => ({
+const failedEvent = (about: DaemonSet, { metadata }: Pod, node: string): ObjectEvent => ({
   about,
   draft: {
     type: 'Warning',
@@ -195,7 +195,7 @@ function measure(
 const nonZero = (counts: Readonly<Record<string, number>>): Partial<DaemonSetStatus> =>
   Object.fromEntries(Object.entries(counts).filter(([, count]) => count !== 0));
 
-function report(set: DaemonSet, status: DaemonSetStatus): Write[] {
+function report(set: DaemonSet, status: DaemonSetStatus): ApiWrite[] {
   const { collisionCount, conditions } = set.status ?? {};
   const next = {
     ...status,

@@ -3,7 +3,7 @@
  * Upstream: pkg/controller/daemon/update.go (constructHistory, cleanupHistory).
  */
 import type { ControllerRevision, DaemonSet } from '../../../api/types.gen.ts';
-import type { Write } from '../../client/index.ts';
+import type { ApiWrite } from '../../client/index.ts';
 import { templateHash } from '../hashes.ts';
 import { type Naming, forget, revise as reviseOwner } from '../history.ts';
 
@@ -17,7 +17,7 @@ const naming: Naming = {
 /** The hash of today's template, and what must be written so that history knows it. */
 export interface Revised {
   readonly hash: string;
-  readonly writes: readonly Write[];
+  readonly writes: readonly ApiWrite[];
 }
 
 export function revise(set: DaemonSet, revisions: readonly ControllerRevision[]): Revised {

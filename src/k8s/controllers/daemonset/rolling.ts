@@ -5,7 +5,7 @@
  */
 import { isPodAvailable, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import type { DaemonSet, Node, Pod } from '../../../api/types.gen.ts';
-import type { Write } from '../../client/index.ts';
+import type { ApiWrite } from '../../client/index.ts';
 import { scaled } from '../int-or-percent.ts';
 import { deletePod } from '../pod-control.ts';
 import { fitOn } from './daemon-pod.ts';
@@ -21,7 +21,7 @@ export interface RollingFacts {
 }
 
 /** Old Pods that may go now: first those that are of no use, then within maxUnavailable. */
-export function rollingDeletes({ set, hash, nodes, byNode, nowMs }: RollingFacts): Write[] {
+export function rollingDeletes({ set, hash, nodes, byNode, nowMs }: RollingFacts): ApiWrite[] {
   if (set.spec.updateStrategy?.type === 'OnDelete') return [];
   const wanting = nodes.filter((node) => fitOn(set, node).shouldRun);
   const limit = set.spec.updateStrategy?.rollingUpdate?.maxUnavailable;

@@ -9,14 +9,14 @@ import { keyOf } from '../../../api/object.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import {
-  controllerOf,
+  enqueueOwner,
   defineController,
-  itself,
-  type Outcome,
+  enqueueSelf,
+  type ReconcileResult,
   selectorMatches,
-  settled,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
   type WriteFailure,
 } from '../../client/index.ts';
 import { claim } from '../claim.ts';
@@ -29,12 +29,12 @@ import { growNew, shrinkOld, stopOld } from './rolling.ts';
 import { isScalingEvent, scaleAll } from './scaling.ts';
 import { plainStatus, reportStatus, rolloutStatus, untilDeadline } from './status.ts';
 
-const ofDeployment = controllerOf('Deployment');
+const ofDeployment = enqueueOwner('Deployment');
 
 export const deploymentController = defineController({
   name: 'deployment-controller',
   watches: {
-    Deployment: itself,
+    Deployment: enqueueSelf,
     ReplicaSet: (set, view) =>
       controllerRefOf(set) === undefined ? deploymentsFor(view, set) : ofDeployment(set),
     Pod: recreatedBy,
@@ -63,9 +63,9 @@ function recreatedBy(pod: Pod, view: View): readonly string[] {
   return key !== undefined && deployment !== undefined && isRecreate(deployment) ? [key] : [];
 }
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const deployment = view.get('Deployment', key);
-  if (deployment === undefined) return settled;
+  if (deployment === undefined) return nothingToDo;
   const { matchLabels, matchExpressions } = deployment.spec.selector;
   if (!Object.keys(matchLabels ?? {}).length && !matchExpressions?.length) {
     return { writes: [], events: [deploymentEvents.selectsAll(deployment)] };
@@ -89,7 +89,7 @@ function reconcile(view: View, key: string): Outcome {
   return isRecreate(deployment) ? recreate(plan, view) : roll(plan, view.nowMs);
 }
 
-function statusOnly(plan: Plan, nowMs: number): Outcome {
+function statusOnly(plan: Plan, nowMs: number): ReconcileResult {
   const conditions = plan.deployment.status?.conditions ?? [];
   const finish = () => reportStatus(plan, plainStatus(plan, conditions, nowMs));
   return { writes: plan.writes, finish };
@@ -100,7 +100,7 @@ function resize(
   plan: Plan,
   conditions: NonNullable<Deployment['status']['conditions']>,
   nowMs: number,
-): Outcome {
+): ReconcileResult {
   plan.syncRevision(false);
   scaleAll(plan);
   if (plan.deployment.spec.paused) plan.writes.push(...cleanUp(plan));
@@ -108,7 +108,7 @@ function resize(
   return { writes: plan.writes, finish };
 }
 
-function roll(plan: Plan, nowMs: number): Outcome {
+function roll(plan: Plan, nowMs: number): ReconcileResult {
   plan.syncRevision(true);
   if (!growNew(plan) && !shrinkOld(plan)) {
     if (isComplete(plan.deployment, plan.deployment.status ?? {}))
@@ -117,7 +117,7 @@ function roll(plan: Plan, nowMs: number): Outcome {
   return rolled(plan, nowMs);
 }
 
-function recreate(plan: Plan, view: View): Outcome {
+function recreate(plan: Plan, view: View): ReconcileResult {
   plan.syncRevision(false);
   if (!stopOld(plan) && !areOldRunning(plan, view)) {
     if (plan.newSet === undefined) plan.syncRevision(true);
@@ -137,7 +137,7 @@ const areOldRunning = (plan: Plan, view: View): boolean =>
       view.ownedBy(set, 'Pod').some((pod) => !isPodFinished(pod)),
   );
 
-function rolled(plan: Plan, nowMs: number): Outcome {
+function rolled(plan: Plan, nowMs: number): ReconcileResult {
   const wait = untilDeadline(plan.deployment, rolloutStatus(plan, undefined, nowMs), nowMs);
   return {
     writes: plan.writes,
@@ -147,7 +147,7 @@ function rolled(plan: Plan, nowMs: number): Outcome {
 }
 
 /** The hash is taken by another template: count up, so that the next name differs. */
-function finishRollout(plan: Plan, failure: WriteFailure | undefined, nowMs: number): Write[] {
+function finishRollout(plan: Plan, failure: WriteFailure | undefined, nowMs: number): ApiWrite[] {
   const status = rolloutStatus(plan, failure, nowMs);
   const isCollision = plan.created !== undefined && failure?.reason === 'AlreadyExists';
   if (isCollision) {
@@ -158,7 +158,7 @@ function finishRollout(plan: Plan, failure: WriteFailure | undefined, nowMs: num
 }
 
 /** History beyond revisionHistoryLimit goes, the oldest revisions first. */
-function cleanUp({ deployment, old }: Plan): Write[] {
+function cleanUp({ deployment, old }: Plan): ApiWrite[] {
   const limit = deployment.spec.revisionHistoryLimit;
   if (limit === undefined) return [];
   const alive = old
@@ -167,7 +167,7 @@ function cleanUp({ deployment, old }: Plan): Write[] {
   return alive
     .slice(0, Math.max(0, alive.length - limit))
     .filter(isIdle)
-    .map((set): Write => ({
+    .map((set): ApiWrite => ({
       verb: 'delete',
       kind: 'ReplicaSet',
       key: keyOf(set),

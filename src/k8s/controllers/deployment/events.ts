@@ -1,9 +1,9 @@
 /** What the Deployment controller tells. Upstream: pkg/controller/deployment/sync.go (1.33). */
 import type { Deployment } from '../../../api/types.gen.ts';
-import type { AboutEvent, WriteFailure } from '../../client/index.ts';
+import type { ObjectEvent, WriteFailure } from '../../client/index.ts';
 
 export const deploymentEvents = {
-  scaled: (about: Deployment, set: string, from: number, to: number): AboutEvent => ({
+  scaled: (about: Deployment, set: string, from: number, to: number): ObjectEvent => ({
     about,
     draft: {
       type: 'Normal',
@@ -11,7 +11,7 @@ export const deploymentEvents = {
       message: `Scaled ${to > from ? 'up' : 'down'} replica set ${set} from ${from} to ${to}`,
     },
   }),
-  notCreated: (about: Deployment, set: string, { message }: WriteFailure): AboutEvent => ({
+  notCreated: (about: Deployment, set: string, { message }: WriteFailure): ObjectEvent => ({
     about,
     draft: {
       type: 'Warning',
@@ -19,7 +19,7 @@ export const deploymentEvents = {
       message: `Failed to create new replica set "${set}": ${message}`,
     },
   }),
-  selectsAll: (about: Deployment): AboutEvent => ({
+  selectsAll: (about: Deployment): ObjectEvent => ({
     about,
     draft: {
       type: 'Warning',

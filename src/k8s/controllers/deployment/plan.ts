@@ -6,7 +6,7 @@
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Deployment, ReplicaSet } from '../../../api/types.gen.ts';
-import type { AboutEvent, Write } from '../../client/index.ts';
+import type { ObjectEvent, ApiWrite } from '../../client/index.ts';
 import { templateHash } from '../hashes.ts';
 import { controllerReference } from '../owner.ts';
 import { deploymentEvents } from './events.ts';
@@ -32,8 +32,8 @@ const historyLengthMax = 2_000;
 
 export class Plan {
   readonly deployment: Deployment;
-  readonly writes: Write[] = [];
-  readonly events: AboutEvent[] = [];
+  readonly writes: ApiWrite[] = [];
+  readonly events: ObjectEvent[] = [];
   /** All that are not new, with and without Pods. */
   readonly old: ReplicaSet[];
   newSet: ReplicaSet | undefined;
@@ -111,11 +111,11 @@ export class Plan {
   }
 
   /** One write a ReplicaSet: what was planned before for the same one is taken in. */
-  private update(set: ReplicaSet, next: ReplicaSet, because: string, done: Write['done']): void {
+  private update(set: ReplicaSet, next: ReplicaSet, because: string, done: ApiWrite['done']): void {
     this.replace(set, next);
     const key = keyOf(set);
     const at = this.writes.findIndex((write) => write.key === key && write.verb === 'update');
-    const write: Write = {
+    const write: ApiWrite = {
       verb: 'update',
       kind: 'ReplicaSet',
       key,

@@ -11,7 +11,7 @@ import type {
   ReplicaSet,
 } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
-import type { Write, WriteFailure } from '../../client/index.ts';
+import type { ApiWrite, WriteFailure } from '../../client/index.ts';
 import { findCondition, withCondition, withoutCondition } from '../condition.ts';
 import {
   annotation,
@@ -229,7 +229,7 @@ export function untilDeadline(
 }
 
 /** The status write, with the revision on the Deployment itself; nothing when nothing changed. */
-export function reportStatus(plan: Plan, status: DeploymentStatus): Write[] {
+export function reportStatus(plan: Plan, status: DeploymentStatus): ApiWrite[] {
   const { deployment, revision } = plan;
   const clean = nonZero(status);
   const isSameRevision =

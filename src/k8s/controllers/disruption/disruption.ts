@@ -10,14 +10,14 @@ import { isPodReady } from '../../../api/kinds/pod/facts.ts';
 import type { LabelSelector, Pod, PodDisruptionBudget } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import {
-  type AboutEvent,
+  type ObjectEvent,
   defineController,
-  itself,
-  type Outcome,
+  enqueueSelf,
+  type ReconcileResult,
   selectorMatches,
-  settled,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import { scaled } from '../int-or-percent.ts';
 import { controllerRefOf } from '../owner.ts';
@@ -35,7 +35,7 @@ export const disruptionController = defineController({
   name: 'controllermanager',
   workers: 1,
   watches: {
-    PodDisruptionBudget: itself,
+    PodDisruptionBudget: enqueueSelf,
     Pod: (pod, view) => [...budgetsOf(pod, view), ...targetKeys(pod)],
   },
   reads: ['ReplicationController', 'ReplicaSet', 'Deployment', 'StatefulSet'],
@@ -47,10 +47,10 @@ function budgetsOf({ metadata }: Pod, view: View): readonly string[] {
   return budgets.filter(({ spec }) => selectorMatches(spec?.selector)(metadata.labels)).map(keyOf);
 }
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   if (isStaleKey(key)) return reconcileTarget(view, key);
   const budget = view.get('PodDisruptionBudget', key);
-  if (budget === undefined) return settled;
+  if (budget === undefined) return nothingToDo;
   const matches = selectorMatches(budget.spec?.selector);
   const pods = view
     .of('Pod')
@@ -75,10 +75,10 @@ const told = (
   type: 'Normal' | 'Warning',
   reason: string,
   message: string,
-): AboutEvent => ({ about, draft: { type, reason, message } });
+): ObjectEvent => ({ about, draft: { type, reason, message } });
 
 /** Only a controller can say of how many Pods a budget speaks, unless it names their number. */
-function unmanagedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly AboutEvent[] {
+function unmanagedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly ObjectEvent[] {
   const { minAvailable, maxUnavailable = null, selector = {} } = budget.spec ?? {};
   const needsScale = maxUnavailable !== null || typeof minAvailable === 'string';
   if (!needsScale || pods.every((pod) => controllerRefOf(pod) !== undefined)) return [];
@@ -106,7 +106,7 @@ function sharedPods(
   view: View,
   { metadata: { name, namespace = '' } }: PodDisruptionBudget,
   pods: readonly Pod[],
-): readonly AboutEvent[] {
+): readonly ObjectEvent[] {
   const budgets = view.of('PodDisruptionBudget').inNamespace(namespace);
   if (budgets.length < 2) return [];
   return pods.flatMap((pod) => {
@@ -126,8 +126,8 @@ function counted(
   view: View,
   budget: PodDisruptionBudget,
   pods: readonly Pod[],
-  events: readonly AboutEvent[],
-): Outcome {
+  events: readonly ObjectEvent[],
+): ReconcileResult {
   const { expected, desired } = wanted(view, budget, pods);
   const disrupted = stillDisrupted(view, budget, pods);
   const healthy = pods.filter(
@@ -174,7 +174,7 @@ function wanted(
 
 interface Disrupted {
   readonly pods: DisruptedPods;
-  readonly events: readonly AboutEvent[];
+  readonly events: readonly ObjectEvent[];
   /** When the first of them should have been deleted, from now. */
   readonly recheckMs: number | undefined;
 }
@@ -186,7 +186,7 @@ function stillDisrupted(
   pods: readonly Pod[],
 ): Disrupted {
   const kept: Record<string, string> = {};
-  const events: AboutEvent[] = [];
+  const events: ObjectEvent[] = [];
   let recheckMs: number | undefined;
   const known = (status?.disruptedPods ?? {}) as DisruptedPods;
   for (const pod of pods) {
@@ -210,8 +210,8 @@ function failSafe(
   view: View,
   budget: PodDisruptionBudget,
   message: string,
-  events: readonly AboutEvent[],
-): Outcome {
+  events: readonly ObjectEvent[],
+): ReconcileResult {
   const event = told(
     budget,
     'Warning',
@@ -269,7 +269,7 @@ function condition(view: View, status: Status, verdict: Verdict): Status {
   return { ...status, conditions: [...others, next] };
 }
 
-const write = (budget: PodDisruptionBudget, status: Status): Write => ({
+const write = (budget: PodDisruptionBudget, status: Status): ApiWrite => ({
   verb: 'update',
   kind: 'PodDisruptionBudget',
   key: keyOf(budget),

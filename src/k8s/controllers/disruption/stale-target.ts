@@ -6,7 +6,7 @@ import { isPodFinished, podCondition } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
-import { type Outcome, settled, type View } from '../../client/index.ts';
+import { type ReconcileResult, nothingToDo, type View } from '../../client/index.ts';
 
 const staleMs = 120_000;
 /** No namespace's name begins so. */
@@ -26,11 +26,11 @@ function targetSince(pod: Pod): number | undefined {
   return parseTime(target.lastTransitionTime ?? '') ?? 0;
 }
 
-export function reconcileTarget(view: View, prefixed: string): Outcome {
+export function reconcileTarget(view: View, prefixed: string): ReconcileResult {
   const key = prefixed.slice(prefix.length);
   const pod = view.get('Pod', key);
   const since = pod === undefined ? undefined : targetSince(pod);
-  if (pod === undefined || since === undefined) return settled;
+  if (pod === undefined || since === undefined) return nothingToDo;
   const left = since + staleMs - view.nowMs;
   if (left > 0) return { writes: [], requeueAfterMs: left };
   const condition = {

@@ -4,7 +4,13 @@
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { Endpoints, Service } from '../../../api/types.gen.ts';
-import { defineController, itself, type Outcome, settled, type View } from '../../client/index.ts';
+import {
+  defineController,
+  enqueueSelf,
+  type ReconcileResult,
+  nothingToDo,
+  type View,
+} from '../../client/index.ts';
 import { hasSelector, type Member, membersOf, type ResolvedPort, servicesFor } from './members.ts';
 
 const addressesMax = 1_000;
@@ -13,16 +19,16 @@ const headlessLabel = 'service.kubernetes.io/headless';
 
 export const endpointsController = defineController({
   name: 'endpoint-controller',
-  watches: { Service: itself, Pod: servicesFor, Endpoints: itself },
+  watches: { Service: enqueueSelf, Pod: servicesFor, Endpoints: enqueueSelf },
   reconcile,
 });
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const service = view.get('Service', key);
   const current = view.get('Endpoints', key);
   if (service === undefined) {
     // Only what this controller made: others' are theirs to delete.
-    if (current?.metadata.labels?.[managedByLabel] === undefined) return settled;
+    if (current?.metadata.labels?.[managedByLabel] === undefined) return nothingToDo;
     return {
       writes: [
         {
@@ -35,7 +41,8 @@ function reconcile(view: View, key: string): Outcome {
       ],
     };
   }
-  if (!hasSelector(service.spec.selector) || service.spec.type === 'ExternalName') return settled;
+  if (!hasSelector(service.spec.selector) || service.spec.type === 'ExternalName')
+    return nothingToDo;
   const { ports = [], publishNotReadyAddresses = false } = service.spec;
   // A Pod without any of the ports stands in slices, and not here.
   const members = membersOf(service, view).filter(
@@ -49,7 +56,7 @@ function reconcile(view: View, key: string): Outcome {
     current !== undefined &&
     isDeepEqual(current.subsets ?? [], subsets) &&
     isDeepEqual(current.metadata.labels ?? {}, labels);
-  if (isSame) return settled;
+  if (isSame) return nothingToDo;
   return { writes: [writeOf(service, current, subsets, labels, key)] };
 }
 

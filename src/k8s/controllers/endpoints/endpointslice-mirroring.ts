@@ -9,11 +9,11 @@ import { keyOf } from '../../../api/object.ts';
 import type { Endpoint, Endpoints, EndpointSlice } from '../../../api/types.gen.ts';
 import {
   defineController,
-  itself,
-  type Outcome,
-  settled,
+  enqueueSelf,
+  type ReconcileResult,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import { controllerReference, isTerminating } from '../owner.ts';
 import { hasSelector } from './members.ts';
@@ -34,12 +34,12 @@ const mirrorsOf = ({ metadata: { namespace, labels } }: EndpointSlice): readonly
 
 export const endpointSliceMirroring = defineController({
   name: 'endpoint-slice-mirroring-controller',
-  watches: { Endpoints: itself, Service: itself, EndpointSlice: mirrorsOf },
+  watches: { Endpoints: enqueueSelf, Service: enqueueSelf, EndpointSlice: mirrorsOf },
   indexes: { EndpointSlice: { mirrored: (slice) => mirrorsOf(slice) } },
   reconcile,
 });
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const known = view
     .of('EndpointSlice')
     .byIndex('mirrored', key)
@@ -53,7 +53,7 @@ function reconcile(view: View, key: string): Outcome {
     endpoints.metadata.labels?.[skipLabel] !== 'true' &&
     endpoints.metadata.annotations?.['control-plane.alpha.kubernetes.io/leader'] === undefined;
   const wanted = isWanted ? slicesOf(endpoints) : [];
-  const writes: Write[] = [];
+  const writes: ApiWrite[] = [];
   const left = [...known];
   for (const body of wanted) {
     const at = left.findIndex(({ ports }) => isDeepEqual(ports ?? [], body.ports));
@@ -62,7 +62,7 @@ function reconcile(view: View, key: string): Outcome {
     else if (!isDeepEqual(slice.endpoints, body.endpoints)) writes.push(change(slice, body));
   }
   for (const slice of left) writes.push(remove(slice));
-  return writes.length === 0 ? settled : { writes };
+  return writes.length === 0 ? nothingToDo : { writes };
 }
 
 type Body = Pick<EndpointSlice, 'endpoints' | 'ports'> & { readonly metadata: object };
@@ -107,7 +107,7 @@ const endpointOf = ({ ip, hostname, nodeName, targetRef }: Address, ready: boole
   ...(targetRef === undefined ? {} : { targetRef }),
 });
 
-const create = (key: string, body: Body): Write => ({
+const create = (key: string, body: Body): ApiWrite => ({
   verb: 'create',
   kind: 'EndpointSlice',
   key: `${key.slice(0, key.indexOf('/'))}/`,
@@ -115,7 +115,7 @@ const create = (key: string, body: Body): Write => ({
   because: `the Endpoints ${key} were written by hand`,
 });
 
-const change = (slice: EndpointSlice, { endpoints }: Body): Write => ({
+const change = (slice: EndpointSlice, { endpoints }: Body): ApiWrite => ({
   verb: 'update',
   kind: 'EndpointSlice',
   key: keyOf(slice),
@@ -123,7 +123,7 @@ const change = (slice: EndpointSlice, { endpoints }: Body): Write => ({
   because: `the Endpoints that ${slice.metadata.name} mirrors have changed`,
 });
 
-const remove = (slice: EndpointSlice): Write => ({
+const remove = (slice: EndpointSlice): ApiWrite => ({
   verb: 'delete',
   kind: 'EndpointSlice',
   key: keyOf(slice),

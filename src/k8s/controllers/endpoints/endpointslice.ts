@@ -9,11 +9,11 @@ import { keyOf } from '../../../api/object.ts';
 import type { Endpoint, EndpointSlice, Service } from '../../../api/types.gen.ts';
 import {
   defineController,
-  itself,
-  type Outcome,
-  settled,
+  enqueueSelf,
+  type ReconcileResult,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import { controllerReference } from '../owner.ts';
 import { hasSelector, type Member, membersOf, type ResolvedPort, servicesFor } from './members.ts';
@@ -27,7 +27,7 @@ const headlessLabel = 'service.kubernetes.io/headless';
 export const endpointSliceController = defineController({
   name: 'endpoint-slice-controller',
   watches: {
-    Service: itself,
+    Service: enqueueSelf,
     Pod: servicesFor,
     EndpointSlice: ({ metadata: { namespace, labels } }) =>
       labels?.[managedByLabel] === manager && labels[nameLabel] !== undefined
@@ -44,11 +44,12 @@ export const endpointSliceController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const service = view.get('Service', key);
   // Slices of a Service that is gone are the garbage collector's.
-  if (service === undefined || service.metadata.deletionTimestamp !== undefined) return settled;
-  if (!hasSelector(service.spec.selector) || service.spec.type === 'ExternalName') return settled;
+  if (service === undefined || service.metadata.deletionTimestamp !== undefined) return nothingToDo;
+  if (!hasSelector(service.spec.selector) || service.spec.type === 'ExternalName')
+    return nothingToDo;
   const slices = view
     .of('EndpointSlice')
     .byIndex('service', key)
@@ -64,7 +65,7 @@ function reconcile(view: View, key: string): Outcome {
   plan.spare.push(...slices.filter((slice) => !matched.has(slice)));
   if (wanted.size === 0) {
     // One stays to say that there is nothing.
-    if (slices.length === 1 && saysNothing(slices[0], service)) return settled;
+    if (slices.length === 1 && saysNothing(slices[0], service)) return nothingToDo;
     plan.contents.push({ ports: [], endpoints: [] });
   }
   return { writes: carriedOut(service, plan) };
@@ -77,7 +78,7 @@ interface Content {
 }
 
 interface Plan {
-  readonly updates: Write[];
+  readonly updates: ApiWrite[];
   /** Of slices that are not there yet. */
   readonly contents: Content[];
   /** Slices that nobody needs as they are. */
@@ -89,9 +90,9 @@ const saysNothing = (slice: EndpointSlice | undefined, service: Service): boolea
   isDeepEqual(slice?.metadata.labels, labelsOf(service));
 
 /** A slice that would go is written anew instead of making another: so names stay. */
-function carriedOut(service: Service, { updates, contents, spare }: Plan): Write[] {
+function carriedOut(service: Service, { updates, contents, spare }: Plan): ApiWrite[] {
   const left = [...contents];
-  const reused: Write[] = [];
+  const reused: ApiWrite[] = [];
   const rest = spare.filter((slice) => {
     const content = left.pop();
     if (content === undefined) return true;
@@ -172,7 +173,7 @@ const isSame = (service: Service, slice: EndpointSlice, endpoints: readonly Endp
 const reasonOf = ({ metadata: { name } }: Service, { endpoints }: Content): string =>
   endpoints.length === 0 ? `no Pod is behind ${name}` : `the Pods behind ${name} changed`;
 
-const update = (service: Service, slice: EndpointSlice, content: Content): Write => ({
+const update = (service: Service, slice: EndpointSlice, content: Content): ApiWrite => ({
   verb: 'update',
   kind: 'EndpointSlice',
   key: keyOf(slice),
@@ -180,7 +181,7 @@ const update = (service: Service, slice: EndpointSlice, content: Content): Write
   because: reasonOf(service, content),
 });
 
-const remove = (service: Service, slice: EndpointSlice): Write => ({
+const remove = (service: Service, slice: EndpointSlice): ApiWrite => ({
   verb: 'delete',
   kind: 'EndpointSlice',
   key: keyOf(slice),
@@ -188,7 +189,7 @@ const remove = (service: Service, slice: EndpointSlice): Write => ({
   because: `${service.metadata.name} needs this slice no more`,
 });
 
-const create = (service: Service, { ports, endpoints }: Content): Write => ({
+const create = (service: Service, { ports, endpoints }: Content): ApiWrite => ({
   verb: 'create',
   kind: 'EndpointSlice',
   key: `${service.metadata.namespace}/`,

@@ -17,7 +17,7 @@ import {
   type ControllerContext,
   type EventDraft,
   EventRecorder,
-  failureFrom,
+  toWriteFailure,
   isOk,
   objectPath,
   resources,
@@ -318,4 +318,4 @@ class Turn {
   }
 }
 
-const messageOf = ({ status, body }: ApiResponse): string => failureFrom(status, body).message;
+const messageOf = ({ status, body }: ApiResponse): string => toWriteFailure(status, body).message;

@@ -8,15 +8,15 @@ import { isDeepEqual } from '../../../api/equal.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import type { Job, Pod } from '../../../api/types.gen.ts';
 import {
-  type AboutEvent,
-  controllerOf,
+  type ObjectEvent,
+  enqueueOwner,
   defineController,
-  itself,
-  type Outcome,
+  enqueueSelf,
+  type ReconcileResult,
   selectorMatches,
-  settled,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import { claim } from '../claim.ts';
 import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
@@ -25,12 +25,12 @@ import { type JobLook, lookAt, untilDeadline, type Verdict } from './look.ts';
 import { manage, type Managed, stopAll, untrack } from './manage.ts';
 import { suspensionNews, track, type Tracked } from './track.ts';
 
-const ofJob = controllerOf('Job');
+const ofJob = enqueueOwner('Job');
 const jobNameLabel = 'batch.kubernetes.io/job-name';
 
 export const jobController = defineController({
   name: 'job-controller',
-  watches: { Job: itself, Pod: keysOf },
+  watches: { Job: enqueueSelf, Pod: keysOf },
   indexes: { Pod: { orphans, tracked: trackedFor } },
   reconcile,
 });
@@ -63,11 +63,11 @@ export const isJobFinished = ({ status }: Job): boolean =>
 const isOfOthers = ({ spec }: Job): boolean =>
   spec.managedBy !== undefined && spec.managedBy !== 'kubernetes.io/job-controller';
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const job = view.get('Job', key);
   const stray = strayPods(view, key, job);
   if (job === undefined || isJobFinished(job) || isOfOthers(job)) {
-    return stray.length === 0 ? settled : { writes: stray };
+    return stray.length === 0 ? nothingToDo : { writes: stray };
   }
   const candidates = [
     ...view.of('Pod').ownedBy(job.metadata.uid),
@@ -91,7 +91,7 @@ function reconcile(view: View, key: string): Outcome {
 }
 
 /** Nobody else takes the finalizer off a Pod whose Job is gone. */
-function strayPods(view: View, key: string, job: Job | undefined): readonly Write[] {
+function strayPods(view: View, key: string, job: Job | undefined): readonly ApiWrite[] {
   return view
     .of('Pod')
     .byIndex('tracked', key)
@@ -125,7 +125,7 @@ function completion({ job, succeeded }: JobLook, managed: Managed): Verdict | un
   };
 }
 
-function news(job: Job, verdict: Verdict | undefined): readonly AboutEvent[] {
+function news(job: Job, verdict: Verdict | undefined): readonly ObjectEvent[] {
   const reason = verdict === undefined && !isTerminating(job) ? suspensionNews(job) : undefined;
   if (reason === undefined) return [];
   const message = reason === 'Suspended' ? 'Job suspended' : 'Job resumed';
@@ -133,9 +133,9 @@ function news(job: Job, verdict: Verdict | undefined): readonly AboutEvent[] {
 }
 
 /** The status, and after it the finalizers of those that it has noted. */
-function report(job: Job, { status, counted, end }: Tracked): Write[] {
+function report(job: Job, { status, counted, end }: Tracked): ApiWrite[] {
   const because = `${status.active ?? 0} Pods of ${job.metadata.name} are active`;
-  const update: Write[] = isDeepEqual(job.status, status)
+  const update: ApiWrite[] = isDeepEqual(job.status, status)
     ? []
     : [
         {
@@ -150,14 +150,14 @@ function report(job: Job, { status, counted, end }: Tracked): Write[] {
       ];
   const released = counted
     .filter(isTracked)
-    .map((pod): Write => untrack(pod, `${pod.metadata.name} is counted`));
+    .map((pod): ApiWrite => untrack(pod, `${pod.metadata.name} is counted`));
   return [...update, ...released];
 }
 
 const endEvent = (
   about: Job,
   { type, reason = '', message = '' }: NonNullable<Tracked['end']>,
-): AboutEvent => ({
+): ObjectEvent => ({
   about,
   draft:
     type === 'Complete'

@@ -4,7 +4,7 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { EnvVar, Job, Pod, PodSpec } from '../../../api/types.gen.ts';
-import type { Write } from '../../client/index.ts';
+import type { ApiWrite } from '../../client/index.ts';
 import { createPod, deletePod, podFromTemplate } from '../pod-control.ts';
 import { rankForDeletion } from '../pod-ranking.ts';
 import { includes } from './intervals.ts';
@@ -31,7 +31,7 @@ const burst = 500;
 
 /** What is done about Pods, and how many run afterwards. */
 export interface Managed {
-  readonly writes: readonly Write[];
+  readonly writes: readonly ApiWrite[];
   readonly active: number;
   readonly deleted: readonly Pod[];
   /** A failure is waited for: look again in so many ms. */
@@ -77,7 +77,7 @@ function remove({ job, active }: JobLook, pods: readonly Pod[], because: string)
 }
 
 /** Lets go of a Pod that has been counted, or need not be. */
-export const untrack = (pod: Pod, because: string): Write => ({
+export const untrack = (pod: Pod, because: string): ApiWrite => ({
   verb: 'patch',
   kind: 'Pod',
   key: keyOf(pod),

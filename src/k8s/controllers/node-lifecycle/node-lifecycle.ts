@@ -11,10 +11,10 @@ import {
   type ApiClient,
   type ControllerContext,
   EventRecorder,
-  Harness,
+  ControllerRunner,
   type InformerFactory,
   performWrites,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import type { Loop, LoopOptions } from '../options.ts';
 import { nodeEvents } from './events.ts';
@@ -39,7 +39,7 @@ interface Health {
 }
 
 export const nodeLifecycle: Loop = (context, options) => {
-  new Harness(context, nodeTaintController).start();
+  new ControllerRunner(context, nodeTaintController).start();
   new NodeLifecycle(context, options).start();
 };
 
@@ -244,7 +244,7 @@ class NodeLifecycle {
     this.recorder.recordAbout({ kind: 'Node', name, uid }, draft);
   }
 
-  private write(write: Write): void {
+  private write(write: ApiWrite): void {
     // What fails is tried again in the next round.
     performWrites(
       this.client,
@@ -256,7 +256,7 @@ class NodeLifecycle {
 }
 
 /** An update, as upstream's UpdateStatus is: the controller's role allows no patch. */
-const markNotReady = (pod: Pod, time: string): Write => ({
+const markNotReady = (pod: Pod, time: string): ApiWrite => ({
   verb: 'update',
   kind: 'Pod',
   key: keyOf(pod),

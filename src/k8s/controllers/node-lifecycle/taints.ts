@@ -7,10 +7,10 @@ import type { Node, Taint } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import {
   defineController,
-  type Outcome,
-  settled,
+  type ReconcileResult,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 
 export const notReady = 'node.kubernetes.io/not-ready';
@@ -41,15 +41,15 @@ export const nodeTaintController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, name: string): Outcome {
+function reconcile(view: View, name: string): ReconcileResult {
   const node = view.get('Node', name);
-  if (node === undefined) return settled;
+  if (node === undefined) return nothingToDo;
   const wanted = wantedKeys(node);
   const taints = node.spec.taints ?? [];
   const present = taints.filter(({ key, effect }) => effect === 'NoSchedule' && managed.has(key));
   const missing = [...wanted].filter((key) => !present.some((taint) => taint.key === key));
   const surplus = present.filter(({ key }) => !wanted.has(key));
-  if (missing.length === 0 && surplus.length === 0) return settled;
+  if (missing.length === 0 && surplus.length === 0) return nothingToDo;
   const time = formatTime(view.nowMs);
   const added = missing.map((key): Taint => ({ key, effect: 'NoSchedule', timeAdded: time }));
   const next = [...taints.filter((taint) => !surplus.includes(taint)), ...added];
@@ -73,7 +73,7 @@ const describe = (name: string, missing: readonly string[], surplus: readonly Ta
   ].join(', ');
 
 /** Replaces a node's taints, if nobody else has changed the node meanwhile. */
-export const writeTaints = (node: Node, taints: readonly Taint[], because: string): Write => ({
+export const writeTaints = (node: Node, taints: readonly Taint[], because: string): ApiWrite => ({
   verb: 'patch',
   kind: 'Node',
   key: keyOf(node),

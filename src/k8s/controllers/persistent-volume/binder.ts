@@ -8,20 +8,20 @@
 import { keyOf } from '../../../api/object.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
 import {
-  type AboutEvent,
+  type ObjectEvent,
   bindCompleted,
   boundByController,
   defineController,
   findVolume,
   isMeantFor,
-  itself,
+  enqueueSelf,
   mismatch,
-  type Outcome,
+  type ReconcileResult,
   reservedFor,
-  settled,
+  nothingToDo,
   type View,
   waitsForConsumer,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import { provisioning, withDefaultClass } from './provisioning.ts';
 import { volumePhase } from './phase.ts';
@@ -38,23 +38,23 @@ export const persistentVolumeBinder = defineController({
     PersistentVolume: (volume) => {
       const { claimRef } = volume.spec;
       const claim = claimRef === undefined ? [] : [`${claimRef.namespace}/${claimRef.name}`];
-      return [...itself(volume), ...claim];
+      return [...enqueueSelf(volume), ...claim];
     },
     PersistentVolumeClaim: (claim) =>
-      claim.spec.volumeName ? [...itself(claim), claim.spec.volumeName] : itself(claim),
+      claim.spec.volumeName ? [...enqueueSelf(claim), claim.spec.volumeName] : enqueueSelf(claim),
   },
   reads: ['StorageClass', 'Pod'],
   reconcile: (view, key) => (key.includes('/') ? claimed(view, key) : volumed(view, key)),
 });
 
-function claimed(view: View, key: string): Outcome {
+function claimed(view: View, key: string): ReconcileResult {
   const claim = view.get('PersistentVolumeClaim', key);
-  if (claim === undefined) return settled;
+  if (claim === undefined) return nothingToDo;
   if (claim.metadata.annotations?.[bindCompleted] !== undefined) return boundClaim(view, claim);
   return claim.spec.volumeName ? askedByName(view, claim) : unbound(view, claim);
 }
 
-function unbound(view: View, claim: PersistentVolumeClaim): Outcome {
+function unbound(view: View, claim: PersistentVolumeClaim): ReconcileResult {
   const storageClass = view.get('StorageClass', storageClassOf(claim));
   const isDelayed = waitsForConsumer(storageClass);
   const volume = findVolume(claim, view.of('PersistentVolume').list(), { isDelayed });
@@ -83,10 +83,10 @@ const told = (
   type: 'Normal' | 'Warning',
   reason: string,
   message: string,
-): AboutEvent => ({ about, draft: { type, reason, message } });
+): ObjectEvent => ({ about, draft: { type, reason, message } });
 
 /** Why a claim that waits for its consumer still waits. */
-function waiting(view: View, claim: PersistentVolumeClaim): AboutEvent {
+function waiting(view: View, claim: PersistentVolumeClaim): ObjectEvent {
   const uses = ({ spec, metadata }: Pod) =>
     !spec.nodeName &&
     metadata.deletionTimestamp === undefined &&
@@ -111,13 +111,16 @@ function waiting(view: View, claim: PersistentVolumeClaim): AboutEvent {
   return told(claim, 'Normal', 'WaitForPodScheduled', message);
 }
 
-const pending = (claim: PersistentVolumeClaim, events: readonly AboutEvent[]): Outcome => ({
+const pending = (
+  claim: PersistentVolumeClaim,
+  events: readonly ObjectEvent[],
+): ReconcileResult => ({
   writes: claim.status?.phase === 'Pending' ? [] : [phased(claim, { phase: 'Pending' })],
   events,
   requeueAfterMs: syncPeriodMs,
 });
 
-function askedByName(view: View, claim: PersistentVolumeClaim): Outcome {
+function askedByName(view: View, claim: PersistentVolumeClaim): ReconcileResult {
   const name = claim.spec.volumeName ?? '';
   const volume = view.get('PersistentVolume', name);
   if (volume === undefined) return pending(claim, []);
@@ -134,7 +137,7 @@ function askedByName(view: View, claim: PersistentVolumeClaim): Outcome {
   ]);
 }
 
-function boundClaim(view: View, claim: PersistentVolumeClaim): Outcome {
+function boundClaim(view: View, claim: PersistentVolumeClaim): ReconcileResult {
   const name = claim.spec.volumeName ?? '';
   const volume = view.get('PersistentVolume', name);
   if (name === '') {
@@ -160,16 +163,20 @@ function boundClaim(view: View, claim: PersistentVolumeClaim): Outcome {
   );
 }
 
-const lost = (claim: PersistentVolumeClaim, reason: string, message: string): Outcome =>
+const lost = (claim: PersistentVolumeClaim, reason: string, message: string): ReconcileResult =>
   claim.status?.phase === 'Lost'
-    ? settled
+    ? nothingToDo
     : {
         writes: [phased(claim, { phase: 'Lost' })],
         events: [told(claim, 'Warning', reason, message)],
       };
 
 /** The next of four steps: the volume's side, its phase, the claim's side, its phase. */
-function bind(volume: PersistentVolume, claim: PersistentVolumeClaim, nowMs: number): Outcome {
+function bind(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+  nowMs: number,
+): ReconcileResult {
   const because = `${volume.metadata.name} does for ${claim.metadata.name}`;
   const { claimRef } = volume.spec;
   if (claimRef?.uid !== claim.metadata.uid) {
@@ -194,7 +201,7 @@ function bind(volume: PersistentVolume, claim: PersistentVolumeClaim, nowMs: num
       },
       spec: { ...claim.spec, volumeName: volume.metadata.name },
     };
-    const write: Write = {
+    const write: ApiWrite = {
       verb: 'update',
       kind: 'PersistentVolumeClaim',
       key: keyOf(claim),
@@ -203,12 +210,12 @@ function bind(volume: PersistentVolume, claim: PersistentVolumeClaim, nowMs: num
     };
     return { writes: [write] };
   }
-  if (claim.status?.phase === 'Bound') return settled;
+  if (claim.status?.phase === 'Bound') return nothingToDo;
   const { accessModes, capacity } = volume.spec;
   return { writes: [phased(claim, { accessModes, capacity, phase: 'Bound' })] };
 }
 
-const phased = (claim: PersistentVolumeClaim, status: object): Write => ({
+const phased = (claim: PersistentVolumeClaim, status: object): ApiWrite => ({
   verb: 'update',
   kind: 'PersistentVolumeClaim',
   key: keyOf(claim),
@@ -217,22 +224,24 @@ const phased = (claim: PersistentVolumeClaim, status: object): Write => ({
   because: `${claim.metadata.name} is ${(status as { phase: string }).phase}`,
 });
 
-function volumed(view: View, name: string): Outcome {
+function volumed(view: View, name: string): ReconcileResult {
   const volume = view.get('PersistentVolume', name);
-  if (volume === undefined) return settled;
+  if (volume === undefined) return nothingToDo;
   const { claimRef } = volume.spec;
-  const turn = (phase: string): Outcome =>
-    volume.status?.phase === phase ? settled : { writes: [volumePhase(volume, phase, view.nowMs)] };
+  const turn = (phase: string): ReconcileResult =>
+    volume.status?.phase === phase
+      ? nothingToDo
+      : { writes: [volumePhase(volume, phase, view.nowMs)] };
   if (claimRef === undefined || !claimRef.uid) return turn('Available');
   const claim = view.get('PersistentVolumeClaim', `${claimRef.namespace}/${claimRef.name}`);
   if (claim === undefined || claim.metadata.uid !== claimRef.uid)
     return reclaim(volume, view.nowMs);
-  if (!claim.spec.volumeName) return settled;
+  if (!claim.spec.volumeName) return nothingToDo;
   return claim.spec.volumeName === name ? turn('Bound') : unbind(volume, view.nowMs);
 }
 
 /** The claim has another volume: this one is free again, or reserved as its maker wrote it. */
-function unbind(volume: PersistentVolume, nowMs: number): Outcome {
+function unbind(volume: PersistentVolume, nowMs: number): ReconcileResult {
   const { claimRef, ...spec } = volume.spec;
   const { [boundByController]: ours, ...annotations } = volume.metadata.annotations ?? {};
   const { uid: _, ...reserved } = claimRef ?? {};

@@ -1,14 +1,14 @@
 /** A volume's phase, written. */
 import type { PersistentVolume } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { Write } from '../../client/index.ts';
+import type { ApiWrite } from '../../client/index.ts';
 
 export const volumePhase = (
   volume: PersistentVolume,
   phase: string,
   nowMs: number,
   message?: string,
-): Write => ({
+): ApiWrite => ({
   verb: 'update',
   kind: 'PersistentVolume',
   key: volume.metadata.name,

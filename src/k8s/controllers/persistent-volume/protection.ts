@@ -5,7 +5,13 @@
  */
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
-import { defineController, itself, type Outcome, settled, type View } from '../../client/index.ts';
+import {
+  defineController,
+  enqueueSelf,
+  type ReconcileResult,
+  nothingToDo,
+  type View,
+} from '../../client/index.ts';
 
 const claimFinalizer = 'kubernetes.io/pvc-protection';
 const volumeFinalizer = 'kubernetes.io/pv-protection';
@@ -24,11 +30,11 @@ const claimsOf = ({ metadata, spec }: Pod): string[] =>
 export const claimProtection = defineController({
   name: 'pvc-protection-controller',
   workers: 1,
-  watches: { PersistentVolumeClaim: itself, Pod: byClaim },
+  watches: { PersistentVolumeClaim: enqueueSelf, Pod: byClaim },
   indexes: { Pod: { byClaim } },
-  reconcile: (view: View, key: string): Outcome => {
+  reconcile: (view: View, key: string): ReconcileResult => {
     const claim = view.get('PersistentVolumeClaim', key);
-    if (claim === undefined) return settled;
+    if (claim === undefined) return nothingToDo;
     // A Pod that no node has seen will not start with a claim that is being deleted.
     const isUsed = () =>
       view
@@ -42,10 +48,10 @@ export const claimProtection = defineController({
 export const volumeProtection = defineController({
   name: 'pv-protection-controller',
   workers: 1,
-  watches: { PersistentVolume: itself },
-  reconcile: (view: View, key: string): Outcome => {
+  watches: { PersistentVolume: enqueueSelf },
+  reconcile: (view: View, key: string): ReconcileResult => {
     const volume = view.get('PersistentVolume', key);
-    if (volume === undefined) return settled;
+    if (volume === undefined) return nothingToDo;
     const isUsed = () => volume.status?.phase === 'Bound';
     return protect('PersistentVolume', volume, volumeFinalizer, isUsed);
   },
@@ -56,11 +62,11 @@ function protect(
   object: ApiObject,
   finalizer: string,
   isUsed: () => boolean,
-): Outcome {
+): ReconcileResult {
   const { finalizers = [], name, deletionTimestamp } = object.metadata;
   const hasIt = finalizers.includes(finalizer);
   const isGoing = deletionTimestamp !== undefined;
-  if (hasIt !== isGoing || (isGoing && isUsed())) return settled;
+  if (hasIt !== isGoing || (isGoing && isUsed())) return nothingToDo;
   const next = isGoing ? finalizers.filter((one) => one !== finalizer) : [...finalizers, finalizer];
   return {
     writes: [

@@ -4,7 +4,7 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
-import type { AboutEvent, View, Write } from '../../client/index.ts';
+import type { ObjectEvent, View, ApiWrite } from '../../client/index.ts';
 import { storageClassOf } from '../../../api/storage.ts';
 
 const defaultAnnotation = 'storageclass.kubernetes.io/is-default-class';
@@ -12,9 +12,9 @@ const provisionerAnnotation = 'volume.kubernetes.io/storage-provisioner';
 const oldProvisionerAnnotation = 'volume.beta.kubernetes.io/storage-provisioner';
 
 export interface Provisioning {
-  readonly event: AboutEvent;
+  readonly event: ObjectEvent;
   /** The claim learns who is to make its volume. */
-  readonly write?: Write;
+  readonly write?: ApiWrite;
 }
 
 export function provisioning(
@@ -35,7 +35,7 @@ export function provisioning(
     'Waiting for a volume to be created either by the external provisioner ' +
     `'${provisioner}' or manually by the system administrator. If volume creation is delayed, ` +
     'please verify that the provisioner is running and correctly registered.';
-  const event: AboutEvent = {
+  const event: ObjectEvent = {
     about: claim,
     draft: { type: 'Normal', reason: 'ExternalProvisioning', message },
   };
@@ -48,7 +48,7 @@ export function provisioning(
   };
   const body = { ...claim, metadata: { ...claim.metadata, annotations: named } };
   const because = `${provisioner} is to make a volume for ${claim.metadata.name}`;
-  const write: Write = {
+  const write: ApiWrite = {
     verb: 'update',
     kind: 'PersistentVolumeClaim',
     key: keyOf(claim),
@@ -59,7 +59,7 @@ export function provisioning(
 }
 
 /** A claim that says nothing of classes gets the default one, also when that came later. */
-export function withDefaultClass(view: View, claim: PersistentVolumeClaim): Write | undefined {
+export function withDefaultClass(view: View, claim: PersistentVolumeClaim): ApiWrite | undefined {
   if (claim.spec.storageClassName !== undefined) return undefined;
   const classes = view
     .of('StorageClass')

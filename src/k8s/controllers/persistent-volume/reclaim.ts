@@ -3,20 +3,20 @@
  * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go (reclaimVolume).
  */
 import type { PersistentVolume } from '../../../api/types.gen.ts';
-import { type Outcome, settled } from '../../client/index.ts';
+import { type ReconcileResult, nothingToDo } from '../../client/index.ts';
 import { volumePhase } from './phase.ts';
 
-export function reclaim(volume: PersistentVolume, nowMs: number): Outcome {
+export function reclaim(volume: PersistentVolume, nowMs: number): ReconcileResult {
   const phase = volume.status?.phase;
   if (phase !== 'Released' && phase !== 'Failed') {
     return { writes: [volumePhase(volume, 'Released', nowMs)] };
   }
   const { persistentVolumeReclaimPolicy: policy } = volume.spec;
-  if (policy !== 'Delete' || volume.metadata.deletionTimestamp !== undefined) return settled;
+  if (policy !== 'Delete' || volume.metadata.deletionTimestamp !== undefined) return nothingToDo;
   const { name, annotations } = volume.metadata;
   // Whoever made it deletes it.
   const maker = annotations?.['pv.kubernetes.io/provisioned-by'];
-  if (maker !== undefined && !maker.startsWith('kubernetes.io/')) return settled;
+  if (maker !== undefined && !maker.startsWith('kubernetes.io/')) return nothingToDo;
   const problem = deletionProblem(volume);
   if (problem === undefined) {
     return {
@@ -31,7 +31,7 @@ export function reclaim(volume: PersistentVolume, nowMs: number): Outcome {
       ],
     };
   }
-  if (phase === 'Failed') return settled;
+  if (phase === 'Failed') return nothingToDo;
   return {
     writes: [volumePhase(volume, 'Failed', nowMs, problem)],
     events: [

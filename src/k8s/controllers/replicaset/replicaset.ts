@@ -17,16 +17,16 @@ import type {
 import { formatTime } from '../../../kernel/calendar.ts';
 import {
   type Controller,
-  controllerOf,
+  enqueueOwner,
   defineController,
-  itself,
+  enqueueSelf,
   mapMatches,
-  type Matches,
-  type Outcome,
+  type LabelPredicate,
+  type ReconcileResult,
   selectorMatches,
-  settled,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
   type WriteFailure,
 } from '../../client/index.ts';
 import { claim, setsThatSelect } from '../claim.ts';
@@ -57,11 +57,11 @@ export const replicationControllerController = podSetController(
 );
 
 function podSetController(kind: SetKind, name: string): Controller {
-  const ofOwner = controllerOf(kind);
+  const ofOwner = enqueueOwner(kind);
   return defineController({
     name,
     watches: {
-      [kind]: itself,
+      [kind]: enqueueSelf,
       Pod: (pod: Pod, view: View) =>
         controllerRefOf(pod) === undefined ? setsFor(view, kind, pod) : ofOwner(pod),
     },
@@ -70,7 +70,7 @@ function podSetController(kind: SetKind, name: string): Controller {
   });
 }
 
-const matcherOf = (kind: SetKind, set: ApiObject): Matches => {
+const matcherOf = (kind: SetKind, set: ApiObject): LabelPredicate => {
   const { selector } = (set as ReplicaSet).spec;
   if (kind === 'ReplicaSet') return selectorMatches(selector);
   return mapMatches(selector as unknown as Readonly<Record<string, string>>);
@@ -82,9 +82,9 @@ function setsFor(view: View, kind: SetKind, pod: Pod): readonly string[] {
   return setsThatSelect(sets, pod, (set) => matcherOf(kind, set));
 }
 
-function reconcile(view: View, kind: SetKind, key: string): Outcome {
+function reconcile(view: View, kind: SetKind, key: string): ReconcileResult {
   const set = view.get(kind, key) as PodSet | undefined;
-  if (set === undefined) return settled;
+  if (set === undefined) return nothingToDo;
   const pods = view.of('Pod');
   const candidates = [
     ...pods.ownedBy(set.metadata.uid),
@@ -108,13 +108,13 @@ function reconcile(view: View, kind: SetKind, key: string): Outcome {
   };
 }
 
-function grow(set: PodSet, count: number): Write[] {
+function grow(set: PodSet, count: number): ApiWrite[] {
   const body = podFromTemplate(set, set.spec.template);
   const because = `${set.metadata.name} wants ${set.spec.replicas ?? 1} replicas`;
   return Array.from({ length: count }, () => createPod(set, body, because));
 }
 
-function shrink(view: View, set: PodSet, pods: readonly Pod[], count: number): Write[] {
+function shrink(view: View, set: PodSet, pods: readonly Pod[], count: number): ApiWrite[] {
   const because = `${set.metadata.name} wants ${set.spec.replicas ?? 1} replicas, not ${pods.length}`;
   if (count >= pods.length) return pods.map((pod) => deletePod(set, pod, because));
   return rankForDeletion(pods, relatedPods(view, set), view.nowMs)
@@ -172,7 +172,7 @@ function report(
   missing: number,
   failure: WriteFailure | undefined,
   nowMs: number,
-): Write[] {
+): ApiWrite[] {
   const conditions = failureCondition(set.status?.conditions, missing, failure, nowMs);
   const status: ReplicaSetStatus = {
     ...nonZero(counted),

@@ -6,7 +6,7 @@
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, PodTemplateSpec, StatefulSet } from '../../../api/types.gen.ts';
-import type { AboutEvent, View, Write } from '../../client/index.ts';
+import type { ObjectEvent, View, ApiWrite } from '../../client/index.ts';
 import {
   ordinalOf,
   podNameOf,
@@ -26,8 +26,8 @@ export interface Revisions {
 }
 
 export interface Plan {
-  readonly writes: readonly Write[];
-  readonly events: readonly AboutEvent[];
+  readonly writes: readonly ApiWrite[];
+  readonly events: readonly ObjectEvent[];
 }
 
 /** In one round, as upstream's MaxBatchSize. */
@@ -46,8 +46,8 @@ const isHealthy = (pod: Pod | undefined): boolean =>
 
 /** Carries the looks of one round: what it found, and what it has decided so far. */
 class Round {
-  readonly writes: Write[] = [];
-  readonly events: AboutEvent[] = [];
+  readonly writes: ApiWrite[] = [];
+  readonly events: ObjectEvent[] = [];
   readonly places: readonly Place[];
   readonly condemned: readonly Pod[];
   private readonly view: View;

@@ -5,15 +5,15 @@
  */
 import { type ApiObject, keyOf, type OwnerReference } from '../../../api/object.ts';
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../../api/types.gen.ts';
-import type { View, Write } from '../../client/index.ts';
+import type { View, ApiWrite } from '../../client/index.ts';
 import { claimsOf } from './identity.ts';
 
 /** Puts the owners of a Pod's claims right. @param isCondemned the Pod is being scaled away. */
-export function retain(view: View, set: StatefulSet, pod: Pod, isCondemned: boolean): Write[] {
+export function retain(view: View, set: StatefulSet, pod: Pod, isCondemned: boolean): ApiWrite[] {
   const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {};
   const byPod = whenScaled === 'Delete' && isCondemned;
   const bySet = whenDeleted === 'Delete' && !byPod;
-  return claimsOf(set, pod.metadata.name).flatMap(({ name }): Write[] => {
+  return claimsOf(set, pod.metadata.name).flatMap(({ name }): ApiWrite[] => {
     const claim = view.get('PersistentVolumeClaim', `${set.metadata.namespace}/${name}`);
     if (claim === undefined) return [];
     const next = owned(owned(claim, set, bySet), pod, byPod);

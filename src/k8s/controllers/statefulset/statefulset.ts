@@ -8,14 +8,14 @@ import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, StatefulSet, StatefulSetStatus } from '../../../api/types.gen.ts';
 import {
-  controllerOf,
+  enqueueOwner,
   defineController,
-  itself,
-  type Outcome,
+  enqueueSelf,
+  type ReconcileResult,
   selectorMatches,
-  settled,
+  nothingToDo,
   type View,
-  type Write,
+  type ApiWrite,
 } from '../../client/index.ts';
 import { claim, setsThatSelect } from '../claim.ts';
 import { dataHash } from '../hashes.ts';
@@ -24,7 +24,7 @@ import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
 import { ordinalOf, revisionOf } from './identity.ts';
 import { plan, type Revisions } from './plan.ts';
 
-const ofSet = controllerOf('StatefulSet');
+const ofSet = enqueueOwner('StatefulSet');
 
 const naming: Naming = {
   hashLabel: 'controller.kubernetes.io/hash',
@@ -34,7 +34,7 @@ const naming: Naming = {
 export const statefulSetController = defineController({
   name: 'statefulset-controller',
   watches: {
-    StatefulSet: itself,
+    StatefulSet: enqueueSelf,
     Pod: (pod, view) => (controllerRefOf(pod) === undefined ? setsFor(view, pod) : ofSet(pod)),
     ControllerRevision: ofSet,
   },
@@ -48,9 +48,9 @@ const setsFor = (view: View, pod: Pod): readonly string[] => {
   return setsThatSelect(sets, pod, ({ spec }) => selectorMatches(spec.selector));
 };
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const set = view.get('StatefulSet', key);
-  if (set === undefined) return settled;
+  if (set === undefined) return nothingToDo;
   const candidates = [
     ...view.of('Pod').ownedBy(set.metadata.uid),
     ...view.of('Pod').byIndex('orphans', set.metadata.namespace ?? ''),
@@ -76,8 +76,8 @@ function revisionsOf(
   pods: readonly Pod[],
 ): {
   readonly revisions: Revisions;
-  readonly made: readonly Write[];
-  readonly old: readonly Write[];
+  readonly made: readonly ApiWrite[];
+  readonly old: readonly ApiWrite[];
 } {
   const { owned: known, writes: adopted } = historyOf(view, set, set.spec.selector);
   const update = revise(set, known, naming);
@@ -129,7 +129,7 @@ function measure(
 const nonZero = (counts: Readonly<Record<string, number>>): Partial<StatefulSetStatus> =>
   Object.fromEntries(Object.entries(counts).filter(([, count]) => count !== 0));
 
-function report(set: StatefulSet, status: StatefulSetStatus): Write[] {
+function report(set: StatefulSet, status: StatefulSetStatus): ApiWrite[] {
   const { conditions } = set.status ?? {};
   const next = conditions === undefined ? status : { ...status, conditions };
   if (isDeepEqual(set.status, next)) return [];

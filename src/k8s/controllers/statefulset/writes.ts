@@ -4,14 +4,14 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
-import type { AboutEvent, View, Write, WriteFailure } from '../../client/index.ts';
+import type { ObjectEvent, View, ApiWrite, WriteFailure } from '../../client/index.ts';
 import { claimsOf, type PodClaim } from './identity.ts';
 
 type Verb = 'create' | 'update' | 'delete';
 
 const title = (verb: Verb): string => `${verb.charAt(0).toUpperCase()}${verb.slice(1)}`;
 
-const succeeded = (about: StatefulSet, verb: Verb, message: string): AboutEvent => ({
+const succeeded = (about: StatefulSet, verb: Verb, message: string): ObjectEvent => ({
   about,
   draft: { type: 'Normal', reason: `Successful${title(verb)}`, message },
 });
@@ -20,7 +20,7 @@ const failed = (
   verb: Verb,
   what: string,
   { message }: WriteFailure,
-): AboutEvent => ({
+): ObjectEvent => ({
   about,
   draft: {
     type: 'Warning',
@@ -30,7 +30,7 @@ const failed = (
 });
 
 /** What to tell of a Pod's write; somebody was faster (409) is not told. */
-function telling(set: StatefulSet, verb: Verb, podName: string): Pick<Write, 'done' | 'failed'> {
+function telling(set: StatefulSet, verb: Verb, podName: string): Pick<ApiWrite, 'done' | 'failed'> {
   const what = `Pod ${podName} in StatefulSet ${set.metadata.name}`;
   return {
     done: () => succeeded(set, verb, `${verb} ${what} successful`),
@@ -44,7 +44,7 @@ export function createStatefulPod(
   set: StatefulSet,
   body: object,
   isBatched: boolean,
-): Write[] {
+): ApiWrite[] {
   const { name } = (body as Pod).metadata;
   const { namespace } = set.metadata;
   const missing = claimsOf(set, name).filter(
@@ -64,7 +64,7 @@ export function createStatefulPod(
   ];
 }
 
-const createClaim = (set: StatefulSet, podName: string, { name, body }: PodClaim): Write => ({
+const createClaim = (set: StatefulSet, podName: string, { name, body }: PodClaim): ApiWrite => ({
   verb: 'create',
   kind: 'PersistentVolumeClaim',
   key: `${set.metadata.namespace}/${name}`,
@@ -86,7 +86,7 @@ const createClaim = (set: StatefulSet, podName: string, { name, body }: PodClaim
     ),
 });
 
-export const deleteStatefulPod = (set: StatefulSet, pod: Pod, because: string): Write => ({
+export const deleteStatefulPod = (set: StatefulSet, pod: Pod, because: string): ApiWrite => ({
   verb: 'delete',
   kind: 'Pod',
   key: keyOf(pod),
@@ -95,7 +95,7 @@ export const deleteStatefulPod = (set: StatefulSet, pod: Pod, because: string): 
   ...telling(set, 'delete', pod.metadata.name),
 });
 
-export const updateStatefulPod = (set: StatefulSet, pod: Pod): Write => ({
+export const updateStatefulPod = (set: StatefulSet, pod: Pod): ApiWrite => ({
   verb: 'update',
   kind: 'Pod',
   key: keyOf(pod),

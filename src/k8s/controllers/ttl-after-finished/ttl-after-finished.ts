@@ -4,24 +4,32 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
-import { defineController, itself, type Outcome, settled, type View } from '../../client/index.ts';
+import {
+  defineController,
+  enqueueSelf,
+  type ReconcileResult,
+  nothingToDo,
+  type View,
+} from '../../client/index.ts';
 import { isTerminating } from '../owner.ts';
 
 export const ttlAfterFinishedController = defineController({
   name: 'ttl-after-finished-controller',
-  watches: { Job: (job) => (job.spec.ttlSecondsAfterFinished === undefined ? [] : itself(job)) },
+  watches: {
+    Job: (job) => (job.spec.ttlSecondsAfterFinished === undefined ? [] : enqueueSelf(job)),
+  },
   reconcile,
 });
 
-function reconcile(view: View, key: string): Outcome {
+function reconcile(view: View, key: string): ReconcileResult {
   const job = view.get('Job', key);
   const ttl = job?.spec.ttlSecondsAfterFinished;
-  if (job === undefined || ttl === undefined || isTerminating(job)) return settled;
+  if (job === undefined || ttl === undefined || isTerminating(job)) return nothingToDo;
   const end = job.status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   );
   const endedAt = parseTime(end?.lastTransitionTime ?? '');
-  if (endedAt === undefined) return settled;
+  if (endedAt === undefined) return nothingToDo;
   const left = endedAt + ttl * 1000 - view.nowMs;
   if (left > 0) return { writes: [], requeueAfterMs: left };
   return {

@@ -1,5 +1,5 @@
 /** Two Pods cannot have the same port of a node. Upstream: plugins/nodeports. */
-import { isSamePort } from '../../client/placement.ts';
+import { hostPortsConflict } from '../../client/placement.ts';
 import { type Plugin, rejection } from '../plugin.ts';
 
 const taken = rejection(false, "node(s) didn't have free ports for the requested pod ports");
@@ -10,6 +10,8 @@ export const nodePorts: Plugin = {
   filter: ({ ports }) => {
     if (ports.length === 0) return undefined;
     return (info) =>
-      ports.some((port) => info.ports.some((used) => isSamePort(port, used))) ? taken : undefined;
+      ports.some((port) => info.ports.some((used) => hostPortsConflict(port, used)))
+        ? taken
+        : undefined;
   },
 };

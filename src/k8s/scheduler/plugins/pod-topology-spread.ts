@@ -7,7 +7,7 @@ import type { Pod, TopologySpreadConstraint } from '../../../api/types.gen.ts';
 import {
   hardEffects,
   mapMatches,
-  type Matches,
+  type LabelPredicate,
   matchesRequiredAffinity,
   selectorMatches,
   untoleratedTaint,
@@ -28,7 +28,7 @@ interface Constraint {
   readonly key: string;
   readonly maxSkew: number;
   readonly minDomains: number;
-  readonly matches: Matches;
+  readonly matches: LabelPredicate;
   /** Whether the Pod that is to be placed matches. */
   readonly matchesSelf: boolean;
   /** Whether the Pods of this node are counted. */
@@ -66,7 +66,7 @@ function compile(pod: Pod, constraint: TopologySpreadConstraint): Constraint {
   const labels = pod.metadata.labels ?? {};
   const same = matchLabelKeys.filter((key) => labels[key] !== undefined);
   const base = selectorMatches(labelSelector);
-  const matches: Matches =
+  const matches: LabelPredicate =
     same.length === 0
       ? base
       : (others) => base(others) && same.every((key) => others?.[key] === labels[key]);
@@ -96,9 +96,9 @@ function defaults({ pod }: PodInfo, view: View): Constraint[] {
 }
 
 /** All selectors of Services and of the owning set together. helper.DefaultSelector upstream. */
-function defaultSelector(pod: Pod, view: View): Matches | undefined {
+function defaultSelector(pod: Pod, view: View): LabelPredicate | undefined {
   const { namespace = '', labels, ownerReferences } = pod.metadata;
-  const all: Matches[] = [];
+  const all: LabelPredicate[] = [];
   for (const { spec } of view.of('Service').inNamespace(namespace)) {
     if (spec.selector === undefined || Object.keys(spec.selector).length === 0) continue;
     const matches = mapMatches(spec.selector);

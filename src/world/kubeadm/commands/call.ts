@@ -5,7 +5,7 @@ import { normal, parentOf, type Process, take } from '../../../host/index.ts';
 import {
   type ApiRequest,
   type ApiResponse,
-  call,
+  callApi,
   clientConfig,
   type ClientConfig,
   type ClientOptions,
@@ -205,7 +205,7 @@ export function* ask(
   if (one.isDryRun && (request.method !== 'GET' || one.words.args[0] === 'init'))
     return rehearsal(one, request);
   const userAgent = `kubeadm/${releaseOf(one.process)} (linux/amd64) kubernetes/8adc0f0`;
-  const response = yield* call(one.process, { ...client, userAgent }, request);
+  const response = yield* callApi(one.process, { ...client, userAgent }, request);
   if (/POST|PUT|PATCH/.test(request.method) && response.status >= 200 && response.status < 300) {
     const { kind, metadata } = response.body as unknown as ApiObject;
     one.trace({ event: 'object', kind, name: metadata.name, uid: metadata.uid });

@@ -3,7 +3,11 @@
  * renews by itself; until now it stood in its kubeconfig.
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
-import { certificateFileOf, credentialPaths, pointingToFile } from '../../../k8s/client/index.ts';
+import {
+  certificateFileOf,
+  credentialPaths,
+  withCertificateFile,
+} from '../../../k8s/client/index.ts';
 import { startKubelet, stopKubelet } from './init-files.ts';
 import type { InitContext } from './init-context.ts';
 import type { Phase } from './workflow.ts';
@@ -25,7 +29,7 @@ export const finalizePhase: Phase<InitContext> = {
     const file = certificateFileOf(call.process.site.clock);
     call.write(file, pem);
     call.process.files.link(current, file);
-    call.write(kubeconfig, pointingToFile(text));
+    call.write(kubeconfig, withCertificateFile(text));
     yield* stopKubelet(call);
     startKubelet(call);
   },

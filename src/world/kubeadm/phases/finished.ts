@@ -9,8 +9,8 @@ import {
   credentialPaths,
   encodeCertificate,
   kubeletKubeconfig,
-  pointingToFile,
-  unseenKey,
+  withCertificateFile,
+  placeholderKey,
 } from '../../../k8s/client/index.ts';
 import { joinedMemberFiles } from '../../../k8s/etcd/index.ts';
 import type { WorldDefinition } from '../../definition.ts';
@@ -87,7 +87,7 @@ export function nodeFiles(
 
 const kubeletCertificate = (node: string): string =>
   encodeCertificate({ commonName: `system:node:${node}`, organizations: ['system:nodes'] }) +
-  unseenKey;
+  placeholderKey;
 
 /** What a control plane's machine has besides. */
 export function controlPlaneFiles(
@@ -111,7 +111,10 @@ export function controlPlaneFiles(
     ...Object.fromEntries(
       configs.map((spec) => {
         const text = kubeconfigText(cluster, machine, spec);
-        return [kubeconfigPath(spec.name), spec.name === 'kubelet' ? pointingToFile(text) : text];
+        return [
+          kubeconfigPath(spec.name),
+          spec.name === 'kubelet' ? withCertificateFile(text) : text,
+        ];
       }),
     ),
     ...Object.fromEntries(

@@ -2,20 +2,20 @@ import type { CloseReason, Endpoint } from '../../host/index.ts';
 import type { ApiResponse } from './wire.ts';
 
 /**
- * No answer came: what a Go client returns as a network error. It stands where an answer would,
- * with the status 0 that no server sends, and Go's text as its body.
+ * A network error, as a Go client reports it. It takes the place of a response, with status 0,
+ * which no server sends, and Go's error message as its body.
  */
-export interface Failure extends ApiResponse {
+export interface NetworkFailure extends ApiResponse {
   readonly status: 0;
   readonly reason: CloseReason | 'deadline' | 'tls';
   readonly body: string;
 }
 
-/** Why no answer came; undefined when this is an answer. */
-export const failureOf = (response: ApiResponse): Failure | undefined =>
-  response.status === 0 ? (response as Failure) : undefined;
+/** Returns the network error, or undefined if this is a real response. */
+export const networkFailureOf = (response: ApiResponse): NetworkFailure | undefined =>
+  response.status === 0 ? (response as NetworkFailure) : undefined;
 
-/** Whether the server did what was asked. */
+/** Whether the response has a 2xx status. */
 export const isOk = ({ status }: ApiResponse): boolean => status >= 200 && status < 300;
 
 const goErrno: Readonly<Record<string, string>> = {
@@ -25,14 +25,18 @@ const goErrno: Readonly<Record<string, string>> = {
 };
 
 /** The connection could not be made. */
-export const dialFailure = (reason: CloseReason, { ip, port }: Endpoint): Failure => ({
+export const dialFailure = (reason: CloseReason, { ip, port }: Endpoint): NetworkFailure => ({
   status: 0,
   reason,
   body: `dial tcp ${ip}:${port}: ${goErrno[reason] ?? reason}`,
 });
 
-/** The connection went away under a request. */
-export const lostFailure = (reason: CloseReason, local: Endpoint, remote: Endpoint): Failure => ({
+/** The connection was lost during a request. */
+export const connectionLostFailure = (
+  reason: CloseReason,
+  local: Endpoint,
+  remote: Endpoint,
+): NetworkFailure => ({
   status: 0,
   reason,
   body:
@@ -44,8 +48,8 @@ export const lostFailure = (reason: CloseReason, local: Endpoint, remote: Endpoi
           : `read: ${goErrno[reason] ?? reason}`),
 });
 
-/** The answer took too long. */
-export const deadlineFailure: Failure = {
+/** The request timed out. */
+export const deadlineFailure: NetworkFailure = {
   status: 0,
   reason: 'deadline',
   body: 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)',

@@ -1,10 +1,17 @@
 /**
- * Runs a controller: caches, queue, retries, expectations, events. What sample-controller and
- * pkg/controller's controllers each write out by hand.
+ * Runs a controller, with its caches, work queue, retries, expectations and Events. Upstream,
+ * sample-controller and each controller in pkg/controller contain this code themselves.
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { ApiClient } from './api-client.ts';
-import type { AboutEvent, Controller, KeysOf, Outcome, Write, WriteFailure } from './controller.ts';
+import type {
+  ObjectEvent,
+  Controller,
+  KeysOf,
+  ReconcileResult,
+  ApiWrite,
+  WriteFailure,
+} from './controller.ts';
 import { EventRecorder } from './event-recorder.ts';
 import { Expectations } from './expectations.ts';
 import type { Informer, InformerFactory } from './informer.ts';
@@ -14,14 +21,14 @@ import { CacheView } from './view.ts';
 import { WorkQueue } from './work-queue.ts';
 import { performWrites, resourceOfWrite, type WriteListener } from './writes.ts';
 
-/** What the parts of one process share. */
+/** The client and informers that the controllers of one process share. */
 export interface ControllerContext {
-  /** Each controller has a brake of its own over the same connection. */
+  /** Each controller has its own rate limiter on the shared connection. */
   readonly client: ApiClient;
   readonly informers: InformerFactory;
 }
 
-export class Harness {
+export class ControllerRunner {
   readonly controller: Controller;
   readonly queue: WorkQueue;
   readonly recorder: EventRecorder;
@@ -39,11 +46,11 @@ export class Harness {
     this.view = new CacheView(informers, () => site.clock);
     this.recorder = new EventRecorder(client, { component: controller.name });
     this.expectations = new Expectations((key) => this.unpark(key));
-    this.queue = new WorkQueue(site, controller.workers ?? 5, (key) => this.work(key));
+    this.queue = new WorkQueue(site, controller.workers ?? 5, (key) => this.processKey(key));
     client.process.onExit(() => this.queue.shutDown());
   }
 
-  /** Begins once the caches that it looks at have taken in their first list. */
+  /** Registers the watches. Keys are reconciled only after all caches have synced. */
   start(): void {
     const { indexes = {}, reads = [], watches } = this.controller;
     for (const kind of reads) this.informers.of(kind).on({ replaced: () => this.synced() });
@@ -61,21 +68,21 @@ export class Harness {
     const informer = this.informers.of(kind) as unknown as Informer<ApiObject>;
     informer.on({
       added: (object) => {
-        this.expectations.seen(object);
+        this.expectations.observe(object);
         this.enqueue(keysOf, object);
       },
       updated: (object, old) => {
-        this.expectations.seen(object);
+        this.expectations.observe(object);
         this.enqueue(keysOf, old);
         this.enqueue(keysOf, object);
       },
       deleted: (object) => {
-        this.expectations.gone(object);
+        this.expectations.observeDeletion(object);
         this.enqueue(keysOf, object);
       },
       replaced: () => {
         const has = (key: string) => informer.store.get(key) !== undefined;
-        this.expectations.replaced(kind, has, this.client.process.site.now);
+        this.expectations.observeRelist(kind, has, this.client.process.site.now);
         this.synced();
       },
     });
@@ -85,51 +92,51 @@ export class Harness {
     for (const key of keysOf(object, this.view)) this.queue.add(key);
   }
 
-  private work(key: string): void {
+  private processKey(key: string): void {
     if (!this.hasSynced || !this.expectations.areMet(key)) {
       this.parked.add(key);
       this.queue.done(key);
       return;
     }
-    const outcome = this.controller.reconcile(this.view, key);
-    this.tell(outcome.events);
-    const listener = this.listen(key);
-    performWrites(this.client, outcome.writes, listener, (failure) => {
-      const last = outcome.finish?.(failure) ?? [];
-      if (last.length === 0) return this.finished(key, outcome, failure);
+    const result = this.controller.reconcile(this.view, key);
+    this.recordEvents(result.events);
+    const listener = this.writeListener(key);
+    performWrites(this.client, result.writes, listener, (failure) => {
+      const last = result.finish?.(failure) ?? [];
+      if (last.length === 0) return this.finished(key, result, failure);
       performWrites(this.client, last, listener, (lastFailure) =>
-        this.finished(key, outcome, failure ?? lastFailure),
+        this.finished(key, result, failure ?? lastFailure),
       );
     });
   }
 
-  private finished(key: string, outcome: Outcome, failure: WriteFailure | undefined): void {
+  private finished(key: string, result: ReconcileResult, failure: WriteFailure | undefined): void {
     if (failure === undefined) {
       this.queue.forget(key);
-      if (outcome.requeueAfterMs !== undefined) this.queue.addAfter(key, outcome.requeueAfterMs);
+      if (result.requeueAfterMs !== undefined) this.queue.addAfter(key, result.requeueAfterMs);
     } else if (!failure.causes.includes('NamespaceTerminating')) {
       this.queue.addRateLimited(key);
     }
     this.queue.done(key);
   }
 
-  private listen(key: string): WriteListener {
+  private writeListener(key: string): WriteListener {
     return {
       wrote: (write, result) => {
         this.expect(key, write, result);
         const event = write.done?.(result);
-        if (event !== undefined) this.tell([event]);
+        if (event !== undefined) this.recordEvents([event]);
       },
       failed: (write, failure) => {
         if (failure.causes.includes('NamespaceTerminating')) return;
         const event = write.failed?.(failure);
-        if (event !== undefined) this.tell([event]);
+        if (event !== undefined) this.recordEvents([event]);
       },
     };
   }
 
-  /** Only what is watched can be seen. */
-  private expect(key: string, write: Write, result: ApiObject): void {
+  /** Records an expectation for a write. Only watched kinds can be observed. */
+  private expect(key: string, write: ApiWrite, result: ApiObject): void {
     const { kind } = resourceOfWrite(write);
     if (this.controller.watches[kind as KindName] === undefined) return;
     const { now } = this.client.process.site;
@@ -137,18 +144,18 @@ export class Harness {
     if (result.kind === kind) {
       const cached = store.get(keyOf(result));
       if (write.verb === 'delete' && isGone(result)) {
-        this.expectations.expectGone(key, cached, result.metadata.uid, now);
+        this.expectations.expectDeletion(key, cached, result.metadata.uid, now);
       } else if (cached !== undefined || write.verb === 'create') {
-        // What was changed and is not in the cache has gone before the answer came.
+        // An updated object that is not in the cache was deleted before the response arrived.
         this.expectations.expect(key, result, cached, now);
       }
     } else if (write.verb === 'delete') {
       const { details } = result as unknown as { details?: { uid?: string } };
-      this.expectations.expectGone(key, store.get(write.key), details?.uid, now);
+      this.expectations.expectDeletion(key, store.get(write.key), details?.uid, now);
     }
   }
 
-  /** All caches that it looks at have taken in their first list. */
+  /** Whether all caches that the controller uses have received their first list. */
   private get hasSynced(): boolean {
     const { reads = [], watches } = this.controller;
     return (
@@ -166,12 +173,12 @@ export class Harness {
     if (this.parked.delete(key)) this.queue.add(key);
   }
 
-  private tell(events: readonly AboutEvent[] = []): void {
+  private recordEvents(events: readonly ObjectEvent[] = []): void {
     for (const { about, draft } of events) this.recorder.record(about, draft);
   }
 }
 
-/** A deletion's answer is the object as it was last: with neither grace nor finalizers it is no more. */
+/** Whether the object in a delete response is gone: it has no grace period or finalizers left. */
 const isGone = ({ metadata }: ApiObject): boolean =>
   metadata.deletionTimestamp === undefined ||
   (metadata.deletionGracePeriodSeconds === 0 && (metadata.finalizers ?? []).length === 0);

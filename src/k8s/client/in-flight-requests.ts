@@ -1,33 +1,33 @@
 /**
- * Who waits for what on one connection: requests in flight, their time limits, their retries.
- * Upstream: client-go/rest/request.go, client-go/rest/with_retry.go.
+ * Tracks the requests in flight on one connection, with their timeouts and retries. Upstream:
+ * client-go/rest/request.go, client-go/rest/with_retry.go.
  */
 import type { Endpoint, Process } from '../../host/index.ts';
 import type { TimerHandle } from '../../kernel/index.ts';
-import { deadlineFailure, type Failure } from './failure.ts';
-import { Link, type LinkUser } from './link.ts';
+import { deadlineFailure, type NetworkFailure } from './network-failure.ts';
+import { ApiConnection, type ApiConnectionListener } from './api-connection.ts';
 import type { ApiRequest, ApiResponse, ServerMessage, WatchEvent } from './wire.ts';
 
-export type Answered = (response: ApiResponse) => void;
+export type ResponseCallback = (response: ApiResponse) => void;
 
-/** What comes of a watch or another stream. All are called on the client's own machine. */
+/** The callbacks of a watch or another stream. All run on the client's own machine. */
 export interface StreamHandlers {
-  /** The head: the stream is on. */
+  /** Called with the response headers when the stream opens. */
   opened?(response: ApiResponse): void;
   event?(event: WatchEvent): void;
   data?(channel: number, text: string, isEnd: boolean): void;
   /**
-   * Called once, unless cancelled. `undefined`: the server ended it in order. An answer: it never
-   * began (403, 410…). A `Failure` (status 0): the connection broke.
+   * Called once, unless cancelled: with `undefined` if the server ended the stream normally, with a
+   * response (403, 410…) if it never opened, or with a `NetworkFailure` if the connection broke.
    */
-  ended(response: ApiResponse | Failure | undefined): void;
+  ended(response: ApiResponse | NetworkFailure | undefined): void;
 }
 
-interface Call {
+interface PendingRequest {
   readonly id: number;
   readonly request: ApiRequest;
   readonly timeoutMs: number;
-  readonly answered: Answered | undefined;
+  readonly onResponse: ResponseCallback | undefined;
   readonly handlers: StreamHandlers | undefined;
   retries: number;
   isSent: boolean;
@@ -39,37 +39,37 @@ type ClientEvent =
   | { readonly type: 'send'; readonly id: number }
   | { readonly type: 'deadline'; readonly id: number };
 
-/** Upstream's maxRetries for answers with Retry-After. */
+/** Upstream's maxRetries for responses with Retry-After. */
 const retriesMax = 10;
 
-/** What the clients of one process share: the connection, and who waits for what. */
-export class Calls implements LinkUser {
+/** The connection and the pending requests, which the clients of one process share. */
+export class InFlightRequests implements ApiConnectionListener {
   readonly process: Process;
-  readonly link: Link;
-  private readonly calls = new Map<number, Call>();
+  readonly link: ApiConnection;
+  private readonly calls = new Map<number, PendingRequest>();
   private readonly address: number;
   private lastId = 0;
 
   constructor(process: Process, server: Endpoint) {
     this.process = process;
-    this.link = new Link(process, server, this);
+    this.link = new ApiConnection(process, server, this);
     this.address = process.site.register(this);
     process.onExit(() => process.site.unregister(this.address));
   }
 
-  begin(
+  add(
     request: ApiRequest,
-    answered: Call['answered'],
-    handlers: Call['handlers'],
+    answered: PendingRequest['onResponse'],
+    handlers: PendingRequest['handlers'],
     timeoutMs: number,
     waitMs: number,
   ): number {
     this.lastId += 1;
-    const call: Call = {
+    const call: PendingRequest = {
       id: this.lastId,
       request,
       timeoutMs,
-      answered,
+      onResponse: answered,
       handlers,
       retries: 0,
       isSent: false,
@@ -78,7 +78,7 @@ export class Calls implements LinkUser {
     };
     this.calls.set(call.id, call);
     if (waitMs === 0) this.send(call);
-    else this.later(call, waitMs);
+    else this.sendAfter(call, waitMs);
     return call.id;
   }
 
@@ -94,7 +94,7 @@ export class Calls implements LinkUser {
     if (call === undefined) return;
     switch (message.type) {
       case 'response':
-        this.answered(call, message.response, message.isStream ?? false);
+        this.handleResponse(call, message.response, message.isStream ?? false);
         return;
       case 'event':
         call.handlers?.event?.(message.event);
@@ -108,7 +108,7 @@ export class Calls implements LinkUser {
     }
   }
 
-  lost(failure: Failure): void {
+  lost(failure: NetworkFailure): void {
     for (const call of [...this.calls.values()]) {
       if (call.isSent) this.finish(call, failure);
     }
@@ -120,19 +120,22 @@ export class Calls implements LinkUser {
     if (call === undefined) return;
     call.ticket = undefined;
     if (event.type === 'send') this.send(call);
-    else this.deadline(call);
+    else this.timeOut(call);
   }
 
-  /** Nothing at all came while we waited: then the connection is dead, not only slow. */
-  private deadline(call: Call): void {
-    const isDead = this.link.heardAt <= call.sentAt;
+  /**
+   * Times out a request. If nothing at all arrived meanwhile, the connection is dead, not just
+   * slow.
+   */
+  private timeOut(call: PendingRequest): void {
+    const isDead = this.link.lastReceivedAt <= call.sentAt;
     this.forget(call);
     if (!isDead) this.link.send({ type: 'cancel', id: call.id });
-    (call.answered ?? call.handlers?.ended.bind(call.handlers))?.(deadlineFailure);
+    (call.onResponse ?? call.handlers?.ended.bind(call.handlers))?.(deadlineFailure);
     if (isDead) this.link.drop('timeout');
   }
 
-  private send(call: Call): void {
+  private send(call: PendingRequest): void {
     const { site } = this.process;
     call.isSent = true;
     call.sentAt = site.now;
@@ -141,41 +144,41 @@ export class Calls implements LinkUser {
     this.link.send({ type: 'request', id: call.id, request: call.request }, `${method} ${path}`);
   }
 
-  private later(call: Call, waitMs: number): void {
+  private sendAfter(call: PendingRequest, waitMs: number): void {
     call.isSent = false;
     call.ticket = this.process.site.after(waitMs, this.address, { type: 'send', id: call.id });
   }
 
-  private answered(call: Call, response: ApiResponse, isStream: boolean): void {
-    this.disarm(call);
+  private handleResponse(call: PendingRequest, response: ApiResponse, isStream: boolean): void {
+    this.cancelTimer(call);
     const seconds = retryAfter(response);
     if (seconds !== undefined && call.retries < retriesMax) {
       call.retries += 1;
-      this.later(call, seconds * 1000);
+      this.sendAfter(call, seconds * 1000);
       return;
     }
     if (isStream && call.handlers !== undefined) call.handlers.opened?.(response);
     else this.finish(call, response);
   }
 
-  private finish(call: Call, response: ApiResponse): void {
+  private finish(call: PendingRequest, response: ApiResponse): void {
     this.forget(call);
-    if (call.answered !== undefined) call.answered(response);
+    if (call.onResponse !== undefined) call.onResponse(response);
     else call.handlers?.ended(response);
   }
 
-  private forget(call: Call): void {
-    this.disarm(call);
+  private forget(call: PendingRequest): void {
+    this.cancelTimer(call);
     this.calls.delete(call.id);
   }
 
-  private disarm(call: Call): void {
+  private cancelTimer(call: PendingRequest): void {
     if (call.ticket !== undefined) this.process.site.cancel(call.ticket);
     call.ticket = undefined;
   }
 }
 
-/** Seconds to wait before asking again, when the server says so. */
+/** Returns the seconds to wait before a retry, if the server requests one. */
 function retryAfter({ status, headers }: ApiResponse): number | undefined {
   if (status !== 429 && status < 500) return undefined;
   const text = headers?.['retry-after'];

@@ -1,7 +1,7 @@
 /**
- * One TCP connection to an API server, shared by all requests of a process as HTTP/2 does.
- * Dialled when first needed and again after it broke: Go's transport (net/http) does no more, and
- * whoever asks has a back-off of its own.
+ * One TCP connection to an API server, which all requests of a process share, as with HTTP/2. It is
+ * dialled on first use and again after it breaks. Like Go's transport (net/http) it has no backoff:
+ * callers have their own.
  */
 import type {
   CloseReason,
@@ -12,32 +12,34 @@ import type {
 } from '../../host/index.ts';
 import { isIp } from '../../host/net/address.ts';
 import { addressInHosts } from '../../host/net/resolver.ts';
-import { dialFailure, type Failure, lostFailure } from './failure.ts';
+import { dialFailure, type NetworkFailure, connectionLostFailure } from './network-failure.ts';
 import type { ClientMessage, ServerMessage } from './wire.ts';
 
-/** Who wants to know what comes over the connection. */
-export interface LinkUser {
+/** Receives the messages and errors of a connection. */
+export interface ApiConnectionListener {
   message(message: ServerMessage): void;
-  /** The connection is gone, or could not be made: nothing outstanding will be answered. */
-  lost(failure: Failure): void;
+  /**
+   * Called when the connection is lost or cannot be made. Pending requests will get no response.
+   */
+  lost(failure: NetworkFailure): void;
 }
 
 const dialTimeoutMs = 30_000;
 
-export class Link implements ConnectionHandler {
+export class ApiConnection implements ConnectionHandler {
   private readonly process: Process;
   private readonly server: Endpoint;
-  private readonly user: LinkUser;
+  private readonly listener: ApiConnectionListener;
   private connection: Connection | undefined;
   private isOpen = false;
   private outbox: { readonly message: ClientMessage; readonly note: string | undefined }[] = [];
-  /** When something last came from the server, in simulated ms. */
-  heardAt = -1;
+  /** The simulated time of the last message from the server, in ms. */
+  lastReceivedAt = -1;
 
-  constructor(process: Process, server: Endpoint, user: LinkUser) {
+  constructor(process: Process, server: Endpoint, listener: ApiConnectionListener) {
     this.process = process;
     this.server = server;
-    this.user = user;
+    this.listener = listener;
   }
 
   send(message: ClientMessage, note?: string): void {
@@ -49,15 +51,15 @@ export class Link implements ConnectionHandler {
     if (this.connection === undefined) this.dial();
   }
 
-  /** Gives the connection up: what is outstanding fails. */
+  /** Closes the connection and fails all pending requests. */
   drop(reason: CloseReason): void {
     const { connection } = this;
     if (connection === undefined) return;
     connection.close();
-    this.fail(lostFailure(reason, connection.local, connection.remote));
+    this.fail(connectionLostFailure(reason, connection.local, connection.remote));
   }
 
-  /** Closes without telling anyone. */
+  /** Closes the connection without notifying the listener. */
   close(): void {
     this.connection?.close();
     this.forget();
@@ -73,15 +75,15 @@ export class Link implements ConnectionHandler {
 
   received(payload: unknown, connection: Connection): void {
     if (this.connection !== connection) return;
-    this.heardAt = this.process.site.now;
-    this.user.message(payload as ServerMessage);
+    this.lastReceivedAt = this.process.site.now;
+    this.listener.message(payload as ServerMessage);
   }
 
   closed(reason: CloseReason, connection: Connection): void {
     if (this.connection !== undefined && this.connection !== connection) return;
     this.fail(
       this.isOpen
-        ? lostFailure(reason, connection.local, connection.remote)
+        ? connectionLostFailure(reason, connection.local, connection.remote)
         : dialFailure(reason, this.server),
     );
   }
@@ -94,9 +96,9 @@ export class Link implements ConnectionHandler {
     this.connection = process.net.connect(process, { ip, port: server.port }, this, options);
   }
 
-  private fail(failure: Failure): void {
+  private fail(failure: NetworkFailure): void {
     this.forget();
-    this.user.lost(failure);
+    this.listener.lost(failure);
   }
 
   private forget(): void {
