@@ -6,16 +6,14 @@ import type { RecordedChoices, TraceSink } from '../kernel/index.ts';
 import {
   type Answer,
   defaultWorld,
-  isRefusal,
-  openingOf,
-  parseSession,
-  type SessionFile,
   type TimedInput,
   World,
   type WorldDefinition,
   suggestWorldNames,
   worldByName,
 } from '../world/index.ts';
+import { openingOf } from '../world/session-clock.ts';
+import { isRefusal, parseSession, type SessionFile } from '../world/session-file.ts';
 import { descriptions } from './descriptions.ts';
 import { readText, reasonOf } from './files.ts';
 import { Mistake, numberFlag, textFlag, type Words } from './command.ts';

@@ -3,7 +3,8 @@
  * Everything that it knows of the world it has from history; it decides pacing, nothing else.
  */
 import { type TraceEntry, timeResolution } from '../kernel/index.ts';
-import { defaultWorld, isRefusal, readSession, unknownWorld, worldByName } from '../world/bare.ts';
+import { defaultWorld, worldByName } from '../world/bare.ts';
+import { isRefusal, readSession, unknownWorld } from '../world/session-file.ts';
 import { Queries } from './queries/queries.ts';
 import { metBreakpoint } from './playback/breakpoints.ts';
 import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';

@@ -3,7 +3,8 @@
  * Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
 import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
-import type { Input, Refusal, SessionFile } from '../world/session-file.ts';
+import type { Refusal, SessionFile } from '../world/session-file.ts';
+import type { Input } from '../world/input.ts';
 import type { BrowserView } from './queries/browser-view.ts';
 import type { Activity } from './activity.ts';
 import type { MachineView, Wait } from './machine-views.ts';
@@ -32,16 +33,14 @@ export type * from '../lesson/words.ts';
 export { plainText, sentencesIn, textOfSpan } from '../lesson/plain-text.ts';
 
 export type {
-  Fault,
-  Input,
   Mark,
   Refusal,
   SavedBranch,
   SessionFile,
   SessionRecord,
-  TimedInput,
   TimedMove,
 } from '../world/session-file.ts';
+export type { Fault, Input, TimedInput } from '../world/input.ts';
 /** A director at the other end of a line, for the page. */
 export { remoteDirector } from './director-calls.ts';
 /** The words of a lesson's faults (`power-off worker-1`) as what the hand does. */

@@ -43,7 +43,7 @@ import { traceInventory } from './inventory.ts';
 import { webPage } from './web.ts';
 import { addonsProgram } from './kubeadm/addons-program.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
-import { finishedOf } from './kubeadm/phases/finished.ts';
+import { finishedOf } from './finished-cluster.ts';
 import { haproxy } from './load-balancer/haproxy.ts';
 import { rigUnits } from './rig/units.ts';
 import { busybox } from '../shell/commands/running.ts';

@@ -6,22 +6,9 @@ export { type Answer, ApiPort } from './api-port.ts';
 export {
   defaultWorld,
   suggestWorldNames,
-  unknownWorld,
   worldByName,
   type WorldDefinition,
 } from './definition.ts';
 export { mainTerminal } from './input-handler.ts';
-export { openingOf } from './session-clock.ts';
-export {
-  type Fault,
-  type Input,
-  isInput,
-  isRefusal,
-  parseSession,
-  readSession,
-  type Refusal,
-  type SavedBranch,
-  type SessionFile,
-  type TimedInput,
-} from './session-file.ts';
-export { replay, World, type WorldOptions } from './world.ts';
+export { type Fault, type Input, isInput, type TimedInput } from './input.ts';
+export { World, type WorldOptions } from './world.ts';

@@ -1,6 +1,5 @@
 import type { MachineDescription } from '../host/index.ts';
 import { kubernetesReleases, kubernetesVersion } from '../k8s/client/index.ts';
-import type { Refusal } from './session-file.ts';
 
 /** A world before anything has happened: its machines, and what kubeadm has left on their disks. */
 export interface WorldDefinition {
@@ -94,7 +93,7 @@ export function worldByName(name: string): WorldDefinition | undefined {
 }
 
 /** For `NAME@ANYTHING`, returns NAME at each available version; empty unless NAME is a finished cluster. */
-function versionedWorldNames(name: string): readonly string[] {
+export function versionedWorldNames(name: string): readonly string[] {
   const [base = '', version] = name.split('@');
   if (version === undefined || define(base)?.setup !== 'kubeadm') return [];
   return kubernetesReleases.map((release) => `${base}@${release.slice(1)}`);
@@ -140,12 +139,5 @@ export function suggestWorldNames(name: string): readonly string[] {
   const versions = versionedWorldNames(name);
   return versions.length > 0 ? versions : worldNames;
 }
-
-/** Returns the refusal for a name that `worldByName` does not know. */
-export const unknownWorld = (name: string): Refusal => ({
-  error: 'unknown-world',
-  detail: `there is no world named ${name}`,
-  available: versionedWorldNames(name),
-});
 
 export const defaultWorld = 'three-nodes';

@@ -6,7 +6,8 @@ import { nodePackageDatabase } from '../shell/commands/packages/machine/database
 import { bareDisk } from './bare-disk.ts';
 import { isNode, isWaiting, type WorldDefinition } from './definition.ts';
 import { serverUrlOf } from './kubeadm/configuration.ts';
-import { controlPlaneFiles, finishedOf, nodeFiles } from './kubeadm/phases/finished.ts';
+import { controlPlaneFiles, nodeFiles } from './kubeadm/phases/finished.ts';
+import { finishedOf } from './finished-cluster.ts';
 import { loadBalancerFiles } from './load-balancer/disk.ts';
 import { containerdPackage, kubeadmPackage, kubeletPackage, sshPackage } from './node-packages.ts';
 import { rigFiles } from './rig/files.ts';

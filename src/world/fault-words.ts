@@ -1,5 +1,5 @@
 /** What people can break and mend, as words: `power-off worker-1`, `kill-pause web-0`. */
-import type { Fault } from './session-file.ts';
+import type { Fault } from './input.ts';
 
 /** What each fault names, in order. */
 const named = {

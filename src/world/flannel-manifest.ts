@@ -9,7 +9,7 @@ import {
   configMap,
   hostPath,
   serviceAccount,
-} from './kubeadm/phases/objects.ts';
+} from '../api/object-builders.ts';
 import { versions } from './kubeadm/versions.ts';
 
 const flannelMeta = { 'k8s-app': 'flannel' };

@@ -16,7 +16,7 @@ import { EndedPrograms } from './ended-programs.ts';
 import { Browser } from './browser/browser.ts';
 import { homeOf } from './home.ts';
 import { ScriptRuns } from './script-runs.ts';
-import type { Fault, Input } from './session-file.ts';
+import type { Fault, Input } from './input.ts';
 
 /** The handler's receiver on every site; the network card is the first. */
 export const inputAddress = 2;

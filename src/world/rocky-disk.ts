@@ -2,44 +2,8 @@
 import { executable, type FileTable } from '../host/index.ts';
 import { bootFiles } from '../host/kernel-facts/index.ts';
 import { packagedUnits } from '../host/systemd.ts';
-import { zoneText } from '../shell/commands/machine/firewalld.ts';
 import { rpmDatabase } from '../shell/commands/packages/machine/database.ts';
-
-/** Of firewalld. */
-export const firewalldPackage = (): FileTable => ({
-  '/usr/bin/firewall-cmd': executable('firewall-cmd'),
-  '/usr/sbin/firewalld': executable('firewalld'),
-  '/etc/firewalld/firewalld.conf': 'DefaultZone=public\nFirewallBackend=nftables\n',
-  '/etc/firewalld/zones/public.xml': zoneText('default', {
-    service: ['cockpit', 'dhcpv6-client', 'ssh'],
-  }),
-  ...Object.fromEntries(
-    Object.entries({
-      dmz: 'ssh',
-      external: 'ssh',
-      home: 'dhcpv6-client mdns samba-client ssh',
-      internal: 'dhcpv6-client mdns samba-client ssh',
-      public: 'dhcpv6-client ssh',
-      work: 'dhcpv6-client ssh',
-    }).map(([zone, open]) => [
-      `/usr/lib/firewalld/zones/${zone}.xml`,
-      zoneText('default', { service: open.split(' ') }),
-    ]),
-  ),
-  '/usr/lib/firewalld/zones/trusted.xml': zoneText('ACCEPT', {}),
-  '/usr/lib/firewalld/zones/block.xml': zoneText('%%REJECT%%', {}),
-  '/usr/lib/firewalld/zones/drop.xml': zoneText('DROP', {}),
-  [`${packagedUnits}/firewalld.service`]: `[Unit]
-Description=firewalld - dynamic firewall daemon
-Documentation=man:firewalld(1)
-
-[Service]
-ExecStart=/usr/sbin/firewalld --nofork --nopid
-
-[Install]
-WantedBy=multi-user.target
-`,
-});
+import { firewalldPackage } from './node-packages.ts';
 
 const keyPath = '/etc/pki/rpm-gpg/RPM-GPG-KEY-Rocky-9';
 

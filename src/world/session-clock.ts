@@ -3,13 +3,8 @@
  * was open. When a later release opens it earlier or later, everything moves along.
  */
 import { worldByName } from './definition.ts';
-import type {
-  SavedBranch,
-  SessionFile,
-  SessionRecord,
-  TimedInput,
-  TimedMove,
-} from './session-file.ts';
+import type { SavedBranch, SessionFile, SessionRecord, TimedMove } from './session-file.ts';
+import type { TimedInput } from './input.ts';
 
 /** When worlds opened before sessions said so. */
 const firstOpenAt = 120_000;

@@ -5,77 +5,8 @@ import { savedJson } from '../api/saved-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
 import { asOpenedNow } from './session-clock.ts';
 import { recordProblem } from './session-record.ts';
-
-/** Something done to the world from outside. A history is a world, a seed, and these. */
-export type Input =
-  /** A line typed on a terminal: a command, or what a running program reads. */
-  | { readonly type: 'line'; readonly terminal: string; readonly text: string }
-  /** Ctrl-C. */
-  | { readonly type: 'interrupt'; readonly terminal: string }
-  /** Ctrl-D. */
-  | { readonly type: 'end-of-file'; readonly terminal: string }
-  | { readonly type: 'resize'; readonly terminal: string; readonly columns: number }
-  /** A file saved by the editor or by a lesson's setup. */
-  | {
-      readonly type: 'file';
-      readonly path: string;
-      readonly text: string;
-      /** The console's machine without it. */
-      readonly machine?: string;
-      /** A different file at this path is first copied to `PATH.bak`. */
-      readonly keepsBackup?: true;
-    }
-  /** An editor that a program waits for (`kubectl edit`) is closed; with a text, it was saved. */
-  | {
-      readonly type: 'edited';
-      readonly machine: string;
-      readonly path: string;
-      readonly text?: string;
-    }
-  | { readonly type: 'fault'; readonly fault: Fault }
-  /**
-   * An address opened in the web browser of the console's machine; `way`: one seen before; `isTrusted`:
-   * though nobody vouches for the server's certificate.
-   */
-  | {
-      readonly type: 'visit';
-      readonly url: string;
-      readonly way?: 'back' | 'forward';
-      readonly isTrusted?: true;
-    }
-  /** A script of the command line, in a bash of its own on the console's machine. */
-  | {
-      readonly type: 'script';
-      readonly run: number;
-      readonly script: string;
-      readonly stdin?: string;
-    }
-  /** Ctrl-C for a script. */
-  | { readonly type: 'interrupt-script'; readonly run: number }
-  /** A message of a real client, through the bridge, to the API server. */
-  | { readonly type: 'api'; readonly client: number; readonly message: unknown };
-
-/** What can be broken, and mended. Machines and Pods by name, as on the stage. */
-export type Fault =
-  | { readonly do: 'power-off' | 'power-on' | 'cut-cable' | 'mend-cable'; readonly machine: string }
-  /** Nothing passes between these two machines; all others reach both. */
-  | { readonly do: 'partition' | 'reunite'; readonly machine: string; readonly other: string }
-  | { readonly do: 'slow-disk'; readonly machine: string; readonly fsyncMs: number }
-  | { readonly do: 'mend-disk'; readonly machine: string }
-  | { readonly do: 'kill-process'; readonly machine: string; readonly pid: number }
-  | { readonly do: 'kill-pause'; readonly namespace: string; readonly pod: string }
-  | {
-      readonly do: 'kill-container';
-      readonly namespace: string;
-      readonly pod: string;
-      readonly container: string;
-    }
-  | { readonly do: 'stop-unit' | 'start-unit'; readonly machine: string; readonly unit: string };
-
-export interface TimedInput {
-  readonly at: number;
-  readonly input: Input;
-}
+import type { TimedInput } from './input.ts';
+import { versionedWorldNames } from './definition.ts';
 
 /** What a learner does in a lesson and not in the cluster. */
 export type LessonMove =
@@ -269,26 +200,9 @@ function inputsProblem(inputs: unknown): string | undefined {
   return undefined;
 }
 
-const shapes: Readonly<Record<string, readonly string[]>> = {
-  line: ['terminal', 'text'],
-  interrupt: ['terminal'],
-  'end-of-file': ['terminal'],
-  resize: ['terminal'],
-  file: ['path', 'text'],
-  edited: ['machine', 'path'],
-  fault: [],
-  visit: ['url'],
-  script: ['script'],
-  'interrupt-script': [],
-  api: [],
-};
-
-/** Checks one input that came from outside. */
-export const isInput = (value: unknown): value is Input => isRecord(value) && hasShape(value);
-
-function hasShape(input: Record<string, unknown>): boolean {
-  const fields = shapes[String(input['type'])];
-  if (fields === undefined) return false;
-  if (input['type'] === 'fault' && !isRecord(input['fault'])) return false;
-  return fields.every((field) => typeof input[field] === 'string');
-}
+/** Returns the refusal for a name that `worldByName` does not know. */
+export const unknownWorld = (name: string): Refusal => ({
+  error: 'unknown-world',
+  detail: `there is no world named ${name}`,
+  available: versionedWorldNames(name),
+});

@@ -11,10 +11,10 @@ import {
 } from '../kernel/index.ts';
 import type { Answer } from './api-port.ts';
 import { assemble } from './assemble.ts';
-import { type WorldDefinition, entranceOf, worldByName } from './definition.ts';
+import { type WorldDefinition, entranceOf } from './definition.ts';
 import { inputAddress } from './input-handler.ts';
 import { MachineWatcher } from './machine-watcher.ts';
-import type { Input, SessionFile, TimedInput } from './session-file.ts';
+import type { Input, TimedInput } from './input.ts';
 import type { Watch } from './watch-records.ts';
 import { Writes } from './writes.ts';
 
@@ -132,19 +132,4 @@ export class World {
     const named = 'terminal' in input ? input.terminal.split('/')[0] : undefined;
     return [machines.some(({ name }) => name === named) ? (named as string) : first('workstation')];
   }
-}
-
-/** Plays a session again, up to a moment. Undefined when there is no such world. */
-export function replay(
-  session: SessionFile,
-  until: Ms,
-  options: Pick<WorldOptions, 'sink' | 'answer' | 'descriptions'> = {},
-): World | undefined {
-  const definition = worldByName(session.world);
-  if (definition === undefined) return undefined;
-  const { seed, epoch, inputs, book } = session;
-  const world = new World({ definition, seed, epoch, book, ...options });
-  for (const timed of inputs) if (timed.at <= until) world.enter(timed);
-  world.runUntil(until);
-  return world;
 }

@@ -5,7 +5,8 @@ import { ShardWorkers } from '../../src/worker/shards/shard-workers.ts';
 import { InlineEngine } from '../../src/worker/engine.ts';
 import type { Port, ShardApi, ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
 import { playParallel } from '../../src/worker/shards/play-parallel.ts';
-import { replay, worldByName } from '../../src/world/index.ts';
+import { worldByName } from '../../src/world/index.ts';
+import { replay } from '../../src/world/session-replay.ts';
 import written from '../workers/session.hash?raw';
 import { session } from '../workers/session.ts';
 

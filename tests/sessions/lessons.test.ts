@@ -15,7 +15,8 @@ import { solvedStepsOf, type ResultFile } from '../../src/lesson/result.ts';
 import { InlineEngine, unlimited } from '../../src/worker/engine.ts';
 import { merge } from '../../src/worker/playback/played.ts';
 import { Bench } from '../../src/worker/testing.ts';
-import { type SessionFile, worldByName } from '../../src/world/index.ts';
+import { worldByName } from '../../src/world/index.ts';
+import type { SessionFile } from '../../src/world/session-file.ts';
 
 const folder = join(import.meta.dirname, 'cd656bc');
 const read = <T>(file: string): T => JSON.parse(readFileSync(join(folder, file), 'utf8')) as T;

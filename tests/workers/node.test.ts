@@ -2,14 +2,14 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { StartShard } from '../../src/worker/shards/shard-workers.ts';
+import { type StartShard, ShardWorkers } from '../../src/worker/shards/shard-workers.ts';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { build } from 'vite';
-import { ShardWorkers } from '../../src/worker/shards/shard-workers.ts';
 import { InlineEngine } from '../../src/worker/engine.ts';
 import { threadsOf } from '../../src/cli/threads.ts';
 import { playParallel } from '../../src/worker/shards/play-parallel.ts';
-import { replay, worldByName } from '../../src/world/index.ts';
+import { worldByName } from '../../src/world/index.ts';
+import { replay } from '../../src/world/session-replay.ts';
 import { session } from './session.ts';
 
 const unlimited = { stopsAtInterest: false, isOver: () => false };

@@ -1,7 +1,8 @@
 /** How the commands of a session ended: those that were typed, scripts, and requests of API clients. */
 import type { ClientMessage, ServerMessage } from '../../src/k8s/client/wire.ts';
 import { type TraceEntry, timeResolution } from '../../src/kernel/index.ts';
-import type { SessionFile, TimedInput } from '../../src/world/index.ts';
+import type { TimedInput } from '../../src/world/index.ts';
+import type { SessionFile } from '../../src/world/session-file.ts';
 
 interface Command {
   readonly at: number;

@@ -4,7 +4,9 @@
  */
 import type { ApiObject } from '../../src/api/object.ts';
 import { descriptions } from '../../src/cli/descriptions.ts';
-import { type SessionFile, type World, replay } from '../../src/world/index.ts';
+import type { World } from '../../src/world/index.ts';
+import { replay } from '../../src/world/session-replay.ts';
+import type { SessionFile } from '../../src/world/session-file.ts';
 import { ClusterState } from '../../src/world/cluster-state.ts';
 import { CommandLog } from './command-log.ts';
 

@@ -1,6 +1,8 @@
 /** Going back: any moment of ten minutes in which things were done. */
 import { performance } from 'node:perf_hooks';
-import { replay, type SessionFile, type TimedInput } from '../../world/index.ts';
+import type { TimedInput } from '../../world/index.ts';
+import { replay } from '../../world/session-replay.ts';
+import type { SessionFile } from '../../world/session-file.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import '../../worker/deferred/late.ts';
 import { usualEpoch } from '../open-world.ts';

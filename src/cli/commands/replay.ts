@@ -5,12 +5,9 @@
 import { timeResolution, type TraceSink } from '../../kernel/index.ts';
 import { playParallel } from '../../worker/shards/play-parallel.ts';
 import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
-import {
-  replay as replaySession,
-  type SessionFile,
-  type World,
-  worldByName,
-} from '../../world/index.ts';
+import { type World, worldByName } from '../../world/index.ts';
+import { replay as replaySession } from '../../world/session-replay.ts';
+import type { SessionFile } from '../../world/session-file.ts';
 import { mainTerminal } from '../../world/input-handler.ts';
 import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';

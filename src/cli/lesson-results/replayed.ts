@@ -4,7 +4,8 @@ import { solvedStepsOf } from '../../lesson/result.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
 import { merge } from '../../worker/playback/played.ts';
 import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
-import { type SessionFile, worldByName } from '../../world/index.ts';
+import { worldByName } from '../../world/index.ts';
+import type { SessionFile } from '../../world/session-file.ts';
 import { descriptions } from '../descriptions.ts';
 
 /** @returns the steps that were solved, by id; none when it was played in another world. */

@@ -1,6 +1,7 @@
 /** The branches of a session: every history that was played, none forgotten. */
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
-import { openingOf, worldByName } from '../../world/bare.ts';
+import { worldByName } from '../../world/bare.ts';
+import { openingOf } from '../../world/session-clock.ts';
 import { branchViews, isBeginningOf, partingOf, wordsOf } from './branches.ts';
 import type { EngineOptions } from '../engine.ts';
 import {

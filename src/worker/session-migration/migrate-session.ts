@@ -1,5 +1,6 @@
 /** Migrates a saved session on the command line: at once, from its beginning to its end. */
-import { type SessionFile, worldByName } from '../../world/bare.ts';
+import { worldByName } from '../../world/bare.ts';
+import type { SessionFile } from '../../world/session-file.ts';
 import { type EngineOptions, unlimited } from '../engine.ts';
 import { inputsOf } from '../playback/played.ts';
 import { dependsOnHistory } from './depends-on-history.ts';

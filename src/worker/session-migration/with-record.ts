@@ -1,5 +1,6 @@
 /** A session that is saved by the command line, with what it keeps of its history. */
-import { type SessionFile, worldByName } from '../../world/bare.ts';
+import { worldByName } from '../../world/bare.ts';
+import type { SessionFile } from '../../world/session-file.ts';
 import { InlineEngine, type EngineOptions, unlimited } from '../engine.ts';
 import { recordOf } from './session-record.ts';
 

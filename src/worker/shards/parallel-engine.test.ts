@@ -1,6 +1,7 @@
 /** Nodes handed over to shards in the middle of a history: it stays the history that it was. */
 import { describe, expect, it } from 'vitest';
-import { replay, worldByName } from '../../world/index.ts';
+import { worldByName } from '../../world/index.ts';
+import { replay } from '../../world/session-replay.ts';
 import { session } from '../../../tests/workers/session.ts';
 import { ShardWorkers } from './shard-workers.ts';
 import { InlineEngine } from '../engine.ts';

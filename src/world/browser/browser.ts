@@ -2,9 +2,17 @@
 import type { Machine, Process } from '../../host/index.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
 import { homeOf } from '../home.ts';
-import type { Input } from '../session-file.ts';
 import { pageLoad } from './page-load.ts';
 import type { VisitRecord } from './record.ts';
+
+/** A request to open a URL. */
+export interface VisitRequest {
+  readonly url: string;
+  /** Set if the URL comes from the browser's history. */
+  readonly way?: 'back' | 'forward';
+  /** Accepts the server's certificate without verifying it. */
+  readonly isTrusted?: true;
+}
 
 export class Browser {
   private readonly machine: Machine;
@@ -18,7 +26,7 @@ export class Browser {
   }
 
   /** An address was typed, or a link followed. What is still loading is given up. */
-  visit({ url, way, isTrusted }: Input & { type: 'visit' }): void {
+  visit({ url, way, isTrusted }: VisitRequest): void {
     const { machine } = this;
     if (!machine.isOn) return;
     this.loading?.kill('SIGKILL');

@@ -21,7 +21,8 @@ import {
   invariants,
   nameOf,
 } from '../invariants/index.ts';
-import type { SessionFile, TimedInput } from '../session-file.ts';
+import type { SessionFile } from '../session-file.ts';
+import type { TimedInput } from '../input.ts';
 import { World } from '../world.ts';
 import {
   type ChaosAction,

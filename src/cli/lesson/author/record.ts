@@ -5,7 +5,9 @@
 import { stringify } from 'yaml';
 import type { ApiObject } from '../../../api/object.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { type Fault, type Input, replay, type SessionFile } from '../../../world/index.ts';
+import type { Fault, Input } from '../../../world/index.ts';
+import { replay } from '../../../world/session-replay.ts';
+import type { SessionFile } from '../../../world/session-file.ts';
 import { ClusterState } from '../../../world/cluster-state.ts';
 import { namespace } from '../../../lesson/resources.ts';
 import { descriptions } from '../../descriptions.ts';

@@ -9,7 +9,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { type ClientConfig, credentialPaths } from '../../../k8s/client/index.ts';
 import { tokenSecret } from '../phases/bootstrap-token.ts';
 import { kubeconfigPath } from '../phases/kubeconfigs.ts';
-import { clusterBinding, group } from '../phases/objects.ts';
+import { clusterBinding, group } from '../../../api/object-builders.ts';
 import { ask, type Call, configOf, messageOf, Refusal } from './call.ts';
 import { createAll } from './create.ts';
 import type { InitContext } from './init-context.ts';

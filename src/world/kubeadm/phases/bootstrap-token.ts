@@ -5,7 +5,14 @@
 import { encodeBase64 } from '../../../lib/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
-import { clusterBinding, clusterRole, configMap, group, reader, user } from './objects.ts';
+import {
+  clusterBinding,
+  clusterRole,
+  configMap,
+  group,
+  reader,
+  user,
+} from '../../../api/object-builders.ts';
 
 /** The group of all machines that come with a token of `kubeadm init`. */
 export const bootstrappers = 'system:bootstrappers:kubeadm:default-node-token';

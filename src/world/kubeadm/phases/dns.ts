@@ -1,7 +1,13 @@
 /** The phase `addon coredns`. Follows cmd/kubeadm/app/phases/addons/dns. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { addressIn, type ClusterConfiguration, imagesOf } from '../configuration.ts';
-import { account, clusterBinding, clusterRole, configMap, serviceAccount } from './objects.ts';
+import {
+  account,
+  clusterBinding,
+  clusterRole,
+  configMap,
+  serviceAccount,
+} from '../../../api/object-builders.ts';
 
 /** The place of the cluster's name server in the range of Services. */
 const dnsPlace = 10;

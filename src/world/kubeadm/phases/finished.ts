@@ -13,7 +13,6 @@ import {
   placeholderKey,
 } from '../../../k8s/client/index.ts';
 import { joinedMemberFiles } from '../../../k8s/etcd/index.ts';
-import type { WorldDefinition } from '../../definition.ts';
 import { flannelObjects } from '../../flannel-manifest.ts';
 import {
   type ClusterConfiguration,
@@ -32,7 +31,7 @@ import { certificateFiles, certificates, tokenKeyFiles } from './certificates.ts
 import { dnsObjects } from './dns.ts';
 import { kubeletFiles } from './kubelet-start.ts';
 import { kubeconfigPath, kubeconfigs, kubeconfigText } from './kubeconfigs.ts';
-import { clusterBinding, group } from './objects.ts';
+import { clusterBinding, group } from '../../../api/object-builders.ts';
 import { proxyObjects } from './proxy.ts';
 import { controlPlaneManifests, etcdManifest } from './static-pods.ts';
 import { uploadedConfig } from './upload-config.ts';
@@ -46,24 +45,6 @@ export interface FinishedCluster {
   readonly controlPlanes: readonly ControlPlaneMachine[];
   /** The names of the other nodes. */
   readonly workers: readonly string[];
-}
-
-/** Of a world: its load balancer, if it has one, is the control planes' endpoint. */
-export function finishedOf({ machines, release }: WorldDefinition): FinishedCluster {
-  const controlPlanes = machines
-    .filter(({ role }) => role === 'control-plane')
-    .map(({ name, ip }) => ({ node: name, advertiseAddress: ip, bindPort: 6443 }));
-  const balancer = machines.find(({ role }) => role === 'load-balancer');
-  return {
-    cluster: {
-      ...finishedCluster,
-      ...(release !== undefined && { kubernetesVersion: release }),
-      ...(balancer && { controlPlaneEndpoint: `${balancer.ip}:6443` }),
-    },
-    first: controlPlanes[0] ?? { node: 'localhost', advertiseAddress: '127.0.0.1', bindPort: 6443 },
-    controlPlanes,
-    workers: machines.filter(({ role }) => role === 'worker').map(({ name }) => name),
-  };
 }
 
 /** What `join` leaves on a machine. */

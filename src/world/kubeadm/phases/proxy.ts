@@ -2,18 +2,16 @@
 import type { JsonObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
+import { componentHash, loggingYaml, overlaid } from './objects.ts';
 import {
   account,
   clusterBinding,
-  componentHash,
   configMap,
   group,
   hostPath,
-  loggingYaml,
-  overlaid,
   reader,
   serviceAccount,
-} from './objects.ts';
+} from '../../../api/object-builders.ts';
 
 const labels = { 'k8s-app': 'kube-proxy' };
 

@@ -6,7 +6,8 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, clusterYaml } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
 import { dnsAddress } from './dns.ts';
-import { componentHash, configMap, group, loggingYaml, overlaid, reader } from './objects.ts';
+import { componentHash, loggingYaml, overlaid } from './objects.ts';
+import { configMap, group, reader } from '../../../api/object-builders.ts';
 
 /**
  * The configuration of all kubelets: /var/lib/kubelet/config.yaml on each machine, and the ConfigMap

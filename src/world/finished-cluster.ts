@@ -1,0 +1,22 @@
+/** Describes the cluster that kubeadm would have built on a world's machines. */
+import type { WorldDefinition } from './definition.ts';
+import { finishedCluster } from './kubeadm/configuration.ts';
+import type { FinishedCluster } from './kubeadm/phases/finished.ts';
+
+/** Of a world: its load balancer, if it has one, is the control planes' endpoint. */
+export function finishedOf({ machines, release }: WorldDefinition): FinishedCluster {
+  const controlPlanes = machines
+    .filter(({ role }) => role === 'control-plane')
+    .map(({ name, ip }) => ({ node: name, advertiseAddress: ip, bindPort: 6443 }));
+  const balancer = machines.find(({ role }) => role === 'load-balancer');
+  return {
+    cluster: {
+      ...finishedCluster,
+      ...(release !== undefined && { kubernetesVersion: release }),
+      ...(balancer && { controlPlaneEndpoint: `${balancer.ip}:6443` }),
+    },
+    first: controlPlanes[0] ?? { node: 'localhost', advertiseAddress: '127.0.0.1', bindPort: 6443 },
+    controlPlanes,
+    workers: machines.filter(({ role }) => role === 'worker').map(({ name }) => name),
+  };
+}

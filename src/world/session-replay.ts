@@ -1,0 +1,20 @@
+/** Replays a session file in a new world. */
+import type { Ms } from '../kernel/index.ts';
+import { worldByName } from './definition.ts';
+import type { SessionFile } from './session-file.ts';
+import { World, type WorldOptions } from './world.ts';
+
+/** Plays a session again, up to a moment. Undefined when there is no such world. */
+export function replay(
+  session: SessionFile,
+  until: Ms,
+  options: Pick<WorldOptions, 'sink' | 'answer' | 'descriptions'> = {},
+): World | undefined {
+  const definition = worldByName(session.world);
+  if (definition === undefined) return undefined;
+  const { seed, epoch, inputs, book } = session;
+  const world = new World({ definition, seed, epoch, book, ...options });
+  for (const timed of inputs) if (timed.at <= until) world.enter(timed);
+  world.runUntil(until);
+  return world;
+}
