@@ -104,10 +104,7 @@ function decodeEntry(
   return { name, type, mode, text, time };
 }
 
-/**
- * Extracts the path from a pax header such as `27 path=a/long/name\
- * `.
- */
+/** Extracts the path from a pax header line such as `27 path=a/long/name`. */
 const paxPath = (text: string): string | undefined => /(?:^|\n)\d+ path=([^\n]*)\n/.exec(text)?.[1];
 
 function isHeader(header: Uint8Array): boolean {

@@ -3,7 +3,7 @@
  * The editor's own parser accepts some texts that kubectl rejects, and the reverse.
  */
 import { type Document, YAMLParseError } from 'yaml';
-import { readYaml, YamlProblem } from '../lib/yaml/index.ts';
+import { readYaml, YamlError } from '../lib/yaml/index.ts';
 import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
 
 /** Replaces the documents' parse errors with kubectl's error for the text, if any. */
@@ -34,7 +34,7 @@ function firstProblemIn(text: string): { words: string; line: number } | undefin
     }
     return undefined;
   } catch (problem) {
-    if (!(problem instanceof YamlProblem)) throw problem;
+    if (!(problem instanceof YamlError)) throw problem;
     const [, line = '1', words = ''] =
       /^(?:yaml: )?(?:line (\d+): )?(.*)/s.exec(problem.message) ?? [];
     return { words, line: first + Number(line) - 1 };

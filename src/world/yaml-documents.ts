@@ -1,6 +1,6 @@
 /** Parses a file of manifests as kubectl splits it. */
 import type { Json } from '../lib/json.ts';
-import { readYaml, YamlProblem } from '../lib/yaml/index.ts';
+import { readYaml, YamlError } from '../lib/yaml/index.ts';
 import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
 
 /** Returns the documents that are not empty; none if the text is not valid YAML. */
@@ -8,7 +8,7 @@ export function yamlDocuments(text: string): Json[] {
   try {
     return [...documentsOf(text)].map((each) => readYaml(each)).filter((each) => each !== null);
   } catch (error) {
-    if (error instanceof YamlProblem) return [];
+    if (error instanceof YamlError) return [];
     throw error;
   }
 }

@@ -25,8 +25,8 @@ const good: ObjectMeta = freeze({
 const rules = { namespaced: true, name: nameIsDnsSubdomain };
 const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u' };
 
-describe('of a new object', () => {
-  it('takes what is right', () => expect(validateObjectMeta(good, rules)).toEqual([]));
+describe('validateObjectMeta', () => {
+  it('accepts valid metadata', () => expect(validateObjectMeta(good, rules)).toEqual([]));
   it.each<[string, Partial<ObjectMeta>, readonly string[]]>([
     ['no name', { name: '' }, ['metadata.name: Required value: name or generateName is required']],
     ['no namespace', { namespace: '' }, ['metadata.namespace: Required value']],
@@ -101,10 +101,10 @@ describe('of a new object', () => {
       { managedFields: [{ manager: 'm', fieldsType: 'FieldsV1' }] },
       ['metadata.managedFields[0].operation: Invalid value: "": must be `Apply` or `Update`'],
     ],
-  ])('%s', (_, change, errors) => {
+  ])('rejects %s', (_, change, errors) => {
     expect(validateObjectMeta({ ...good, ...change }, rules).map(fieldErrorText)).toEqual(errors);
   });
-  it('a namespace where there is none', () => {
+  it('rejects a namespace on a cluster-scoped object', () => {
     const errors = validateObjectMeta(good, { ...rules, namespaced: false });
     expect(errors.map(fieldErrorText)).toEqual([
       'metadata.namespace: Forbidden: not allowed on this type',
@@ -112,8 +112,8 @@ describe('of a new object', () => {
   });
 });
 
-describe('of an update', () => {
-  it('takes what is right', () => {
+describe('validateObjectMetaUpdate', () => {
+  it('accepts a valid update', () => {
     expect(validateObjectMetaUpdate({ ...good, labels: {} }, good)).toEqual([]);
   });
   it.each<[string, Partial<ObjectMeta>, readonly string[]]>([
@@ -137,12 +137,12 @@ describe('of an update', () => {
           'field is immutable',
       ],
     ],
-  ])('%s', (_, change, errors) => {
+  ])('rejects %s', (_, change, errors) => {
     expect(validateObjectMetaUpdate({ ...good, ...change }, good).map(fieldErrorText)).toEqual(
       errors,
     );
   });
-  it('new finalizers on what is being deleted', () => {
+  it('rejects new finalizers on an object that is being deleted', () => {
     const dying = { ...good, deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['a/b'] };
     const errors = validateObjectMetaUpdate({ ...dying, finalizers: ['a/b', 'c/d'] }, dying);
     expect(errors.map(fieldErrorText)).toEqual([
@@ -152,7 +152,7 @@ describe('of an update', () => {
   });
 });
 
-it('options of requests', () => {
+it('validates fieldManager, dryRun and fieldValidation', () => {
   expect(validateFieldManager('a\nb', 'fieldManager').map(fieldErrorText)).toEqual([
     'fieldManager: Invalid value: "a\\nb": invalid character U+000A (at position 1)',
   ]);
@@ -169,7 +169,7 @@ it('options of requests', () => {
   ]);
 });
 
-it('immutable fields', () => {
+it('validateImmutable rejects a changed value', () => {
   expect(validateImmutable({ a: 1 }, { a: 1 }, 'spec')).toEqual([]);
   expect(validateImmutable('b', 'a', 'spec.x').map(fieldErrorText)).toEqual([
     'spec.x: Invalid value: "b": field is immutable',

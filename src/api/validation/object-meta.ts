@@ -1,6 +1,6 @@
 /**
- * What every object's metadata is held to, in upstream's order and words.
- * Follows apimachinery pkg/api/validation/objectmeta.go and pkg/apis/meta/v1/validation.
+ * Validates the metadata of every object, with upstream's order and messages. Follows apimachinery
+ * pkg/api/validation/objectmeta.go and pkg/apis/meta/v1/validation.
  */
 import { isDeepEqual } from '../equal.ts';
 import {
@@ -21,20 +21,19 @@ import { byteLength } from '../../kernel/bytes.ts';
 
 export interface MetaRules {
   readonly namespaced: boolean;
-  /** What the name must look like, e.g. `nameIsDnsSubdomain`. */
+  /** The rule for the name, such as `nameIsDnsSubdomain`. */
   readonly name: NameRule;
 }
 
-/** `Invalid value: …: field is immutable`. */
 export const immutableMessage = 'field is immutable';
 
-/** All keys and values of all annotations together, in bytes. */
+/** The maximum total size of all annotation keys and values, in bytes. */
 export const annotationsSizeLimit = 256 * 1024;
 
 type Labels = Readonly<Record<string, string>>;
 const none: readonly FieldError[] = Object.freeze([]);
 
-/** Metadata of a new object; its name must have been generated already. */
+/** Validates the metadata of a new object. A generated name must already be set. */
 export function validateObjectMeta(
   meta: ObjectMeta,
   { namespaced, name: nameRule }: MetaRules,
@@ -43,11 +42,11 @@ export function validateObjectMeta(
   const errors: FieldError[] = [];
   const { generateName = '', name = '' } = meta;
   if (generateName !== '') {
-    each(errors, nameRule(generateName, true), child(path, 'generateName'), generateName);
+    addInvalid(errors, nameRule(generateName, true), child(path, 'generateName'), generateName);
   }
   if (name === '') {
     errors.push(required(child(path, 'name'), 'name or generateName is required'));
-  } else each(errors, nameRule(name, false), child(path, 'name'), name);
+  } else addInvalid(errors, nameRule(name, false), child(path, 'name'), name);
   validateNamespace(errors, meta.namespace ?? '', namespaced, child(path, 'namespace'));
   if ((meta.generation ?? 0) < 0) {
     errors.push(
@@ -61,7 +60,7 @@ export function validateObjectMeta(
   return errors.length === 0 ? none : errors;
 }
 
-const fixedFields = [
+const immutableFields = [
   'name',
   'namespace',
   'uid',
@@ -70,7 +69,7 @@ const fixedFields = [
   'deletionGracePeriodSeconds',
 ] as const;
 
-/** Metadata of an update: what must not change, and what must be well-formed again. */
+/** Validates the metadata of an update: immutable fields, and the format of changed ones. */
 export function validateObjectMetaUpdate(
   next: ObjectMeta,
   previous: ObjectMeta,
@@ -89,7 +88,7 @@ export function validateObjectMetaUpdate(
       invalid(child(path, 'generation'), next.generation ?? 0, 'must not be decremented'),
     );
   }
-  for (const name of fixedFields) {
+  for (const name of immutableFields) {
     if ((next[name] ?? '') === (previous[name] ?? '')) continue;
     errors.push(invalid(child(path, name), shownField(name, next[name]), immutableMessage));
   }
@@ -103,8 +102,13 @@ export function validateObjectMetaUpdate(
   return errors.length === 0 ? none : errors;
 }
 
-/** As Go shows them: texts empty when absent, times by their String(), pointers as nil. */
-function shownField(name: (typeof fixedFields)[number], value: string | number | undefined): Shown {
+/**
+ * Formats a field as Go does: an absent string is empty, a time uses String(), a pointer is nil.
+ */
+function shownField(
+  name: (typeof immutableFields)[number],
+  value: string | number | undefined,
+): Shown {
   if (name === 'creationTimestamp') return goTime(String(value ?? '0001-01-01T00:00:00Z'));
   if (name === 'deletionTimestamp') return value === undefined ? null : goTime(String(value));
   return value ?? (name === 'deletionGracePeriodSeconds' ? null : '');
@@ -112,7 +116,7 @@ function shownField(name: (typeof fixedFields)[number], value: string | number |
 
 const goTime = (time: string): Shown => goText(goTimeText(time));
 
-/** `field is immutable`, where two values differ. */
+/** Returns a "field is immutable" error if the two values differ. */
 export const validateImmutable = (
   next: Json | undefined,
   previous: Json | undefined,
@@ -129,10 +133,10 @@ function validateNamespace(
   if (!namespaced) {
     if (namespace !== '') errors.push(forbidden(path, 'not allowed on this type'));
   } else if (namespace === '') errors.push(required(path));
-  else each(errors, nameIsDnsLabel(namespace, false), path, namespace);
+  else addInvalid(errors, nameIsDnsLabel(namespace, false), path, namespace);
 }
 
-/** Labels and annotations, where they are not the very ones that were checked before. */
+/** Validates labels and annotations, unless they are the same objects as in `previous`. */
 function validateMaps(
   errors: FieldError[],
   meta: ObjectMeta,
@@ -147,14 +151,14 @@ function validateMaps(
   }
 }
 
-/** Keys are qualified names, values label values. Go walks maps in any order; we sort by key. */
+/** Validates label keys and values. Go iterates maps in random order; this sorts by key. */
 export function validateLabels(labels: Labels | undefined, path: string): readonly FieldError[] {
   if (labels === undefined) return none;
   const errors: FieldError[] = [];
   for (const key of Object.keys(labels).sort()) {
     const value = labels[key] ?? '';
-    each(errors, isQualifiedName(key), path, key);
-    each(errors, isLabelValue(value), path, value);
+    addInvalid(errors, isQualifiedName(key), path, key);
+    addInvalid(errors, isLabelValue(value), path, value);
   }
   return errors;
 }
@@ -170,7 +174,7 @@ export function validateAnnotations(
   const errors: FieldError[] = [];
   let size = 0;
   for (const key of Object.keys(annotations).sort()) {
-    each(errors, isQualifiedName(key.toLowerCase()), path, key);
+    addInvalid(errors, isQualifiedName(key.toLowerCase()), path, key);
     size += byteLength(key) + byteLength(annotations[key] ?? '');
   }
   if (size > annotationsSizeLimit) errors.push(tooLong(path, annotationsSizeLimit));
@@ -225,7 +229,7 @@ export function validateFinalizers(
 ): readonly FieldError[] {
   if (finalizers === undefined) return none;
   const errors: FieldError[] = [];
-  for (const name of finalizers) each(errors, isQualifiedName(name), path, name);
+  for (const name of finalizers) addInvalid(errors, isQualifiedName(name), path, name);
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')) {
     errors.push(
       invalid(path, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'),
@@ -275,7 +279,7 @@ export function validateManagedFields(
   return errors;
 }
 
-/** The `fieldManager` of a request: printable, 128 bytes at most. */
+/** Validates a request's `fieldManager`: printable, and at most 128 bytes. */
 export function validateFieldManager(manager: string, path: string): readonly FieldError[] {
   const errors: FieldError[] = [];
   if (byteLength(manager) > 128) errors.push(tooLong(path, 128));
@@ -290,14 +294,12 @@ export function validateFieldManager(manager: string, path: string): readonly Fi
   return errors;
 }
 
-/** The `dryRun` values of a request. */
 export const validateDryRun = (
   values: readonly string[],
   path = 'dryRun',
 ): readonly FieldError[] =>
   values.every((value) => value === 'All') ? none : [notSupported(path, values, ['All'])];
 
-/** The `fieldValidation` value of a request. */
 export const validateFieldValidation = (
   value: string,
   path = 'fieldValidation',
@@ -306,8 +308,8 @@ export const validateFieldValidation = (
     ? none
     : [notSupported(path, value, ['', 'Ignore', 'Strict', 'Warn'])];
 
-/** One `invalid` for each message of a rule. */
-function each(
+/** Adds one Invalid error for each message. */
+function addInvalid(
   errors: FieldError[],
   messages: readonly string[],
   path: string,

@@ -4,7 +4,7 @@
  * Upstream: apiserver pkg/audit (policy/checker.go, request.go), plugin/pkg/audit/log.
  */
 import type { Json } from '../../lib/json.ts';
-import type { YamlProblem } from '../../lib/yaml/index.ts';
+import type { YamlError } from '../../lib/yaml/index.ts';
 import type { Files, Process } from '../../host/index.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { readYaml } from '../client/read-yaml.ts';
@@ -47,7 +47,7 @@ export function readPolicy(files: Files, path: string): Policy | string {
     if ((policy.rules ?? []).length > 0) return policy;
     return `${before}loaded illegal policy with 0 rules from file ${path}`;
   } catch (problem) {
-    return `${before}failed decoding: ${(problem as YamlProblem).message}`;
+    return `${before}failed decoding: ${(problem as YamlError).message}`;
   }
 }
 

@@ -4,7 +4,7 @@
  * Upstream: apiserver pkg/server/options/encryptionconfig, pkg/apis/apiserver/validation.
  */
 import { bytesOfBase64 } from '../../lib/base64.ts';
-import type { YamlProblem } from '../../lib/yaml/index.ts';
+import type { YamlError } from '../../lib/yaml/index.ts';
 import { readYaml } from '../client/read-yaml.ts';
 
 interface Key {
@@ -35,7 +35,7 @@ export function readEncryption(text: string): Encryption | string {
   try {
     file = readYaml(text) as Configuration;
   } catch (problem) {
-    return `error while parsing file: error decoding encryption provider configuration file: ${(problem as YamlProblem).message}`;
+    return `error while parsing file: error decoding encryption provider configuration file: ${(problem as YamlError).message}`;
   }
   if (file.kind !== 'EncryptionConfiguration') {
     return "error while parsing file: error decoding encryption provider configuration file: Object 'Kind' is missing";

@@ -5,7 +5,7 @@
  */
 import { type Certificate, decodeCertificate, publicKeyOf } from '../../lib/x509/certificate.ts';
 import type { NetworkFailure } from '../client/network-failure.ts';
-import type { Trust } from '../client/wire.ts';
+import type { VerifyOptions } from '../client/wire.ts';
 import { expiryProblem, handshakeProblem, signerProblem } from '../../lib/x509/verify.ts';
 import type { Server } from './request-context.ts';
 
@@ -24,7 +24,7 @@ function certificateAt({ process }: Server, path: string | undefined): Certifica
 /** What a client gets instead of an answer when it does not believe this server. */
 export function failedHandshake(
   server: Server,
-  trust: Trust | undefined,
+  trust: VerifyOptions | undefined,
 ): NetworkFailure | undefined {
   const shown = trust && certificateAt(server, server.options.certificateFile);
   const body = trust && shown && handshakeProblem(shown, trust, server.site);

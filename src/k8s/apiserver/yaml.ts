@@ -6,7 +6,7 @@
 import { isTooDeep } from '../../lib/depth.ts';
 import type { Json } from '../../lib/json.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
-import { readYaml, YamlProblem } from '../../lib/yaml/index.ts';
+import { readYaml, YamlError } from '../../lib/yaml/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 
 /**
@@ -23,7 +23,7 @@ export function parseYaml(
     const data = readYaml(text, repeated === undefined ? {} : { repeated });
     if (!isTooDeep(data)) return data;
   } catch (problem) {
-    if (!(problem instanceof YamlProblem)) throw problem;
+    if (!(problem instanceof YamlError)) throw problem;
     throw new StatusError(badRequest(refusal(problem.message)));
   }
   throw new StatusError(badRequest(refusal('yaml: exceeded max depth of 10000')));

@@ -14,7 +14,7 @@ import type {
   ApiResponse,
   Credential,
   ServerMessage,
-  Trust,
+  VerifyOptions,
   WatchEvent,
 } from './wire.ts';
 
@@ -22,7 +22,7 @@ export interface ClientOptions {
   readonly server: Endpoint;
   /** A function if the credential is renewed during the client's lifetime. */
   readonly credential?: Credential | (() => Credential | undefined) | undefined;
-  readonly trust?: Trust | undefined;
+  readonly trust?: VerifyOptions | undefined;
   /** `kubelet/v1.33.1 (linux/amd64) kubernetes/8adc0f0`. */
   readonly userAgent: string;
   /** The rate limit, in requests per second, and its burst. Unlimited if absent. */
@@ -134,7 +134,7 @@ export class ApiClient {
       request.headers?.['user-agent'] === undefined
         ? { 'user-agent': userAgent, ...request.headers }
         : request.headers;
-    const complete: ApiRequest & { trust?: Trust } =
+    const complete: ApiRequest & { trust?: VerifyOptions } =
       credential === undefined || request.credential !== undefined
         ? { ...request, headers }
         : { ...request, headers, credential };

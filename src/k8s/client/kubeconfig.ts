@@ -12,8 +12,8 @@ import {
   encodeCertificate,
 } from '../../lib/x509/certificate.ts';
 import { readYaml } from './read-yaml.ts';
-import type { Credential, Trust } from './wire.ts';
-import { trustIn, issuerOf } from '../../lib/x509/verify.ts';
+import type { Credential, VerifyOptions } from './wire.ts';
+import { verifyOptionsFor, issuerOf } from '../../lib/x509/verify.ts';
 
 export interface KubeconfigCluster {
   /** `https://172.30.0.10:6443`. */
@@ -42,7 +42,7 @@ export interface ClientConfig {
   /** As written: `https://172.30.0.10:6443`. */
   readonly url: string;
   readonly credential: Credential | undefined;
-  readonly trust?: Trust | undefined;
+  readonly trust?: VerifyOptions | undefined;
   readonly namespace: string;
 }
 
@@ -141,7 +141,7 @@ export function clientConfig(config: Kubeconfig, contextName?: string): ClientCo
     credential: config.users.get(context.user)?.credential,
     trust: cluster.insecureSkipTlsVerify
       ? undefined
-      : trustIn(decodeBase64(cluster.certificateAuthorityData ?? ''), server.ip),
+      : verifyOptionsFor(decodeBase64(cluster.certificateAuthorityData ?? ''), server.ip),
     namespace: context.namespace ?? 'default',
   };
 }

@@ -4,7 +4,7 @@
  * does. The HTTP bridge turns the same data into bytes for real clients.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
-import type { Trust } from '../../lib/x509/verify.ts';
+import type { VerifyOptions } from '../../lib/x509/verify.ts';
 
 /** Who a client says it is: what a TLS client certificate or a bearer token would carry. */
 export type Credential =
@@ -21,7 +21,7 @@ export type Credential =
     }
   | { readonly type: 'token'; readonly token: string };
 
-export type { Trust };
+export type { VerifyOptions };
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'HEAD' | 'OPTIONS';
 
@@ -35,7 +35,7 @@ export interface ApiRequest {
   readonly headers?: Readonly<Record<string, string>>;
   readonly credential?: Credential;
   /** Absent where the client believes any server. */
-  readonly trust?: Trust;
+  readonly trust?: VerifyOptions;
   /** Decoded JSON, or text when the content type is none that the client decodes (YAML). */
   readonly body?: Json;
   /** Why the client asks: for the trace and "why?"; the server never acts on it. */

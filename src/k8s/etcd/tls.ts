@@ -6,10 +6,10 @@ import { type Certificate, decodeCertificate, isKeyOf } from '../../lib/x509/cer
 import {
   expiryProblem,
   handshakeProblem,
-  publicTrust,
+  publicCaVerifyOptions,
   signerProblem,
-  type Trust,
-  trustIn,
+  type VerifyOptions,
+  verifyOptionsFor,
 } from '../../lib/x509/verify.ts';
 import { normal, type Process } from '../../host/index.ts';
 import type { EtcdFlags } from './start-up.ts';
@@ -17,7 +17,7 @@ import { parseEndpointUrl } from './urls.ts';
 
 /** The client's side of a handshake. Without `trust` the client does not verify the server. */
 export interface ClientHello {
-  readonly trust?: Trust | undefined;
+  readonly trust?: VerifyOptions | undefined;
   readonly certificate?: Certificate | undefined;
 }
 
@@ -82,7 +82,8 @@ export function clientHelloFor(
     : files.authority || files.certificate;
   if (!isSecure) return undefined;
   const { host } = parseEndpointUrl(endpoint);
-  const trust = trustIn(textAt(process, files.authority), host) ?? publicTrust(host);
+  const trust =
+    verifyOptionsFor(textAt(process, files.authority), host) ?? publicCaVerifyOptions(host);
   return {
     trust: files.isInsecure ? undefined : trust,
     certificate: decodeCertificate(textAt(process, files.certificate)),
@@ -110,7 +111,7 @@ export function verifyHandshake(
       client: `transport: authentication handshake failed: ${serverCertError}`,
       server: 'remote error: tls: bad certificate',
     };
-  const signer = trustIn(textAt(process, flags.get('trusted-ca-file')), '');
+  const signer = verifyOptionsFor(textAt(process, flags.get('trusted-ca-file')), '');
   if (signer === undefined) return undefined;
   if (certificate === undefined)
     return refused(

@@ -4,7 +4,7 @@
  * Upstream: pkg/kubelet/kubeletconfig (configfiles.go, codec.go), kubelet/config/v1beta1/types.go.
  */
 import { goQuote } from '../../lib/go/text.ts';
-import type { YamlProblem } from '../../lib/yaml/index.ts';
+import type { YamlError } from '../../lib/yaml/index.ts';
 import type { Files } from '../../host/index.ts';
 import { readYaml } from '../client/read-yaml.ts';
 import type { NodeTaint } from './config.ts';
@@ -68,7 +68,7 @@ export function readConfigFile(
   try {
     found = readYaml(text) as typeof found;
   } catch (problem) {
-    const { message } = problem as YamlProblem;
+    const { message } = problem as YamlError;
     return `failed to decode: error converting YAML to JSON: ${message}`;
   }
   const problem = problemOf(found);

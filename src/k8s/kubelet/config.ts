@@ -3,7 +3,7 @@
  * /etc/kubernetes/kubelet.conf in one typed object. Upstream: pkg/kubelet/apis/config/types.go.
  */
 import type { Endpoint } from '../../host/index.ts';
-import type { Credential, Trust } from '../client/wire.ts';
+import type { Credential, VerifyOptions } from '../client/wire.ts';
 
 export interface KubeletConfig {
   readonly nodeName: string;
@@ -11,7 +11,7 @@ export interface KubeletConfig {
   /** The API server; undefined runs static Pods only. */
   readonly server: Endpoint | undefined;
   readonly credential: Credential | undefined;
-  readonly trust?: Trust | undefined;
+  readonly trust?: VerifyOptions | undefined;
   /** It renews its own certificate. */
   readonly rotatesCertificates?: boolean;
   readonly clusterDns: readonly string[];

@@ -6,7 +6,7 @@ import { freeze } from '../../api/freeze.ts';
 import { pod as podKind } from '../../api/kinds/pod.ts';
 import { fnv32a } from '../../api/names.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import type { YamlProblem } from '../../lib/yaml/index.ts';
+import type { YamlError } from '../../lib/yaml/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Machine } from '../../host/index.ts';
 import { readYaml } from '../client/read-yaml.ts';
@@ -41,7 +41,7 @@ function readManifest(text: string, machine: Machine, nodeName: string): Pod | s
   try {
     read = readYaml(text);
   } catch (problem) {
-    return (problem as YamlProblem).message;
+    return (problem as YamlError).message;
   }
   const manifest = read as Pod | null | undefined;
   if (manifest?.kind !== 'Pod') return "Object 'Kind' is missing or is no Pod";

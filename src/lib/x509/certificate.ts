@@ -1,38 +1,38 @@
 /**
- * Certificates as our machines carry them: the shape of PEM, with the subject in plain words where
- * real ones have DER and a signature. Who holds the file is who it names; keys are not simulated.
+ * Simulated certificates. They look like PEM, but hold plain text fields where real ones have DER
+ * and a signature. Holding the file proves the identity, because there is no real cryptography.
  */
 import { decodeBase64, encodeBase64 } from '../base64.ts';
 import { sha256 } from '../sha256.ts';
 
-/** What a client certificate says of its holder. */
+/** The subject of a client certificate. */
 export interface CertificateSubject {
   /** CN: the user. */
   readonly commonName: string;
   /** O: the groups. */
   readonly organizations: readonly string[];
-  /** All of it, where somebody gave it in an order of their own: `/CN=jane/O=dev/C=DE`. */
+  /** The whole subject as the user wrote it, if the order is custom: `/CN=jane/O=dev/C=DE`. */
   readonly written?: string;
 }
 
-/** A whole certificate. Those of worlds that open as a finished cluster have no dates (verify.ts). */
+/** A certificate. In worlds that start with a finished cluster it has no dates (see verify.ts). */
 export interface Certificate extends CertificateSubject {
   /** The holder's public key. */
   readonly key?: string;
-  /** The public key of who has signed it. */
+  /** The issuer's public key. */
   readonly issuerKey?: string;
   readonly issuer?: string;
-  /** From when to when it counts, in ms since 1970. */
+  /** The validity period, in ms since 1970. */
   readonly notBefore?: number;
   readonly notAfter?: number;
-  /** Names and addresses under which its holder serves. */
+  /** The subject alternative names: DNS names and IP addresses. */
   readonly names?: readonly string[];
 }
 
 const begin = '-----BEGIN CERTIFICATE-----';
 const end = '-----END CERTIFICATE-----';
 
-/** The text of a certificate file. */
+/** Returns the text of a certificate file. */
 export function encodeCertificate(certificate: Certificate): string {
   const { commonName, organizations, key, issuer, issuerKey, notBefore, notAfter } = certificate;
   const facts = { key, issuer, issuerKey, notBefore, notAfter, written: certificate.written };
@@ -48,7 +48,7 @@ export function encodeCertificate(certificate: Certificate): string {
   return [begin, ...body, end, ''].join('\n');
 }
 
-/** Reads a certificate file's text; undefined if it is none. */
+/** Parses a certificate file. Returns undefined if the text is not a certificate. */
 export function decodeCertificate(text: string): Certificate | undefined {
   const from = text.indexOf(begin);
   const to = text.indexOf(end);
@@ -79,17 +79,20 @@ export function decodeCertificate(text: string): Certificate | undefined {
   };
 }
 
-/** What a fingerprint is taken of: the public key of a certificate. */
+/** Returns a certificate's public key, from which fingerprints are computed. */
 export const publicKeyOf = ({ key, commonName }: Certificate): string =>
   key ?? `public key of ${commonName}`;
 
-/** What a certificate shows of a private key: it does not tell the key itself. */
-export const publicHalf = (privateKey: string): string =>
+/** Derives a public key from a private key by hashing it. */
+export const derivePublicKey = (privateKey: string): string =>
   [...sha256(privateKey)].map((word) => word.toString(16).padStart(8, '0')).join('');
 
-/** Whether a file holds a certificate's private key. Of pairs that kubeadm has not made, any key will do. */
+/**
+ * Whether a file holds the certificate's private key. Any key matches if kubeadm did not generate
+ * the pair.
+ */
 export function isKeyOf({ key }: Certificate, text: string): boolean {
   const body = /-----BEGIN RSA PRIVATE KEY-----([^-]*)/.exec(text)?.[1];
   if (body === undefined || key?.length !== 64) return text.includes('PRIVATE KEY-----');
-  return publicHalf(decodeBase64(body.trim()) ?? '') === key;
+  return derivePublicKey(decodeBase64(body.trim()) ?? '') === key;
 }

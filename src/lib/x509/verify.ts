@@ -1,20 +1,22 @@
-/** Whether a certificate counts: its time, its names, who has signed it. In the words of Go's crypto/x509. */
+/**
+ * Verifies a certificate's validity period, names and issuer, with the errors of Go's crypto/x509.
+ */
 
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Site } from '../../kernel/index.ts';
 import { type Certificate, decodeCertificate, publicKeyOf } from './certificate.ts';
 
-/** What a client expects of a server's certificate. */
-export interface Trust {
-  /** The name or address that it has called. */
+/** The host name and CA against which a client verifies a server's certificate. */
+export interface VerifyOptions {
+  /** The name or address that the client connected to. */
   readonly host: string;
-  /** Name and public key of who must have signed it. */
+  /** The name and public key of the CA that must have signed the certificate. */
   readonly authority: string;
   readonly authorityKey: string;
 }
 
 export const yearMs = 365 * 86_400_000;
-/** A certificate counts from a little before it is made: clocks differ. */
+/** Certificates are valid from this long before they are issued, to allow for clock skew. */
 export const backdateMs = 300_000;
 
 type Clock = Pick<Site, 'clock' | 'now'>;
@@ -23,8 +25,8 @@ const isAuthority = (name: string): boolean => name === 'kubernetes' || name.end
 const isIp = (name: string): boolean => /^[\d.]+$|:/.test(name);
 
 /**
- * From when to when it counts. The disks of a finished cluster are the same on whichever day its world
- * begins, so their certificates have no dates written in them: kubeadm has made them at that moment.
+ * Returns the validity period. The disks of a finished cluster are the same for every start date,
+ * so their certificates have no dates and count as issued when the world starts.
  */
 export function validityOf(
   { commonName, notBefore, notAfter }: Certificate,
@@ -38,13 +40,13 @@ export function validityOf(
   };
 }
 
-/** What an authority writes into a certificate that it signs. */
+/** Returns the issuer fields that a CA writes into a certificate that it signs. */
 export const signatureOf = (authority: Certificate | undefined) =>
   authority === undefined
     ? {}
     : { issuer: authority.commonName, issuerKey: publicKeyOf(authority) };
 
-/** Undefined while its time is not over. */
+/** Returns an error message if the certificate has expired. */
 export function expiryProblem(certificate: Certificate, site: Clock): string | undefined {
   const { notAfter } = validityOf(certificate, site);
   if (site.clock <= notAfter) return undefined;
@@ -52,30 +54,43 @@ export function expiryProblem(certificate: Certificate, site: Clock): string | u
   return `x509: certificate has expired or is not yet valid: ${times}`;
 }
 
-/** What a client expects of the server at a host. @param authority the text of a CA's certificate. */
-export function trustIn(authority: string | undefined, host: string): Trust | undefined {
+/**
+ * Returns the options for verifying the server at `host`.
+ * @param authority the CA certificate's text.
+ */
+export function verifyOptionsFor(
+  authority: string | undefined,
+  host: string,
+): VerifyOptions | undefined {
   const found = decodeCertificate(authority ?? '');
   return found && { host, authority: found.commonName, authorityKey: publicKeyOf(found) };
 }
 
-/** Undefined when a server may be called so. */
+/** Returns an error message if the certificate is not valid for the host. */
 export function nameProblem({ names }: Certificate, host: string): string | undefined {
   if (names === undefined || names.includes(host)) return undefined;
   const alike = names.filter((name) => isIp(name) === isIp(host));
   return `x509: certificate is valid for ${alike.join(', ')}, not ${host}`;
 }
 
-/** Of one who was given no authority: those of the internet have signed nothing here. */
-export const publicTrust = (host: string): Trust => ({ host, authority: '', authorityKey: '' });
+/** The options for a client without a CA file. Public CAs have signed nothing in the simulation. */
+export const publicCaVerifyOptions = (host: string): VerifyOptions => ({
+  host,
+  authority: '',
+  authorityKey: '',
+});
 
-/** The name of who has signed it; where it does not say, that is kubeadm's authority. */
+/** Returns the issuer's name. The default is kubeadm's CA. */
 export const issuerOf = ({ commonName, issuer }: Certificate): string =>
   issuer ?? (isAuthority(commonName) ? commonName : 'kubernetes');
 
-/** Undefined when that authority has signed it. A finished cluster's certificates know theirs by name. */
+/**
+ * Returns an error message unless the given CA signed the certificate. The certificates of a
+ * finished cluster identify their CA by name only.
+ */
 export function signerProblem(
   certificate: Certificate,
-  trust: Omit<Trust, 'host'>,
+  trust: Omit<VerifyOptions, 'host'>,
 ): string | undefined {
   const [issuer, { issuerKey }] = [issuerOf(certificate), certificate];
   if (issuerKey === undefined ? issuer === trust.authority : issuerKey === trust.authorityKey)
@@ -86,13 +101,17 @@ export function signerProblem(
   return `x509: certificate signed by unknown authority${issuer === trust.authority ? hint : ''}`;
 }
 
-/** Why a client does not believe a server that shows this certificate; undefined when it does. */
+/**
+ * Returns the TLS error for a server that presents this certificate, or undefined if it is valid.
+ */
 export function handshakeProblem(
-  shown: Certificate,
-  trust: Trust,
+  certificate: Certificate,
+  trust: VerifyOptions,
   site: Clock,
 ): string | undefined {
   const problem =
-    expiryProblem(shown, site) ?? nameProblem(shown, trust.host) ?? signerProblem(shown, trust);
+    expiryProblem(certificate, site) ??
+    nameProblem(certificate, trust.host) ??
+    signerProblem(certificate, trust);
   return problem && `tls: failed to verify certificate: ${problem}`;
 }

@@ -1,13 +1,13 @@
-/** A place in a text that goes forward, and knows its line and column. */
-import type { Mark } from './problem.ts';
+/** A position in a text, with its line and column, that moves forward. */
+import type { Mark } from './errors.ts';
 
 const tab = 9;
 const space = 32;
 
-/** The end of the text: no other character of YAML is 0. */
+/** Whether this is the end of the text. YAML allows no NUL character elsewhere. */
 export const isEnd = (code: number): boolean => code === 0 || Number.isNaN(code);
 export const isBlank = (code: number): boolean => code === space || code === tab;
-/** Also those of Unicode, as YAML 1.1 has it. */
+/** Whether this is a line break, including the Unicode ones of YAML 1.1. */
 export const isBreak = (code: number): boolean =>
   code === 10 || code === 13 || code === 0x85 || code === 0x2028 || code === 0x2029;
 export const isBreakOrEnd = (code: number): boolean => isBreak(code) || isEnd(code);
@@ -41,7 +41,10 @@ export class Cursor {
     this.column += count;
   }
 
-  /** Everything from here that the expression matches. @param sticky must have the flag `y`. */
+  /**
+   * Consumes and returns what the pattern matches here.
+   * @param sticky must have the flag `y`.
+   */
   take(sticky: RegExp): string {
     sticky.lastIndex = this.at;
     const found = sticky.exec(this.text)?.[0] ?? '';
@@ -49,7 +52,7 @@ export class Cursor {
     return found;
   }
 
-  /** One line break, as it is read: those of old systems are one character, too. */
+  /** Consumes one line break and returns it normalized. CRLF counts as one. */
   takeBreak(): string {
     const code = this.code();
     this.at += code === 13 && this.code(1) === 10 ? 2 : 1;
@@ -58,7 +61,7 @@ export class Cursor {
     return code === 0x2028 || code === 0x2029 ? String.fromCharCode(code) : '\n';
   }
 
-  /** `---` or `...` at the beginning of a line. */
+  /** Whether the cursor is at a `---` or `...` that starts a line. */
   isAtDocumentMark(): boolean {
     if (this.column !== 0 || !isBlankOrEnd(this.code(3))) return false;
     const three = this.text.substr(this.at, 3);

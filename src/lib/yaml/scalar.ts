@@ -1,10 +1,10 @@
 /**
- * What a text without quotes is: YAML 1.1's booleans and octal numbers, but no dates and no numbers to
- * the base of 60. Follows go-yaml v2's resolve.go.
+ * Resolves the type of a plain scalar: YAML 1.1's booleans and octal numbers, but no date values
+ * and no base-60 numbers. Follows go-yaml v2's resolve.go.
  */
 import { bytesOfBase64 } from '../base64.ts';
 import { textOf } from '../../kernel/bytes.ts';
-import { YamlProblem } from './problem.ts';
+import { YamlError } from './errors.ts';
 
 export type ScalarType = 'str' | 'bool' | 'int' | 'float' | 'null' | 'timestamp';
 
@@ -26,12 +26,12 @@ add({ type: 'float', value: Infinity }, '.inf .Inf .INF +.inf +.Inf +.INF');
 add({ type: 'float', value: -Infinity }, '-.inf -.Inf -.INF');
 
 const time = /^\d{4}-\d\d?-\d\d?(?:[Tt ]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)?)?$/;
-/** Go's ParseInt and ParseUint with the base told by the beginning. */
+/** Integers as Go's ParseInt and ParseUint read them, with the base taken from the prefix. */
 const integer = /^([-+]?)(0[xX][\da-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9]\d*)$/;
 const float = /^[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:[eE][-+]?\d+)?$/;
 const mostInteger = 2 ** 64;
 
-/** What a plain text stands for. */
+/** Returns the type and value of a plain scalar. */
 export function scalarOf(text: string): Scalar {
   const known = words.get(text);
   if (known !== undefined) return known;
@@ -50,12 +50,12 @@ function integerOf(text: string): number | undefined {
   const isOctal = /^0[0-7]/.test(digits);
   const size = isOctal ? parseInt(digits, 8) : Number(digits.toLowerCase());
   const isDecimal = /^[1-9]/.test(digits);
-  // A larger one is a float, if it looks like one.
+  // A larger decimal number is resolved as a float.
   if (isDecimal && size >= (sign === '' ? mostInteger : mostInteger / 2)) return undefined;
   return sign === '-' && size !== 0 ? -size : size;
 }
 
-/** The exact value of a text of the type `int`; undefined where Go, too, makes a float of it. */
+/** Returns the exact value of an `int` scalar, or undefined if Go would also make it a float. */
 export function int64Of(text: string): bigint | undefined {
   const [, sign, digits = ''] = integer.exec(text.replaceAll('_', '')) ?? [];
   const size = BigInt(digits.replace(/^0(?=\d)/, '0o'));
@@ -66,16 +66,16 @@ export function int64Of(text: string): bigint | undefined {
 const prefix = 'tag:yaml.org,2002:';
 const resolvable = new Set(['str', 'bool', 'int', 'float', 'null', 'timestamp']);
 
-/** What a text with a tag stands for. Tags that nobody knows change nothing: it stays a text. */
+/** Returns the value of a tagged scalar. With an unknown tag it stays a string. */
 export function taggedScalar(tag: string, text: string): Scalar['value'] {
   const name = tag.startsWith(prefix) ? tag.slice(prefix.length) : '';
   if (name === 'binary') {
     const bytes = bytesOfBase64(text.replaceAll(/[\r\n]/g, ''));
     if (bytes !== undefined) return textOf(bytes);
-    throw new YamlProblem('yaml: !!binary value contains invalid base64 data');
+    throw new YamlError('yaml: !!binary value contains invalid base64 data');
   }
   if (!resolvable.has(name) || name === 'str') return text;
   const { type, value } = scalarOf(text);
   if (type === name || (name === 'float' && type === 'int')) return value;
-  throw new YamlProblem(`yaml: cannot decode !!${type} \`${text}\` as a !!${name}`);
+  throw new YamlError(`yaml: cannot decode !!${type} \`${text}\` as a !!${name}`);
 }

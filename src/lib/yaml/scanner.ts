@@ -1,13 +1,12 @@
 /**
- * Tokens out of a text. What is a key shows only at its colon: until then a token that could begin one
- * is remembered, and waits. Follows go-yaml v2's scannerc.go, so that it stumbles over the same
- * character.
+ * Splits YAML into tokens. A key is recognized only at its colon, so a token that could start one
+ * is held back until then. Follows go-yaml v2's scannerc.go, and fails at the same character.
  */
-import { blockText } from './block-text.ts';
+import { scanBlockScalar } from './block-scalar.ts';
 import { Cursor, isBlank, isBlankOrEnd, isBreak, isBreakOrEnd, isEnd } from './cursor.ts';
-import { type Mark, scanProblem } from './problem.ts';
-import { plainText, quotedText } from './quoted.ts';
-import { anchorName, type Directive, directiveOf, type Tag, tagOf } from './signs.ts';
+import { type Mark, scannerError } from './errors.ts';
+import { scanPlainScalar, scanQuotedScalar } from './flow-scalars.ts';
+import { anchorName, type Directive, directiveOf, type Tag, tagOf } from './tags.ts';
 
 export type TokenType =
   | 'directive'
@@ -33,7 +32,7 @@ export type TokenType =
 export interface Token {
   readonly type: TokenType;
   readonly mark: Mark;
-  /** Of texts, anchors and aliases. */
+  /** The text of a scalar, or the name of an anchor or alias. */
   readonly text?: string;
   readonly isPlain?: boolean;
   readonly tag?: Tag;
@@ -44,12 +43,12 @@ export interface Token {
 interface PossibleKey {
   readonly token: number;
   readonly mark: Mark;
-  /** At this place nothing else than a key could stand. */
+  /** Whether only a key is valid at this position. */
   readonly isRequired: boolean;
 }
 
-/** So far may a key's colon be from its beginning. */
-const keyMost = 1024;
+/** The maximum distance from the start of a key to its colon. */
+const maxKeyLength = 1024;
 
 export class Scanner {
   private readonly cursor: Cursor;
@@ -58,7 +57,7 @@ export class Scanner {
   private taken = 0;
   private indent = -1;
   private readonly indents: number[] = [];
-  /** One for each open bracket, and one for the block around them. */
+  /** One entry for each open bracket, and one for the enclosing block context. */
   private readonly keys: (PossibleKey | undefined)[] = [undefined];
   private mayBeKey = true;
   private isOver = false;
@@ -79,7 +78,9 @@ export class Scanner {
     return token;
   }
 
-  /** The first token may not be given away while it could still become a key. */
+  /**
+   * Whether more must be scanned. The first token is held back while it could still become a key.
+   */
   private needsMore(): boolean {
     if (this.tokens.length === 0) return true;
     const level = this.keys.findLastIndex((key) => key?.token === this.taken);
@@ -94,19 +95,19 @@ export class Scanner {
     const key = this.keys[level];
     if (key === undefined) return false;
     const { cursor } = this;
-    if (key.mark.line === cursor.line && key.mark.at + keyMost >= cursor.at) return true;
+    if (key.mark.line === cursor.line && key.mark.at + maxKeyLength >= cursor.at) return true;
     this.forgetKey(level);
     return false;
   }
 
   private forgetKey(level = this.keys.length - 1): void {
     if (this.keys[level]?.isRequired === true) {
-      throw scanProblem(this.cursor, "could not find expected ':'");
+      throw scannerError(this.cursor, "could not find expected ':'");
     }
     this.keys[level] = undefined;
   }
 
-  /** What comes next may be a key. */
+  /** Records that the next token may be a key. */
   private keepKey(): void {
     if (!this.mayBeKey) return;
     this.forgetKey();
@@ -117,13 +118,13 @@ export class Scanner {
     };
   }
 
-  /** @param before the number of the token that it stands before. */
+  /** @param before the number of the token before which to insert it. */
   private add(token: Token, before?: number): void {
     if (before === undefined) this.tokens.push(token);
     else this.tokens.splice(before - this.taken, 0, token);
   }
 
-  /** A block begins where something stands further right. */
+  /** Starts a block if the mark is indented further than the current block. */
   private open(type: 'block-sequence' | 'block-mapping', mark: Mark, before?: number): void {
     if (this.isInFlow || this.indent >= mark.column) return;
     this.indents.push(this.indent);
@@ -177,7 +178,7 @@ export class Scanner {
     const { cursor } = this;
     for (;;) {
       if (cursor.column === 0 && cursor.is('\ufeff')) cursor.skip();
-      // A tab is a blank only where it cannot be taken for an indentation.
+      // A tab counts as a blank only where it cannot be mistaken for indentation.
       cursor.take(this.isInFlow || !this.mayBeKey ? /[ \t]*/y : / */y);
       if (cursor.is('#')) while (!isBreakOrEnd(cursor.code())) cursor.skip();
       if (!isBreak(cursor.code())) return;
@@ -198,11 +199,11 @@ export class Scanner {
     if ((sign === '|' || sign === '>') && !this.isInFlow) {
       this.forgetKey();
       this.mayBeKey = true;
-      return this.add({ type: 'text', mark, text: blockText(cursor, this.indent) });
+      return this.add({ type: 'text', mark, text: scanBlockScalar(cursor, this.indent) });
     }
     const isPlain = isPlainStart(sign, cursor.code(1), this.isInFlow);
     if (!isPlain && !`*&!'"`.includes(sign)) {
-      throw scanProblem(cursor, 'found character that cannot start any token');
+      throw scannerError(cursor, 'found character that cannot start any token');
     }
     this.keepKey();
     this.mayBeKey = false;
@@ -210,11 +211,11 @@ export class Scanner {
     if (sign === '!') return this.add({ type: 'tag', mark, tag: tagOf(cursor) });
     if (sign === '*') return this.add({ type: 'alias', mark, text: anchorName(cursor) });
     if (sign === '&') return this.add({ type: 'anchor', mark, text: anchorName(cursor) });
-    this.add({ type: 'text', mark, text: quotedText(cursor) });
+    this.add({ type: 'text', mark, text: scanQuotedScalar(cursor) });
   }
 
   private plain(mark: Mark): void {
-    const { text, endsLine } = plainText(this.cursor, this.indent + 1, this.isInFlow);
+    const { text, endsLine } = scanPlainScalar(this.cursor, this.indent + 1, this.isInFlow);
     this.add({ type: 'text', mark, text, isPlain: true });
     if (endsLine) this.mayBeKey = true;
   }
@@ -243,7 +244,7 @@ export class Scanner {
   private entry(mark: Mark): void {
     if (!this.isInFlow) {
       if (!this.mayBeKey) {
-        throw scanProblem(mark, 'block sequence entries are not allowed in this context');
+        throw scannerError(mark, 'block sequence entries are not allowed in this context');
       }
       this.open('block-sequence', mark);
     }
@@ -253,7 +254,7 @@ export class Scanner {
   private key(mark: Mark): void {
     if (!this.isInFlow) {
       if (!this.mayBeKey) {
-        throw scanProblem(mark, 'mapping keys are not allowed in this context');
+        throw scannerError(mark, 'mapping keys are not allowed in this context');
       }
       this.open('block-mapping', mark);
     }
@@ -266,7 +267,7 @@ export class Scanner {
     if (key === undefined) {
       if (!this.isInFlow) {
         if (!this.mayBeKey) {
-          throw scanProblem(mark, 'mapping values are not allowed in this context');
+          throw scannerError(mark, 'mapping values are not allowed in this context');
         }
         this.open('block-mapping', mark);
       }
@@ -282,7 +283,9 @@ export class Scanner {
   }
 }
 
-/** Signs begin a text where they can mean nothing else. */
+/**
+ * Whether a character can start a plain scalar. Indicators can, where they have no other meaning.
+ */
 function isPlainStart(sign: string, next: number, isInFlow: boolean): boolean {
   if (sign === '-') return !isBlank(next);
   if (sign === '?' || sign === ':') return !isInFlow && !isBlankOrEnd(next);

@@ -1,12 +1,12 @@
-/** YAML files of programs, written by programs: maps, lists, and texts of one line. */
+/** Writes simple YAML for configuration files: maps, lists and single-line strings. */
 import type { Json, JsonObject } from '../json.ts';
 import { scalarOf } from './scalar.ts';
 
-/** @param indentation of a list below its key. */
+/** @param indentation the indentation of a list under its key. */
 export const writeYaml = (value: object, indentation: '' | '  ' = '  '): string =>
   `${lines(value as Json, indentation).join('\n')}\n`;
 
-/** As Go's programs write: keys by name, lists not indented. */
+/** Writes YAML as Go programs do: keys are sorted, and lists are not indented. */
 export const writeSortedYaml = (value: object): string =>
   writeYaml(sorted(value as Json) as object, '');
 
@@ -18,7 +18,7 @@ function sorted(value: Json): Json {
 }
 
 function lines(value: Json, indentation: string): readonly string[] {
-  if (typeof value !== 'object' || value === null) return [text(value)];
+  if (typeof value !== 'object' || value === null) return [formatScalar(value)];
   if (Array.isArray(value)) {
     if (value.length === 0) return ['[]'];
     return (value as readonly Json[]).flatMap((item) =>
@@ -31,14 +31,14 @@ function lines(value: Json, indentation: string): readonly string[] {
     const below = lines(inner as Json, indentation);
     const isEmpty = below[0] === '[]' || below[0] === '{}';
     if (typeof inner !== 'object' || inner === null || isEmpty)
-      return [`${text(key)}: ${below[0]}`];
+      return [`${formatScalar(key)}: ${below[0]}`];
     const indent = Array.isArray(inner) ? indentation : '  ';
-    return [`${text(key)}:`, ...below.map((line) => indent + line)];
+    return [`${formatScalar(key)}:`, ...below.map((line) => indent + line)];
   });
 }
 
-/** Without quotes where nobody could take it for something else. */
-function text(value: Json): string {
+/** Formats a scalar. A string is quoted unless it is unambiguous without quotes. */
+function formatScalar(value: Json): string {
   if (typeof value !== 'string') return String(value);
   const isPlain = /^[\w./-](?:[^#\n"]*[^\s:#"])?$/.test(value) && !value.includes(': ');
   return isPlain && scalarOf(value).type === 'str' ? value : JSON.stringify(value);

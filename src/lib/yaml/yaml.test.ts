@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readYaml } from './index.ts';
 
-const said = (text: string): string => {
+const errorOf = (text: string): string => {
   try {
     return `read as ${JSON.stringify(readYaml(text))}`;
   } catch (problem) {
@@ -9,8 +9,8 @@ const said = (text: string): string => {
   }
 };
 
-describe('YAML means what it means to kubectl', () => {
-  // What the real one answers to such a value.
+describe('parses values as kubectl does', () => {
+  // The expected values come from the real kubectl.
   it.each<[string, unknown]>([
     ['Yes', true],
     ['0755', 493],
@@ -45,13 +45,13 @@ describe('YAML means what it means to kubectl', () => {
     expect(readYaml(`a: ${text}\n`)).toMatchObject({ a: value });
   });
 
-  it('what is merged later wins, of several the first', () => {
+  it('a merge overrides earlier keys, and the first of several merged maps wins', () => {
     const text = 'x: &x {k: 1}\ny: &y {k: 2, l: 2}\nz: {k: 0, <<: [*x, *y]}';
     expect(readYaml(text)).toMatchObject({ z: { k: 1, l: 2 } });
   });
 });
 
-describe('what is no YAML is refused in the words of kubectl', () => {
+describe("rejects invalid YAML with kubectl's messages", () => {
   it.each([
     [
       '{{ .Values.a }}',
@@ -75,7 +75,7 @@ describe('what is no YAML is refused in the words of kubectl', () => {
     ['b\u0001', 'control characters are not allowed'],
     ['|\n   b\n\tc', 'line 4: found a tab character where an indentation space is expected'],
   ])('a: %j', (text, problem) => {
-    expect(said(`first: 1\na: ${text}\n`)).toBe(`yaml: ${problem}`);
+    expect(errorOf(`first: 1\na: ${text}\n`)).toBe(`yaml: ${problem}`);
   });
 
   it.each([
@@ -83,14 +83,14 @@ describe('what is no YAML is refused in the words of kubectl', () => {
     ['~: b', 'unsupported map key of type: %!s(<nil>), key: <nil>, value: "b"'],
     ['%YAML 1.2\n---\na: 1', 'yaml: found incompatible YAML document'],
   ])('%j', (text, problem) => {
-    expect(said(text)).toBe(problem);
+    expect(errorOf(text)).toBe(problem);
   });
 
-  it('a few lines that stand for billions', () => {
+  it('rejects aliases that expand to billions of nodes', () => {
     const lines = Array.from({ length: 9 }, (_, i) => {
       const inner = i === 0 ? 'x' : `*a${i - 1}`;
       return `a${i}: &a${i} [${Array.from({ length: 10 }, () => inner).join(', ')}]`;
     });
-    expect(said(lines.join('\n'))).toBe('yaml: document contains excessive aliasing');
+    expect(errorOf(lines.join('\n'))).toBe('yaml: document contains excessive aliasing');
   });
 });

@@ -9,8 +9,8 @@ import {
   certificateCredential,
   type Credential,
   parseServer,
-  type Trust,
-  trustIn,
+  type VerifyOptions,
+  verifyOptionsFor,
 } from '../../k8s/client/index.ts';
 import { failed } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
@@ -39,7 +39,7 @@ export interface ClientSettings {
   /** `https://192.168.56.10:6443`. */
   readonly server: string;
   readonly credential: Credential | undefined;
-  readonly trust?: Trust | undefined;
+  readonly trust?: VerifyOptions | undefined;
   readonly namespace: string;
   /** Whether the namespace came from a flag: then files may not contradict it. */
   readonly isNamespaceGiven: boolean;
@@ -241,12 +241,16 @@ function checkFlags(
 }
 
 /** What the server's certificate is held against. */
-function trustOf(process: Process, flags: GlobalFlags, cluster: JsonObject): Trust | undefined {
+function trustOf(
+  process: Process,
+  flags: GlobalFlags,
+  cluster: JsonObject,
+): VerifyOptions | undefined {
   if (flags['insecure-skip-tls-verify'] || cluster['insecure-skip-tls-verify'] === true)
     return undefined;
   const path = flags['certificate-authority'] || textOf(cluster['certificate-authority']);
   const name = flags['tls-server-name'] || textOf(cluster['tls-server-name']);
-  return trustIn(
+  return verifyOptionsFor(
     path === ''
       ? decodeBase64(textOf(cluster['certificate-authority-data']))
       : process.files.read(normal(path, process.cwd)),

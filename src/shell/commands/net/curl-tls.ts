@@ -1,6 +1,6 @@
 /** curl's certificates, and its words for a handshake that fails (lib/vtls/openssl.c). */
 import { decodeCertificate, isKeyOf } from '../../../lib/x509/certificate.ts';
-import { publicTrust, trustIn } from '../../../lib/x509/verify.ts';
+import { publicCaVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { normal, type Process } from '../../../host/index.ts';
 import type { CurlOptions } from './curl-options.ts';
 import type { Handshake } from './secure.ts';
@@ -41,7 +41,7 @@ export function handshakeOf(
   const authority = read(authorityFile);
   if (authorityFile !== undefined && !authority?.includes('CERTIFICATE-----'))
     return { code: 77, message: `error setting certificate file: ${authorityFile}` };
-  return { ...shown, trust: trustIn(authority, host) ?? publicTrust(host) };
+  return { ...shown, trust: verifyOptionsFor(authority, host) ?? publicCaVerifyOptions(host) };
 }
 
 /** @param problem as Go would say it, in which the servers here are written. */

@@ -1,5 +1,5 @@
 /** What the console's clients of HTTP send for an address, with TLS or without, and what comes back. */
-import { inWrittenOrder } from '../../../api/written-order.ts';
+import { inServerFieldOrder } from '../../../api/field-order.ts';
 import { type HttpResponse, httpRequest, isHttpResponse } from '../../../host/net/http.ts';
 import { fromTls, overTls } from '../../../k8s/client/tls-port.ts';
 import type { ApiRequest } from '../../../k8s/client/wire.ts';
@@ -30,7 +30,7 @@ export function requestTo(
 export const responseOf = (payload: unknown): HttpResponse | undefined =>
   isHttpResponse(payload)
     ? payload
-    : fromTls(payload, (body) => JSON.stringify(inWrittenOrder(body), undefined, 2));
+    : fromTls(payload, (body) => JSON.stringify(inServerFieldOrder(body), undefined, 2));
 
 /** Whether a server without TLS has answered to who asked with it. */
 export const isPlainAnswer = ({ scheme }: WebAddress, payload: unknown): boolean =>

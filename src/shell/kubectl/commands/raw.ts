@@ -1,6 +1,6 @@
 /** `--raw`: a request to a path as it stands. Follows kubectl pkg/rawhttp/raw.go. */
 import type { Json } from '../../../lib/json.ts';
-import { inWrittenOrder } from '../../../api/written-order.ts';
+import { inServerFieldOrder } from '../../../api/field-order.ts';
 import { normal } from '../../../host/index.ts';
 import type { Method } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -43,7 +43,7 @@ export function* rawRequest(
 
 /** As the server wrote it: fields in its order. */
 const sentJson = (answer: Json): string =>
-  JSON.stringify(inWrittenOrder(answer)).replace(
+  JSON.stringify(inServerFieldOrder(answer)).replace(
     /[<>&\u2028\u2029]/g,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );

@@ -3,7 +3,7 @@
  * apart. Follows kustomize api/resource/factory.go, kyaml/kio/byteio_reader.go.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
-import { type Scalar, readYaml, scalarOf, YamlProblem } from '../../../lib/yaml/index.ts';
+import { type Scalar, readYaml, scalarOf, YamlError } from '../../../lib/yaml/index.ts';
 import { failed } from '../errors.ts';
 
 /** Said of files that are no YAML; they are not tried as directories. */
@@ -26,7 +26,7 @@ export function readScalars(text: string): Json {
   try {
     return readYaml(text, { scalarOf: newerScalarOf });
   } catch (problem) {
-    if (!(problem instanceof YamlProblem)) throw problem;
+    if (!(problem instanceof YamlError)) throw problem;
     throw failed(`${malformed}: ${problem.message}`);
   }
 }

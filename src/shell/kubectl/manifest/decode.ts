@@ -1,6 +1,6 @@
 /** The objects of a manifest as kubectl takes them, and its words for those that are none. */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
-import { readYaml, YamlProblem, type YamlReading } from '../../../lib/yaml/index.ts';
+import { readYaml, YamlError, type YamlOptions } from '../../../lib/yaml/index.ts';
 import { failed } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { compactJson } from '../../../lib/go/json.ts';
@@ -25,7 +25,7 @@ export function decodeDocuments(text: string, source: string, validates = false)
     return { objects, error: undefined };
   } catch (problem) {
     if (problem instanceof CommandError) return { objects, error: problem };
-    if (!(problem instanceof YamlProblem)) throw problem;
+    if (!(problem instanceof YamlError)) throw problem;
     return { objects, error: failed(`error parsing ${source}: ${problem.message}`) };
   }
 }
@@ -113,12 +113,12 @@ function goTypeOf(value: Json): string {
 /** One value out of YAML (or JSON), or what go-yaml says is wrong. */
 export function decodeYaml(
   text: string,
-  reading?: YamlReading,
+  reading?: YamlOptions,
 ): { value?: Json; problem?: string } {
   try {
     return { value: readYaml(text, reading) };
   } catch (problem) {
-    if (problem instanceof YamlProblem) return { problem: problem.message };
+    if (problem instanceof YamlError) return { problem: problem.message };
     throw problem;
   }
 }

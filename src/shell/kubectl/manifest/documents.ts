@@ -1,8 +1,8 @@
 /** Where one document of a stream ends. Follows apimachinery pkg/util/yaml/decoder.go (YAMLReader). */
-import { YamlProblem } from '../../../lib/yaml/index.ts';
+import { YamlError } from '../../../lib/yaml/index.ts';
 
 /**
- * The documents of a text, one by one. Throws a `YamlProblem` at a separator that is none: then those
+ * The documents of a text, one by one. Throws a `YamlError` at a separator that is none: then those
  * before it have been read, but for the one that it would have ended.
  */
 export function* documentsOf(text: string): Generator<string, void> {
@@ -14,7 +14,7 @@ export function* documentsOf(text: string): Generator<string, void> {
     if (line.startsWith('---')) {
       const rest = line.slice(3).trim();
       if (rest !== '' && !rest.startsWith('#')) {
-        throw new YamlProblem(`invalid Yaml document separator: ${rest}`);
+        throw new YamlError(`invalid Yaml document separator: ${rest}`);
       }
       if (document !== '') {
         yield document;

@@ -4,13 +4,13 @@
  * Or it is handed a kubeconfig that names both. Follows cmd/kubeadm/app/discovery.
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
-import { publicTrust } from '../../../lib/x509/verify.ts';
+import { publicCaVerifyOptions } from '../../../lib/x509/verify.ts';
 import { sleep } from '../../../host/index.ts';
 import {
   type Credential,
   parseKubeconfig,
   parseServer,
-  trustIn,
+  verifyOptionsFor,
 } from '../../../k8s/client/index.ts';
 import { detachedSignature } from '../../../k8s/controllers/bootstrap/jws.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -233,7 +233,9 @@ function* clusterInfo(
   const server = parseServer(`https://${endpoint}`);
   if (server === undefined) throw new Refusal(`${identity}invalid API server endpoint ${endpoint}`);
   const trust =
-    authority === undefined ? undefined : (trustIn(authority, server.ip) ?? publicTrust(server.ip));
+    authority === undefined
+      ? undefined
+      : (verifyOptionsFor(authority, server.ip) ?? publicCaVerifyOptions(server.ip));
   const giveUpAt = site.now + call.timeoutMs('discovery');
   for (;;) {
     const response = yield* ask(

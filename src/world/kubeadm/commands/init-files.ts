@@ -1,5 +1,5 @@
 /** The phases of `kubeadm init` that write files: certificates, kubeconfigs, static Pods, the kubelet's. */
-import { signerProblem, trustIn } from '../../../lib/x509/verify.ts';
+import { signerProblem, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { Inbox, select, sleep } from '../../../host/index.ts';
 import { systemdOf } from '../../../host/systemd.ts';
 import { decodeCertificate } from '../../../k8s/client/index.ts';
@@ -68,7 +68,7 @@ function* makeCertificate(context: InitContext, spec: CertificateSpec): Coroutin
 function refuseUnfit({ call, cluster }: InitContext, spec: CertificateSpec): void {
   const read = (file = '') => call.read(`${cluster.certificatesDir}/${file}.crt`) ?? '';
   const signer = certificates.find(({ phase }) => phase === spec.authority)?.file;
-  const [own, trust] = [decodeCertificate(read(spec.file)), trustIn(read(signer), '')];
+  const [own, trust] = [decodeCertificate(read(spec.file)), verifyOptionsFor(read(signer), '')];
   const problem = own && trust && signerProblem(own, trust);
   if (problem)
     throw new Refusal(
@@ -135,7 +135,7 @@ function keepKubeconfig(
 ): void {
   const { url, trust } = configOf(call, path);
   const exists = `a kubeconfig file "${path}" exists`;
-  if (trust?.authorityKey !== trustIn(authority, '')?.authorityKey)
+  if (trust?.authorityKey !== verifyOptionsFor(authority, '')?.authorityKey)
     throw new Refusal(
       `${exists} but does not contain a trusted CA in its current context's cluster. Total CA certificates found: ${trust ? 1 : 0}`,
     );

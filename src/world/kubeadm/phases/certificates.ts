@@ -3,7 +3,7 @@
  * certificates are here is said in lib/x509/certificate.ts.
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
-import { publicHalf } from '../../../lib/x509/certificate.ts';
+import { derivePublicKey } from '../../../lib/x509/certificate.ts';
 import type { FileTable } from '../../../host/index.ts';
 import {
   type Certificate,
@@ -161,7 +161,7 @@ export const keyFile = (kind: string, key: string): string =>
 
 /** Somebody's certificate, sealed. */
 export const sealed = (subject: Certificate, { privateKey, signed }: Seal): Certificate =>
-  signed === undefined ? subject : { ...subject, key: publicHalf(privateKey), ...signed };
+  signed === undefined ? subject : { ...subject, key: derivePublicKey(privateKey), ...signed };
 
 /** A certificate and its key, as the two files beside each other. */
 export function certificateFiles(
@@ -176,7 +176,7 @@ export function certificateFiles(
   const certificate = sealed(
     {
       ...spec.subject(machine),
-      ...(signer && { issuer: signer.commonName, key: publicHalf(seal.privateKey) }),
+      ...(signer && { issuer: signer.commonName, key: derivePublicKey(seal.privateKey) }),
       names: [...names, ...ips],
     },
     seal,

@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from '../lib/json.ts';
 
-/** A body with its fields as a server writes them: what it is, its metadata, then the rest. */
-export function inWrittenOrder(body: Json): Json {
+/** Orders a body's fields as the API server does: kind, apiVersion, metadata, the rest, items. */
+export function inServerFieldOrder(body: Json): Json {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) return body;
   const { kind, apiVersion, metadata, items, ...rest } = body as JsonObject;
   return {
@@ -11,6 +11,6 @@ export function inWrittenOrder(body: Json): Json {
     ...rest,
     ...(items === undefined
       ? {}
-      : { items: Array.isArray(items) ? items.map(inWrittenOrder) : items }),
+      : { items: Array.isArray(items) ? items.map(inServerFieldOrder) : items }),
   };
 }

@@ -1,18 +1,17 @@
 /**
- * The first document of a text as nodes. Each token is asked for when it is needed and not before, as
- * go-yaml v2 does (parserc.go): so the first mistake that is told is the same, and what stands behind
- * the document is not looked at.
+ * Parses the first YAML document into nodes. Like go-yaml v2 (parserc.go), it scans each token only
+ * when needed, so it reports the same first error and ignores text after the document.
  */
 import { depthMost } from '../depth.ts';
-import { parseProblem, YamlProblem } from './problem.ts';
+import { parserError, YamlError } from './errors.ts';
 import { Scanner, type Token, type TokenType } from './scanner.ts';
 
 export interface ScalarNode {
   readonly type: 'scalar';
   readonly text: string;
-  /** As written out: `tag:yaml.org,2002:int`; `''` for none. */
+  /** The full tag, such as `tag:yaml.org,2002:int`, or `''` for none. */
   readonly tag: string;
-  /** Without quotes, the text tells what it is. */
+  /** Whether the scalar is unquoted, so that its type is resolved from its text. */
   readonly isPlain: boolean;
 }
 export interface ListNode {
@@ -21,7 +20,7 @@ export interface ListNode {
 }
 export interface MapNode {
   readonly type: 'map';
-  /** With the line of the value, counted from 0. */
+  /** The entries, each with the zero-based line of its value. */
   readonly pairs: (readonly [key: Node, value: Node, line: number])[];
 }
 export interface AliasNode {
@@ -31,13 +30,13 @@ export interface AliasNode {
 }
 export type Node = ScalarNode | ListNode | MapNode | AliasNode;
 
-const usualTags: readonly (readonly [string, string])[] = [
+const defaultTags: readonly (readonly [string, string])[] = [
   ['!', '!'],
   ['!!', 'tag:yaml.org,2002:'],
 ];
 
-/** Undefined when there is no document. */
-export const firstNode = (text: string): Node | undefined => new Parser(text).document();
+/** Parses the first document. Returns undefined if there is none. */
+export const parseFirstDocument = (text: string): Node | undefined => new Parser(text).document();
 
 class Parser {
   private readonly scanner: Scanner;
@@ -53,18 +52,18 @@ class Parser {
     if (this.is('stream-end')) return undefined;
     const isExplicit = this.is('directive', 'document-start');
     this.directives();
-    if (!isExplicit) return this.ended(this.node(true, false));
+    if (!isExplicit) return this.endDocument(this.node(true, false));
     const { mark } = this.scanner.peek();
     if (!this.is('document-start')) {
-      throw parseProblem(mark, 'did not find expected <document start>');
+      throw parserError(mark, 'did not find expected <document start>');
     }
     this.scanner.take();
     const isEmpty = this.is('directive', 'document-start', 'document-end', 'stream-end');
-    return this.ended(isEmpty ? empty : this.node(true, false));
+    return this.endDocument(isEmpty ? empty : this.node(true, false));
   }
 
-  /** The token behind a document is looked at, no more. */
-  private ended(node: Node): Node {
+  /** Scans one token after the document, as go-yaml does, and no more. */
+  private endDocument(node: Node): Node {
     this.scanner.peek();
     return node;
   }
@@ -78,24 +77,24 @@ class Parser {
     while (this.is('directive')) {
       const { directive, mark } = this.scanner.take();
       if (directive?.type === 'version') {
-        if (hasVersion) throw parseProblem(mark, 'found duplicate %YAML directive');
+        if (hasVersion) throw parserError(mark, 'found duplicate %YAML directive');
         if (directive.version !== '1.1') {
-          throw parseProblem(mark, 'found incompatible YAML document');
+          throw parserError(mark, 'found incompatible YAML document');
         }
         hasVersion = true;
       } else if (directive !== undefined) {
         if (this.tags.has(directive.handle)) {
-          throw parseProblem(mark, 'found duplicate %TAG directive');
+          throw parserError(mark, 'found duplicate %TAG directive');
         }
         this.tags.set(directive.handle, directive.prefix);
       }
     }
-    for (const [handle, prefix] of usualTags) {
+    for (const [handle, prefix] of defaultTags) {
       if (!this.tags.has(handle)) this.tags.set(handle, prefix);
     }
   }
 
-  /** @param takesEntries whether a list may stand as far left as what it belongs to. */
+  /** @param takesEntries whether a list may have the same indentation as its parent. */
   private node(isBlock: boolean, takesEntries: boolean): Node {
     const began = this.scanner.peek();
     if (began.type === 'alias') return this.alias(this.scanner.take());
@@ -113,25 +112,25 @@ class Parser {
     const { type, mark } = this.scanner.peek();
     if (type === 'text') {
       const { text = '', isPlain = false } = this.scanner.take();
-      const tells = known === '!' || (known === '' && isPlain);
-      return keep({ type: 'scalar', text, tag: known, isPlain: tells });
+      const isImplicit = known === '!' || (known === '' && isPlain);
+      return keep({ type: 'scalar', text, tag: known, isPlain: isImplicit });
     }
-    if (takesEntries && type === 'entry') return this.inner(() => this.entries(keep(list())));
-    if (type === '[') return this.inner(() => this.flowList(keep(list())));
-    if (type === '{') return this.inner(() => this.flowMap(keep(map())));
+    if (takesEntries && type === 'entry') return this.nested(() => this.entries(keep(list())));
+    if (type === '[') return this.nested(() => this.flowList(keep(list())));
+    if (type === '{') return this.nested(() => this.flowMap(keep(map())));
     if (isBlock && type === 'block-sequence') {
-      return this.inner(() => this.blockList(keep(list())));
+      return this.nested(() => this.blockList(keep(list())));
     }
-    if (isBlock && type === 'block-mapping') return this.inner(() => this.blockMap(keep(map())));
+    if (isBlock && type === 'block-mapping') return this.nested(() => this.blockMap(keep(map())));
     if (anchor !== undefined || known !== '') {
       return keep({ type: 'scalar', text: '', tag: known, isPlain: known === '' });
     }
-    throw parseProblem(mark, 'did not find expected node content', began.mark);
+    throw parserError(mark, 'did not find expected node content', began.mark);
   }
 
   private alias({ text: name = '' }: Token): AliasNode {
     const node = this.anchors.get(name);
-    if (node === undefined) throw new YamlProblem(`yaml: unknown anchor '${name}' referenced`);
+    if (node === undefined) throw new YamlError(`yaml: unknown anchor '${name}' referenced`);
     return { type: 'alias', name, node };
   }
 
@@ -140,12 +139,12 @@ class Parser {
     if (handle === '') return suffix;
     const prefix = this.tags.get(handle);
     if (prefix !== undefined) return prefix + suffix;
-    throw parseProblem(mark, 'found undefined tag handle', began.mark);
+    throw parserError(mark, 'found undefined tag handle', began.mark);
   }
 
-  private inner(read: () => Node): Node {
+  private nested(read: () => Node): Node {
     this.depth += 1;
-    if (this.depth > depthMost) throw new YamlProblem('yaml: exceeded max depth of 10000');
+    if (this.depth > depthMost) throw new YamlError('yaml: exceeded max depth of 10000');
     const node = read();
     this.depth -= 1;
     return node;
@@ -200,7 +199,7 @@ class Parser {
     return node;
   }
 
-  /** `[a: b]` is a list of one map. */
+  /** Parses a single pair in a flow list: `[a: b]` is a list of one map. */
   private pair(): MapNode {
     this.scanner.take();
     const key = this.is('value', ',', ']') ? empty : this.node(false, false);
@@ -233,7 +232,7 @@ class Parser {
 
   private expect(type: TokenType, problem: string, began: Token['mark']): void {
     const token = this.scanner.peek();
-    if (token.type !== type) throw parseProblem(token.mark, problem, began);
+    if (token.type !== type) throw parserError(token.mark, problem, began);
     this.scanner.take();
   }
 }

@@ -1,8 +1,8 @@
-/** Texts in quotes, and plain ones. Follows go-yaml v2's scannerc.go. */
+/** Scans quoted and plain scalars. Follows go-yaml v2's scannerc.go. */
 import { type Cursor, isBlank, isBlankOrEnd, isBreak, isEnd } from './cursor.ts';
-import { scanProblem } from './problem.ts';
+import { scannerError } from './errors.ts';
 
-/** What stands for a character behind a backslash. */
+/** Escape sequences, by the character after the backslash. */
 const escapes: Readonly<Record<string, string>> = {
   0: '\0',
   a: '\u0007',
@@ -25,20 +25,20 @@ const escapes: Readonly<Record<string, string>> = {
 };
 const codeLengths: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 };
 
-/** Characters between two blanks or signs: taken in one piece, for long texts have many. */
+/** A run of ordinary characters. Consuming it at once keeps long scalars fast. */
 const singleWord = /[^'\s\0\u0085]+|[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000\ufeff]+/y;
 const doubleWord = /[^"\\\s\0\u0085]+|[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000\ufeff]+/y;
 
-/** A text in quotes; the cursor stands on the first one. */
-export function quotedText(cursor: Cursor): string {
+/** Scans a quoted scalar. The cursor is on the opening quote. */
+export function scanQuotedScalar(cursor: Cursor): string {
   const quote = cursor.is("'") ? "'" : '"';
   cursor.skip();
   let text = '';
   for (;;) {
     if (cursor.isAtDocumentMark()) {
-      throw scanProblem(cursor, 'found unexpected document indicator');
+      throw scannerError(cursor, 'found unexpected document indicator');
     }
-    if (isEnd(cursor.code())) throw scanProblem(cursor, 'found unexpected end of stream');
+    if (isEnd(cursor.code())) throw scannerError(cursor, 'found unexpected end of stream');
     let isContinued = false;
     while (!isBlankOrEnd(cursor.code()) && !isContinued) {
       if (cursor.is(quote)) {
@@ -50,40 +50,40 @@ export function quotedText(cursor: Cursor): string {
         if (isContinued) {
           cursor.skip();
           cursor.takeBreak();
-        } else text += escaped(cursor);
+        } else text += scanEscape(cursor);
       } else text += cursor.take(quote === '"' ? doubleWord : singleWord) || cursor.take(/[^]/y);
     }
     if (cursor.is(quote)) break;
-    text += folded(cursor, isContinued);
+    text += scanWhiteSpace(cursor, isContinued);
   }
   cursor.skip();
   return text;
 }
 
-function escaped(cursor: Cursor): string {
+function scanEscape(cursor: Cursor): string {
   const sign = cursor.text[cursor.at + 1] ?? '';
   const length = Object.hasOwn(codeLengths, sign) ? codeLengths[sign] : undefined;
   if (length === undefined) {
     const text = Object.hasOwn(escapes, sign) ? escapes[sign] : undefined;
-    if (text === undefined) throw scanProblem(cursor, 'found unknown escape character');
+    if (text === undefined) throw scannerError(cursor, 'found unknown escape character');
     cursor.skip(2);
     return text;
   }
   cursor.skip(2);
   const digits = cursor.text.substr(cursor.at, length);
   if (!/^[\da-f]+$/i.test(digits) || digits.length < length) {
-    throw scanProblem(cursor, 'did not find expected hexdecimal number');
+    throw scannerError(cursor, 'did not find expected hexdecimal number');
   }
   const code = parseInt(digits, 16);
   if ((code >= 0xd800 && code <= 0xdfff) || code > 0x10ffff) {
-    throw scanProblem(cursor, 'found invalid Unicode character escape code');
+    throw scannerError(cursor, 'found invalid Unicode character escape code');
   }
   cursor.skip(length);
   return String.fromCodePoint(code);
 }
 
-/** Blanks as they are, or line breaks as they are read between words. */
-function folded(cursor: Cursor, isAfterBreak: boolean): string {
+/** Scans white space between words: blanks are kept, and line breaks are folded. */
+function scanWhiteSpace(cursor: Cursor, isAfterBreak: boolean): string {
   let [blanks, first, rest] = ['', '', ''];
   let hasBreak = isAfterBreak;
   while (isBlank(cursor.code()) || isBreak(cursor.code())) {
@@ -96,21 +96,21 @@ function folded(cursor: Cursor, isAfterBreak: boolean): string {
       hasBreak = true;
     }
   }
-  return hasBreak ? joint(first, rest) : blanks;
+  return hasBreak ? foldBreaks(first, rest) : blanks;
 }
 
-/** One line break is a blank, more are one less. */
-export const joint = (first: string, rest: string): string =>
+/** Folds line breaks: one becomes a space, and n become n - 1 line breaks. */
+export const foldBreaks = (first: string, rest: string): string =>
   first === '\n' ? (rest === '' ? ' ' : rest) : first + rest;
 
-/** What cannot end a plain text, whatever follows. */
+/** A run of characters that cannot end a plain scalar, whatever follows. */
 const plainWord = /(?:[^\s\0\u0085:,?[\]{}]|[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000\ufeff])+/y;
 
 /**
- * A text without quotes.
- * @param indent of what it belongs to: in a block it ends where a line stands further left.
+ * Scans a plain (unquoted) scalar.
+ * @param indent in block context, the scalar ends at a line that is indented less than this.
  */
-export function plainText(cursor: Cursor, indent: number, isInFlow: boolean) {
+export function scanPlainScalar(cursor: Cursor, indent: number, isInFlow: boolean) {
   let [text, between] = ['', ''];
   let endsLine = false;
   for (;;) {
@@ -127,7 +127,7 @@ export function plainText(cursor: Cursor, indent: number, isInFlow: boolean) {
     while (isBlank(cursor.code()) || isBreak(cursor.code())) {
       if (isBlank(cursor.code())) {
         if (endsLine && cursor.column < indent && cursor.is('\t')) {
-          throw scanProblem(cursor, 'found a tab character that violates indentation');
+          throw scannerError(cursor, 'found a tab character that violates indentation');
         }
         if (!endsLine) blanks += cursor.text[cursor.at];
         cursor.skip();
@@ -137,7 +137,7 @@ export function plainText(cursor: Cursor, indent: number, isInFlow: boolean) {
         endsLine = true;
       }
     }
-    between = endsLine ? joint(first, rest) : blanks;
+    between = endsLine ? foldBreaks(first, rest) : blanks;
     if (!isInFlow && cursor.column < indent) break;
   }
   return { text, endsLine };

@@ -1,14 +1,14 @@
-/** Texts of several lines, `|` and `>`. Follows go-yaml v2's scannerc.go. */
+/** Scans block scalars, `|` and `>`. Follows go-yaml v2's scannerc.go. */
 import { type Cursor, isBlank, isBreak, isBreakOrEnd, isEnd } from './cursor.ts';
-import { scanProblem } from './problem.ts';
+import { scannerError } from './errors.ts';
 
 const restOfLine = /[^\r\n\0\u0085\u2028\u2029]*/y;
 
 /**
- * The cursor stands on the sign.
- * @param outer the indentation of what it belongs to, -1 for none.
+ * Scans a block scalar. The cursor is on its indicator.
+ * @param outer the parent's indentation, or -1.
  */
-export function blockText(cursor: Cursor, outer: number): string {
+export function scanBlockScalar(cursor: Cursor, outer: number): string {
   const isLiteral = cursor.is('|');
   cursor.skip();
   const { chomping, increment } = header(cursor);
@@ -34,31 +34,31 @@ export function blockText(cursor: Cursor, outer: number): string {
   return chomping === '+' ? text + rest : text;
 }
 
-/** What follows the sign on its line. */
+/** Scans the chomping and indentation indicators, and the rest of their line. */
 function header(cursor: Cursor): { chomping: string; increment: number } {
   const signs = cursor.take(/[+-]\d?|\d[+-]?/y);
   const digit = /\d/.exec(signs)?.[0];
   if (digit === '0') {
     cursor.skip(-1);
-    throw scanProblem(cursor, 'found an indentation indicator equal to 0');
+    throw scannerError(cursor, 'found an indentation indicator equal to 0');
   }
   cursor.take(/[ \t]*/y);
   if (cursor.is('#')) cursor.take(restOfLine);
   if (!isBreakOrEnd(cursor.code())) {
-    throw scanProblem(cursor, 'did not find expected comment or line break');
+    throw scannerError(cursor, 'did not find expected comment or line break');
   }
   if (isBreak(cursor.code())) cursor.takeBreak();
   return { chomping: /[+-]/.exec(signs)?.[0] ?? '', increment: Number(digit ?? 0) };
 }
 
-/** Empty lines, and the blanks before the next one with words: they tell the indentation. */
+/** Scans empty lines and the next line's leading spaces, and detects the indentation from them. */
 function leadingBreaks(cursor: Cursor, known: number, outer: number) {
   let [breaks, widest] = ['', 0];
   for (;;) {
     while ((known === 0 || cursor.column < known) && cursor.is(' ')) cursor.skip();
     widest = Math.max(widest, cursor.column);
     if ((known === 0 || cursor.column < known) && cursor.is('\t')) {
-      throw scanProblem(cursor, 'found a tab character where an indentation space is expected');
+      throw scannerError(cursor, 'found a tab character where an indentation space is expected');
     }
     if (!isBreak(cursor.code())) break;
     breaks += cursor.takeBreak();
