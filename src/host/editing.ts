@@ -1,20 +1,20 @@
 /**
- * Files that are open in an editor. A simulated terminal sends whole lines, so a screen editor
- * cannot run on it: it asks the world outside to show the file, and waits for what comes back.
+ * Tracks the files that are open in an editor. A simulated terminal sends whole lines, so a
+ * full-screen editor cannot run in it. Instead the page shows the file, and the process waits.
  */
 import type { Inbox } from './inbox.ts';
 import type { Machine } from './machine.ts';
 
-/** The world outside is done with a file: its new text, or undefined when it is as it was. */
-export interface Edited {
+/** The result of editing a file: its new text, or undefined if it is unchanged. */
+export interface EditResult {
   readonly text: string | undefined;
 }
 
-const open = new WeakMap<Machine, Map<string, Inbox<Edited>>>();
+const open = new WeakMap<Machine, Map<string, Inbox<EditResult>>>();
 
 /** The machine's open files, by absolute path. */
-export function openFiles(machine: Machine): Map<string, Inbox<Edited>> {
-  const found = open.get(machine) ?? new Map<string, Inbox<Edited>>();
+export function openFiles(machine: Machine): Map<string, Inbox<EditResult>> {
+  const found = open.get(machine) ?? new Map<string, Inbox<EditResult>>();
   open.set(machine, found);
   return found;
 }

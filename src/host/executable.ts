@@ -1,14 +1,16 @@
-/** An executable file's text names the program that it is: `ls /usr/bin` and `which` are true. */
+/**
+ * An executable file contains this prefix and its program's name, so `ls` and `which` just work.
+ */
 const magic = '\u007fELF ';
 
-/** Under which name a machine knows a program; an earlier release is a program of its own. */
+/** Returns the key under which a machine stores a program. Each release has its own key. */
 export const programKey = (name: string, release?: string): string =>
   release === undefined ? name : `${name} ${release}`;
 
-/** The text of the executable file of a program. */
+/** Returns the contents of a program's executable file. */
 export const executable = (program: string, release?: string): string =>
   `${magic}${programKey(program, release)}\n`;
 
-/** Which program a file's text is; undefined for a file that cannot be run. */
+/** Returns the program key in an executable file, or undefined if the text is not an executable. */
 export const programIn = (text: string): string | undefined =>
   text.startsWith(magic) ? text.slice(magic.length).trimEnd() : undefined;

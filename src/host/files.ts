@@ -1,6 +1,6 @@
 /**
- * A file tree: text files, directories, links. A container's root is a tree of its own over the
- * image's read-only one, with other trees mounted into it.
+ * A file system of text files, directories and symbolic links. A container's root is a writable
+ * layer over the image's read-only files, with other file systems mounted into it.
  */
 import { programIn } from './executable.ts';
 import {
@@ -12,13 +12,13 @@ import {
   writeBit,
 } from './identity.ts';
 
-export type Entry =
-  | ({ readonly type: 'file'; readonly text: string; readonly mode: number } & Owned)
-  | ({ readonly type: 'directory'; readonly mode: number } & Owned)
+export type FileEntry =
+  | ({ readonly type: 'file'; readonly text: string; readonly mode: number } & Ownership)
+  | ({ readonly type: 'directory'; readonly mode: number } & Ownership)
   | { readonly type: 'link'; readonly target: string };
 
-/** Whose it is; root's where it does not say. */
-interface Owned {
+/** The owner and group of an entry. Both default to root. */
+interface Ownership {
   readonly owner?: number;
   readonly group?: number;
 }
@@ -35,12 +35,14 @@ export type FileError =
   | 'EBUSY'
   | 'ELOOP';
 
-/** What an image ships: absolute path → text; `/srv/` is an empty directory. */
+/**
+ * The files of an image or disk: absolute path → text. A path like `/srv/` is an empty directory.
+ */
 export type FileTable = Readonly<Record<string, string>>;
 
 interface Mount {
   readonly at: string;
-  /** With a slash at its end: what all paths below begin with. */
+  /** The mount point with a trailing slash: the prefix of all paths below it. */
   readonly below: string;
   readonly files: Files;
   readonly from: string;
@@ -48,66 +50,66 @@ interface Mount {
   readonly memoryBytes: number | undefined;
 }
 
-/** As Linux: then it is a circle. */
-const mostLinks = 40;
-/** Where such a circle leads: into a directory that cannot be there. */
-const nowhere = '/\0/\0';
-/** Programs and scripts come with what lets them run. */
+/** Linux's limit on symbolic links in one lookup. More than this counts as a loop. */
+const maxLinks = 40;
+/** The result of resolving a link loop: a path that cannot exist. */
+const loopPath = '/\0/\0';
+/** Returns the mode of a file from an image or disk. Programs and scripts are executable. */
 const shippedMode = (text: string): number =>
   text.startsWith('#!') || programIn(text) !== undefined ? 0o755 : 0o644;
-const directory: Entry = { type: 'directory', mode: 0o755 };
-const open: Entry = { type: 'directory', mode: 0o1777 };
-/** A file with these bits was put there for everybody. */
+const directory: FileEntry = { type: 'directory', mode: 0o755 };
+const stickyDirectory: FileEntry = { type: 'directory', mode: 0o1777 };
+/** The mode that marks a file created by `provide`, which every user may write. */
 const providedMode = 0o666;
-const provided: Entry = { type: 'file', text: '', mode: providedMode };
-const isProvided = (entry: Entry) => entry.type === 'file' && entry.mode === providedMode;
-/** What is in a directory with this bit belongs to the directory's group. */
-const setGroup = 0o2000;
+const provided: FileEntry = { type: 'file', text: '', mode: providedMode };
+const isProvided = (entry: FileEntry) => entry.type === 'file' && entry.mode === providedMode;
+/** The setgid bit: new entries in such a directory inherit its group. */
+const setGidBit = 0o2000;
 const noFiles: FileTable = {};
-/** When what images and disks come with was made. */
+/** The modification time of the files that come with an image or disk. */
 const shippedAt = Date.UTC(2025, 4, 15, 8);
 
 export class Files {
-  /** Who writes through this view; root, where nobody is named. */
-  private readonly who: Identity | undefined = undefined;
+  /** The user whose permissions this view checks. Undefined means root. */
+  private readonly user: Identity | undefined = undefined;
   private frozen: FileError | undefined = undefined;
-  private readonly upper = new Map<string, Entry | 'removed'>();
+  private readonly upper = new Map<string, FileEntry | 'removed'>();
   private readonly lower: ReadonlyMap<string, string>;
   private readonly lowerDirectories: ReadonlySet<string>;
   private readonly mounts: Mount[] = [];
   private readonly watchers = new Set<(path: string) => void>();
   private readonly times = new Map<string, number>();
   private readonly clock: () => number;
-  /** In an object, which all views of the tree share. */
+  /** Whether any link exists. It is an object so that all views of the tree share it. */
   private readonly has = { links: false };
 
-  /** @param clock the time of day, in ms since 1970, that files are written at. */
+  /** @param clock returns the current time in ms since 1970, for modification times. */
   constructor(lower: FileTable = noFiles, clock: () => number = () => shippedAt) {
-    const { files, directories } = lookedUp(lower);
+    const { files, directories } = indexTable(lower);
     this.clock = clock;
     this.upper.set('/', directory);
     this.lower = files;
     this.lowerDirectories = directories;
   }
 
-  /** The same tree in the hands of somebody whom modes may stop. */
+  /** Returns a view of the same tree that checks the given user's permissions. */
   as(who: Identity | undefined): Files {
-    if (who === this.who || who === undefined) return this;
-    return Object.create(this, { who: { value: who } }) as Files;
+    if (who === this.user || who === undefined) return this;
+    return Object.create(this, { user: { value: who } }) as Files;
   }
 
-  /** An empty file that everybody may write, whatever else may be written. */
+  /** Creates an empty file that every user may write, even on a read-only file system. */
   provide(path: string): void {
-    this.makeDirectory(parentOf(normal(path)));
-    this.upper.set(normal(path), provided);
+    this.makeDirectory(parentOf(normalizePath(path)));
+    this.upper.set(normalizePath(path), provided);
   }
 
-  /** Nothing of its own can be written any more; what is mounted into it can. */
+  /** Makes the tree read-only. Trees mounted into it are not affected. */
   freeze(error: FileError = 'EROFS'): void {
     this.frozen = error;
   }
 
-  /** A file of the kernel's, whose text is made when it is read. */
+  /** Creates a file whose contents are computed on each read, as in /proc. */
   generate(path: string, text: () => string): void {
     this.upper.set(path, {
       type: 'file',
@@ -119,18 +121,25 @@ export class Files {
   }
 
   /**
-   * Shows `files` (from its path `from`) at `at`.
-   * @param memoryBytes for what is kept in memory: how much of it there may be.
+   * Mounts the path `from` of `files` at `at`.
+   * @param memoryBytes the size limit, for a memory-backed file system.
    */
   mount(at: string, files: Files, from = '/', isReadOnly = false, memoryBytes?: number): void {
     this.makeDirectory(at);
-    const point = this.follow(this.real(normal(at)));
+    const point = this.follow(this.resolveParents(normalizePath(at)));
     const below = point === '/' ? '/' : `${point}/`;
-    this.mounts.push({ at: point, below, files, from: normal(from), isReadOnly, memoryBytes });
+    this.mounts.push({
+      at: point,
+      below,
+      files,
+      from: normalizePath(from),
+      isReadOnly,
+      memoryBytes,
+    });
     this.mounts.sort((a, b) => b.at.length - a.at.length);
   }
 
-  /** What is mounted into it, in order of path. */
+  /** Returns the mounts, sorted by path. */
   mountPoints(): readonly {
     readonly at: string;
     readonly files: Files;
@@ -141,63 +150,65 @@ export class Files {
     return this.mounts.toSorted((a, b) => (a.at < b.at ? -1 : 1));
   }
 
-  /** Where one finds what another tree has at a path: that tree is this one, or mounted into it. */
+  /**
+   * Translates a path in `files`, which is this tree or mounted into it, to a path in this tree.
+   */
   pathOf(files: Files, path: string): string {
     const mount = this.mounts.find((one) => one.files === files);
-    return normal(`${mount?.at ?? ''}/${path}`);
+    return normalizePath(`${mount?.at ?? ''}/${path}`);
   }
 
-  /** Follows links. */
+  /** Returns a file's contents, following links. */
   read(path: string): string | undefined {
     const entry = this.stat(path);
     return entry?.type === 'file' ? entry.text : undefined;
   }
 
-  /** Whether a file is there whose mode keeps this view's user from reading it. */
-  isClosed(path: string): boolean {
-    const entry = this.who && this.stat(path);
-    return this.who !== undefined && entry !== undefined && !isAllowed(entry, this.who, readBit);
+  /** Whether the file exists but this view's user may not read it. */
+  isUnreadable(path: string): boolean {
+    const entry = this.user && this.stat(path);
+    return this.user !== undefined && entry !== undefined && !isAllowed(entry, this.user, readBit);
   }
 
-  /** The entry at a path, links followed. */
-  stat(path: string): Entry | undefined {
+  /** Returns the entry at a path, following links. */
+  stat(path: string): FileEntry | undefined {
     return this.entry(this.follow(path));
   }
 
-  /** Where the links at a path lead to; the last of those that lead to each other stays one. */
+  /** Returns the path that a chain of links leads to. For a loop, the result is still a link. */
   follow(path: string): string {
     let at = path;
-    for (let links = 0; links < mostLinks; links += 1) {
+    for (let links = 0; links < maxLinks; links += 1) {
       const entry = this.entry(at);
       if (entry?.type !== 'link') return at;
-      at = normal(entry.target, parentOf(normal(at)));
+      at = normalizePath(entry.target, parentOf(normalizePath(at)));
     }
     return at;
   }
 
-  /** Whether it is a file that may be run: root, too, needs somebody's permission to run it. */
+  /** Whether the path is an executable file. Even root needs at least one execute bit. */
   mayExecute(path: string): boolean {
     const entry = this.stat(path);
     return (
       entry?.type === 'file' &&
       (entry.mode & 0o111) !== 0 &&
-      isAllowed(entry, this.who ?? rootIdentity, executeBit)
+      isAllowed(entry, this.user ?? rootIdentity, executeBit)
     );
   }
 
-  /** Whether what is there can be written, as its mode and its file system have it. */
+  /** Whether the entry exists and both its mode and its file system allow writing. */
   mayWrite(path: string): boolean {
-    const at = this.real(normal(this.follow(path)));
+    const at = this.resolveParents(normalizePath(this.follow(path)));
     const mount = this.mountOf(at);
     if (mount !== undefined)
-      return !mount.isReadOnly && mount.files.as(this.who).mayWrite(inside(mount, at));
+      return !mount.isReadOnly && mount.files.as(this.user).mayWrite(inside(mount, at));
     const entry = this.entry(at);
-    return entry !== undefined && this.refusal(entry) === undefined;
+    return entry !== undefined && this.writeError(entry) === undefined;
   }
 
-  /** The entry itself, a link as a link. */
-  entry(path: string): Entry | undefined {
-    const at = normal(path);
+  /** Returns the entry at a path without following a final link, like lstat. */
+  entry(path: string): FileEntry | undefined {
+    const at = normalizePath(path);
     const mount = this.mountOf(at);
     if (mount !== undefined) return mount.files.entry(inside(mount, at));
     const entry = this.upper.get(at);
@@ -206,46 +217,49 @@ export class Files {
     const text = this.lower.get(at);
     if (text !== undefined) return { type: 'file', text, mode: shippedMode(text) };
     if (this.lowerDirectories.has(at)) return directory;
-    const real = this.real(at);
+    const real = this.resolveParents(at);
     return real === at ? undefined : this.entry(real);
   }
 
-  /** A path whose directories are no links. */
-  private real(at: string, links = 0): string {
+  /** Resolves the links in a path's directories, but not in its last component. */
+  private resolveParents(at: string, links = 0): string {
     if (!this.has.links) return at;
     for (let end = at.indexOf('/', 1); end > 0; end = at.indexOf('/', end + 1)) {
       const entry = this.upper.get(at.slice(0, end));
       if (entry === undefined || entry === 'removed' || entry.type !== 'link') continue;
-      if (links === mostLinks) return nowhere;
-      return this.real(normal(entry.target + at.slice(end), parentOf(at.slice(0, end))), links + 1);
+      if (links === maxLinks) return loopPath;
+      return this.resolveParents(
+        normalizePath(entry.target + at.slice(end), parentOf(at.slice(0, end))),
+        links + 1,
+      );
     }
     return at;
   }
 
-  /** When an entry was last written, in ms since 1970. */
+  /** Returns an entry's modification time, in ms since 1970. */
   writtenAt(path: string): number {
-    const at = this.real(normal(path));
+    const at = this.resolveParents(normalizePath(path));
     const mount = this.mountOf(at);
     if (mount !== undefined) return mount.files.writtenAt(inside(mount, at));
     return this.times.get(at) ?? shippedAt;
   }
 
-  /** Makes an entry seem written at another time. */
+  /** Sets an entry's modification time. */
   setWrittenAt(path: string, time: number): void {
-    const at = this.real(normal(path));
+    const at = this.resolveParents(normalizePath(path));
     const mount = this.mountOf(at);
     if (mount === undefined) this.times.set(at, time);
     else mount.files.setWrittenAt(inside(mount, at), time);
   }
 
-  /** Writes a whole file; makes no directories. */
+  /** Writes a whole file. Does not create parent directories. */
   write(path: string, text: string, mode?: number): FileError | undefined {
-    const at = this.real(normal(path));
+    const at = this.resolveParents(normalizePath(path));
     const mount = this.mountOf(at);
     if (mount !== undefined) {
       return mount.isReadOnly
         ? 'EROFS'
-        : mount.files.as(this.who).write(inside(mount, at), text, mode);
+        : mount.files.as(this.user).write(inside(mount, at), text, mode);
     }
     const old = this.entry(at);
     if (old?.type === 'directory') return 'EISDIR';
@@ -253,7 +267,7 @@ export class Files {
       return this.stat(at)?.type === 'link' ? 'ELOOP' : this.write(this.follow(at), text, mode);
     const parent = this.stat(parentOf(at));
     if (parent?.type !== 'directory') return 'ENOENT';
-    const error = this.refusal(old ?? parent);
+    const error = this.writeError(old ?? parent);
     if (error !== undefined) return error;
     const made = { type: 'file', text, mode: mode ?? (old?.mode || 0o644) } as const;
     this.upper.set(at, { ...made, ...(old === undefined ? this.ownership(parent) : ownerOf(old)) });
@@ -261,34 +275,41 @@ export class Files {
     return undefined;
   }
 
-  /** Why it cannot be written: its mode, or a file system that is read only. */
-  private refusal(entry: Entry): FileError | undefined {
+  /**
+   * Returns the error for writing to an entry, if its mode or a read-only file system forbids it.
+   */
+  private writeError(entry: FileEntry): FileError | undefined {
     if (this.frozen !== undefined && !isProvided(entry)) return this.frozen;
-    const isStopped = this.who !== undefined && !isAllowed(entry, this.who, writeBit);
-    return isStopped ? 'EACCES' : undefined;
+    const isDenied = this.user !== undefined && !isAllowed(entry, this.user, writeBit);
+    return isDenied ? 'EACCES' : undefined;
   }
 
-  /** Whose a new entry of a directory is. */
-  private ownership(parent: Entry): Owned {
-    const { who } = this;
-    const isGroups = parent.type === 'directory' && (parent.mode & setGroup) !== 0;
+  /** Returns the owner and group for a new entry in a directory. */
+  private ownership(parent: FileEntry): Ownership {
+    const { user: who } = this;
+    const isGroups = parent.type === 'directory' && (parent.mode & setGidBit) !== 0;
     if (who === undefined && !isGroups) return noOwner;
     const group = isGroups ? ownerOf(parent).group : who?.gid;
     return { owner: who?.uid ?? 0, group: group ?? 0 };
   }
 
-  /** Gives a file or directory of its own to somebody, or another mode; as root. */
-  change(path: string, to: Partial<Owned> & { readonly mode?: number }): FileError | undefined {
-    const at = this.real(normal(path));
+  /** Changes an entry's owner, group or mode, like chown and chmod. */
+  setAttributes(
+    path: string,
+    to: Partial<Ownership> & { readonly mode?: number },
+  ): FileError | undefined {
+    const at = this.resolveParents(normalizePath(path));
     const mount = this.mountOf(at);
     if (mount !== undefined) {
-      return mount.isReadOnly ? 'EROFS' : mount.files.as(this.who).change(inside(mount, at), to);
+      return mount.isReadOnly
+        ? 'EROFS'
+        : mount.files.as(this.user).setAttributes(inside(mount, at), to);
     }
     const entry = this.entry(at);
     if (entry === undefined) return 'ENOENT';
     if (entry.type === 'link')
-      return this.stat(at)?.type === 'link' ? 'ELOOP' : this.change(this.follow(at), to);
-    if (this.who !== undefined && this.who.uid !== (entry.owner ?? 0)) return 'EPERM';
+      return this.stat(at)?.type === 'link' ? 'ELOOP' : this.setAttributes(this.follow(at), to);
+    if (this.user !== undefined && this.user.uid !== (entry.owner ?? 0)) return 'EPERM';
     if (this.frozen !== undefined) return this.frozen;
     this.upper.set(at, { ...entry, ...to });
     this.changed(at);
@@ -299,13 +320,13 @@ export class Files {
     return this.write(path, (this.read(path) ?? '') + text);
   }
 
-  /** Makes a symbolic link, in the place of whatever is there. */
+  /** Creates a symbolic link, replacing any existing entry. */
   link(path: string, target: string): FileError | undefined {
-    const at = this.real(normal(path));
+    const at = this.resolveParents(normalizePath(path));
     const mount = this.mountOf(at);
     if (mount !== undefined)
-      return mount.isReadOnly ? 'EROFS' : mount.files.as(this.who).link(inside(mount, at), target);
-    const refused = this.refusal(this.stat(parentOf(at)) ?? directory);
+      return mount.isReadOnly ? 'EROFS' : mount.files.as(this.user).link(inside(mount, at), target);
+    const refused = this.writeError(this.stat(parentOf(at)) ?? directory);
     if (refused !== undefined) return refused;
     this.has.links = true;
     this.upper.set(at, { type: 'link', target });
@@ -313,14 +334,14 @@ export class Files {
     return undefined;
   }
 
-  /** Makes a directory and those above it. */
+  /** Creates a directory and its parents. */
   makeDirectory(path: string): FileError | undefined {
-    const at = this.real(normal(path));
+    const at = this.resolveParents(normalizePath(path));
     const mount = this.mountOf(at);
     if (mount !== undefined) {
       const isThere = mount.files.stat(inside(mount, at))?.type === 'directory';
       if (mount.isReadOnly && !isThere) return 'EROFS';
-      return mount.files.as(this.who).makeDirectory(inside(mount, at));
+      return mount.files.as(this.user).makeDirectory(inside(mount, at));
     }
     const entry = this.stat(at);
     if (entry?.type === 'directory') return undefined;
@@ -328,20 +349,20 @@ export class Files {
     const error = this.makeDirectory(parentOf(at));
     if (error !== undefined) return error;
     const parent = this.stat(parentOf(at)) ?? directory;
-    const refused = this.refusal(parent);
+    const refused = this.writeError(parent);
     if (refused !== undefined) return refused;
     const owned = this.ownership(parent);
-    const sticks = parent.type === 'directory' ? parent.mode & setGroup : 0;
+    const sticks = parent.type === 'directory' ? parent.mode & setGidBit : 0;
     const made = { type: 'directory', mode: 0o755 | sticks, ...owned } as const;
-    this.upper.set(at, owned !== noOwner ? made : at === '/tmp' ? open : directory);
+    this.upper.set(at, owned !== noOwner ? made : at === '/tmp' ? stickyDirectory : directory);
     this.changed(at);
     return undefined;
   }
 
-  /** Names in a directory, in code-unit order; undefined when it is none. */
+  /** Returns the names in a directory in code-unit order, or undefined if it is not a directory. */
   list(path: string): readonly string[] | undefined {
-    // A slash at its end makes a link what it leads to.
-    const at = normal(this.real(`${normal(path)}/`));
+    // The trailing slash resolves a final link too.
+    const at = normalizePath(this.resolveParents(`${normalizePath(path)}/`));
     const mount = this.mountOf(at);
     if (mount !== undefined) return mount.files.list(inside(mount, at));
     if (this.stat(at)?.type !== 'directory') return undefined;
@@ -360,31 +381,31 @@ export class Files {
     return [...names].sort();
   }
 
-  /** Whether something is mounted right there: it can be neither removed nor replaced. */
+  /** Whether the path is a mount point, which can be neither removed nor replaced. */
   isMountPoint(path: string): boolean {
-    const at = this.real(normal(path));
+    const at = this.resolveParents(normalizePath(path));
     return this.mountOf(at)?.at === at;
   }
 
-  /** Why a name cannot be taken out of its directory, or be given to another file. */
-  removalRefusal(path: string): FileError | undefined {
-    const at = this.real(normal(path));
+  /** Returns the error for removing or replacing a directory entry, if that is not allowed. */
+  removalError(path: string): FileError | undefined {
+    const at = this.resolveParents(normalizePath(path));
     const mount = this.mountOf(at);
     if (mount === undefined || mount.at === at)
-      return this.refusal(this.stat(parentOf(at)) ?? directory);
-    return mount.isReadOnly ? 'EROFS' : mount.files.as(this.who).removalRefusal(inside(mount, at));
+      return this.writeError(this.stat(parentOf(at)) ?? directory);
+    return mount.isReadOnly ? 'EROFS' : mount.files.as(this.user).removalError(inside(mount, at));
   }
 
   /** Removes a file, a link, or a whole directory. */
   remove(path: string): FileError | undefined {
-    const at = this.real(normal(path));
+    const at = this.resolveParents(normalizePath(path));
     const mount = this.mountOf(at);
     if (mount !== undefined && mount.at !== at) {
-      return mount.isReadOnly ? 'EROFS' : mount.files.as(this.who).remove(inside(mount, at));
+      return mount.isReadOnly ? 'EROFS' : mount.files.as(this.user).remove(inside(mount, at));
     }
     const entry = this.entry(at);
     if (entry === undefined) return 'ENOENT';
-    let refused = this.removalRefusal(at);
+    let refused = this.removalError(at);
     if (refused !== undefined) return refused;
     if (entry.type === 'directory')
       for (const name of this.list(at) ?? []) refused = this.remove(`${at}/${name}`) ?? refused;
@@ -396,9 +417,9 @@ export class Files {
     return undefined;
   }
 
-  /** What was written into this tree below a path; a character counts as one byte. */
+  /** Returns the size of the files written below a path. Each character counts as one byte. */
   writtenBytes(path = '/'): number {
-    const below = path === '/' ? '/' : `${normal(path)}/`;
+    const below = path === '/' ? '/' : `${normalizePath(path)}/`;
     let sum = 0;
     for (const [at, entry] of this.upper) {
       if (entry !== 'removed' && entry.type === 'file' && at.startsWith(below)) {
@@ -408,7 +429,10 @@ export class Files {
     return sum;
   }
 
-  /** Tells of every change below this tree (mounted trees tell their own). */
+  /**
+   * Calls back on every change in this tree, except in mounted trees. Returns an unsubscribe
+   * function.
+   */
   watch(changed: (path: string) => void): () => void {
     this.watchers.add(changed);
     return () => this.watchers.delete(changed);
@@ -416,7 +440,7 @@ export class Files {
 
   private changed(path: string): void {
     const now = this.clock();
-    // A directory is written when something comes into it or goes.
+    // Adding or removing an entry updates its directory's modification time.
     if (!this.times.has(path) || !this.upper.has(path)) this.times.set(parentOf(path), now);
     if (this.upper.has(path)) this.times.set(path, now);
     else this.times.delete(path);
@@ -436,13 +460,13 @@ interface Table {
   readonly directories: ReadonlySet<string>;
 }
 
-/** Containers of one image share its table: what is in it is looked for once. */
+/** Caches the index of each file table, which all containers of an image share. */
 const tables = new WeakMap<FileTable, Table>();
 
-function lookedUp(table: FileTable): Table {
+function indexTable(table: FileTable): Table {
   const known = tables.get(table);
   if (known !== undefined) return known;
-  // An empty directory is one whose path ends with a slash.
+  // A path that ends with a slash is an empty directory.
   const files = new Map(Object.entries(table).filter(([path]) => !path.endsWith('/')));
   const directories = new Set<string>();
   for (const path in table) {
@@ -453,29 +477,31 @@ function lookedUp(table: FileTable): Table {
   return found;
 }
 
-const noOwner: Owned = {};
+const noOwner: Ownership = {};
 
-const ownerOf = (entry: Entry): Owned => {
+const ownerOf = (entry: FileEntry): Ownership => {
   if (entry.type === 'link' || entry.owner === undefined) return noOwner;
   return { owner: entry.owner, ...(entry.group === undefined ? {} : { group: entry.group }) };
 };
 
 const inside = (mount: Mount, path: string) =>
-  normal(`${mount.from}/${path.slice(mount.at.length)}`);
+  normalizePath(`${mount.from}/${path.slice(mount.at.length)}`);
 const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
 
-/** The directory that holds a path. */
+/** Returns a path's parent directory. */
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
-/** Most paths are normal already, and nearly all work with files begins with the question. */
+/**
+ * A fast check, because most paths are already normalized and nearly every operation normalizes.
+ */
 const isNormal = (path: string): boolean =>
   path.startsWith('/') &&
   !path.includes('//') &&
   !path.includes('/.') &&
   (path.length === 1 || !path.endsWith('/'));
 
-/** An absolute path without `.`, `..` and doubled slashes. */
-export function normal(path: string, cwd = '/'): string {
+/** Returns the absolute path without `.`, `..` and repeated slashes. */
+export function normalizePath(path: string, cwd = '/'): string {
   if (isNormal(path)) return path;
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {

@@ -1,18 +1,18 @@
 /** Something that a coroutine can wait for. */
 export interface Source<T = unknown> {
-  /** Whether `take` has something to give. */
+  /** Whether `take` has a value to return. */
   readonly isReady: boolean;
   take(): T;
-  /** Called once, when it becomes ready. */
+  /** Registers a callback that is called once, when the source becomes ready. */
   onReady(wake: () => void): void;
   offReady(wake: () => void): void;
 }
 
-/** A queue between two sides: items in order, then, once closed, `undefined` for ever. */
+/** A FIFO queue that a coroutine can wait on. Once closed and empty, it yields `undefined`. */
 export class Inbox<T> implements Source<T | undefined> {
   isClosed = false;
   private items: T[] = [];
-  /** Where the first of the items stands: to move all others up for each one taken would take for ever. */
+  /** The index of the first item. Shifting the array on every `take` would be too slow. */
   private first = 0;
   private readonly waiting = new Set<() => void>();
 
@@ -24,7 +24,7 @@ export class Inbox<T> implements Source<T | undefined> {
     return this.items.length - this.first;
   }
 
-  /** What `take` would give, left where it is. */
+  /** The next item, without removing it. */
   get next(): T | undefined {
     return this.items[this.first];
   }
@@ -47,7 +47,7 @@ export class Inbox<T> implements Source<T | undefined> {
     this.wake();
   }
 
-  /** Gives back what was taken too much. */
+  /** Puts an item back at the front of the queue. */
   putBack(item: T): void {
     if (this.first === 0) this.items.unshift(item);
     else this.items[(this.first -= 1)] = item;

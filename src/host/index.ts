@@ -1,6 +1,16 @@
-/** A simulated Linux computer: files, processes, network, container runtime. No Kubernetes. */
-export { type Entry, type FileError, type FileTable, Files, normal, parentOf } from './files.ts';
-export { type Edited, openFiles } from './editing.ts';
+/**
+ * A simulated Linux computer: files, processes, network and container runtime. It does not depend
+ * on Kubernetes.
+ */
+export {
+  type FileEntry,
+  type FileError,
+  type FileTable,
+  Files,
+  normalizePath,
+  parentOf,
+} from './files.ts';
+export { type EditResult, openFiles } from './editing.ts';
 export { executable, programIn, programKey } from './executable.ts';
 export { Inbox, type Source } from './inbox.ts';
 export { defaultPath, loginEnvironment } from './login.ts';

@@ -1,4 +1,4 @@
-/** `journalctl -u NAME [-n N] [-f]`, with the short layout. */
+/** `journalctl -u NAME [-n N] [-f]`, with the `short` output format. */
 import type { Coroutine } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
 import type { Machine } from './machine.ts';
@@ -8,11 +8,10 @@ import type { JournalLine, Service } from './service.ts';
 import { systemdOf } from './systemd-manager.ts';
 import { journalTime } from './systemd-text.ts';
 
-/** A line as journalctl shows it. */
+/** Formats a journal line as journalctl does. */
 export const journalText = ({ name }: Machine, { time, source, pid, text }: JournalLine): string =>
   `${journalTime(time)} ${name} ${source}[${pid}]: ${text}`;
 
-/** Shows journals, and follows them. */
 export const journalctl: Program = {
   name: 'journalctl',
   *main(process) {
@@ -29,7 +28,7 @@ export const journalctl: Program = {
     const flags = args.filter((word) => /^-[a-z]+$/.test(word)).join('');
     const follows = flags.includes('f') || args.includes('--follow');
     const name = value('-u', '--unit', '-xeu', '-fu', '-eu', '-xu');
-    // The kernel says nothing here: `-k` finds no entries.
+    // The simulated kernel logs nothing, so `-k` finds no entries.
     const services =
       systemd === undefined || flags.includes('k') || args.includes('--dmesg')
         ? []
@@ -54,21 +53,21 @@ function* follow(
   services: readonly (Service | undefined)[],
   lines: () => readonly JournalLine[],
 ): Coroutine {
-  const news = new Inbox<true>();
-  const told = () => {
-    if (news.size === 0) news.push(true);
+  const updates = new Inbox<true>();
+  const notify = () => {
+    if (updates.size === 0) updates.push(true);
   };
   let last = lines().at(-1);
-  for (const service of services) service?.followers.add(told);
+  for (const service of services) service?.followers.add(notify);
   try {
     for (;;) {
-      yield* select([news]);
+      yield* select([updates]);
       const all = lines();
       const from = last === undefined ? 0 : all.lastIndexOf(last) + 1;
       for (const line of all.slice(from)) process.print(`${journalText(process.machine, line)}\n`);
       last = all.at(-1);
     }
   } finally {
-    for (const service of services) service?.followers.delete(told);
+    for (const service of services) service?.followers.delete(notify);
   }
 }

@@ -1,6 +1,6 @@
-/** What a login gives a shell, whether over SSH or at a terminal of the console. */
+/** The environment of a login shell, over SSH or in the console. */
 
-/** Where programs are looked for, unless somebody says otherwise (Debian's, and Docker's). */
+/** The default PATH of Debian and Docker. */
 export const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 export const loginEnvironment = (user: string, home: string): Readonly<Record<string, string>> => ({

@@ -1,7 +1,7 @@
-/** What machines are known by: ids that follow from what they are. */
+/** Deterministic machine ids, derived from a machine's properties. */
 
-/** 32 hexadecimal digits. */
-export function hex(text: string): string {
+/** Hashes a text to 32 hexadecimal digits. */
+export function hexIdFrom(text: string): string {
   let id = '';
   for (let round = 0; round < 4; round++) {
     let hash = 0x811c9dc5 ^ Math.imul(round + 1, 0x9e3779b1);
@@ -12,7 +12,7 @@ export function hex(text: string): string {
   return id;
 }
 
-/** The same digits as a UUID of version 4. */
+/** Formats 32 hexadecimal digits as a version 4 UUID. */
 export const uuidFrom = (id: string): string =>
   [
     id.slice(0, 8),
@@ -22,11 +22,11 @@ export const uuidFrom = (id: string): string =>
     id.slice(20),
   ].join('-');
 
-/** What its firmware says, too: /sys/class/dmi/id/product_uuid. */
+/** Returns the firmware's UUID, as in /sys/class/dmi/id/product_uuid. */
 export const systemUuidOf = ({
   name,
   mac,
 }: {
   readonly name: string;
   readonly mac: string;
-}): string => uuidFrom(hex(`${name}/${mac}`));
+}): string => uuidFrom(hexIdFrom(`${name}/${mac}`));

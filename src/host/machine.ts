@@ -4,58 +4,60 @@ import { Process, type Spawn } from './process.ts';
 import type { Program } from './program.ts';
 import type { NetNamespace } from './socket.ts';
 
-/** What a machine is made of. */
+/** A machine's name, addresses and hardware. */
 export interface MachineDescription {
   readonly name: string;
-  /** What the stage calls it; not the cluster's business. */
+  /** The role shown in the cluster view. The cluster itself does not use it. */
   readonly role: 'control-plane' | 'worker' | 'workstation' | 'load-balancer';
   readonly ip: string;
   readonly mac: string;
   readonly cpus: number;
   readonly memoryBytes: number;
   readonly diskBytes: number;
-  /** What its disk holds when it is first switched on. */
+  /** The disk's contents at the first boot. */
   readonly disk: FileTable;
 }
 
-/** A server's address, if it has one, and why a call does not get there. */
-export interface Reach {
+/** Whether an external server is reachable: its address, if any, and why a connection fails. */
+export interface Reachability {
   readonly ip?: string;
   readonly problem?: 'refused' | 'timeout';
 }
 
-/** How long a small server takes from its power button to systemd, at least and at most. */
-const leastBootMs = 8_000;
-const mostBootMs = 12_000;
+/** The range of time that a small server takes from power-on to systemd. */
+const minBootMs = 8_000;
+const maxBootMs = 12_000;
 
 /**
- * A simulated Linux computer: processes, files, a network stack, power. It knows no Kubernetes.
- * What runs at boot is the business of `boot` (systemd, set by the world).
+ * A simulated Linux computer with processes, files, a network stack and a power switch. The world
+ * decides what runs at boot (systemd) with `onBoot`.
  */
 export class Machine {
   readonly site: Site;
   readonly hardware: MachineDescription;
-  /** What its system sees of the hardware: a kernel can be told to leave some of it alone. */
+  /** The hardware that the operating system sees. Kernel arguments can hide CPUs and memory. */
   description: MachineDescription;
   readonly files: Files;
   readonly processes = new Map<number, Process>();
-  /** What executable files can be (see executable.ts), by program name; the world fills it. */
+  /** The programs that executable files can name (see executable.ts). The world sets this. */
   programs: ReadonlyMap<string, Program> = new Map();
-  /** What lies at an address outside the world, for those who ask by its name. */
+  /** Returns the content at a URL on the simulated internet. */
   web: (url: string) => string | undefined = () => undefined;
-  /** Whether a server outside the world can be called from here; the world knows. */
-  reach: (host: string) => Reach = () => ({});
-  /** Its operating system runs. */
+  /**
+   * Returns whether a server on the simulated internet is reachable from here. The world sets this.
+   */
+  reach: (host: string) => Reachability = () => ({});
+  /** Whether the operating system is running. */
   isOn = false;
-  /** How long its disk takes until what was written is safe. etcd's manual calls 1 ms good. */
+  /** The disk's fsync latency. etcd's manual considers 1 ms good. */
   fsyncMs = 1;
   /** When it was last switched on, in simulated ms. */
   bootedAt = 0;
-  /** The network namespace of the host itself; the network stack sets it. */
+  /** The host's network namespace. The network stack sets it. */
   net!: NetNamespace;
   private lastPid = 0;
-  /** The way from the power button to the first process, while it is under way. */
-  private starting: TimerHandle | undefined;
+  /** The timer that runs from power-on until the first process starts. */
+  private bootTimer: TimerHandle | undefined;
   private address: number | undefined;
   private readonly boots: ((machine: Machine) => void)[] = [];
   private readonly halts: ((machine: Machine) => void)[] = [];
@@ -70,48 +72,48 @@ export class Machine {
     }
   }
 
-  /** Hears of each process that has ended. */
+  /** Callbacks for each process that exits. */
   readonly reapListeners = new Set<(process: Process) => void>();
 
   get name(): string {
     return this.description.name;
   }
 
-  /** What happens at every boot, in the order added. */
+  /** Registers a callback for every boot. Callbacks run in the order in which they were added. */
   onBoot(boot: (machine: Machine) => void): void {
     this.boots.push(boot);
   }
 
-  /** What happens when the power goes, after all processes are gone. */
+  /** Registers a callback for power-off. It runs after all processes have ended. */
   onHalt(halt: (machine: Machine) => void): void {
     this.halts.push(halt);
   }
 
-  /** Something happens in it, though its operating system may not run yet. */
+  /** Whether the machine is running or booting. */
   get hasPower(): boolean {
-    return this.isOn || this.starting !== undefined;
+    return this.isOn || this.bootTimer !== undefined;
   }
 
   /**
-   * The power button: firmware, boot loader and kernel take their time before anything runs.
-   * @param pauseMs for how long it does nothing at all before that.
+   * Powers the machine on. Firmware, boot loader and kernel take time before any process runs.
+   * @param pauseMs an additional delay before the boot starts.
    */
   powerUp(pauseMs = 0): void {
     if (this.hasPower) return;
     const { site } = this;
-    const ms = pauseMs + site.random.between(leastBootMs, mostBootMs);
+    const ms = pauseMs + site.random.between(minBootMs, maxBootMs);
     site.trace({ type: 'power', machine: this.name, isOn: true, dueAt: site.now + ms });
     this.address ??= site.register(this);
-    this.starting = site.after(ms, this.address, { type: 'booted' });
+    this.bootTimer = site.after(ms, this.address, { type: 'booted' });
   }
 
-  /** Called by the kernel only: the operating system is up. */
+  /** Called by the kernel when the boot delay is over. */
   receive(): void {
-    this.starting = undefined;
+    this.bootTimer = undefined;
     this.switchOn();
   }
 
-  /** It runs, from one moment to the next: how a world begins. */
+  /** Starts the operating system immediately, without a boot delay. Worlds start this way. */
   switchOn(): void {
     if (this.isOn) return;
     this.isOn = true;
@@ -121,11 +123,11 @@ export class Machine {
     for (const boot of this.boots) boot(this);
   }
 
-  /** The plug is pulled: nobody is asked, nothing is said on the wire. */
+  /** Cuts the power. Processes get no chance to shut down, and no packets are sent. */
   switchOff(): void {
-    if (this.starting !== undefined) {
-      this.site.cancel(this.starting);
-      this.starting = undefined;
+    if (this.bootTimer !== undefined) {
+      this.site.cancel(this.bootTimer);
+      this.bootTimer = undefined;
       this.site.trace({ type: 'power', machine: this.name, isOn: false });
     }
     if (!this.isOn) return;
@@ -147,7 +149,7 @@ export class Machine {
     return process;
   }
 
-  /** A process by the PID that `viewer` knows: in a PID namespace its init is 1. */
+  /** Looks up a process by the PID that `viewer` sees. In a PID namespace, its init has PID 1. */
   processByPid(pid: number, viewer: Process): Process | undefined {
     if (viewer.seesMachine) return this.processes.get(pid);
     for (const process of this.processes.values()) {
@@ -157,7 +159,7 @@ export class Machine {
     return undefined;
   }
 
-  /** Called by the process only: it has ended. An init takes its whole namespace with it. */
+  /** Called by a process when it exits. If it is an init, the rest of its namespace is killed. */
   reap(process: Process): void {
     this.processes.delete(process.pid);
     for (const listener of this.reapListeners) listener(process);

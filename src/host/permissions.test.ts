@@ -8,7 +8,7 @@ function tree(): Files {
   const files = new Files({ '/etc/passwd': 'root:x:0:0::/root:/bin/sh\n' });
   files.makeDirectory('/tmp');
   files.makeDirectory('/data');
-  files.change('/data', { mode: 0o2775, owner: 0, group: 2000 });
+  files.setAttributes('/data', { mode: 0o2775, owner: 0, group: 2000 });
   files.write('/secret', 'x', 0o400);
   return files;
 }
@@ -33,7 +33,7 @@ describe('files in the hands of somebody', () => {
     expect(files.stat('/data/b')).toMatchObject({ mode: 0o2755, group: 2000 });
     expect(files.stat('/tmp/c')).toMatchObject({ owner: 1000, group: 3000 });
     expect(files.as(jane).remove('/etc/passwd')).toBe('EACCES');
-    expect(files.as(jane).change('/etc/passwd', { mode: 0o777 })).toBe('EPERM');
+    expect(files.as(jane).setAttributes('/etc/passwd', { mode: 0o777 })).toBe('EPERM');
   });
 
   it('a frozen tree lets only what is mounted and what was provided be written', () => {

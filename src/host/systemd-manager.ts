@@ -4,7 +4,7 @@
  */
 import type { TimerHandle } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
-import { forgetKernel, startKernel, swapsPath } from './kernel-facts/index.ts';
+import { clearKernelState, startKernel, swapsPath } from './kernel-facts/index.ts';
 import type { Machine } from './machine.ts';
 import type { Process, Sink } from './process.ts';
 import { type Program, take } from './program.ts';
@@ -249,7 +249,7 @@ export class Systemd {
   }
 
   private halt(): void {
-    forgetKernel(this.machine.files);
+    clearKernelState(this.machine.files);
     this.shutdown = undefined;
     for (const service of this.services.values()) {
       for (const ticket of [service.restartTicket, service.stopTicket]) {

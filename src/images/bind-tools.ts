@@ -6,7 +6,7 @@
 import type { Process, Program } from '../host/index.ts';
 import { isIp } from '../host/net/address.ts';
 import { type DnsAnswer, type DnsRecord, type RecordType, reverseName } from '../host/net/dns.ts';
-import { askServer, candidates, resolve, resolverConfig } from '../host/net/resolver.ts';
+import { queryServer, searchCandidates, resolve, resolverConfig } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 
 const timedOut = ';; connection timed out; no servers could be reached\n';
@@ -21,7 +21,7 @@ function* search(
   const { timeoutMs } = resolverConfig(process);
   let last: DnsAnswer | undefined;
   for (const name of names) {
-    const answer = yield* askServer(process, server, name, type, timeoutMs);
+    const answer = yield* queryServer(process, server, name, type, timeoutMs);
     if (answer === undefined) return undefined;
     last = answer;
     if (answer.code === 'NOERROR') return answer;
@@ -60,7 +60,7 @@ export const bindNslookup: Program = {
     }
     const asked = option?.replace(/^.*=/, '').toUpperCase() as RecordType | undefined;
     const isAddress = isIp(host);
-    const names = isAddress ? [reverseName(host)] : candidates(host, config);
+    const names = isAddress ? [reverseName(host)] : searchCandidates(host, config);
     const types: readonly RecordType[] = isAddress ? ['PTR'] : asked ? [asked] : ['A', 'AAAA'];
     let text = '';
     for (const type of types) {
@@ -99,7 +99,9 @@ export const dig: Program = {
     const type = (reversed >= 0 ? 'PTR' : (plain.find(isType) ?? 'A').toUpperCase()) as RecordType;
     const asked = plain.find((word) => !isType(word)) ?? '.';
     const name = reversed >= 0 ? reverseName(words[reversed + 1] ?? '') : asked;
-    const names = words.includes('+search') ? candidates(name, config) : [name.replace(/\.$/, '')];
+    const names = words.includes('+search')
+      ? searchCandidates(name, config)
+      : [name.replace(/\.$/, '')];
     const before = process.site.now;
     const answer = yield* search(process, names, serverIp, type);
     const isShort = words.includes('+short');
@@ -129,7 +131,7 @@ export const bindHost: Program = {
     const config = resolverConfig(process);
     const server = given ?? config.servers[0] ?? '127.0.0.1';
     const serverIp = isIp(server) ? server : ((yield* resolve(process, server)) ?? server);
-    const names = isIp(name) ? [reverseName(name)] : candidates(name, config);
+    const names = isIp(name) ? [reverseName(name)] : searchCandidates(name, config);
     const type = (isIp(name) ? 'PTR' : (asked?.toUpperCase() ?? 'A')) as RecordType;
     const answer = yield* search(process, names, serverIp, type);
     if (answer === undefined) {

@@ -6,7 +6,7 @@
 import type { Process, Program } from '../host/index.ts';
 import { isIp } from '../host/net/address.ts';
 import { reverseName } from '../host/net/dns.ts';
-import { askServer, candidates, resolve, resolverConfig } from '../host/net/resolver.ts';
+import { queryServer, searchCandidates, resolve, resolverConfig } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 
 export const oldNslookup: Program = {
@@ -43,8 +43,8 @@ function* addressesOf(
 ): Coroutine<readonly string[]> {
   if (isIp(host)) return [host];
   const config = resolverConfig(process);
-  for (const name of candidates(host, config)) {
-    const answer = yield* askServer(process, server, name, 'A', config.timeoutMs);
+  for (const name of searchCandidates(host, config)) {
+    const answer = yield* queryServer(process, server, name, 'A', config.timeoutMs);
     const found = answer?.records.filter(({ type }) => type === 'A').map(({ data }) => data) ?? [];
     if (found.length > 0) return found;
   }
@@ -56,7 +56,7 @@ function* addressesOf(
 /** With the name that the address has, if it has one. */
 function* printAddress(process: Process, ip: string, server: string, number = 1): Coroutine {
   const { timeoutMs } = resolverConfig(process);
-  const answer = yield* askServer(process, server, reverseName(ip), 'PTR', timeoutMs);
+  const answer = yield* queryServer(process, server, reverseName(ip), 'PTR', timeoutMs);
   const name = answer?.records.find(({ type }) => type === 'PTR')?.data.replace(/\.$/, '');
   process.print(`Address ${number}: ${ip}${name === undefined ? '' : ` ${name}`}\n`);
 }

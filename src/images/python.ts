@@ -2,7 +2,7 @@
  * Python: its web server, and scripts as they stand in manifests. Simplified: numbers, texts, lists,
  * conditions and loops, and a little of os, sys, time and random; no functions of one's own, no prompt.
  */
-import { Inbox, normal, type Process, type Program, take } from '../host/index.ts';
+import { Inbox, normalizePath, type Process, type Program, take } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
@@ -44,7 +44,7 @@ const python = (version: string): Program => ({
       );
       return 1;
     }
-    const path = normal(first, process.cwd);
+    const path = normalizePath(first, process.cwd);
     const text = first === '-' ? yield* all(process) : process.files.read(path);
     if (text !== undefined) return yield* runPython(process, text, [first, ...rest]);
     process.printError(

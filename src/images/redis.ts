@@ -1,6 +1,6 @@
 /** redis: the few commands that people type, as one message each way; leaders and replicas. */
 import type { Connection, Process, Program } from '../host/index.ts';
-import { Inbox, normal, parentOf, sleep, take } from '../host/index.ts';
+import { Inbox, normalizePath, parentOf, sleep, take } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
@@ -258,7 +258,7 @@ function settingsOf({ args, files, cwd }: Process): Map<string, string> {
     ['save', '3600 1 300 100 60 10000'],
   ]);
   const path = args[1]?.startsWith('-') === false ? args[1] : undefined;
-  const text = path === undefined ? '' : (files.read(normal(path, cwd)) ?? '');
+  const text = path === undefined ? '' : (files.read(normalizePath(path, cwd)) ?? '');
   const given = args
     .join('\n')
     .split(/\n--/)

@@ -1,5 +1,5 @@
 /** Builtins, the commands that run in the shell's own process: cd, export, read, test… */
-import { type Signal, normal, signalNamed, signalNumbers } from '../host/index.ts';
+import { type Signal, normalizePath, signalNamed, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { compgen } from './compgen.ts';
 import { moreBuiltins } from './directory-stack.ts';
@@ -30,7 +30,7 @@ function* cd(words: readonly string[], shell: Interpreter): Coroutine<number> {
   const { process, state } = shell;
   const home = state.variables.get('HOME') ?? '/root';
   const wanted = args[1] === '-' ? (state.variables.get('OLDPWD') ?? home) : (args[1] ?? home);
-  const at = normal(wanted, process.cwd);
+  const at = normalizePath(wanted, process.cwd);
   const entry = process.files.stat(at);
   if (entry?.type !== 'directory') {
     const problem = entry === undefined ? 'No such file or directory' : 'Not a directory';
@@ -110,7 +110,7 @@ function* source(args: readonly string[], shell: Interpreter): Coroutine<number>
     shell.printError(`${args[0]}: filename argument required`);
     return 2;
   }
-  const text = shell.process.files.read(normal(path, shell.process.cwd));
+  const text = shell.process.files.read(normalizePath(path, shell.process.cwd));
   // `source <(kubectl completion bash)` changes nothing: the console has its own completion.
   if (text === undefined) {
     shell.printError(`${path}: No such file or directory`);

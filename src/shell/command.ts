@@ -3,7 +3,7 @@ import {
   isAllowed,
   type Process,
   type Program,
-  normal,
+  normalizePath,
   readBit,
   sleep,
   take,
@@ -219,7 +219,7 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
   if (path === '/dev/stdin') return yield* readInput(process);
   // Reading an endless device never finishes.
   if (endlessDevice(process, path) !== undefined) yield* sleep(maxWaitMs);
-  const at = normal(path, process.cwd);
+  const at = normalizePath(path, process.cwd);
   const entry = process.files.stat(at);
   if (entry !== undefined && !isAllowed(entry, process.identity, readBit)) {
     failWith(process, `${path}: ${errnoMessage('EACCES')}`);

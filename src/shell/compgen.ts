@@ -1,5 +1,5 @@
 /** bash's `compgen`: the names of a kind that begin with a word. */
-import { normal, Process, type Sink } from '../host/index.ts';
+import { normalizePath, Process, type Sink } from '../host/index.ts';
 import { parseArgs } from './command.ts';
 import { ShellState } from './state.ts';
 
@@ -27,7 +27,8 @@ export function compgen(
     value,
   } = parseArgs(args, { valued: 'APSW' });
   const folder = start.replace(/[^/]*$/, '');
-  const paths = () => (files.list(normal(folder || '.', cwd)) ?? []).map((name) => folder + name);
+  const paths = () =>
+    (files.list(normalizePath(folder || '.', cwd)) ?? []).map((name) => folder + name);
   const programs = () =>
     (state.variables.get('PATH') ?? '').split(':').flatMap((path) => files.list(path) ?? []);
   // An action's option is its first letter.
@@ -40,7 +41,7 @@ export function compgen(
     ],
     [
       'directory',
-      () => paths().filter((path) => files.stat(normal(path, cwd))?.type === 'directory'),
+      () => paths().filter((path) => files.stat(normalizePath(path, cwd))?.type === 'directory'),
     ],
     ['file', paths],
     ['function', () => [...state.functions.keys()].sort()],

@@ -1,5 +1,5 @@
 /** The endless character devices: /dev/zero, /dev/random and /dev/urandom. */
-import { type Process, normal } from '../host/index.ts';
+import { type Process, normalizePath } from '../host/index.ts';
 import { textOf } from '../kernel/bytes.ts';
 
 /** The number of random bytes generated. Longer reads repeat them. */
@@ -10,7 +10,7 @@ export function endlessDevice(
   { cwd, site }: Process,
   path: string,
 ): ((bytes: number) => string) | undefined {
-  const at = normal(path, cwd);
+  const at = normalizePath(path, cwd);
   if (at === '/dev/zero') return (bytes) => '\0'.repeat(bytes);
   if (!/^\/dev\/u?random$/.test(at)) return undefined;
   const block = Uint8Array.from({ length: randomBlockBytes }, () => site.random.below(256));

@@ -1,5 +1,5 @@
 /** The builtins pushd, popd, dirs, getopts and hash. */
-import { normal, type Process, type Sink } from '../host/index.ts';
+import { normalizePath, type Process, type Sink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import type { ShellState } from './state.ts';
 
@@ -37,7 +37,7 @@ function* pushd([name, path]: readonly string[], shell: Shell): Coroutine<number
     shell.printError(`${name}: no other directory`);
     return 1;
   }
-  const at = normal(to, shell.process.cwd);
+  const at = normalizePath(to, shell.process.cwd);
   if (shell.process.files.stat(at)?.type !== 'directory') {
     shell.printError(`${name}: ${to}: No such file or directory`);
     return 1;

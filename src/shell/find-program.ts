@@ -1,5 +1,11 @@
 /** The result of a command search. */
-import { type Process, type Program, normal, programIn, defaultPath } from '../host/index.ts';
+import {
+  type Process,
+  type Program,
+  normalizePath,
+  programIn,
+  defaultPath,
+} from '../host/index.ts';
 import type { ShellState } from './state.ts';
 
 export interface FoundProgram {
@@ -20,8 +26,8 @@ export function findProgram(
 ): FoundProgram | string {
   const path = state.variables.get('PATH') ?? defaultPath;
   const candidates = name.includes('/')
-    ? [normal(name, process.cwd)]
-    : path.split(':').map((directory) => normal(`${directory}/${name}`));
+    ? [normalizePath(name, process.cwd)]
+    : path.split(':').map((directory) => normalizePath(`${directory}/${name}`));
   for (const at of candidates) {
     const own = process.programs?.[at];
     if (own !== undefined) return { program: own, path: at };
@@ -76,6 +82,6 @@ function interpreterOf({ programs }: SearchContext, text: string): readonly stri
 function hasInterpreter({ files, programs }: SearchContext, text: string): boolean {
   const interpreter = /^#![ \t]*([^ \t\n]+)/.exec(text)?.[1];
   if (interpreter === undefined || interpreter === '/usr/bin/env') return true;
-  const at = normal(interpreter);
+  const at = normalizePath(interpreter);
   return programs?.[at] !== undefined || files.stat(at) !== undefined;
 }

@@ -1,5 +1,5 @@
 /** Pathname expansion (globbing). Follows POSIX.1-2017, 2.13.3, with bash's glob options. */
-import { normal, type Process } from '../host/index.ts';
+import { normalizePath, type Process } from '../host/index.ts';
 import { isPattern, patternToRegExp, unquotePattern } from './pattern.ts';
 
 /**
@@ -11,7 +11,7 @@ export function expandPathname(
   options: ReadonlySet<string>,
 ): string[] | undefined {
   if (!isPattern(text) || text === '[' || options.has('noglob')) return [unquotePattern(text)];
-  const at = (path: string) => normal(path || '/', cwd);
+  const at = (path: string) => normalizePath(path || '/', cwd);
   const below = (path: string, step: string): string[] => {
     // A trailing slash matches only directories.
     if (step === '') return files.stat(at(path))?.type === 'directory' ? [`${path}/`] : [];

@@ -1,5 +1,5 @@
 /** Applies the redirections of a command. Follows POSIX.1-2017, 2.7. */
-import { type Inbox, normal, type Process, type Sink } from '../host/index.ts';
+import { type Inbox, normalizePath, type Process, type Sink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { endlessDevice } from './devices.ts';
 import { expandText, type Expansion } from './expand.ts';
@@ -102,11 +102,11 @@ function* openTarget(
   const tcp = state.isBash ? yield* openTcp(process, text) : undefined;
   if (tcp instanceof TcpFile) shell.pipeFiles.closeLater(() => tcp.disconnect());
   if (tcp !== undefined) return tcp instanceof TcpFile ? tcp : [...tcp];
-  const at = normal(text, process.cwd);
+  const at = normalizePath(text, process.cwd);
   const content = process.files.read(at);
   if (operator === '<' || (operator === '<>' && content !== undefined)) {
     if (/^\/dev\/(stdin|tty)$/.test(text)) return stdin;
-    if (process.files.isClosed(at)) return [`${text}: ${errnoMessage('EACCES')}`];
+    if (process.files.isUnreadable(at)) return [`${text}: ${errnoMessage('EACCES')}`];
     const read =
       text === '/dev/null' ? '' : (endlessDevice(process, text)?.(endlessBytes) ?? content);
     if (read !== undefined) return inboxOf(read);

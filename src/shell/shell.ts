@@ -4,7 +4,7 @@
  * accepts all bash syntax. Brace expansion produces at most 200,000 words, and a machine runs at
  * most 2,048 processes.
  */
-import { type Process, type Program, normal } from '../host/index.ts';
+import { type Process, type Program, normalizePath } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { directExecArgs } from './exec-optimization.ts';
 import { inheritFunctions } from './children.ts';
@@ -41,7 +41,7 @@ function* run(process: Process): Coroutine<number> {
   }
   const file = letters.includes('s') ? undefined : rest[0];
   if (file !== undefined) {
-    const text = process.files.read(normal(file, process.cwd));
+    const text = process.files.read(normalizePath(file, process.cwd));
     const shell = new Interpreter(process, state);
     if (text === undefined) {
       process.printError(`${shell.name}: ${file}: No such file or directory\n`);

@@ -1,4 +1,4 @@
-import { Inbox, type Process, type Sink, normal } from '../host/index.ts';
+import { Inbox, type Process, type Sink, normalizePath } from '../host/index.ts';
 
 /** The open file descriptors of a command. */
 export interface Streams {
@@ -92,7 +92,7 @@ export function fileSink(
   own: Outputs = process,
 ): Sink | string {
   if (path === '/dev/null') return nullSink;
-  const at = normal(path, process.cwd);
+  const at = normalizePath(path, process.cwd);
   const stream = streamAt(process, process.files.follow(at), own);
   if (stream !== undefined) return sharedSink(stream);
   const old = process.files.read(at);

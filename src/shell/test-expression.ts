@@ -1,5 +1,5 @@
 /** `test`, `[`, and the operators that `[[` shares with them. Follows POSIX.1-2017, test. */
-import { type Process, normal } from '../host/index.ts';
+import { type Process, normalizePath } from '../host/index.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 import { patternToRegExp } from './pattern.ts';
 
@@ -46,7 +46,7 @@ function findTopLevel(words: readonly string[], operator: string): number {
 }
 
 function isSame(one: string, other: string, { files, cwd }: Process): boolean {
-  const [a = '', b] = [one, other].map((path) => files.follow(normal(path, cwd)));
+  const [a = '', b] = [one, other].map((path) => files.follow(normalizePath(path, cwd)));
   return a === b && files.stat(a) !== undefined;
 }
 
@@ -67,16 +67,16 @@ function evaluateBoth(
 function isNewer(one: string, other: string, { files, cwd }: Process): boolean {
   const timeOf = (path: string): number =>
     files.stat(path) === undefined ? -Infinity : files.writtenAt(path);
-  return timeOf(normal(one, cwd)) > timeOf(normal(other, cwd));
+  return timeOf(normalizePath(one, cwd)) > timeOf(normalizePath(other, cwd));
 }
 
 /** `-r` and `-w`. */
 function mayUse({ files }: Process, path: string, operator: string): boolean {
-  return operator === '-r' ? !files.isClosed(path) : files.mayWrite(path);
+  return operator === '-r' ? !files.isUnreadable(path) : files.mayWrite(path);
 }
 
 function unary(operator: string, operand: string, process: Process): boolean | string {
-  const at = normal(operand, process.cwd);
+  const at = normalizePath(operand, process.cwd);
   // The empty path does not name the current directory.
   const entry = operand === '' ? undefined : process.files.stat(at);
   const isDevice = /^\/dev\/(null|zero|u?random|tty|std(in|out|err))$/.test(at);
@@ -112,7 +112,7 @@ function unary(operator: string, operand: string, process: Process): boolean | s
       return entry !== undefined && entry.type !== 'link' && (entry.mode & 0o111) !== 0;
     case '-h':
     case '-L':
-      return process.files.entry(normal(operand, process.cwd))?.type === 'link';
+      return process.files.entry(normalizePath(operand, process.cwd))?.type === 'link';
     default:
       return `${operator}: unary operator expected`;
   }

@@ -180,12 +180,13 @@ function node(world: WorldDefinition, { name, role }: DefinedMachine): FileTable
 /** What a table of files cannot say of a node's disk: links, who may write where, and what only root reads. */
 export function giveRights(machine: Machine): void {
   const { files, description } = machine;
-  const openTmp = () => files.change('/tmp', { mode: 0o1777 });
+  const openTmp = () => files.setAttributes('/tmp', { mode: 0o1777 });
   openTmp();
   machine.onHalt(openTmp);
-  files.change('/home/learner', { owner: 1000, group: 1000 });
+  files.setAttributes('/home/learner', { owner: 1000, group: 1000 });
   if (files.stat('/etc/sysconfig')) files.link('/etc/sysconfig/selinux', '/etc/selinux/config');
   const secret =
     /^\/(etc\/kubernetes\/.*\.(conf|key|yaml)|var\/lib\/kubelet\/.*\.pem|root\/\.kube\/config)$/;
-  for (const path in description.disk) if (secret.test(path)) files.change(path, { mode: 0o600 });
+  for (const path in description.disk)
+    if (secret.test(path)) files.setAttributes(path, { mode: 0o600 });
 }

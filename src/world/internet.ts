@@ -2,10 +2,10 @@
  * What lies behind the network's router: names that have addresses, machines that answer a ping, and web
  * servers. They have the pages of `web.ts`; of all others they say that they are not simulated.
  */
-import type { Machine, Reach } from '../host/machine.ts';
+import type { Machine, Reachability } from '../host/machine.ts';
 import { isPublic } from '../host/net/address.ts';
 import { type DnsAnswer, type DnsQuery, isDnsQuery } from '../host/net/dns.ts';
-import type { OutsideAnswer } from '../host/net/fabric.ts';
+import type { ExternalReply } from '../host/net/fabric.ts';
 import { readHosts } from '../host/net/hosts-file.ts';
 import { type HttpResponse, httpResponse, isHttpRequest } from '../host/net/http.ts';
 import { blankPacket, type Packet } from '../host/net/packet.ts';
@@ -97,7 +97,7 @@ function served({ payload, dport }: Packet): { payload: unknown; note: string } 
 }
 
 /** The answer to a packet that leaves by the router; undefined where nobody answers. */
-export function internet(packet: Packet, gateway: string): OutsideAnswer | undefined {
+export function internet(packet: Packet, gateway: string): ExternalReply | undefined {
   const { protocol, kind, dst, dport, payload, seq } = packet;
   const isRouter = dst === gateway;
   if (!isRouter && !isPublic(dst)) return undefined;
@@ -130,7 +130,7 @@ export function internet(packet: Packet, gateway: string): OutsideAnswer | undef
 }
 
 /** What a machine's /etc/hosts and its rules of iptables make of a call to a server out there. */
-export function reachFrom(machine: Machine, host: string): Reach {
+export function reachFrom(machine: Machine, host: string): Reachability {
   const real = addressOf(host);
   const ip = readHosts(machine.files).find(({ names }) => names.includes(host))?.ip ?? real;
   if (ip === undefined) return {};

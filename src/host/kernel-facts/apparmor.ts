@@ -1,13 +1,13 @@
 /**
- * AppArmor's profiles, as the kernel has them loaded. Simplified: of a profile's rules only the one
- * that denies all writing has an effect, and not in volumes.
+ * The AppArmor profiles loaded in the kernel. Simplified: in an AppArmor profile, only a rule that
+ * denies all writes has an effect, and it does not apply to volumes.
  */
 import type { Files } from '../files.ts';
 
 export const appArmorRoot = '/sys/kernel/security/apparmor';
 const policyFolder = `${appArmorRoot}/policy`;
 
-/** The profiles of a file, by name. */
+/** Parses the profiles in a file, by name. */
 export function profilesIn(text: string): Map<string, string> {
   const found = new Map<string, string>();
   for (const part of text.replaceAll(/#.*/g, '').split(/^(?=[ \t]*profile\s)/m)) {
@@ -17,7 +17,7 @@ export function profilesIn(text: string): Map<string, string> {
   return found;
 }
 
-/** Loads a profile; without a text it unloads it. */
+/** Loads a profile, or unloads it if `text` is undefined. */
 export function setProfile(files: Files, name: string, text: string | undefined): void {
   files.makeDirectory(policyFolder);
   if (text === undefined) files.remove(`${policyFolder}/${name}`);
@@ -26,7 +26,7 @@ export function setProfile(files: Files, name: string, text: string | undefined)
   files.write(`${appArmorRoot}/profiles`, lines.join(''));
 }
 
-/** What apparmor.service does at a boot. */
+/** Loads the profiles in /etc/apparmor.d, as apparmor.service does at boot. */
 export function startAppArmor(files: Files): void {
   for (const file of files.list('/etc/apparmor.d') ?? []) {
     for (const [name, text] of profilesIn(files.read(`/etc/apparmor.d/${file}`) ?? ''))
@@ -34,15 +34,15 @@ export function startAppArmor(files: Files): void {
   }
 }
 
-/** Their names. */
+/** Returns the names of the loaded profiles. */
 export const loadedProfiles = (files: Files): readonly string[] => files.list(policyFolder) ?? [];
 
 const textOf = (files: Files, name: string): string => files.read(`${policyFolder}/${name}`) ?? '';
 
-/** Whether a profile stops what it does not allow, or only tells of it. */
+/** Returns whether a profile blocks violations (`enforce`) or only logs them (`complain`). */
 export const modeOf = (files: Files, name: string): 'enforce' | 'complain' =>
   /flags=\([^)]*complain/.test(textOf(files, name)) ? 'complain' : 'enforce';
 
-/** `deny` holds in either mode. */
+/** Whether a profile denies all writes. `deny` rules apply in both modes. */
 export const deniesWriting = (files: Files, name: string): boolean =>
   /\bdeny\s+\/\*\*\s+\w*w\w*,/.test(textOf(files, name));

@@ -1,4 +1,6 @@
-/** Which kernel the boot loader starts, and with which words: they can take CPUs and memory away. */
+/**
+ * The boot loader's entry: the kernel release and its arguments, which can limit CPUs and memory.
+ */
 import type { Files, FileTable } from '../files.ts';
 
 const entryPath = '/boot/grub/grub.cfg';
@@ -6,38 +8,38 @@ const entryPath = '/boot/grub/grub.cfg';
 export interface BootEntry {
   /** `6.8.0-60-generic`. */
   readonly release: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
 }
 
 const ubuntuRelease = '6.8.0-60-generic';
 
-/** The boot loader's own file. */
+/** Returns the boot loader's configuration file. */
 export const bootFiles = (release: string, line: string): FileTable => ({
   [entryPath]: `linux /boot/vmlinuz-${release} ${line}\n`,
 });
 
-/** What the next boot starts; Ubuntu's kernel where the disk names none. */
+/** Returns the entry for the next boot. The default is Ubuntu's kernel. */
 export function bootEntryOf(files: Files): BootEntry {
   const [, release = ubuntuRelease, line = 'root=/dev/sda1 ro'] =
     /vmlinuz-(\S+) (.*)/.exec(files.read(entryPath) ?? '') ?? [];
-  return { release, words: line.split(/\s+/) };
+  return { release, args: line.split(/\s+/) };
 }
 
-/** `uname -r`. */
+/** Returns the running kernel's release, like `uname -r`. */
 export const kernelRelease = (files: Files): string =>
   files.read('/proc/sys/kernel/osrelease')?.trim() ?? ubuntuRelease;
 
-/** All that is said with `name=a,b`. */
-export const valuesOf = ({ words }: BootEntry, name: string): readonly string[] =>
+/** Returns all values of a kernel argument of the form `name=a,b`. */
+export const kernelArgValues = ({ args: words }: BootEntry, name: string): readonly string[] =>
   words.flatMap((word) =>
     word.startsWith(`${name}=`) ? word.slice(name.length + 1).split(',') : [],
   );
 
-/** What `maxcpus=1` and `mem=1G` leave to the system, at most. */
+/** Returns the limits set by kernel arguments such as `maxcpus=1` and `mem=1G`. */
 export function limitsOf(entry: BootEntry): { cpus: number; memoryBytes: number } {
-  const [cpus] = [...valuesOf(entry, 'maxcpus'), ...valuesOf(entry, 'nr_cpus')];
+  const [cpus] = [...kernelArgValues(entry, 'maxcpus'), ...kernelArgValues(entry, 'nr_cpus')];
   const [, amount, unit] =
-    /^(\d+)([MG])$/.exec(valuesOf(entry, 'mem')[0]?.toUpperCase() ?? '') ?? [];
+    /^(\d+)([MG])$/.exec(kernelArgValues(entry, 'mem')[0]?.toUpperCase() ?? '') ?? [];
   return {
     cpus: /^\d+$/.test(cpus ?? '') ? Math.max(1, Number(cpus)) : Infinity,
     memoryBytes: Number(amount) * 2 ** (unit === 'G' ? 30 : 20) || Infinity,

@@ -1,2 +1,2 @@
-/** The switch without which a machine lets nothing through that is not its own. */
+/** The sysctl that lets a machine forward packets that are not addressed to it. */
 export const forwardingPath = '/proc/sys/net/ipv4/ip_forward';

@@ -1,7 +1,6 @@
 /**
- * What a machine's kernel says of itself below /proc and /sys: swap, parameters, modules, cgroups,
- * SELinux. At each boot they are made anew out of the boot loader's entry and the files in /etc; a disk
- * may come with them as a boot has left them.
+ * The kernel state in /proc and /sys: swap, sysctls, modules, cgroups, SELinux. Each boot rebuilds
+ * it from the boot loader's entry and the files in /etc. A disk may also come with it already set.
  */
 import type { Files } from '../files.ts';
 import type { Machine } from '../machine.ts';
@@ -26,7 +25,7 @@ export {
 } from './sysctl.ts';
 export { addSwap, type Swap, swapsInFstab, swapsOf, swapsPath, writeSwaps } from './swap.ts';
 
-/** What the kernel and systemd do before the first service. */
+/** Does what the kernel and systemd do at boot, before the first service starts. */
 export function startKernel(machine: Machine): void {
   const { files, hardware } = machine;
   const entry = bootEntryOf(files);
@@ -38,7 +37,7 @@ export function startKernel(machine: Machine): void {
   };
   files.write(
     '/proc/cmdline',
-    `BOOT_IMAGE=/boot/vmlinuz-${entry.release} ${entry.words.join(' ')}\n`,
+    `BOOT_IMAGE=/boot/vmlinuz-${entry.release} ${entry.args.join(' ')}\n`,
   );
   mountCgroups(files, entry);
   startSelinux(files, entry);
@@ -53,7 +52,7 @@ export function startKernel(machine: Machine): void {
   for (const path of swapsInFstab(files)) if (files.stat(path) !== undefined) addSwap(files, path);
 }
 
-/** Those of /etc/modules-load.d. */
+/** Loads the modules listed in /etc/modules-load.d. */
 export function loadListedModules(files: Files): void {
   for (const name of files.list('/etc/modules-load.d') ?? []) {
     if (!name.endsWith('.conf')) continue;
@@ -62,7 +61,7 @@ export function loadListedModules(files: Files): void {
   }
 }
 
-/** Those of /etc/sysctl.d. */
+/** Applies the sysctls in /etc/sysctl.d and the other configuration files. */
 export function setListedParameters(files: Files): void {
   for (const path of parameterFiles(files)) {
     for (const [name, value] of readParameters(files.read(path) ?? '')) {
@@ -71,8 +70,8 @@ export function setListedParameters(files: Files): void {
   }
 }
 
-/** The power is gone, and with it all that only the kernel knew. */
-export function forgetKernel(files: Files): void {
+/** Removes the kernel's state when the machine loses power. */
+export function clearKernelState(files: Files): void {
   for (const path of [swapsPath, modulesPath, '/proc/sys', cgroupRoot, selinuxRoot, appArmorRoot])
     files.remove(path);
 }

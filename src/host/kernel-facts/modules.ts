@@ -1,6 +1,6 @@
 /**
- * Kernel modules, as far as a node needs them: they stand in /proc/modules, and some bring parameters
- * of their own. Simplified: what is loaded lies in files below /proc, which whoever is root may write.
+ * The kernel modules that a node needs. They are listed in /proc/modules, and some add sysctls.
+ * Simplified: loaded kernel modules are stored in ordinary files under /proc, which root can edit.
  */
 import type { Files } from '../files.ts';
 
@@ -8,13 +8,13 @@ export const modulesPath = '/proc/modules';
 
 interface Module {
   readonly size: number;
-  /** What is loaded with it. */
+  /** The modules that this one depends on. */
   readonly needs?: readonly string[];
-  /** Paths below /proc/sys that are there with it alone, and what they say. */
+  /** The sysctls that the module adds, as paths below /proc/sys, with their default values. */
   readonly parameters?: Readonly<Record<string, string>>;
 }
 
-/** Those of Ubuntu's 6.8 that somebody who builds a cluster asks for. */
+/** The modules of Ubuntu's 6.8 kernel that cluster setup guides use. */
 const modules = (): Readonly<Record<string, Module>> => ({
   llc: { size: 16384 },
   stp: { size: 16384, needs: ['llc'] },
@@ -49,37 +49,37 @@ const modules = (): Readonly<Record<string, Module>> => ({
   nfs: { size: 569344 },
 });
 
-/** What is loaded: names, the last one first. */
+/** Returns the names of the loaded modules, most recent first. */
 export const loadedModules = (files: Files): readonly string[] =>
   (files.read(modulesPath) ?? '')
     .split('\n')
     .map((line) => line.split(' ')[0] ?? '')
     .filter(Boolean);
 
-/** A module's name may be written with dashes, too. */
-const plain = (name: string): string => name.replaceAll('-', '_');
+/** Dashes and underscores are equivalent in module names. */
+const canonicalName = (name: string): string => name.replaceAll('-', '_');
 
-/** Loads a module and what it needs; false when there is none of that name. */
+/** Loads a module and its dependencies. Returns false if there is no such module. */
 export function loadModule(files: Files, name: string): boolean {
   const all = modules();
-  const module = all[plain(name)];
+  const module = all[canonicalName(name)];
   if (module === undefined) return false;
   const loaded = loadedModules(files);
-  if (loaded.includes(plain(name))) return true;
+  if (loaded.includes(canonicalName(name))) return true;
   for (const other of module.needs ?? []) loadModule(files, other);
   for (const [path, value] of Object.entries(module.parameters ?? {})) {
     const at = `/proc/sys/${path}`;
     files.makeDirectory(at.slice(0, at.lastIndexOf('/')));
     files.write(at, `${value}\n`);
   }
-  write(files, [plain(name), ...loadedModules(files)]);
+  write(files, [canonicalName(name), ...loadedModules(files)]);
   return true;
 }
 
-/** Takes a module away; a text says who still uses it. */
+/** Unloads a module. Returns an error message if another module still uses it. */
 export function unloadModule(files: Files, name: string): string | undefined {
   const loaded = loadedModules(files);
-  const own = plain(name);
+  const own = canonicalName(name);
   const users = usersOf(own, loaded);
   if (users.length > 0) return `modprobe: FATAL: Module ${own} is in use by: ${users.join(' ')}`;
   for (const path of Object.keys(modules()[own]?.parameters ?? {})) {

@@ -1,21 +1,23 @@
-/** SELinux: /etc/selinux/config says its mode after a boot, /sys/fs/selinux/enforce the one of now. */
+/**
+ * SELinux: /etc/selinux/config has the mode for the next boot, /sys/fs/selinux/enforce the current.
+ */
 import type { Files } from '../files.ts';
-import { type BootEntry, valuesOf } from './boot-entry.ts';
+import { type BootEntry, kernelArgValues } from './boot-entry.ts';
 
 export const selinuxRoot = '/sys/fs/selinux';
 export const enforcePath = `${selinuxRoot}/enforce`;
 
-/** `enforcing`, `permissive` or `disabled`. */
+/** Returns the configured mode: `enforcing`, `permissive` or `disabled`. */
 export const configuredSelinux = (files: Files): string =>
   /^SELINUX=(enforcing|permissive)\b/m.exec(files.read('/etc/selinux/config') ?? '')?.[1] ??
   'disabled';
 
 export function startSelinux(files: Files, entry: BootEntry): void {
   const mode = configuredSelinux(files);
-  if (mode === 'disabled' || valuesOf(entry, 'selinux').includes('0')) return;
+  if (mode === 'disabled' || kernelArgValues(entry, 'selinux').includes('0')) return;
   files.makeDirectory(selinuxRoot);
   files.write(
     enforcePath,
-    valuesOf(entry, 'enforcing').at(-1) ?? (mode === 'enforcing' ? '1' : '0'),
+    kernelArgValues(entry, 'enforcing').at(-1) ?? (mode === 'enforcing' ? '1' : '0'),
   );
 }

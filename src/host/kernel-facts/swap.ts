@@ -1,9 +1,9 @@
-/** Swap: /proc/swaps says what is in use, /etc/fstab what is used after a boot. */
+/** Swap: /proc/swaps lists the active areas, and /etc/fstab those that are enabled at boot. */
 import type { Files } from '../files.ts';
 
 export const swapsPath = '/proc/swaps';
 const head = 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n';
-/** Both distributions' installers make about so much on such a machine. */
+/** The default size, about what both distributions' installers create on such a machine. */
 const kibibytes = 4_194_300;
 
 export interface Swap {
@@ -13,7 +13,7 @@ export interface Swap {
   readonly priority: number;
 }
 
-/** What is in use. */
+/** Returns the active swap areas. */
 export const swapsOf = (files: Files): readonly Swap[] =>
   (files.read(swapsPath) ?? '')
     .split('\n')
@@ -48,7 +48,7 @@ export function writeSwaps(files: Files, swaps: readonly Swap[]): void {
   files.write(swapsPath, head + lines.join(''));
 }
 
-/** Uses one more. */
+/** Enables a swap area. */
 export function addSwap(files: Files, path: string): void {
   const swaps = swapsOf(files);
   if (swaps.some((swap) => swap.path === path)) return;

@@ -1,27 +1,29 @@
-/** Kernel parameters: files below /proc/sys, and the files that say what they shall be at each boot. */
+/**
+ * Kernel parameters (sysctls): the files below /proc/sys, and the configuration applied at boot.
+ */
 import type { Files } from '../files.ts';
 
-/** `net.ipv4.ip_forward` or `net/ipv4/ip_forward` → where it lies. */
+/** Returns the path of a parameter such as `net.ipv4.ip_forward` or `net/ipv4/ip_forward`. */
 export const parameterPath = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`;
 
-/** The same switch has two names. */
-const twinOf = (name: string): string | undefined =>
+/** Returns the other name of a parameter that has two. */
+const aliasOf = (name: string): string | undefined =>
   ({
     'net.ipv4.ip_forward': 'net.ipv4.conf.all.forwarding',
     'net.ipv4.conf.all.forwarding': 'net.ipv4.ip_forward',
   })[name];
 
-/** Sets a parameter; false when the kernel has none of that name. */
+/** Sets a parameter. Returns false if the kernel has no such parameter. */
 export function setParameter(files: Files, name: string, value: string): boolean {
   const path = parameterPath(name);
   if (files.read(path) === undefined) return false;
   files.write(path, `${value}\n`);
-  const twin = twinOf(name.replaceAll('/', '.'));
-  if (twin !== undefined) files.write(parameterPath(twin), `${value}\n`);
+  const alias = aliasOf(name.replaceAll('/', '.'));
+  if (alias !== undefined) files.write(parameterPath(alias), `${value}\n`);
   return true;
 }
 
-/** `name = value` lines of a configuration file; a `-` before a name: it may fail. */
+/** Parses the `name = value` lines of a configuration file. A leading `-` (may fail) is dropped. */
 export function readParameters(text: string): readonly (readonly [string, string])[] {
   return text
     .split('\n')
@@ -47,8 +49,9 @@ export function parameterFiles(files: Files): readonly string[] {
   return [...ordered, '/etc/sysctl.conf'].filter((path) => files.read(path) !== undefined);
 }
 
-/** What there is when the kernel starts, with what Ubuntu's own files would set. */
-const atStart = (): string => `fs.file-max = 9223372036854775807|fs.inotify.max_user_instances = 128
+/** The parameters at boot, including the values that Ubuntu's own files would set. */
+const defaultParameters =
+  (): string => `fs.file-max = 9223372036854775807|fs.inotify.max_user_instances = 128
 fs.inotify.max_user_watches = 29463|fs.protected_fifos = 1|fs.protected_hardlinks = 1
 fs.protected_regular = 2|fs.protected_symlinks = 1|kernel.apparmor_restrict_unprivileged_userns = 1
 kernel.keys.root_maxbytes = 25000000|kernel.keys.root_maxkeys = 1000000|kernel.kptr_restrict = 1
@@ -62,9 +65,9 @@ net.ipv6.conf.all.use_tempaddr = 2|net.ipv6.conf.default.use_tempaddr = 2
 vm.dirty_ratio = 20|vm.max_map_count = 1048576|vm.mmap_min_addr = 65536|vm.overcommit_memory = 0
 vm.panic_on_oom = 0|vm.swappiness = 60`;
 
-/** Writes the parameters that are not there yet: all of them, when the kernel starts. */
+/** Creates the parameters that do not exist yet. At boot that is all of them. */
 export function startParameters(files: Files): void {
-  for (const line of atStart().split(/[|\n]/)) {
+  for (const line of defaultParameters().split(/[|\n]/)) {
     const [name = '', value = ''] = line.split(' = ');
     const path = parameterPath(name);
     if (files.read(path) !== undefined) continue;

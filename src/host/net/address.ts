@@ -1,6 +1,6 @@
-/** IPv4 addresses as text, and the little arithmetic that routes and subnets need. */
+/** IPv4 addresses as strings, and the arithmetic that routes and subnets need. */
 
-/** An unsigned 32-bit number; undefined when the text is no IPv4 address. */
+/** Parses an IPv4 address to an unsigned 32-bit number. Returns undefined if it is invalid. */
 export function ipNumber(ip: string): number | undefined {
   let number = 0;
   let part = -1;
@@ -26,7 +26,7 @@ export const ipText = (number: number): string =>
 
 export const isIp = (text: string): boolean => ipNumber(text) !== undefined;
 
-/** Whether an address belongs to somebody on the internet. */
+/** Whether an address is a public internet address. */
 export function isPublic(ip: string): boolean {
   const number = ipNumber(ip) ?? 0;
   const [first, second] = [number >>> 24, (number >>> 16) & 0xff];
@@ -40,7 +40,7 @@ export interface Cidr {
   readonly prefix: number;
 }
 
-/** A bare address is a /32. */
+/** Parses a CIDR block. A bare address is a /32. */
 export function parseCidr(text: string): Cidr | undefined {
   const slash = text.indexOf('/');
   const ip = ipNumber(slash < 0 ? text : text.slice(0, slash));
@@ -56,16 +56,16 @@ const mask = (prefix: number): number => (prefix === 0 ? 0 : (-1 << (32 - prefix
 export const contains = (cidr: Cidr, ip: number): boolean =>
   (ip & mask(cidr.prefix)) >>> 0 === cidr.base;
 
-// A pure memory of what was parsed: it changes no answer.
-const known = new Map<string, Cidr | undefined>();
+// A cache of parsed blocks. It does not affect any result.
+const cidrCache = new Map<string, Cidr | undefined>();
 
-/** Whether an address lies in a block given as text; blocks are parsed once. */
-export function isIn(ip: string, block: string): boolean {
+/** Whether an address is in a CIDR block. */
+export function isInCidr(ip: string, block: string): boolean {
   if (!block.includes('/')) return ip === block;
-  let cidr = known.get(block);
+  let cidr = cidrCache.get(block);
   if (cidr === undefined) {
     cidr = parseCidr(block);
-    known.set(block, cidr);
+    cidrCache.set(block, cidr);
   }
   const number = ipNumber(ip);
   return cidr !== undefined && number !== undefined && contains(cidr, number);

@@ -1,56 +1,56 @@
 /**
- * A machine's baseboard management controller: a computer of its own on the main board, behind the
- * same network card, that works the power button from afar, also while the machine is off.
+ * A machine's baseboard management controller (BMC): a separate computer on the main board that
+ * shares the network card and controls the power remotely, even while the machine is off.
  */
 import type { Machine } from '../machine.ts';
 import { systemdOf } from '../systemd-manager.ts';
 import type { FabricMachine } from './fabric.ts';
-import type { NetEvent, PowerAnswer, PowerVerb } from './net-event.ts';
-import type { Station } from './station.ts';
+import type { NetEvent, PowerResponse, PowerVerb } from './net-event.ts';
+import type { LinkLayer } from './link-layer.ts';
 
-/** The machine whose power it has, and how it talks to others. */
-export interface PoweredStation extends Station {
+/** The machine that a BMC controls, and its network access. */
+export interface BmcHost extends LinkLayer {
   readonly machine: Machine;
 }
 
-/** Where IPMI listens. */
+/** IPMI's UDP port. */
 const port = 623;
 
 export class Bmc {
-  private readonly station: PoweredStation;
-  private readonly asked = new Map<number, (answer: PowerAnswer) => void>();
-  private lastQuestion = 0;
+  private readonly station: BmcHost;
+  private readonly pending = new Map<number, (answer: PowerResponse) => void>();
+  private lastRequestId = 0;
 
-  constructor(station: PoweredStation) {
+  constructor(station: BmcHost) {
     this.station = station;
   }
 
-  /** Asks another machine's controller; nobody answers when the cable is out. */
-  ask(to: FabricMachine, verb: PowerVerb, answered: (answer: PowerAnswer) => void): void {
-    this.lastQuestion += 1;
-    this.asked.set(this.lastQuestion, answered);
+  /** Sends a command to another machine's BMC. There is no response if a cable is unplugged. */
+  request(to: FabricMachine, verb: PowerVerb, onResponse: (answer: PowerResponse) => void): void {
+    this.lastRequestId += 1;
+    this.pending.set(this.lastRequestId, onResponse);
     const { site } = this.station;
     this.send(to, `power ${verb}`, {
       type: 'power',
       from: site.index,
-      id: this.lastQuestion,
+      id: this.lastRequestId,
       verb,
     });
   }
 
-  /** Called by the stack only: somebody asks. */
+  /** Called by the network stack for an incoming command. */
   receive({ from, id, verb }: NetEvent & { readonly type: 'power' }): void {
-    const asking = this.station.machineOf(from);
-    if (asking === undefined || !this.station.nic.accepts(asking, 0, this.isUnplugged)) return;
+    const sender = this.station.machineOf(from);
+    if (sender === undefined || !this.station.nic.accepts(sender, 0, this.isUnplugged)) return;
     const isDone = this.act(verb);
     const { hasPower } = this.station.machine;
-    this.send(asking, 'power', { type: 'power-answer', id, answer: { isDone, isOn: hasPower } });
+    this.send(sender, 'power', { type: 'power-answer', id, answer: { isDone, isOn: hasPower } });
   }
 
-  /** Called by the stack only: an answer to a question of this machine. */
-  answered({ id, answer }: NetEvent & { readonly type: 'power-answer' }): void {
-    this.asked.get(id)?.(answer);
-    this.asked.delete(id);
+  /** Called by the network stack for the response to one of this machine's commands. */
+  receiveResponse({ id, answer }: NetEvent & { readonly type: 'power-answer' }): void {
+    this.pending.get(id)?.(answer);
+    this.pending.delete(id);
   }
 
   private get isUnplugged(): boolean {

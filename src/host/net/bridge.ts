@@ -1,31 +1,34 @@
 import { ipNumber, ipText, parseCidr } from './address.ts';
 import type { Site } from '../../kernel/index.ts';
-import type { PacketEnd } from './packet-end.ts';
+import type { RoutedNamespace } from './routed-namespace.ts';
 
-/** The machine on which Pods are joined to a bridge. */
+/** The machine on which Pods are attached to a bridge. */
 export interface BridgeHost {
   readonly site: Site;
-  readonly host: PacketEnd;
-  bindPod(ip: string, pod: PacketEnd): void;
+  readonly host: RoutedNamespace;
+  bindPod(ip: string, pod: RoutedNamespace): void;
   unbindPod(ip: string): void;
 }
 
-/** What the bridge plugin is told about a Pod. */
+/** The bridge plugin's configuration for one Pod. */
 export interface Attachment {
   readonly ip: string;
-  /** The machine's own Pods: `10.244.1.0/24`. */
+  /** The Pod range of this node: `10.244.1.0/24`. */
   readonly podCidr: string;
-  /** All Pods of the cluster; the Pod gets a route to them. Undefined: only the default route. */
+  /**
+   * The Pod range of the cluster, to which the Pod gets a route. If undefined, it only gets a
+   * default route.
+   */
   readonly clusterCidr?: string | undefined;
   readonly mtu: number;
 }
 
-/** The first address of the Pods' range, which cni0 has. */
+/** Returns the first address of the Pod range, which is assigned to cni0. */
 const gatewayOf = (podCidr: string): string => ipText((parseCidr(podCidr)?.base ?? 0) + 1);
 
 /**
- * Why no Pod of this range can be attached: cni0 is still that of another range, from before the
- * node was made anew. The plugin leaves it to the administrator (`ip link delete cni0`).
+ * Returns an error if cni0 still has an address from another range, as after a node rejoined. The
+ * plugin leaves the fix to the administrator (`ip link delete cni0`).
  */
 export function bridgeProblem(
   { host }: Pick<BridgeHost, 'host'>,
@@ -38,8 +41,11 @@ export function bridgeProblem(
   return `failed to set bridge addr: "cni0" already has an IP address different from ${wanted}`;
 }
 
-/** What CNI's bridge plugin does: cni0 when it is not there, a veth pair, addresses, routes. */
-export function attach(machine: BridgeHost, pod: PacketEnd, attachment: Attachment): void {
+/**
+ * Attaches a Pod as CNI's bridge plugin does: creates cni0 if needed, a veth pair, addresses,
+ * routes.
+ */
+export function attach(machine: BridgeHost, pod: RoutedNamespace, attachment: Attachment): void {
   const { host } = machine;
   const { ip, podCidr, clusterCidr, mtu } = attachment;
   const prefixLength = parseCidr(podCidr)?.prefix ?? 24;
@@ -75,8 +81,8 @@ export function attach(machine: BridgeHost, pod: PacketEnd, attachment: Attachme
   machine.bindPod(ip, pod);
 }
 
-/** The other way round: the veth pair and what was learned about it go. */
-export function detach(machine: BridgeHost, pod: PacketEnd): void {
+/** Detaches a Pod: removes its veth pair and its neighbour entry. */
+export function detach(machine: BridgeHost, pod: RoutedNamespace): void {
   const device = pod.devices.get('eth0');
   if (device?.peer === undefined) return;
   for (const { ip } of device.addresses) {
@@ -87,7 +93,7 @@ export function detach(machine: BridgeHost, pod: PacketEnd): void {
   pod.removeDevice('eth0');
 }
 
-/** A locally administered MAC made of an address, as the bridge plugin once did. */
+/** Derives a locally administered MAC from an IP address, as the bridge plugin used to. */
 function macFor(ip: string): string {
   const number = ipNumber(ip) ?? 0;
   const bytes = [0x0a, 0x58, number >>> 24, (number >>> 16) & 255, (number >>> 8) & 255];

@@ -1,7 +1,8 @@
 /**
- * Container networking as CNI has it: a configuration file in /etc/cni/net.d says which plugins
- * give a Pod its network. Known plugins: `flannel` (asks /run/flannel/subnet.env, then delegates
- * to bridge), `bridge` and `portmap`, with `host-local` addresses. Upstream: containerd/go-cni, flannel-io/cni-plugin, containernetworking/plugins.
+ * Container networking with CNI: a configuration file in /etc/cni/net.d names the plugins that set
+ * up a Pod's network. Supported plugins: `flannel` (reads /run/flannel/subnet.env, then delegates
+ * to bridge), `bridge` and `portmap`, with `host-local` addresses. Upstream: containerd/go-cni,
+ * flannel-io/cni-plugin, containernetworking/plugins.
  */
 import type { Files } from '../files.ts';
 import { forwardingPath } from '../kernel-facts/forwarding.ts';
@@ -16,7 +17,7 @@ import type { NetStack } from './stack.ts';
 const confDirectory = '/etc/cni/net.d';
 const subnetFile = '/run/flannel/subnet.env';
 
-/** What the plugins were told to do. */
+/** The effective configuration of the bridge plugin. */
 interface BridgeConf {
   readonly network: string;
   readonly subnet: string;
@@ -50,7 +51,7 @@ export class Cni implements PodNetworks {
     stack.machine.files.watch((path) => {
       if (path.startsWith(confDirectory)) this.isStale = true;
     });
-    // The sandboxes went with the power; the files that reserve their addresses did not.
+    // A power-off removes the sandboxes, but not the files that reserve their addresses.
     stack.machine.onHalt(() => this.attached.clear());
   }
 
@@ -81,7 +82,7 @@ export class Cni implements PodNetworks {
     const namespace = this.stack.addPodNamespace(sandboxId);
     this.stack.attach(namespace, { ip, podCidr: subnet, ...bridge });
     this.attached.set(sandboxId, { network, ip });
-    // The bridge plugin makes the machine a gateway, whatever it was before.
+    // The bridge plugin always enables IP forwarding.
     if (!this.stack.forwards) files.write(forwardingPath, '1\n');
     const hostPorts = conf.plugins?.some(({ type: t }) => t === 'portmap')
       ? (config?.hostPorts ?? [])
@@ -104,7 +105,10 @@ export class Cni implements PodNetworks {
     return failure('Unknown', `plugin type="${type}" failed (add): ${why}`);
   }
 
-  /** The first configuration by name; containerd reads the folder again when it changes. */
+  /**
+   * Returns the first configuration by file name. Like containerd, rereads the folder after a
+   * change.
+   */
   private load(): ConfList | undefined {
     if (!this.isStale) return this.conf;
     this.isStale = false;
@@ -120,7 +124,7 @@ function parsed(text: string | undefined): ConfList | undefined {
   try {
     return JSON.parse(text) as ConfList;
   } catch (error) {
-    // A broken file is as good as none: containerd logs it and stays uninitialized.
+    // containerd logs a broken file and stays uninitialized, as if there were none.
     if (error instanceof SyntaxError) return undefined;
     throw error;
   }

@@ -1,6 +1,6 @@
 import type { Site } from '../../kernel/index.ts';
 import type { Endpoint } from '../socket.ts';
-import type { About, Packet, Protocol } from './packet.ts';
+import type { IcmpErrorInfo, Packet, Protocol } from './packet.ts';
 
 /** One direction of a flow. */
 export interface Tuple {
@@ -10,17 +10,17 @@ export interface Tuple {
   readonly dport: number;
 }
 
-/** A flow that the machine has seen: how it began, and what its answers look like. */
+/** A tracked connection: the addresses of its first packet, and those of its replies. */
 export interface Flow {
   readonly protocol: Protocol;
   readonly original: Tuple;
   reply: Tuple;
-  /** An answer has been seen. */
+  /** Whether a reply has been seen. */
   isAnswered: boolean;
   expiresAt: number;
 }
 
-/** Linux' timeouts, in ms (net.netfilter.nf_conntrack_*_timeout). */
+/** Linux's timeouts, in ms (net.netfilter.nf_conntrack_*_timeout). */
 const lifetime = {
   tcpNew: 120_000,
   tcp: 432_000_000,
@@ -30,10 +30,10 @@ const lifetime = {
   icmp: 30_000,
 };
 
-/** How many flows are kept before the stale ones are swept out. */
+/** The table size at which expired flows are removed. */
 const sweepAt = 4_096;
 
-/** A machine's connection tracking: it gives later packets of a flow the first one's addresses. */
+/** A machine's connection tracking. It applies the first packet's NAT to the rest of a flow. */
 export class Conntrack {
   private readonly site: Site;
   private readonly byTuple = new Map<string, { readonly flow: Flow; readonly isReply: boolean }>();
@@ -43,7 +43,7 @@ export class Conntrack {
     this.site = site;
   }
 
-  /** The live flow that a packet belongs to. */
+  /** Returns the unexpired flow that a packet belongs to. */
   find(packet: Packet): { readonly flow: Flow; readonly isReply: boolean } | undefined {
     const key = keyOf(packet.protocol, tupleOf(packet));
     const found = this.byTuple.get(key);
@@ -53,7 +53,7 @@ export class Conntrack {
     return undefined;
   }
 
-  /** Begins a flow; the source port is changed when another flow's answers look the same. */
+  /** Adds a flow. Changes the source port if another flow has the same reply tuple. */
   add(packet: Packet, original: Tuple): Flow {
     while (this.isTaken(packet)) packet.sport = packet.sport >= 65_535 ? 1_024 : packet.sport + 1;
     const flow: Flow = {
@@ -61,7 +61,7 @@ export class Conntrack {
       original,
       reply: reversed(packet),
       isAnswered: false,
-      // Not yet touched, but here: the sweep below must leave it.
+      // The flow has not been touched yet, but the sweep below must keep it.
       expiresAt: this.site.now,
     };
     const { protocol } = flow;
@@ -77,8 +77,8 @@ export class Conntrack {
     flow.expiresAt = this.site.now + lifetimeOf(flow, packet);
   }
 
-  /** Gives an ICMP error about a translated packet the addresses that its sender knows. */
-  translateError(packet: Packet, about: About): void {
+  /** Undoes NAT in an ICMP error, so that it has the addresses that the original sender used. */
+  translateError(packet: Packet, about: IcmpErrorInfo): void {
     const found = this.byTuple.get(keyOf(about.protocol, reversed(about)));
     if (found === undefined || !found.isReply) return;
     const { original } = found.flow;
@@ -89,7 +89,7 @@ export class Conntrack {
     about.dport = original.dport;
   }
 
-  /** One side of a TCP flow is over. */
+  /** Shortens a TCP flow's lifetime because one side has closed. */
   finish(local: Endpoint, remote: Endpoint): void {
     const found = this.byTuple.get(
       keyOf('tcp', {

@@ -1,4 +1,7 @@
-/** A namespace's devices, routes and neighbours: plain data for `ip`, `bridge`, the stage. */
+/**
+ * A namespace's devices, routes and neighbours, as plain data for `ip`, `bridge` and the cluster
+ * view.
+ */
 export type DeviceKind = 'loopback' | 'ether' | 'bridge' | 'veth' | 'vxlan';
 
 export interface Address {
@@ -14,7 +17,7 @@ export interface Device {
   readonly mtu: number;
   isUp: boolean;
   readonly addresses: Address[];
-  /** The bridge that it is a port of. */
+  /** The bridge that this device is a port of. */
   master?: string;
   /** A veth's other end. */
   readonly peer?: { readonly namespace: string; readonly device: string; readonly index: number };
@@ -35,7 +38,10 @@ export interface Route {
   readonly via?: string;
   readonly device: string;
   readonly source?: string;
-  /** `onlink`: the gateway is reached through the device although no subnet says so. */
+  /**
+   * `onlink`: the gateway is directly reachable on the device, although it is in none of its
+   * subnets.
+   */
   readonly isOnLink?: boolean;
   readonly protocol?: 'kernel' | 'static';
 }
@@ -48,11 +54,11 @@ export interface Neighbour {
   readonly isPermanent: boolean;
 }
 
-/** One line of `bridge fdb`: a MAC, and the port or the remote VTEP behind which it is. */
+/** One line of `bridge fdb`: a MAC, and the port or remote VTEP that leads to it. */
 export interface FdbEntry {
   readonly mac: string;
   readonly device: string;
-  /** Of a vxlan device: the other machine's address. */
+  /** For a vxlan device, the remote machine's address. */
   readonly remote?: string;
   readonly isPermanent: boolean;
 }

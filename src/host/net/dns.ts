@@ -1,14 +1,14 @@
-/** DNS messages as plain data: what resolvers and name servers exchange over UDP 53. */
+/** DNS messages as plain data, which resolvers and name servers exchange over UDP port 53. */
 export type RecordType = 'A' | 'AAAA' | 'PTR' | 'SRV' | 'CNAME' | 'TXT' | 'SOA' | 'NS' | 'HINFO';
 
 export type ResponseCode = 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED' | 'NOTIMP';
 
 export interface DnsRecord {
-  /** Without the dot at its end, as all names here. */
+  /** The name without a trailing dot, like all names here. */
   readonly name: string;
   readonly type: RecordType;
   readonly ttl: number;
-  /** An address, a name; for SRV `0 100 80 name`. */
+  /** An address or a name. For SRV: `0 100 80 name`. */
   readonly data: string;
 }
 
@@ -35,6 +35,6 @@ export const isDnsQuery = (payload: unknown): payload is DnsQuery =>
 export const isDnsAnswer = (payload: unknown): payload is DnsAnswer =>
   (payload as { type?: unknown } | null | undefined)?.type === 'dns-answer';
 
-/** `5.2.244.10.in-addr.arpa` of `10.244.2.5`. */
+/** Returns the name for a reverse lookup: `5.2.244.10.in-addr.arpa` for `10.244.2.5`. */
 export const reverseName = (ip: string): string =>
   `${ip.split('.').reverse().join('.')}.in-addr.arpa`;

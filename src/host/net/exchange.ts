@@ -4,10 +4,10 @@ import { select } from '../program.ts';
 import type { Process } from '../process.ts';
 import type { CloseReason, Endpoint } from '../socket.ts';
 
-/** What came of one message and its answer over a connection of its own. */
-export type Exchange =
+/** The result of one request and response over a new connection. */
+export type ExchangeResult =
   | { readonly type: 'answer'; readonly payload: unknown; readonly ms: number }
-  /** `late`: the caller's own time limit has passed. */
+  /** The reason `late` means that the caller's own timeout expired. */
   | {
       readonly type: 'failure';
       readonly phase: 'connect' | 'answer';
@@ -18,26 +18,26 @@ export type Exchange =
 export interface ExchangeOptions {
   readonly note: string;
   readonly connectTimeoutMs?: number | undefined;
-  /** From the beginning, for the whole of it. */
+  /** The timeout for the whole exchange, including connecting. */
   readonly timeoutMs?: number | undefined;
   readonly opened?: (local: Endpoint) => void;
 }
 
-type Happening =
+type ConnectionEvent =
   | { readonly type: 'opened' }
   | { readonly type: 'received'; readonly payload: unknown }
   | { readonly type: 'closed'; readonly reason: CloseReason };
 
-/** For coroutines: connects, sends, waits for the first message that comes back. */
+/** Connects, sends a payload, and waits for the first message in response. */
 export function* exchange(
   process: Process,
   remote: Endpoint,
   payload: unknown,
   options: ExchangeOptions,
-): Coroutine<Exchange> {
+): Coroutine<ExchangeResult> {
   const { site } = process;
-  const begun = site.now;
-  const inbox = new Inbox<Happening>();
+  const startedAt = site.now;
+  const inbox = new Inbox<ConnectionEvent>();
   const connection = process.net.connect(process, remote, {
     opened: () => inbox.push({ type: 'opened' }),
     received: (message) => inbox.push({ type: 'received', payload: message }),
@@ -48,14 +48,13 @@ export function* exchange(
     for (;;) {
       const limits = [options.timeoutMs, phase === 'connect' ? options.connectTimeoutMs : undefined]
         .filter((ms) => ms !== undefined)
-        .map((ms) => begun + ms - site.now);
+        .map((ms) => startedAt + ms - site.now);
       const limit = limits.length > 0 ? Math.max(0, Math.min(...limits)) : undefined;
-      const happening = (yield* select([inbox], limit))?.value as Happening | undefined;
-      const ms = site.now - begun;
-      if (happening === undefined) return { type: 'failure', phase, reason: 'late', ms };
-      if (happening.type === 'closed')
-        return { type: 'failure', phase, reason: happening.reason, ms };
-      if (happening.type === 'received') return { type: 'answer', payload: happening.payload, ms };
+      const event = (yield* select([inbox], limit))?.value as ConnectionEvent | undefined;
+      const ms = site.now - startedAt;
+      if (event === undefined) return { type: 'failure', phase, reason: 'late', ms };
+      if (event.type === 'closed') return { type: 'failure', phase, reason: event.reason, ms };
+      if (event.type === 'received') return { type: 'answer', payload: event.payload, ms };
       phase = 'answer';
       options.opened?.(connection.local);
       connection.send(payload, options.note);

@@ -1,22 +1,22 @@
 import type { Packet } from './packet.ts';
 
-/** The plan of the local network: the same on every site, never changed. */
+/** The layout of the local network. It is immutable and the same on every site. */
 export interface Fabric {
   readonly machines: readonly FabricMachine[];
-  /** One way, in ms; not less than the world's lookahead. */
+  /** The one-way latency in ms. It must be at least the world's lookahead. */
   readonly latencyMs: number;
-  /** Of the network that all machines share; 24 when not given. */
+  /** The prefix length of the machines' subnet. The default is 24. */
   readonly prefixLength?: number;
-  /** The router to everything else; it swallows what nobody answers. */
+  /** The default router. It silently drops packets that get no reply. */
   readonly gateway?: string;
-  /** What comes back for a packet that leaves by the router. */
-  readonly outside?: (packet: Packet, gateway: string) => OutsideAnswer | undefined;
+  /** Returns the reply to a packet that leaves through the router, if there is one. */
+  readonly outside?: (packet: Packet, gateway: string) => ExternalReply | undefined;
 }
 
-/** An answer from behind the router, and how long it takes to be here. */
-export interface OutsideAnswer {
+/** A reply from beyond the router, and its round-trip time. */
+export interface ExternalReply {
   readonly ms: number;
-  /** What differs from an empty packet the other way round. */
+  /** The fields that differ from an empty packet in the reverse direction. */
   readonly reply: Partial<Packet>;
 }
 
@@ -28,8 +28,8 @@ export interface FabricMachine {
   readonly mac: string;
 }
 
-/** The receiver that every network stack has on its site. */
+/** The receiver address of the network stack on every site. */
 export const nicAddress = 1;
 
-/** A message on the local interface takes this long, in ms. */
+/** The latency of the loopback interface, in ms. */
 export const loopbackMs = 1 / 32;

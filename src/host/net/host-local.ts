@@ -2,9 +2,9 @@ import type { Files } from '../files.ts';
 import { broadcastOf, ipNumber, ipText, parseCidr } from './address.ts';
 
 /**
- * CNI's host-local plugin: addresses of a subnet, one after the other, each reserved by a file
- * named like it. The first is the gateway's, the last is for broadcasts.
- * Upstream: containernetworking/plugins, plugins/ipam/host-local/backend.
+ * CNI's host-local plugin. It allocates a subnet's addresses in sequence, and reserves each with a
+ * file of that name. The first address is the gateway, and the last is for broadcast. Upstream:
+ * containernetworking/plugins, plugins/ipam/host-local/backend.
  */
 export class HostLocal {
   private readonly files: Files;
@@ -17,15 +17,15 @@ export class HostLocal {
     this.subnet = subnet;
   }
 
-  /** `10.244.1.1-10.244.1.254`. */
+  /** Formats a subnet's usable range: `10.244.1.1-10.244.1.254`. */
   static rangeText(subnet: string): string {
     const range = rangeOf(subnet);
     return range === undefined ? subnet : `${ipText(range.first)}-${ipText(range.last)}`;
   }
 
   /**
-   * The next free address after the last one reserved; undefined when all are taken.
-   * @param choose may take another one that is free.
+   * Reserves the next free address after the last reserved one. Returns undefined if all are taken.
+   * @param choose may pick a different free address.
    */
   allocate(
     owner: string,

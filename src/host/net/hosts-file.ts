@@ -1,4 +1,4 @@
-/** What /etc/hosts says: an address a line, and names for it. See hosts(5). */
+/** One line of /etc/hosts: an address and its names. See hosts(5). */
 import type { Files } from '../files.ts';
 
 interface HostsLine {

@@ -1,4 +1,4 @@
-/** HTTP messages as they go over a wire, and back: what travels through a forwarded port is bytes. */
+/** Converts between HTTP message objects and their wire format. Forwarded ports carry raw bytes. */
 import { byteLength, bytesOf, textOf } from '../../kernel/bytes.ts';
 import {
   type HttpRequest,
@@ -9,14 +9,11 @@ import {
   isHttpResponse,
 } from './http.ts';
 
-/**
- * Payloads out of a client's text as it comes, piece by piece: requests where it speaks HTTP, any
- * other text as it is.
- */
+/** Parses a client's stream incrementally. Yields HTTP requests, and any other text unchanged. */
 export class RequestReader {
   private text = '';
 
-  /** What is complete now. */
+  /** Adds a chunk and yields the payloads that are now complete. */
   *read(piece: string): Generator<HttpRequest | string> {
     this.text += piece;
     while (this.text !== '') {
@@ -26,7 +23,7 @@ export class RequestReader {
         yield text;
         continue;
       }
-      const found = cut(this.text);
+      const found = takeMessage(this.text);
       if (found === undefined) return;
       this.text = found.rest;
       const [method = 'GET', path = '/'] = found.first.split(' ');
@@ -35,12 +32,12 @@ export class RequestReader {
   }
 }
 
-/** What begins like a request line, as far as it has come. */
+/** Matches text that is, or could still become, a request line. */
 const mayBeRequest = /^[A-Z]{1,16}(?:$| (?:$|[/*h][^\r\n]*(?:\r?$| HTTP\/1\.[01]\r?\n)))/;
 
 /**
- * Payloads out of a server's text: responses, or any other text as it is. A response that does not
- * say how long it is lasts until the server says no more.
+ * Parses a server's stream incrementally. Yields HTTP responses, and any other text unchanged. A
+ * response without a length lasts until the end of the stream.
  */
 export class ResponseReader {
   private text = '';
@@ -54,14 +51,14 @@ export class ResponseReader {
         yield text;
         continue;
       }
-      const found = cut(this.text);
+      const found = takeMessage(this.text);
       if (found === undefined || !hasLength.test(headOf(this.text))) return;
       this.text = found.rest;
       yield httpResponse(Number(found.first.split(' ')[1] ?? '0'), found.body, found.headers);
     }
   }
 
-  /** The server says no more: what was still incomplete, its lines ended as they may be. */
+  /** Returns the incomplete remainder at the end of the stream. Accepts both LF and CRLF. */
   rest(): HttpResponse | string | undefined {
     const { text } = this;
     this.text = '';
@@ -72,24 +69,24 @@ export class ResponseReader {
   }
 }
 
-/** A message up to its first empty line; all of it when there is none yet. */
+/** Returns a message up to its first empty line, or all of it if there is none yet. */
 const headOf = (text: string): string => /^[^]*?\n\r?\n/.exec(text)?.[0] ?? text;
 
 const hasLength = /^(content-length|transfer-encoding):/im;
 
-/** The text of a payload; undefined for what has none. */
+/** Serializes a payload. Returns undefined if it has no wire format. */
 export function textOfPayload(payload: unknown): string | undefined {
   if (typeof payload === 'string') return payload;
   if (isHttpRequest(payload)) return requestText(payload);
   return isHttpResponse(payload) ? responseText(payload) : undefined;
 }
 
-/** A response as it goes over the wire. */
+/** Serializes a response. */
 export function responseText({ status, reason, headers, body }: HttpResponse): string {
   return `HTTP/1.1 ${status} ${reason}\r\n${headerLines(headers)}\r\n${body}`;
 }
 
-/** A request as it goes over the wire. */
+/** Serializes a request. */
 export function requestText({ method, path, headers, body }: HttpRequest): string {
   const length =
     body === '' || headers['content-length'] !== undefined
@@ -103,16 +100,16 @@ const headerLines = (headers: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name}: ${value}\r\n`)
     .join('');
 
-interface Cut {
+interface RawMessage {
   readonly first: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
   readonly rest: string;
 }
 
-/** The first message of a text; undefined while it is not complete. */
-function cut(text: string): Cut | undefined {
-  // Servers forgive people who press Enter, which is a newline alone.
+/** Parses the first message in a text. Returns undefined if it is incomplete. */
+function takeMessage(text: string): RawMessage | undefined {
+  // Servers accept a bare LF, which is what a user's Enter key sends.
   const end = /\r?\n\r?\n/.exec(text);
   if (end === null) return undefined;
   const [first = '', ...lines] = text.slice(0, end.index).split(/\r?\n/);
@@ -120,7 +117,7 @@ function cut(text: string): Cut | undefined {
   const { 'content-length': length = '0', 'transfer-encoding': coding } = lowerCased(headers);
   const after = text.slice(end.index + end[0].length);
   if (coding?.toLowerCase() === 'chunked') {
-    const whole = unchunked(after);
+    const whole = decodeChunked(after);
     return whole === undefined ? undefined : { first, headers, ...whole };
   }
   const size = Number(length) || 0;
@@ -131,8 +128,8 @@ function cut(text: string): Cut | undefined {
   return { first, headers, body, rest };
 }
 
-/** A body that comes in chunks, each after its length. */
-function unchunked(text: string): { body: string; rest: string } | undefined {
+/** Decodes a chunked body. Returns undefined if it is incomplete. */
+function decodeChunked(text: string): { body: string; rest: string } | undefined {
   const bytes = bytesOf(text);
   let body = '';
   for (let at = 0; ;) {

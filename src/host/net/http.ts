@@ -1,6 +1,6 @@
 /**
- * HTTP as programs inside the simulation speak it: one plain object a message, over a connection.
- * nginx, the echo server, probes, curl, wget and health endpoints all use exactly these two shapes.
+ * HTTP inside the simulation: each message is one plain object sent over a connection. nginx, the
+ * echo server, probes, curl, wget and health endpoints all use these two types.
  */
 import { byteLength } from '../../kernel/bytes.ts';
 
@@ -24,7 +24,7 @@ export interface HttpResponse {
   readonly body: string;
 }
 
-/** A request with the usual fields filled in. */
+/** Creates a request. */
 export function httpRequest(
   method: string,
   path: string,
@@ -34,7 +34,7 @@ export function httpRequest(
   return { type: 'http-request', method, path, headers, body };
 }
 
-/** A response with its reason phrase and its length filled in. */
+/** Creates a response with its reason phrase and Content-Length. */
 export function httpResponse(
   status: number,
   body: string,
@@ -45,11 +45,9 @@ export function httpResponse(
   return { type: 'http-response', status, reason, headers: { ...length, ...headers }, body };
 }
 
-/** True for a payload that is a request. */
 export const isHttpRequest = (payload: unknown): payload is HttpRequest =>
   (payload as { type?: unknown } | null | undefined)?.type === 'http-request';
 
-/** True for a payload that is a response. */
 export const isHttpResponse = (payload: unknown): payload is HttpResponse =>
   (payload as { type?: unknown } | null | undefined)?.type === 'http-response';
 

@@ -1,6 +1,6 @@
-/** The network of simulated machines: cards, namespaces, packets, and how programs use them. */
-export { cidrText, isIn, isIp, parseCidr } from './address.ts';
-export type { PowerAnswer, PowerVerb } from './net-event.ts';
+/** The network of the simulated machines: network cards, namespaces, packets and sockets. */
+export { cidrText, isInCidr, isIp, parseCidr } from './address.ts';
+export type { PowerResponse, PowerVerb } from './net-event.ts';
 export type { Attachment } from './bridge.ts';
 export { Cni } from './cni.ts';
 export type { Device, FdbEntry, Neighbour, Route } from './device.ts';
@@ -12,7 +12,7 @@ export {
   isDnsQuery,
   reverseName,
 } from './dns.ts';
-export { type Exchange, exchange } from './exchange.ts';
+export { type ExchangeResult, exchange } from './exchange.ts';
 export { type Fabric, type FabricMachine, loopbackMs, nicAddress } from './fabric.ts';
 export {
   type HttpRequest,
@@ -23,7 +23,7 @@ export {
   isHttpResponse,
 } from './http.ts';
 export { saveTable } from './iptables-save.ts';
-export { Namespace, type ProbeAnswer } from './namespace.ts';
+export { Namespace, type ProbeResponse } from './namespace.ts';
 export type { Firewall } from './netfilter.ts';
 export { Nic } from './nic.ts';
 export { resolve, resolverConfig } from './resolver.ts';
@@ -31,10 +31,10 @@ export type { Protocol } from './packet.ts';
 export {
   type ConnectionState,
   jump,
-  type Rule,
+  type IptablesRule,
   type TableName,
-  Tables,
-  type Target,
+  Iptables,
+  type RuleTarget,
 } from './rule.ts';
 export { serveHttp } from './serve-http.ts';
 export { installNetwork, NetStack, stackOf } from './stack.ts';

@@ -1,7 +1,7 @@
-import { type Rule, type TableName, type Tables, type Target } from './rule.ts';
+import { type IptablesRule, type TableName, type Iptables, type RuleTarget } from './rule.ts';
 
-/** The tables as `iptables-save` prints them, without its comment lines' time. */
-export function saveTable(tables: Tables, name: TableName): string {
+/** Formats a table as `iptables-save` does, without the timestamp comments. */
+export function saveTable(tables: Iptables, name: TableName): string {
   const chains = [...tables.table(name)];
   const heads = chains.map(([chain, { policy }]) => `:${chain} ${policy ?? '-'} [0:0]`);
   const rules = chains.flatMap(([chain, { rules: all }]) =>
@@ -11,11 +11,11 @@ export function saveTable(tables: Tables, name: TableName): string {
 }
 
 /** A rule's options, in the order in which iptables 1.8 prints them. */
-export function ruleText(rule: Rule): string {
+export function ruleText(rule: IptablesRule): string {
   return [...addressParts(rule), ...matchParts(rule), ...targetParts(rule.target)].join(' ');
 }
 
-function addressParts(rule: Rule): string[] {
+function addressParts(rule: IptablesRule): string[] {
   const parts: string[] = [];
   const add = (flag: string, value: string | undefined) => {
     if (value !== undefined) parts.push(`${flag} ${withPrefix(value)}`);
@@ -30,7 +30,7 @@ function addressParts(rule: Rule): string[] {
   return parts;
 }
 
-function matchParts(rule: Rule): string[] {
+function matchParts(rule: IptablesRule): string[] {
   const parts: string[] = [];
   if (rule.comment !== undefined) parts.push(`-m comment --comment ${quoted(rule.comment)}`);
   if (rule.destinationPort !== undefined) {
@@ -44,21 +44,21 @@ function matchParts(rule: Rule): string[] {
   }
   if (rule.states !== undefined) parts.push(`-m conntrack --ctstate ${rule.states.join(',')}`);
   if (rule.probability !== undefined) {
-    parts.push(`-m statistic --mode random --probability ${chanceText(rule.probability)}`);
+    parts.push(`-m statistic --mode random --probability ${probabilityText(rule.probability)}`);
   }
   if (rule.recent !== undefined) {
     const { name, op, seconds } = rule.recent;
     const check = op === 'set' ? '--set' : `--rcheck --seconds ${seconds ?? 0} --reap`;
     parts.push(`-m recent ${check} --name ${name} --mask 255.255.255.255 --rsource`);
   }
-  // A bare `-p tcp` in front of DNAT loads its match all the same, as kube-proxy writes it.
+  // kube-proxy's DNAT rules load the protocol's match even though they have no port.
   if (rule.target.type === 'DNAT' && rule.destinationPort === undefined) {
     parts.push(`-m ${rule.protocol ?? 'tcp'}`);
   }
   return parts;
 }
 
-function targetParts(target: Target): string[] {
+function targetParts(target: RuleTarget): string[] {
   switch (target.type) {
     case 'jump':
       return [`-j ${target.chain}`];
@@ -83,7 +83,7 @@ const hex = (bits: number): string => `0x${bits.toString(16)}`;
 const withPrefix = (block: string): string => (block.includes('/') ? block : `${block}/32`);
 const quoted = (text: string): string => (/[^\w\-/:.]/.test(text) ? `"${text}"` : text);
 
-/** The kernel keeps 31 bits of a probability; iptables prints what is left of it. */
-function chanceText(probability: number): string {
+/** The kernel stores 31 bits of a probability, and iptables prints the rounded value. */
+function probabilityText(probability: number): string {
   return (Math.round(probability * 0x8000_0000) / 0x8000_0000).toFixed(11);
 }

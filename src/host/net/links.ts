@@ -2,7 +2,7 @@ import { cidrText, parseCidr } from './address.ts';
 import type { Device, FdbEntry, Neighbour, Route } from './device.ts';
 import { RouteTable } from './route-table.ts';
 
-/** Devices, addresses, routes, neighbours: what `ip` and `bridge` show of a namespace. */
+/** A namespace's devices, addresses, routes and neighbours, as `ip` and `bridge` show them. */
 export class Links {
   readonly devices = new Map<string, Device>();
   readonly neighbours = new Map<string, Neighbour>();
@@ -12,14 +12,14 @@ export class Links {
   private readonly changed: () => void;
   private lastDevice = 0;
 
-  /** @param changed called whenever a packet could take another way than before. */
+  /** @param changed called after every change that could affect a packet's path. */
   constructor(changed: () => void) {
     this.changed = changed;
     this.addDevice({ name: 'lo', kind: 'loopback', mac: '00:00:00:00:00:00', mtu: 65_536 });
     this.addAddress('lo', '127.0.0.1', 8);
   }
 
-  /** Its first address that is not the loopback's. */
+  /** The first address that is not on the loopback device. */
   get ip(): string | undefined {
     for (const device of this.devices.values()) {
       if (device.kind !== 'loopback' && device.addresses[0]) return device.addresses[0].ip;
@@ -27,17 +27,17 @@ export class Links {
     return undefined;
   }
 
-  /** Most specific first, as they are looked up. */
+  /** The routes in lookup order, most specific first. */
   get routes(): readonly Route[] {
     return this.table.routes;
   }
 
-  /** The number that the next device gets. */
+  /** The index that the next device will get. */
   get nextIndex(): number {
     return this.lastDevice + 1;
   }
 
-  /** All but the loopback device goes. */
+  /** Removes everything except the loopback device. */
   protected clearLinks(): void {
     for (const name of [...this.devices.keys()]) if (name !== 'lo') this.removeDevice(name);
     this.lastDevice = 1;
@@ -57,7 +57,7 @@ export class Links {
     if (device === undefined) return;
     this.devices.delete(name);
     for (const { ip } of device.addresses) this.local.delete(ip);
-    // What was a port of it is one of none.
+    // Detach the ports of a deleted bridge.
     if (device.kind === 'bridge') {
       for (const port of this.devices.values()) if (port.master === name) delete port.master;
     }
@@ -68,7 +68,7 @@ export class Links {
     this.changed();
   }
 
-  /** An address, and the route to its subnet. */
+  /** Adds an address and the route to its subnet. */
   addAddress(name: string, ip: string, prefixLength: number): void {
     const device = this.devices.get(name);
     if (device === undefined || this.local.has(ip)) return;
@@ -110,7 +110,7 @@ export class Links {
     this.changed();
   }
 
-  /** What ARP has found out. */
+  /** Adds a neighbour entry learned by ARP. */
   learn(ip: string, mac: string, device: string): void {
     const key = `${device} ${ip}`;
     if (this.neighbours.has(key)) return;

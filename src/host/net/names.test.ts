@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Files } from '../files.ts';
-import { broadcastOf, cidrText, ipNumber, isIn, parseCidr } from './address.ts';
+import { broadcastOf, cidrText, ipNumber, isInCidr, parseCidr } from './address.ts';
 import { HostLocal } from './host-local.ts';
-import { candidates } from './resolver.ts';
+import { searchCandidates } from './resolver.ts';
 
 const pod = { servers: [], search: ['a.svc.x', 'svc.x', 'x'], ndots: 5, timeoutMs: 1, attempts: 1 };
 
@@ -11,8 +11,8 @@ it.each([
   ['web.b.svc.x', ['web.b.svc.x.a.svc.x', 'web.b.svc.x.svc.x', 'web.b.svc.x.x', 'web.b.svc.x']],
   ['a.b.c.d.e.f', ['a.b.c.d.e.f', 'a.b.c.d.e.f.a.svc.x', 'a.b.c.d.e.f.svc.x', 'a.b.c.d.e.f.x']],
   ['web.', ['web']],
-])('the names that are tried for %s', (name, expected) => {
-  expect(candidates(name, pod)).toEqual(expected);
+])('lists the names that the resolver tries for %s', (name, expected) => {
+  expect(searchCandidates(name, pod)).toEqual(expected);
 });
 
 it.each([
@@ -24,7 +24,7 @@ it.each([
   ['web', undefined],
   ['', undefined],
   ['1..2.3', undefined],
-])('%s is %s', (text, number) => {
+])('parses %s as %s', (text, number) => {
   expect(ipNumber(text)).toBe(number);
 });
 
@@ -32,19 +32,19 @@ it.each([
   ['10.244.1.7/24', '10.244.1.0/24', '10.244.1.255'],
   ['0.0.0.0/0', '0.0.0.0/0', '255.255.255.255'],
   ['192.168.1.1', '192.168.1.1/32', '192.168.1.1'],
-])('the block %s', (text, block, broadcast) => {
+])('parses the CIDR block %s', (text, block, broadcast) => {
   const cidr = parseCidr(text)!;
   expect([cidrText(cidr), broadcastOf(cidr)]).toEqual([block, broadcast]);
 });
 
-it('knows what lies in a block', () => {
-  expect(isIn('10.244.3.4', '10.244.0.0/16')).toBe(true);
-  expect(isIn('10.245.3.4', '10.244.0.0/16')).toBe(false);
-  expect(isIn('10.244.3.4', '10.244.3.4')).toBe(true);
+it('checks whether an address is in a CIDR block', () => {
+  expect(isInCidr('10.244.3.4', '10.244.0.0/16')).toBe(true);
+  expect(isInCidr('10.245.3.4', '10.244.0.0/16')).toBe(false);
+  expect(isInCidr('10.244.3.4', '10.244.3.4')).toBe(true);
 });
 
 describe('host-local', () => {
-  it('goes round, and ends when all are taken', () => {
+  it('wraps around, and fails when all addresses are taken', () => {
     const files = new Files();
     const ipam = new HostLocal(files, 'n', '10.0.0.0/29');
     const taken = Array.from({ length: 6 }, (_, i) => ipam.allocate(`p${i}`));

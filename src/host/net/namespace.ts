@@ -13,8 +13,8 @@ import type {
 import { ipText, parseCidr } from './address.ts';
 import type { Fabric, FabricMachine } from './fabric.ts';
 import { Links } from './links.ts';
-import type { PacketEnd } from './packet-end.ts';
-import { blankPacket, type About, type Packet } from './packet.ts';
+import type { RoutedNamespace } from './routed-namespace.ts';
+import { blankPacket, type IcmpErrorInfo, type Packet } from './packet.ts';
 import { type ConnectionStack, TcpConnection } from './tcp.ts';
 
 interface TcpListener extends Listener {
@@ -29,8 +29,8 @@ interface OpenUdp extends UdpSocket {
   readonly failed: ((to: Endpoint, reason: 'refused' | 'unreachable') => void) | undefined;
 }
 
-/** What an echo request, or a probe of `traceroute`, came to. */
-export interface ProbeAnswer {
+/** The response to an echo request or a `traceroute` probe. */
+export interface ProbeResponse {
   readonly type: 'reply' | 'port' | 'host' | 'net' | 'ttl';
   readonly from: string;
   readonly ttl: number;
@@ -40,26 +40,26 @@ export interface ProbeAnswer {
 interface OpenProbe {
   readonly owner: Process;
   readonly at: number;
-  readonly answered: (answer: ProbeAnswer) => void;
+  readonly answered: (answer: ProbeResponse) => void;
 }
 
 const firstEphemeral = 32_768;
 const lastEphemeral = 60_999;
 
-/** What the sockets of a namespace ask of their machine. */
+/** The parts of the network stack that a namespace's sockets use. */
 export interface SocketStack extends ConnectionStack {
   readonly path: {
-    output(namespace: PacketEnd, packet: Packet): void;
-    error(namespace: PacketEnd, packet: Packet, reason: About['reason']): void;
+    output(namespace: RoutedNamespace, packet: Packet): void;
+    error(namespace: RoutedNamespace, packet: Packet, reason: IcmpErrorInfo['reason']): void;
   };
   packetId(): number;
   connection(id: number): TcpConnection | undefined;
-  /** Routes or addresses are other than before. */
+  /** Signals that routes or addresses have changed. */
   changed(): void;
 }
 
 /** A network namespace: devices, routes, neighbours, sockets. */
-export class Namespace extends Links implements NetNamespace, PacketEnd {
+export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   readonly stack: SocketStack;
   readonly name: string;
   private readonly listeners = new Map<number, TcpListener[]>();
@@ -81,7 +81,9 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     return this.name === 'host';
   }
 
-  /** Called by the stack only: what the operating system sets up at boot. */
+  /**
+   * Configures the host's interface and default route at boot. Called only by the network stack.
+   */
   setUpHost(self: FabricMachine, fabric: Fabric): void {
     this.addDevice({ name: 'eth0', kind: 'ether', mac: self.mac, mtu: 1_500 });
     this.addAddress('eth0', self.ip, fabric.prefixLength ?? 24);
@@ -89,7 +91,7 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     this.addRoute({ destination: '0.0.0.0/0', via: gateway, device: 'eth0' });
   }
 
-  /** Called by the stack only: the power is gone. */
+  /** Removes all links and sockets, as at power-off. Called only by the network stack. */
   clear(): void {
     this.clearLinks();
     this.listeners.clear();
@@ -170,8 +172,8 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     });
   }
 
-  /** An echo request, or with a port a datagram as `traceroute` sends it. */
-  probe(owner: Process, to: Probe, answered: (answer: ProbeAnswer) => void): void {
+  /** Sends an echo request or, if `to` has a port, a UDP datagram as `traceroute` does. */
+  probe(owner: Process, to: ProbeTarget, answered: (answer: ProbeResponse) => void): void {
     const src = this.sourceFor(to.ip);
     this.lastProbe += 1;
     const id = this.lastProbe;
@@ -203,7 +205,7 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     for (const socket of [...all]) socket.close();
   }
 
-  /** A connection's or socket's own. */
+  /** Called by a socket or connection when it closes, to remove it from its owner. */
   disown(owner: Process, socket: { close(): void }): void {
     this.owned.get(owner)?.delete(socket);
     if (socket instanceof TcpConnection) {
@@ -211,7 +213,7 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     }
   }
 
-  /** A packet has arrived at this namespace's sockets. */
+  /** Delivers a packet to this namespace's sockets. */
   deliver(packet: Packet): void {
     if (packet.about !== undefined) return this.deliverError(packet);
     if (packet.protocol === 'tcp') return this.deliverTcp(packet);
@@ -220,7 +222,7 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     this.answer(packet.dport, 'reply', packet);
   }
 
-  /** Who listens: for `ss`. */
+  /** The listening TCP sockets, for `ss`. */
   get listening(): readonly {
     readonly port: number;
     readonly ip: string;
@@ -242,7 +244,7 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
       return known.receive(packet);
     }
     if (packet.kind === 'SYN') return this.accept(packet);
-    // When both sides hang up at once, each one's last ACK finds nobody.
+    // When both sides close at once, each side's last ACK finds no connection.
     if (packet.kind !== 'RST' && packet.kind !== 'ACK') this.reset(packet);
   }
 
@@ -295,7 +297,7 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     });
   }
 
-  /** An ICMP error goes to the socket that sent what it is about. */
+  /** Delivers an ICMP error to the socket that sent the failed packet. */
   private deliverError(packet: Packet): void {
     const about = packet.about as NonNullable<Packet['about']>;
     if (about.protocol === 'tcp') {
@@ -308,7 +310,7 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
     this.udp.get(about.sport)?.failed?.({ ip: about.dst, port: about.dport }, reason);
   }
 
-  private answer(id: number, type: ProbeAnswer['type'], packet: Packet): void {
+  private answer(id: number, type: ProbeResponse['type'], packet: Packet): void {
     const probe = this.probes.get(id);
     if (probe === undefined) return;
     this.probes.delete(id);
@@ -350,10 +352,10 @@ export class Namespace extends Links implements NetNamespace, PacketEnd {
   }
 }
 
-/** Where a probe goes. */
-export interface Probe {
+/** The destination of a probe. */
+export interface ProbeTarget {
   readonly ip: string;
-  /** Undefined: an ICMP echo request. */
+  /** The UDP port. Undefined for an ICMP echo request. */
   readonly port?: number;
   readonly ttl?: number;
   readonly seq?: number;
@@ -366,5 +368,5 @@ const reversed = (packet: Packet) => ({
   dport: packet.sport,
 });
 
-/** The first address of a block: the router's, by custom. */
+/** Returns the first address of a block, which by convention is the router's. */
 const firstOf = (block: string): string => ipText((parseCidr(block)?.base ?? 0) + 1);

@@ -1,86 +1,90 @@
 /**
- * Who on the local network is there. ARP is asked only when a first packet has had no answer: while
- * all is well, nothing is to be seen of it. Linux asks three times, a second apart.
+ * Detects unreachable machines on the local network. ARP requests are sent only after a first
+ * packet got no reply, so a healthy network shows no ARP traffic. Linux tries three times, a second
+ * apart.
  */
 import type { TimerHandle } from '../../kernel/index.ts';
 import { type FabricMachine, nicAddress } from './fabric.ts';
 import type { NetEvent } from './net-event.ts';
 import type { Packet } from './packet.ts';
-import type { Station } from './station.ts';
+import type { LinkLayer } from './link-layer.ts';
 
-/** After the first packet has had no answer for a second, so many questions, a second apart. */
-const questions = 2;
-const patienceMs = 1_000;
+/** The number of ARP requests, a second apart, after the first packet got no reply for a second. */
+const maxArpRequests = 2;
+const arpTimeoutMs = 1_000;
 
-interface Doubt {
-  /** What waits for an answer, and will be told when there is none. */
+interface PendingNeighbour {
+  /** The packets that await a reply. Their senders get an error if the neighbour stays silent. */
   readonly packets: Packet[];
-  asked: number;
-  ticket?: TimerHandle;
+  requests: number;
+  timer?: TimerHandle;
 }
 
 export class Neighbours {
-  private readonly station: Station;
-  /** By site. */
-  private readonly doubts = new Map<number, Doubt>();
+  private readonly station: LinkLayer;
+  /** The unconfirmed neighbours, by site index. */
+  private readonly unconfirmed = new Map<number, PendingNeighbour>();
 
-  constructor(station: Station) {
+  constructor(station: LinkLayer) {
     this.station = station;
   }
 
-  /** A packet that expects an answer goes to a neighbour. */
+  /** Records that a packet that expects a reply was sent to a neighbour. */
   sent(to: FabricMachine, packet: Packet): void {
-    const doubt = this.doubts.get(to.site);
-    if (doubt === undefined) {
-      this.doubts.set(to.site, { packets: [{ ...packet }], asked: 0 });
+    const pending = this.unconfirmed.get(to.site);
+    if (pending === undefined) {
+      this.unconfirmed.set(to.site, { packets: [{ ...packet }], requests: 0 });
       return;
     }
-    doubt.packets.push({ ...packet });
-    if (doubt.asked === 0) this.ask(to, doubt);
+    pending.packets.push({ ...packet });
+    if (pending.requests === 0) this.sendArpRequest(to, pending);
   }
 
-  /** It is silent: asked once more, or given up. @returns the packets that nobody will answer. */
-  silent(site: number): readonly Packet[] {
-    const doubt = this.doubts.get(site);
+  /**
+   * Handles an ARP timeout by retrying or giving up.
+   * @returns the packets that have failed.
+   */
+  handleTimeout(site: number): readonly Packet[] {
+    const pending = this.unconfirmed.get(site);
     const to = this.station.machineOf(site);
-    if (doubt === undefined || to === undefined) return [];
-    if (doubt.asked < questions) {
-      this.ask(to, doubt);
+    if (pending === undefined || to === undefined) return [];
+    if (pending.requests < maxArpRequests) {
+      this.sendArpRequest(to, pending);
       return [];
     }
-    this.doubts.delete(site);
-    return doubt.packets;
+    this.unconfirmed.delete(site);
+    return pending.packets;
   }
 
-  private ask(to: FabricMachine, doubt: Doubt): void {
-    doubt.asked += 1;
+  private sendArpRequest(to: FabricMachine, pending: PendingNeighbour): void {
+    pending.requests += 1;
     const { nic, site, self } = this.station;
-    const question: NetEvent = { type: 'arp', from: site.index, isAnswer: false };
-    nic.send(to, question, this.flight(`who has ${to.ip}?`, self.ip, to.ip));
+    const request: NetEvent = { type: 'arp', from: site.index, isAnswer: false };
+    nic.send(to, request, this.flight(`who has ${to.ip}?`, self.ip, to.ip));
     const silence: NetEvent = { type: 'silent', neighbour: to.site };
-    doubt.ticket = site.after(patienceMs, nicAddress, silence);
+    pending.timer = site.after(arpTimeoutMs, nicAddress, silence);
   }
 
-  /** Something has come from a neighbour: it is there. */
-  heard(site: number): void {
-    const ticket = this.doubts.get(site)?.ticket;
-    if (ticket !== undefined) this.station.site.cancel(ticket);
-    this.doubts.delete(site);
+  /** Marks a neighbour as reachable because a packet has arrived from it. */
+  confirm(site: number): void {
+    const timer = this.unconfirmed.get(site)?.timer;
+    if (timer !== undefined) this.station.site.cancel(timer);
+    this.unconfirmed.delete(site);
   }
 
-  /** Another machine asks for this one, or answers. */
+  /** Handles an ARP request or reply from another machine. */
   receive({ from, isAnswer }: NetEvent & { readonly type: 'arp' }): void {
     const { nic, site, self } = this.station;
-    const asking = this.station.machineOf(from);
-    if (asking === undefined || !nic.accepts(asking, 0)) return;
-    this.heard(from);
+    const sender = this.station.machineOf(from);
+    if (sender === undefined || !nic.accepts(sender, 0)) return;
+    this.confirm(from);
     if (isAnswer) return;
     const answer: NetEvent = { type: 'arp', from: site.index, isAnswer: true };
-    nic.send(asking, answer, this.flight(`${self.ip} is at ${self.mac}`, self.ip, asking.ip));
+    nic.send(sender, answer, this.flight(`${self.ip} is at ${self.mac}`, self.ip, sender.ip));
   }
 
   clear(): void {
-    this.doubts.clear();
+    this.unconfirmed.clear();
   }
 
   private flight(what: string, src: string, dst: string) {

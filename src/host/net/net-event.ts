@@ -1,19 +1,21 @@
-/** What a machine's network card is told: by the wire, by its own machine, by its clock. */
+/**
+ * The events that a network stack receives: from the wire, from its own machine and from timers.
+ */
 import type { Packet } from './packet.ts';
 
-/** IPMI's chassis control: `soft` asks the operating system, all else asks nobody. */
+/** IPMI chassis control commands. Only `soft` lets the operating system shut down first. */
 export type PowerVerb = 'status' | 'on' | 'off' | 'cycle' | 'reset' | 'soft';
 
-export interface PowerAnswer {
-  /** False: there is nothing to do that to. */
+export interface PowerResponse {
+  /** False if the command does not apply, such as a reset while the power is off. */
   readonly isDone: boolean;
   readonly isOn: boolean;
 }
 
-/** What a connection sees of a packet. */
+/** The fields of a packet that a TCP connection reads. */
 export type Segment = Pick<Packet, 'kind' | 'seq' | 'ack' | 'payload' | 'from' | 'site'>;
 
-/** One packet of a brief connection: straight from one side's books to the other's. */
+/** A segment of a brief connection. It goes directly to the peer connection, without hops. */
 export interface BriefSegment extends Segment {
   readonly type: 'segment';
   readonly to: number;
@@ -21,7 +23,7 @@ export interface BriefSegment extends Segment {
 
 export type NetEvent =
   | BriefSegment
-  /** A frame from the wire; `vxlan` when it is wrapped into a datagram for port 8472. */
+  /** A frame from the wire. `vxlan` is true if it is encapsulated in a datagram for port 8472. */
   | {
       readonly type: 'frame';
       readonly hop: number;
@@ -32,14 +34,14 @@ export type NetEvent =
   | { readonly type: 'local'; readonly namespace: string; readonly packet: Packet }
   | { readonly type: 'timer'; readonly connection: number; readonly id: string }
   | { readonly type: 'neighbourFailed'; readonly packet: Packet }
-  /** Of site `from`: who has this address? Or: it is mine. */
+  /** An ARP request or reply from the site `from`. */
   | { readonly type: 'arp'; readonly from: number; readonly isAnswer: boolean }
   | { readonly type: 'silent'; readonly neighbour: number }
-  /** For the controller on the main board, and from it. */
+  /** A command for the BMC, and its response. */
   | {
       readonly type: 'power';
       readonly from: number;
       readonly id: number;
       readonly verb: PowerVerb;
     }
-  | { readonly type: 'power-answer'; readonly id: number; readonly answer: PowerAnswer };
+  | { readonly type: 'power-answer'; readonly id: number; readonly answer: PowerResponse };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { network, run } from './testing.ts';
 
 describe('TCP between machines', () => {
-  it('opens, carries messages in order, closes', () => {
+  it('opens a connection, delivers messages in order, and closes', () => {
     const { machines, log, shard } = network(2);
     const [a, b] = machines;
     run(b!, function* (process, net) {
@@ -46,8 +46,9 @@ describe('TCP between machines', () => {
     ]);
   });
 
-  // As Raft's heartbeats: one leaves at the very moment of each probe, and is dropped behind the gap.
-  it('closes a gap though more is sent all the time', () => {
+  // Like Raft's heartbeats: a message is sent at the same time as each probe, and is dropped
+  // because of the gap.
+  it('retransmits lost messages while new ones keep being sent', () => {
     const { machines, stacks, shard } = network(2);
     const [a, b] = machines;
     const got: unknown[] = [];

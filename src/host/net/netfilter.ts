@@ -1,33 +1,33 @@
 import type { Site } from '../../kernel/index.ts';
-import { isIn } from './address.ts';
+import { isInCidr } from './address.ts';
 import { Conntrack, type Flow, type Tuple, tupleOf } from './conntrack.ts';
 import type { Packet } from './packet.ts';
-import { type ConnectionState, type Rule, type TableName, Tables } from './rule.ts';
+import { type ConnectionState, type IptablesRule, type TableName, Iptables } from './rule.ts';
 
-/** What a packet has met on its way through the hooks of one machine. */
-export interface Passage {
+/** The state of a packet as it passes one machine's netfilter hooks. */
+export interface HookState {
   readonly state: ConnectionState;
   readonly flow: Flow | undefined;
   readonly isReply: boolean;
-  /** As it came in, before any translation. */
+  /** The packet's addresses before any NAT. */
   readonly original: Tuple;
-  /** The chains that decided on its destination. */
+  /** The chains that chose the packet's destination. */
   readonly chains: readonly string[];
   readonly inDevice: string | undefined;
 }
 
-/** Who is rejected hears "connection refused"; who is prohibited, "no route to host". */
+/** REJECT gives the sender "connection refused", and PROHIBIT gives "no route to host". */
 export type Verdict = 'ACCEPT' | 'DROP' | 'REJECT' | 'PROHIBIT';
 
-/** A table beside those of iptables, as firewalld has one: the first packet of a flow must pass both. */
+/** An extra table beside iptables, like firewalld's. The first packet of a flow must pass both. */
 export type Firewall = (
   hook: 'INPUT' | 'FORWARD',
   packet: Packet,
   way: { inDevice: string | undefined; outDevice: string | undefined; isTranslated: boolean },
 ) => Verdict;
 
-/** What a rule may ask about the machine. */
-export interface RuleFacts {
+/** The host's address lookups that rules need. */
+export interface HostAddresses {
   isLocal(ip: string): boolean;
   /** The address that MASQUERADE gives to a packet for `ip`. */
   sourceFor(ip: string): string | undefined;
@@ -39,36 +39,36 @@ interface Devices {
 }
 
 interface Decision {
-  readonly rule: Rule | undefined;
+  readonly rule: IptablesRule | undefined;
   readonly chains: string[];
 }
 
 /** iptables and conntrack of one machine. */
 export class Netfilter {
-  readonly tables: Tables;
+  readonly tables: Iptables;
   readonly conntrack: Conntrack;
   /**
-   * Somebody has added rules by hand: they may be about open connections, whose packets nobody else
-   * asks for.
+   * Whether rules were added by hand. They may match established connections, whose packets
+   * otherwise skip the filter.
    */
   isStrict = false;
   private firewall: Firewall | undefined;
   private readonly site: Site;
-  private readonly facts: RuleFacts;
+  private readonly addresses: HostAddresses;
   private readonly recent = new Map<string, Map<string, number>>();
 
-  constructor(site: Site, facts: RuleFacts, changed: () => void) {
+  constructor(site: Site, addresses: HostAddresses, changed: () => void) {
     this.site = site;
-    this.facts = facts;
-    this.tables = new Tables(changed);
+    this.addresses = addresses;
+    this.tables = new Iptables(changed);
     this.conntrack = new Conntrack(site);
   }
 
-  /** The first hook that a packet meets: its destination may be translated here. */
-  enter(hook: 'PREROUTING' | 'OUTPUT', packet: Packet, inDevice: string | undefined): Passage {
+  /** Runs the first hook for a packet, which may translate its destination. */
+  enter(hook: 'PREROUTING' | 'OUTPUT', packet: Packet, inDevice: string | undefined): HookState {
     const original = tupleOf(packet);
-    // Field by field: a spread costs ten times as much here.
-    const without = (state: ConnectionState, chains: readonly string[] = []): Passage => ({
+    // Written field by field, because a spread is ten times slower here.
+    const untracked = (state: ConnectionState, chains: readonly string[] = []): HookState => ({
       state,
       flow: undefined,
       isReply: false,
@@ -78,7 +78,7 @@ export class Netfilter {
     });
     if (packet.about !== undefined) {
       this.conntrack.translateError(packet, packet.about);
-      return without('RELATED');
+      return untracked('RELATED');
     }
     const found = this.conntrack.find(packet);
     if (found !== undefined) {
@@ -88,46 +88,46 @@ export class Netfilter {
       const state = flow.isAnswered ? 'ESTABLISHED' : 'NEW';
       return { state, flow, isReply, original, chains: [], inDevice };
     }
-    // An answer to a flow that nobody knows any more.
+    // A reply to a flow that is no longer tracked.
     if (packet.kind === 'RST' || packet.kind === 'SYN-ACK' || packet.kind === 'ECHO-REPLY') {
-      return without('INVALID');
+      return untracked('INVALID');
     }
     const decision = this.walk('nat', hook, packet, { in: inDevice, out: undefined }, 'NEW');
-    if (decision.rule?.target.type === 'DNAT') readdress(packet, decision.rule.target.to);
-    return without('NEW', decision.chains);
+    if (decision.rule?.target.type === 'DNAT') applyDnat(packet, decision.rule.target.to);
+    return untracked('NEW', decision.chains);
   }
 
-  /** The filter table's word. */
+  /** Returns the filter table's verdict, and then the firewall's. */
   filter(
     hook: 'INPUT' | 'FORWARD' | 'OUTPUT',
     packet: Packet,
-    passage: Passage,
+    hookState: HookState,
     outDevice?: string,
   ): Verdict {
-    const devices = { in: passage.inDevice, out: outDevice };
-    const { rule } = this.walk('filter', hook, packet, devices, passage.state);
+    const devices = { in: hookState.inDevice, out: outDevice };
+    const { rule } = this.walk('filter', hook, packet, devices, hookState.state);
     const verdict = rule?.target.type ?? this.tables.chain('filter', hook)?.policy ?? 'ACCEPT';
     if (verdict === 'DROP' || verdict === 'REJECT') return verdict;
-    if (this.firewall === undefined || hook === 'OUTPUT' || passage.state !== 'NEW')
+    if (this.firewall === undefined || hook === 'OUTPUT' || hookState.state !== 'NEW')
       return 'ACCEPT';
-    const { inDevice, original } = passage;
+    const { inDevice, original } = hookState;
     const isTranslated = original.dst !== packet.dst || original.dport !== packet.dport;
     return this.firewall(hook, packet, { inDevice, outDevice, isTranslated });
   }
 
-  /** Puts a firewall in force, or takes it away. */
-  guard(firewall: Firewall | undefined): void {
+  /** Installs a firewall, or removes it. */
+  setFirewall(firewall: Firewall | undefined): void {
     this.firewall = firewall;
     this.isStrict ||= firewall !== undefined;
   }
 
-  /** Whether a packet may come in, or go out, that is of an open connection where nobody says more. */
+  /** Whether the filter accepts a packet. By default it belongs to an established connection. */
   admits(
     hook: 'INPUT' | 'FORWARD' | 'OUTPUT',
     packet: Packet,
     state: ConnectionState = 'ESTABLISHED',
   ): boolean {
-    const passage: Passage = {
+    const hookState: HookState = {
       state,
       flow: undefined,
       isReply: false,
@@ -135,27 +135,29 @@ export class Netfilter {
       chains: [],
       inDevice: hook === 'OUTPUT' ? undefined : 'eth0',
     };
-    return this.filter(hook, packet, passage, hook === 'OUTPUT' ? 'eth0' : undefined) === 'ACCEPT';
+    return (
+      this.filter(hook, packet, hookState, hook === 'OUTPUT' ? 'eth0' : undefined) === 'ACCEPT'
+    );
   }
 
-  /** The last hook: the source may be translated, and a new flow is written down. */
-  leave(packet: Packet, passage: Passage, outDevice: string): void {
-    if (passage.state !== 'NEW' || passage.flow !== undefined) return;
+  /** Runs the last hook, which may translate the source, and records a new flow. */
+  leave(packet: Packet, hookState: HookState, outDevice: string): void {
+    if (hookState.state !== 'NEW' || hookState.flow !== undefined) return;
     const devices = { in: undefined, out: outDevice };
     const { rule } = this.walk('nat', 'POSTROUTING', packet, devices, 'NEW');
     if (rule?.target.type === 'MASQUERADE') {
-      packet.src = this.facts.sourceFor(packet.dst) ?? packet.src;
+      packet.src = this.addresses.sourceFor(packet.dst) ?? packet.src;
     }
-    this.confirm(packet, passage);
+    this.confirm(packet, hookState);
   }
 
-  /** A new flow that ends on this machine. */
-  confirm(packet: Packet, passage: Passage): void {
-    if (passage.state !== 'NEW' || passage.flow !== undefined) return;
-    this.conntrack.touch(this.conntrack.add(packet, passage.original), packet, false);
+  /** Records a new flow in conntrack. */
+  confirm(packet: Packet, hookState: HookState): void {
+    if (hookState.state !== 'NEW' || hookState.flow !== undefined) return;
+    this.conntrack.touch(this.conntrack.add(packet, hookState.original), packet, false);
   }
 
-  /** The power is gone. */
+  /** Resets all rules and flows, as at power-off. */
   clear(): void {
     this.tables.clear();
     this.conntrack.clear();
@@ -171,7 +173,10 @@ export class Netfilter {
     devices: Devices,
     state: ConnectionState,
   ): Decision {
-    const decision: { rule: Rule | undefined; chains: string[] } = { rule: undefined, chains: [] };
+    const decision: { rule: IptablesRule | undefined; chains: string[] } = {
+      rule: undefined,
+      chains: [],
+    };
     this.runChain(
       table,
       hook,
@@ -182,13 +187,13 @@ export class Netfilter {
     return decision;
   }
 
-  /** True when a rule has decided. */
+  /** Runs a chain. Returns true if a rule reached a final decision. */
   private runChain(
     table: TableName,
     name: string,
-    matches: (rule: Rule) => boolean,
+    matches: (rule: IptablesRule) => boolean,
     packet: Packet,
-    decision: { rule: Rule | undefined; chains: string[] },
+    decision: { rule: IptablesRule | undefined; chains: string[] },
   ): boolean {
     for (const rule of this.tables.chain(table, name)?.rules ?? []) {
       if (!matches(rule)) continue;
@@ -208,14 +213,19 @@ export class Netfilter {
     return false;
   }
 
-  private matches(rule: Rule, packet: Packet, devices: Devices, state: ConnectionState): boolean {
+  private matches(
+    rule: IptablesRule,
+    packet: Packet,
+    devices: Devices,
+    state: ConnectionState,
+  ): boolean {
     if (rule.protocol !== undefined && rule.protocol !== packet.protocol) return false;
     if (rule.destinationPort !== undefined && rule.destinationPort !== packet.dport) return false;
     if (!matchesAddresses(rule, packet)) return false;
     if (rule.inDevice !== undefined && rule.inDevice !== devices.in) return false;
     if (rule.outDevice !== undefined && rule.outDevice !== devices.out) return false;
-    if (rule.isToLocal && !this.facts.isLocal(packet.dst)) return false;
-    if (rule.isFromLocal && !this.facts.isLocal(packet.src)) return false;
+    if (rule.isToLocal && !this.addresses.isLocal(packet.dst)) return false;
+    if (rule.isFromLocal && !this.addresses.isLocal(packet.src)) return false;
     if (rule.states !== undefined && !rule.states.includes(state)) return false;
     if (rule.mark !== undefined) {
       const { value, mask, isNot = false } = rule.mark;
@@ -227,7 +237,7 @@ export class Netfilter {
     return rule.recent === undefined || this.matchesRecent(rule.recent, packet.src);
   }
 
-  private matchesRecent(recent: NonNullable<Rule['recent']>, ip: string): boolean {
+  private matchesRecent(recent: NonNullable<IptablesRule['recent']>, ip: string): boolean {
     const { name, op, seconds = 0 } = recent;
     let seen = this.recent.get(name);
     if (seen === undefined) {
@@ -243,14 +253,14 @@ export class Netfilter {
   }
 }
 
-function matchesAddresses(rule: Rule, { src, dst }: Packet): boolean {
-  if (rule.destination !== undefined && !isIn(dst, rule.destination)) return false;
-  if (rule.source !== undefined && !isIn(src, rule.source)) return false;
-  if (rule.notDestination !== undefined && isIn(dst, rule.notDestination)) return false;
-  return rule.notSource === undefined || !isIn(src, rule.notSource);
+function matchesAddresses(rule: IptablesRule, { src, dst }: Packet): boolean {
+  if (rule.destination !== undefined && !isInCidr(dst, rule.destination)) return false;
+  if (rule.source !== undefined && !isInCidr(src, rule.source)) return false;
+  if (rule.notDestination !== undefined && isInCidr(dst, rule.notDestination)) return false;
+  return rule.notSource === undefined || !isInCidr(src, rule.notSource);
 }
 
-/** Later packets get what the first one got; answers get it undone. */
+/** Applies a flow's NAT to a later packet, or reverses it for a reply. */
 export function translate(packet: Packet, flow: Flow, isReply: boolean): void {
   const { src, sport, dst, dport } = isReply ? flow.original : flow.reply;
   packet.src = dst;
@@ -259,7 +269,7 @@ export function translate(packet: Packet, flow: Flow, isReply: boolean): void {
   packet.dport = sport;
 }
 
-function readdress(packet: Packet, to: string): void {
+function applyDnat(packet: Packet, to: string): void {
   const colon = to.indexOf(':');
   packet.dst = colon < 0 ? to : to.slice(0, colon);
   if (colon >= 0) packet.dport = Number(to.slice(colon + 1));

@@ -1,33 +1,36 @@
 import type { Site } from '../../kernel/index.ts';
 import { type Fabric, type FabricMachine, nicAddress } from './fabric.ts';
 
-/** What a packet on the wire shows to whoever looks. */
-export interface Flight {
+/** The description of a packet in transit, for the trace. */
+export interface PacketInFlight {
   readonly id: number;
   readonly what: string;
   readonly protocol: string;
   readonly src: string;
   readonly dst: string;
   readonly isEncapsulated: boolean;
-  /** The program that sent it, where that is known. */
+  /** The program that sent the packet, if known. */
   readonly program?: string;
-  /** Of a connection whose packets are not traced hop by hop. */
+  /** Whether the packet belongs to a connection that is not traced hop by hop. */
   readonly isBrief?: boolean;
 }
 
-/** A machine's network card, its cable, and what may be wrong with them. */
+/** A machine's network card and cable, with their injected faults. */
 export class Nic {
-  /** The cable is out, or the card was told to be down: nothing comes or goes. */
+  /** Whether the link is down, because the cable is unplugged or the interface was set down. */
   isCut = false;
-  /** Only the kernel keeps it down: the management controller still uses it, and a reboot ends that. */
+  /**
+   * Whether only the kernel keeps the link down. The BMC can still use it, and a reboot restores
+   * it.
+   */
   isSetDown = false;
-  /** Names of machines with which nothing is exchanged. */
+  /** The names of machines to and from which all packets are dropped. */
   readonly blocked = new Set<string>();
-  /** The share of outgoing packets that gets lost, 0 to 1. */
+  /** The fraction of outgoing packets that are lost, from 0 to 1. */
   loss = 0;
   /** Added to every outgoing packet, as `tc netem delay` does. */
   extraDelayMs = 0;
-  /** At most this much more, drawn for each packet; the order is kept. */
+  /** The maximum random delay added to each packet. Packets stay in order. */
   jitterMs = 0;
   private readonly site: Site;
   private readonly fabric: Fabric;
@@ -40,7 +43,7 @@ export class Nic {
     this.name = name;
   }
 
-  /** Takes the cable out, or puts it in. */
+  /** Unplugs the cable, or plugs it back in. */
   cut(isCut: boolean): void {
     this.isCut = isCut;
     this.isSetDown = false;
@@ -54,7 +57,7 @@ export class Nic {
     this.isSetDown = isDown && hasCable;
   }
 
-  /** The power is gone, and with it what the kernel was told to do to packets. */
+  /** Clears the kernel's settings for the link, as at power-off. */
   reset(): void {
     if (this.isSetDown) this.cut(false);
     this.loss = 0;
@@ -62,8 +65,8 @@ export class Nic {
     this.jitterMs = 0;
   }
 
-  /** Sends plain data to another machine's card; false when it is lost on the way out. */
-  send(to: FabricMachine, event: unknown, flight: Flight, isCut = this.isCut): boolean {
+  /** Sends plain data to another machine's card. Returns false if it is dropped on the way out. */
+  send(to: FabricMachine, event: unknown, flight: PacketInFlight, isCut = this.isCut): boolean {
     const { site } = this;
     if (isCut || this.blocked.has(to.name)) {
       return this.drop(flight.id, isCut ? 'link down' : `blocked ${to.name}`);
@@ -80,7 +83,7 @@ export class Nic {
     return true;
   }
 
-  /** Whether a packet from a machine gets in. */
+  /** Whether a packet from a machine is accepted. Traces the drop if it is not. */
   accepts(from: FabricMachine | undefined, id: number, isCut = this.isCut): boolean {
     if (isCut) return this.drop(id, 'link down');
     if (from !== undefined && this.blocked.has(from.name)) {
@@ -89,8 +92,8 @@ export class Nic {
     return true;
   }
 
-  /** Writes that a packet is under way. */
-  traceFlight(flight: Flight, to: string, dueAt: number): void {
+  /** Traces a packet in transit. */
+  traceFlight(flight: PacketInFlight, to: string, dueAt: number): void {
     this.site.trace({
       type: 'flight',
       id: flight.id,
@@ -107,7 +110,7 @@ export class Nic {
     });
   }
 
-  /** Writes that a packet is no more. Always false. */
+  /** Traces a dropped packet. Always returns false. */
   drop(id: number, reason: string): false {
     this.site.trace({ type: 'drop', id, machine: this.name, reason });
     return false;

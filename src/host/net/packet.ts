@@ -2,7 +2,7 @@ import type { Endpoint } from '../socket.ts';
 
 export type Protocol = 'tcp' | 'udp' | 'icmp';
 
-/** What a packet does. PROBE is TCP's keep-alive: it asks for an ACK. */
+/** The kind of a packet. PROBE is a TCP keep-alive, which asks for an ACK. */
 export type PacketKind =
   | 'SYN'
   | 'SYN-ACK'
@@ -22,7 +22,7 @@ export type PacketKind =
  * and never changed. Between machines it travels as plain data.
  */
 export interface Packet {
-  /** One number a packet in the whole world. */
+  /** An id that is unique in the whole world. */
   readonly id: number;
   readonly protocol: Protocol;
   readonly kind: PacketKind;
@@ -32,40 +32,44 @@ export interface Packet {
   dst: string;
   dport: number;
   ttl: number;
-  /** What the stage calls it. */
+  /** The label shown in the cluster view. */
   readonly note: string;
   readonly payload: unknown;
-  /** TCP: this packet's number, and the highest one received in order. ICMP: the sequence. */
+  /**
+   * TCP: this packet's number, and the highest number received in order. ICMP: the sequence number.
+   */
   readonly seq: number;
   readonly ack: number;
-  /** The sender's number for the connection, the receiver's (0: not known), the sender's site. */
+  /**
+   * The sender's connection id, the receiver's connection id (0 if unknown), and the sender's site.
+   */
   readonly from: number;
   readonly to: number;
   readonly site: number;
   /** Hops of brief packets are not traced. */
   readonly isBrief: boolean;
-  /** The program that sent it, where that is known: for whoever watches. */
+  /** The program that sent the packet, if known. Used only by observers. */
   readonly sender?: string;
   /** Hops traced so far. */
   hops: number;
-  /** The firewall mark (`-j MARK`), of one machine only. */
+  /** The firewall mark (`-j MARK`). It does not leave the machine. */
   mark: number;
-  /** ICMP errors: the packet that they are about, and why. */
-  about?: About;
+  /** For an ICMP error, the packet that failed and the reason. */
+  about?: IcmpErrorInfo;
 }
 
-export interface About {
+export interface IcmpErrorInfo {
   readonly protocol: Protocol;
   src: string;
   sport: number;
   dst: string;
   dport: number;
-  /** The connection that sent it. */
+  /** The id of the connection that sent the failed packet. */
   readonly from: number;
   readonly reason: 'port' | 'host' | 'net' | 'ttl';
 }
 
-/** A packet without an address: for what its sender fills in. */
+/** Returns an empty packet, whose fields the sender fills in. */
 export const blankPacket = (id: number, site: number): Packet => ({
   id,
   protocol: 'tcp',
@@ -87,17 +91,17 @@ export const blankPacket = (id: number, site: number): Packet => ({
   mark: 0,
 });
 
-/** `10.244.1.2:80`; ICMP has no ports. */
+/** Formats an endpoint as `10.244.1.2:80`. ICMP has no ports. */
 export const endpointText = (protocol: Protocol, ip: string, port: number): string =>
   protocol === 'icmp' ? ip : `${ip}:${port}`;
 
-export const text = ({ ip, port }: Endpoint): string => `${ip}:${port}`;
+export const hostPortText = ({ ip, port }: Endpoint): string => `${ip}:${port}`;
 
 /** The two ends of a packet, as the trace shows them. */
 export const endsOf = (packet: Packet): { readonly src: string; readonly dst: string } =>
   packet.protocol === 'icmp'
     ? { src: packet.src, dst: packet.dst }
     : {
-        src: text({ ip: packet.src, port: packet.sport }),
-        dst: text({ ip: packet.dst, port: packet.dport }),
+        src: hostPortText({ ip: packet.src, port: packet.sport }),
+        dst: hostPortText({ ip: packet.dst, port: packet.dport }),
       };

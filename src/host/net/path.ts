@@ -2,51 +2,51 @@ import { type Fabric, type FabricMachine, loopbackMs, nicAddress } from './fabri
 import type { Device, Route } from './device.ts';
 import type { Neighbours } from './neighbours.ts';
 import type { NetEvent } from './net-event.ts';
-import { type Netfilter, type Passage, translate } from './netfilter.ts';
-import { type About, type Packet, blankPacket, endsOf } from './packet.ts';
-import type { PacketEnd } from './packet-end.ts';
-import type { Station } from './station.ts';
+import { type Netfilter, type HookState, translate } from './netfilter.ts';
+import { type IcmpErrorInfo, type Packet, blankPacket, endsOf } from './packet.ts';
+import type { RoutedNamespace } from './routed-namespace.ts';
+import type { LinkLayer } from './link-layer.ts';
 import type { BriefPath } from './tcp.ts';
-import type { Sighting, Tap } from './tap.ts';
+import type { CapturedPacket, Tap } from './tap.ts';
 
-/** The site of who is on none. */
-const nobody = -1;
+/** The site index of packets that come from outside the local network. */
+const externalSite = -1;
 
-/** The port of VXLAN datagrams that Linux, and so flannel, uses. */
+/** The UDP port that Linux, and therefore flannel, uses for VXLAN. */
 export const vxlanPort = 8472;
-/** Linux asks three times for a neighbour, a second apart, before it gives up. */
+/** Linux sends three ARP requests, a second apart, before it gives up. */
 const neighbourMs = 3_000;
 
-/** What a packet meets on its way through a machine. */
-export interface Passed extends Station {
+/** The parts of the network stack that a packet passes through. */
+export interface PacketPathStack extends LinkLayer {
   readonly machine: { readonly isOn: boolean };
-  readonly host: PacketEnd;
+  readonly host: RoutedNamespace;
   readonly filter: Netfilter;
   readonly fabric: Fabric;
   readonly neighbours: Neighbours;
-  /** Grows whenever a packet could take another way than before. */
+  /** Incremented by every change that could affect a packet's path. */
   readonly version: number;
   /** net.ipv4.ip_forward. */
   readonly forwards: boolean;
-  /** The Pod that has an address on this machine's bridge. */
-  podAt(ip: string): PacketEnd | undefined;
+  /** Returns the Pod namespace with this address on the machine's bridge. */
+  podAt(ip: string): RoutedNamespace | undefined;
   machineAt(ip: string): FabricMachine | undefined;
 }
 
-/** The way of a packet through one machine, step by step, as Linux would take it. */
-export class Path {
-  /** Who listens at this machine's devices. */
+/** Routes packets through one machine, step by step, as Linux does. */
+export class PacketPath {
+  /** The packet captures on this machine's devices. */
   readonly taps = new Set<Tap>();
   /** Sees each packet that leaves or reaches a socket of this machine. It must change nothing. */
   socketTap: ((packet: Packet, direction: 'sent' | 'received') => void) | undefined;
-  private readonly stack: Passed;
+  private readonly stack: PacketPathStack;
 
-  constructor(stack: Passed) {
+  constructor(stack: PacketPathStack) {
     this.stack = stack;
   }
 
-  /** A packet leaves a socket. */
-  output(namespace: PacketEnd, packet: Packet): void {
+  /** Sends a packet from a socket. */
+  output(namespace: RoutedNamespace, packet: Packet): void {
     if (!this.stack.machine.isOn) return;
     this.hop(packet, 'socket', namespace.name, packet.note);
     this.socketTap?.(packet, 'sent');
@@ -54,21 +54,21 @@ export class Path {
     else this.outputPod(namespace, packet);
   }
 
-  /** A frame has come from the wire; `wrappedBy` is the machine that has put it into a datagram. */
+  /** Receives a frame from the wire. `wrappedBy` is the machine that encapsulated it in VXLAN. */
   fromWire(packet: Packet, wrappedBy: FabricMachine | undefined): void {
     const tunnel = wrappedBy && { src: wrappedBy.ip, dst: this.stack.self.ip };
-    this.show(packet, 'host', 'eth0', 'In', tunnel);
+    this.capture(packet, 'host', 'eth0', 'In', tunnel);
     if (wrappedBy === undefined) return this.input(packet, 'eth0');
     const device = this.vxlanDevice();
     this.hop(packet, 'eth0', 'eth0', `UDP ${vxlanPort} from the wire`);
     if (!this.admitsTunnel('INPUT', wrappedBy)) return this.drop(packet, 'filter INPUT');
     if (device === undefined) return this.drop(packet, `nobody listens on UDP ${vxlanPort}`);
     this.hop(packet, 'decapsulate', device.name, `VXLAN ${device.vxlan?.id ?? 0}`);
-    this.show(packet, 'host', device.name, 'In');
+    this.capture(packet, 'host', device.name, 'In');
     this.input(packet, device.name);
   }
 
-  /** Whether the datagrams of VXLAN pass this machine's own rules: the outer packet is one like others. */
+  /** Whether this machine's filter accepts the outer VXLAN datagram, like any other packet. */
   admitsTunnel(hook: 'INPUT' | 'OUTPUT', other: FabricMachine): boolean {
     const { filter, self } = this.stack;
     if (!filter.isStrict) return true;
@@ -76,16 +76,19 @@ export class Path {
     return filter.admits(hook, datagram(src, dst), 'NEW');
   }
 
-  /** A packet of this machine has come to its last namespace. */
-  arrived(namespace: PacketEnd | undefined, packet: Packet): void {
+  /** Delivers a packet that has reached its destination namespace. */
+  arrived(namespace: RoutedNamespace | undefined, packet: Packet): void {
     if (namespace === undefined) return this.drop(packet, 'the namespace is gone');
     this.socketTap?.(packet, 'received');
     this.hop(packet, 'socket', namespace.name, packet.note);
     namespace.deliver(packet);
   }
 
-  /** The way of a connection's later packets, without walking it: a copy of the first one's. */
-  briefPath(namespace: PacketEnd, packet: Packet): BriefPath {
+  /**
+   * Computes the path for a brief connection's later packets from the first one's, without tracing
+   * hops.
+   */
+  briefPath(namespace: RoutedNamespace, packet: Packet): BriefPath {
     const { host, filter } = this.stack;
     const isOut = namespace.isHost || namespace.route(packet.dst) !== undefined;
     const found = namespace.isLocal(packet.dst) ? undefined : filter.conntrack.find(packet);
@@ -117,13 +120,13 @@ export class Path {
     return way(this.vtep(route.device, nextHop), true);
   }
 
-  /** Nobody answered ARP's questions. */
+  /** Reports "host unreachable" after ARP requests got no reply. */
   neighbourFailed(packet: Packet): void {
     this.error(this.stack.host, packet, 'host');
   }
 
-  /** Tells the sender of a packet why it went no further. */
-  error(namespace: PacketEnd, packet: Packet, reason: About['reason']): void {
+  /** Sends an ICMP error to a packet's sender. */
+  error(namespace: RoutedNamespace, packet: Packet, reason: IcmpErrorInfo['reason']): void {
     if (packet.about !== undefined || packet.kind === 'RST') return;
     const { src, sport, dst, dport, protocol, from } = packet;
     this.output(namespace, {
@@ -153,44 +156,44 @@ export class Path {
     if (host.isLocal(packet.dst)) {
       filter.leave(packet, passage, 'lo');
       this.hop(packet, 'lo', 'lo', '');
-      this.show(packet, 'host', 'lo', 'In');
+      this.capture(packet, 'host', 'lo', 'In');
       return this.deliver(host, packet);
     }
     this.transmit(packet, passage);
   }
 
-  private outputPod(pod: PacketEnd, packet: Packet): void {
+  private outputPod(pod: RoutedNamespace, packet: Packet): void {
     if (pod.isLocal(packet.dst)) {
-      this.show(packet, pod.name, 'lo', 'In');
+      this.capture(packet, pod.name, 'lo', 'In');
       return this.deliver(pod, packet);
     }
     const route = pod.route(packet.dst);
-    if (route === undefined) return this.refuse(pod, packet, 'net');
+    if (route === undefined) return this.reject(pod, packet, 'net');
     const { peer } = pod.devices.get(route.device) as Device;
     this.hop(packet, 'route', route.device, routeText(route));
     if (peer === undefined) return this.drop(packet, 'the veth has no other end');
     this.hop(packet, 'veth', peer.device, '');
-    this.show(packet, pod.name, route.device, 'Out');
-    this.show(packet, 'host', peer.device, 'In');
+    this.capture(packet, pod.name, route.device, 'Out');
+    this.capture(packet, 'host', peer.device, 'In');
     if (!this.isPort(peer.device)) return this.drop(packet, 'the veth is on no bridge');
     this.fromPod(packet, route.via ?? packet.dst);
   }
 
-  /** Whether a Pod's veth is on the bridge: not any more, where somebody deleted that. */
+  /** Whether a Pod's veth is a bridge port. It is not once the bridge has been deleted. */
   private isPort(veth: string): boolean {
     return this.stack.host.devices.get(veth)?.master !== undefined;
   }
 
-  /** At the bridge: to the gateway's own address, or across to another port. */
+  /** Handles a packet at the bridge. It goes to the gateway address or across to another port. */
   private fromPod(packet: Packet, nextHop: string): void {
     const { host } = this.stack;
     const isBridged = !host.isLocal(nextHop);
     this.hop(packet, 'bridge', 'cni0', isBridged ? 'to a port (br_netfilter)' : 'to the host');
-    this.show(packet, 'host', 'cni0', 'In');
+    this.capture(packet, 'host', 'cni0', 'In');
     this.input(packet, 'cni0', isBridged);
   }
 
-  /** A packet comes in by a device of the host. */
+  /** Handles a packet that arrives on a device of the host. */
   private input(packet: Packet, device: string, isBridged = false): void {
     const { filter, host } = this.stack;
     this.hop(packet, device, device, packet.note);
@@ -204,18 +207,18 @@ export class Path {
     if (!isBridged) {
       if (!this.stack.forwards) return this.drop(packet, 'net.ipv4.ip_forward is 0');
       packet.ttl -= 1;
-      if (packet.ttl <= 0) return this.refuse(host, packet, 'ttl');
+      if (packet.ttl <= 0) return this.reject(host, packet, 'ttl');
     }
     const route = host.route(packet.dst);
     if (!this.passes('FORWARD', packet, passage, route?.device)) return;
     this.transmit(packet, passage, isBridged);
   }
 
-  /** Routing, POSTROUTING, and out by a device of the host. */
-  private transmit(packet: Packet, passage: Passage, isBridged = false): void {
+  /** Routes a packet, runs POSTROUTING, and sends it out of a device of the host. */
+  private transmit(packet: Packet, passage: HookState, isBridged = false): void {
     const { filter, host } = this.stack;
     const route = host.route(packet.dst);
-    if (route === undefined) return this.refuse(host, packet, 'net');
+    if (route === undefined) return this.reject(host, packet, 'net');
     this.hop(packet, 'route', route.device, routeText(route));
     const { src } = packet;
     filter.leave(packet, passage, route.device);
@@ -243,17 +246,17 @@ export class Path {
     this.stack.host.learn(packet.dst, device.mac, bridge);
     this.hop(packet, 'bridge', bridge, device.mac);
     this.hop(packet, 'veth', device.peer.device, '');
-    // From port to port it passes the bridge once.
-    if (!isBridged) this.show(packet, 'host', bridge, 'Out');
-    this.show(packet, 'host', device.peer.device, 'Out');
-    this.show(packet, pod.name, 'eth0', 'In');
+    // A packet that goes from port to port passes the bridge only once.
+    if (!isBridged) this.capture(packet, 'host', bridge, 'Out');
+    this.capture(packet, 'host', device.peer.device, 'Out');
+    this.capture(packet, pod.name, 'eth0', 'In');
     this.deliver(pod, packet);
   }
 
   private toTunnel(packet: Packet, device: string, nextHop: string): void {
     const to = this.vtep(device, nextHop);
     if (to === undefined) return this.awaitNeighbour(packet, device);
-    this.show(packet, 'host', device, 'Out');
+    this.capture(packet, 'host', device, 'Out');
     this.hop(packet, 'encapsulate', device, `VXLAN to ${to.ip}:${vxlanPort}`);
     this.hop(packet, 'route', 'eth0', `${to.ip} dev eth0`);
     if (!this.admitsTunnel('OUTPUT', to)) return this.drop(packet, 'filter OUTPUT');
@@ -262,32 +265,32 @@ export class Path {
 
   private toWire(packet: Packet, nextHop: string, vxlan: boolean): void {
     const to = this.stack.machineAt(nextHop);
-    if (to === undefined) return this.leave(packet, nextHop);
+    if (to === undefined) return this.toRouter(packet, nextHop);
     this.stack.host.learn(nextHop, to.mac, 'eth0');
     this.hop(packet, 'wire', 'eth0', to.name);
-    this.show(
+    this.capture(
       packet,
       'host',
       'eth0',
       'Out',
       vxlan ? { src: this.stack.self.ip, dst: to.ip } : undefined,
     );
-    const isQuestion = packet.kind === 'SYN' || packet.kind === 'ECHO-REQUEST';
-    if (isQuestion && !vxlan) this.stack.neighbours.sent(to, packet);
+    const expectsReply = packet.kind === 'SYN' || packet.kind === 'ECHO-REQUEST';
+    if (expectsReply && !vxlan) this.stack.neighbours.sent(to, packet);
     const event: NetEvent = { type: 'frame', hop: this.stack.site.index, vxlan, packet };
     this.stack.nic.send(to, event, this.flight(packet, vxlan));
   }
 
-  /** Out of the local network, where the router is the next hop: whoever is there answers by itself. */
-  private leave(packet: Packet, nextHop: string): void {
+  /** Sends a packet to the router. The simulated internet produces the reply, if any. */
+  private toRouter(packet: Packet, nextHop: string): void {
     const { fabric, nic, site } = this.stack;
     const answer = nextHop === fabric.gateway ? fabric.outside?.(packet, nextHop) : undefined;
     if (answer === undefined) return this.drop(packet, `nobody is ${nextHop}`);
     if (nic.isCut) return this.drop(packet, 'link down');
     this.hop(packet, 'wire', 'eth0', 'the internet');
-    this.show(packet, 'host', 'eth0', 'Out');
+    this.capture(packet, 'host', 'eth0', 'Out');
     const reply: Packet = {
-      ...blankPacket(this.stack.packetId(), nobody),
+      ...blankPacket(this.stack.packetId(), externalSite),
       protocol: packet.protocol,
       src: packet.dst,
       sport: packet.dport,
@@ -298,12 +301,14 @@ export class Path {
       isBrief: packet.isBrief,
       ...answer.reply,
     };
-    const event: NetEvent = { type: 'frame', hop: nobody, packet: reply };
+    const event: NetEvent = { type: 'frame', hop: externalSite, packet: reply };
     site.after(answer.ms, nicAddress, event);
   }
 
-  /** What began here arrives in an event of its own; what came by wire is in one already. */
-  private deliver(namespace: PacketEnd, packet: Packet): void {
+  /**
+   * A local packet is delivered in a new event. A packet from the wire is already in its own event.
+   */
+  private deliver(namespace: RoutedNamespace, packet: Packet): void {
     if (packet.site !== this.stack.site.index) return this.arrived(namespace, packet);
     const event: NetEvent = { type: 'local', namespace: namespace.name, packet };
     this.stack.site.after(loopbackMs, nicAddress, event);
@@ -314,7 +319,7 @@ export class Path {
   private passes(
     hook: 'INPUT' | 'FORWARD' | 'OUTPUT',
     packet: Packet,
-    passage: Passage,
+    passage: HookState,
     outDevice?: string,
   ): boolean {
     const verdict = this.stack.filter.filter(hook, packet, passage, outDevice);
@@ -325,13 +330,17 @@ export class Path {
       passage.inDevice ?? '',
       verdict.replace('PROHIBIT', 'REJECT'),
     );
-    if (verdict === 'REJECT') this.refuse(this.stack.host, packet, 'port');
-    else if (verdict === 'PROHIBIT') this.refuse(this.stack.host, packet, 'host');
+    if (verdict === 'REJECT') this.reject(this.stack.host, packet, 'port');
+    else if (verdict === 'PROHIBIT') this.reject(this.stack.host, packet, 'host');
     else this.drop(packet, `filter ${hook}`);
     return false;
   }
 
-  private refuse(namespace: PacketEnd, packet: Packet, reason: About['reason']): void {
+  private reject(
+    namespace: RoutedNamespace,
+    packet: Packet,
+    reason: IcmpErrorInfo['reason'],
+  ): void {
     this.drop(packet, errorNotes[reason]);
     this.error(namespace, packet, reason);
   }
@@ -355,7 +364,7 @@ export class Path {
     return undefined;
   }
 
-  private hopNat(hook: string, packet: Packet, passage: Passage): void {
+  private hopNat(hook: string, packet: Packet, passage: HookState): void {
     const { original, chains } = passage;
     if (packet.dst === original.dst && packet.src === original.src) return;
     const last = chains.at(-1) ?? 'conntrack';
@@ -367,19 +376,19 @@ export class Path {
     this.hop(packet, `nat ${hook} ${last}`, passage.inDevice ?? '', changed);
   }
 
-  // oxlint-disable-next-line max-params -- a sighting, which is only made when somebody listens
-  private show(
+  // oxlint-disable-next-line max-params -- the captured packet is only built if there is a tap
+  private capture(
     packet: Packet,
     namespace: string,
     device: string,
-    direction: Sighting['direction'],
-    tunnel?: Sighting['tunnel'],
+    direction: CapturedPacket['direction'],
+    tunnel?: CapturedPacket['tunnel'],
   ): void {
     if (packet.isBrief) return;
     for (const tap of this.taps) tap({ packet, namespace, device, direction, tunnel });
   }
 
-  /** One step of a packet's way, for the stage. */
+  /** Traces one step of a packet's path, for the cluster view. */
   private hop(packet: Packet, where: string, device: string, note: string): void {
     if (packet.isBrief) return;
     packet.hops += 1;
@@ -416,19 +425,19 @@ export class Path {
   }
 }
 
-/** The outer packet of a tunnel, for rules that ask about it. */
+/** Returns the outer packet of a VXLAN tunnel, for matching against rules. */
 const datagram = (src: string, dst: string): Packet => ({
   ...blankPacket(0, 0),
   protocol: 'udp',
   kind: 'DATAGRAM',
   src,
-  // Linux chooses one by the inner packet.
+  // Linux derives this port from the inner packet.
   sport: 49_152,
   dst,
   dport: vxlanPort,
 });
 
-const errorNotes: Readonly<Record<About['reason'], string>> = {
+const errorNotes: Readonly<Record<IcmpErrorInfo['reason'], string>> = {
   port: 'ICMP port unreachable',
   host: 'ICMP host unreachable',
   net: 'ICMP network unreachable',

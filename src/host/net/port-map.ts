@@ -1,10 +1,11 @@
 /**
- * CNI's portmap plugin: a port of the machine leads to a Pod's. Upstream:
- * containernetworking/plugins, plugins/meta/portmap/portmap_iptables.go. Simplified: one rule a
- * port instead of `multiport`; a Pod's chain is named after its sandbox's id, not its SHA-512.
+ * CNI's portmap plugin, which forwards a host port to a Pod. Upstream: containernetworking/plugins,
+ * plugins/meta/portmap/portmap_iptables.go. Simplified: hostPort uses one iptables rule for each
+ * port instead of `multiport`, and a Pod's chain is named after its sandbox id, not the id's
+ * SHA-512.
  */
 import type { HostPort } from '../runtime/config.ts';
-import { jump, type Rule, type Tables } from './rule.ts';
+import { jump, type IptablesRule, type Iptables } from './rule.ts';
 
 const top = 'CNI-HOSTPORT-DNAT';
 const masqueradeMark = 0x2000;
@@ -19,14 +20,14 @@ export interface PortMapping {
   readonly hostPorts: readonly HostPort[];
 }
 
-/** Puts a Pod's rules into the nat table. */
-export function mapPorts(tables: Tables, mapping: PortMapping): void {
+/** Adds a Pod's hostPort rules to the nat table. */
+export function mapPorts(tables: Iptables, mapping: PortMapping): void {
   const { sandboxId, network, ip, subnet } = mapping;
   if (mapping.hostPorts.length === 0) return;
   ensureTop(tables);
   const chain = chainOf(sandboxId);
   const comment = `dnat name: \\"${network}\\" id: \\"${sandboxId}\\"`;
-  const rules: Rule[] = [];
+  const rules: IptablesRule[] = [];
   for (const { hostPort, containerPort, protocol: name } of mapping.hostPorts) {
     const protocol = name.toLowerCase() === 'udp' ? 'udp' : 'tcp';
     const match = { protocol, destinationPort: hostPort } as const;
@@ -39,15 +40,15 @@ export function mapPorts(tables: Tables, mapping: PortMapping): void {
   tables.setChain('nat', chain, rules);
 }
 
-/** Takes them out again; nothing if there are none. */
-export function unmapPorts(tables: Tables, sandboxId: string): void {
+/** Removes a Pod's hostPort rules, if it has any. */
+export function unmapPorts(tables: Iptables, sandboxId: string): void {
   const chain = chainOf(sandboxId);
   if (tables.chain('nat', chain) === undefined) return;
   tables.removeRules('nat', top, ({ target }) => target.type === 'jump' && target.chain === chain);
   tables.removeChain('nat', chain);
 }
 
-function ensureTop(tables: Tables): void {
+function ensureTop(tables: Iptables): void {
   if (tables.chain('nat', top) !== undefined) return;
   tables.setChain('nat', top, []);
   tables.setChain('nat', 'CNI-HOSTPORT-SETMARK', [

@@ -1,7 +1,6 @@
 /**
- * How a program finds the address of a name: /etc/hosts, then the name servers of
- * /etc/resolv.conf with its search list and `ndots`. Follows resolver(5). Simplified: asks for
- * IPv4 addresses only.
+ * Resolves host names: first /etc/hosts, then the name servers in /etc/resolv.conf, with its search
+ * list and `ndots`. Follows resolver(5). Simplified: programs look up only IPv4 addresses in DNS.
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import { Inbox } from '../inbox.ts';
@@ -19,7 +18,7 @@ export interface ResolverConfig {
   readonly attempts: number;
 }
 
-/** What the files of a process say. Without a name server it is the machine itself, as in libc. */
+/** Reads a process's /etc/resolv.conf. As in libc, the default name server is the local machine. */
 export function resolverConfig(process: Process): ResolverConfig {
   const text = process.files.read('/etc/resolv.conf') ?? '';
   const servers: string[] = [];
@@ -42,15 +41,15 @@ export function resolverConfig(process: Process): ResolverConfig {
   };
 }
 
-/** The address of a name; undefined when there is none, or nobody says. */
+/** Resolves a name to an address. Returns undefined if there is none or no server responds. */
 export function* resolve(process: Process, name: string): Coroutine<string | undefined> {
   if (isIp(name)) return name;
   const known = addressInHosts(process, name);
   if (known !== undefined) return known;
   const config = resolverConfig(process);
-  for (const candidate of candidates(name, config)) {
-    const answer = yield* askAll(process, config, candidate, 'A');
-    // Nobody answers: the other candidates would fare no better.
+  for (const candidate of searchCandidates(name, config)) {
+    const answer = yield* queryServers(process, config, candidate, 'A');
+    // No server responds, so the other candidates would fail too.
     if (answer === undefined) return undefined;
     const address = answer.records.find(({ type }) => type === 'A');
     if (address !== undefined) return address.data;
@@ -60,21 +59,26 @@ export function* resolve(process: Process, name: string): Coroutine<string | und
   return undefined;
 }
 
-/** The names to try, in order. */
-export function candidates(name: string, { search, ndots }: ResolverConfig): readonly string[] {
+/** Returns the names to try, in order. */
+export function searchCandidates(
+  name: string,
+  { search, ndots }: ResolverConfig,
+): readonly string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
   const searched = search.map((domain) => `${name}.${domain.replace(/\.$/, '')}`);
   const dots = name.split('.').length - 1;
   return dots >= ndots ? [name, ...searched] : [...searched, name];
 }
 
-/** What /etc/hosts says of a name: all that can be known without asking anybody. */
+/** Looks up a name in /etc/hosts, without using the network. */
 export function addressInHosts(process: Process, name: string): string | undefined {
   return readHosts(process.files).find(({ ip, names }) => isIp(ip) && names.includes(name))?.ip;
 }
 
-/** Each server in turn, as often as the configuration says; undefined when all are silent. */
-function* askAll(
+/**
+ * Queries each server in turn, with the configured attempts. Returns undefined if none responds.
+ */
+function* queryServers(
   process: Process,
   config: ResolverConfig,
   name: string,
@@ -83,7 +87,7 @@ function* askAll(
   let last: DnsAnswer | undefined;
   for (let attempt = 0; attempt < config.attempts; attempt++) {
     for (const server of config.servers) {
-      const answer = yield* askServer(process, server, name, type, config.timeoutMs);
+      const answer = yield* queryServer(process, server, name, type, config.timeoutMs);
       if (answer === undefined) continue;
       last = answer;
       if (answer.code === 'NOERROR' || answer.code === 'NXDOMAIN') return answer;
@@ -92,8 +96,8 @@ function* askAll(
   return last;
 }
 
-/** One question to one server; undefined when nothing comes back in time. */
-export function* askServer(
+/** Sends one query to one server. Returns undefined on timeout. */
+export function* queryServer(
   process: Process,
   server: string,
   name: string,

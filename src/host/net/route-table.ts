@@ -1,7 +1,7 @@
 import { type Cidr, contains, ipNumber, parseCidr } from './address.ts';
 import type { Route } from './device.ts';
 
-/** Routes, the most specific first; blocks are parsed once. */
+/** A routing table, sorted with the most specific route first. CIDR blocks are parsed once. */
 export class RouteTable {
   private entries: readonly { readonly route: Route; readonly block: Cidr }[] = [];
 
@@ -9,7 +9,7 @@ export class RouteTable {
     return this.entries.map(({ route }) => route);
   }
 
-  /** Replaces the route that has the same destination and device. */
+  /** Adds a route, replacing one with the same destination and device. */
   add(route: Route): void {
     const block = parseCidr(route.destination);
     if (block === undefined) return;
@@ -25,7 +25,7 @@ export class RouteTable {
     this.entries = this.entries.filter(({ route }) => !isGone(route));
   }
 
-  /** The first that fits and is usable. */
+  /** Returns the most specific usable route for an address. */
   find(ip: string, isUsable: (route: Route) => boolean): Route | undefined {
     const number = ipNumber(ip);
     if (number === undefined) return undefined;

@@ -2,11 +2,13 @@ import type { Protocol } from './packet.ts';
 
 export type TableName = 'filter' | 'nat' | 'mangle';
 
-/** A rule of iptables as data: all matches that are given must hold. */
-export interface Rule {
+/** An iptables rule as data. A packet must satisfy all the matches that are set. */
+export interface IptablesRule {
   readonly comment?: string;
   readonly protocol?: Protocol;
-  /** `10.244.0.0/16`; `notSource` and `notDestination` are `!`. */
+  /**
+   * A CIDR block such as `10.244.0.0/16`. `notSource` and `notDestination` are negated with `!`.
+   */
   readonly source?: string;
   readonly notSource?: string;
   readonly destination?: string;
@@ -17,7 +19,7 @@ export interface Rule {
   /** `-m addrtype --dst-type LOCAL`: one of the machine's own addresses. */
   readonly isToLocal?: boolean;
   readonly isFromLocal?: boolean;
-  /** `-m addrtype ! --dst-type MULTICAST` and such never hold here. */
+  /** `-m mark --mark value/mask`, negated by `isNot`. */
   readonly mark?: { readonly value: number; readonly mask: number; readonly isNot?: boolean };
   readonly states?: readonly ConnectionState[];
   /** `-m statistic --mode random --probability`. */
@@ -28,12 +30,12 @@ export interface Rule {
     readonly op: 'rcheck' | 'set';
     readonly seconds?: number;
   };
-  readonly target: Target;
+  readonly target: RuleTarget;
 }
 
 export type ConnectionState = 'NEW' | 'ESTABLISHED' | 'RELATED' | 'INVALID';
 
-export type Target =
+export type RuleTarget =
   | { readonly type: 'ACCEPT' | 'DROP' | 'RETURN' }
   | { readonly type: 'REJECT'; readonly with?: string }
   | { readonly type: 'MASQUERADE'; readonly isRandomFully?: boolean }
@@ -41,12 +43,12 @@ export type Target =
   | { readonly type: 'MARK'; readonly op: 'or' | 'xor'; readonly bits: number }
   | { readonly type: 'jump'; readonly chain: string };
 
-export const jump = (chain: string): Target => ({ type: 'jump', chain });
+export const jump = (chain: string): RuleTarget => ({ type: 'jump', chain });
 
-/** A chain: built-in ones have a policy. */
+/** A chain of rules. Only built-in chains have a policy. */
 export interface Chain {
   readonly policy?: 'ACCEPT' | 'DROP';
-  readonly rules: readonly Rule[];
+  readonly rules: readonly IptablesRule[];
 }
 
 export const builtInChains: Readonly<Record<TableName, readonly string[]>> = {
@@ -55,8 +57,8 @@ export const builtInChains: Readonly<Record<TableName, readonly string[]>> = {
   nat: ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'],
 };
 
-/** The tables of a machine, as `iptables` fills them. Who owns a chain replaces it whole. */
-export class Tables {
+/** A machine's iptables tables. The owner of a chain replaces it as a whole. */
+export class Iptables {
   private readonly tables = new Map<TableName, Map<string, Chain>>();
   private readonly changed: () => void;
 
@@ -65,7 +67,7 @@ export class Tables {
     this.clear();
   }
 
-  /** Only the built-in chains, all open. */
+  /** Resets to the empty built-in chains, with the policy ACCEPT. */
   clear(): void {
     for (const table of ['mangle', 'filter', 'nat'] as const) {
       const chains = builtInChains[table].map((name): [string, Chain] => [
@@ -85,8 +87,8 @@ export class Tables {
     return this.tables.get(table)?.get(name);
   }
 
-  /** Makes a chain, or replaces its rules: what `iptables-restore --noflush` does. */
-  setChain(table: TableName, name: string, rules: readonly Rule[]): void {
+  /** Creates a chain or replaces its rules, like `iptables-restore --noflush`. */
+  setChain(table: TableName, name: string, rules: readonly IptablesRule[]): void {
     const chains = this.tables.get(table) as Map<string, Chain>;
     chains.set(name, { ...chains.get(name), rules });
     this.changed();
@@ -103,14 +105,14 @@ export class Tables {
   }
 
   /** Puts a rule first in a chain (`-I`) or last (`-A`), unless the chain has it (`-C`). */
-  ensureRule(table: TableName, name: string, rule: Rule, where: 'first' | 'last'): void {
+  ensureRule(table: TableName, name: string, rule: IptablesRule, where: 'first' | 'last'): void {
     const rules = this.chain(table, name)?.rules ?? [];
     const key = keyOf(rule);
     if (rules.some((other) => keyOf(other) === key)) return;
     this.setChain(table, name, where === 'first' ? [rule, ...rules] : [...rules, rule]);
   }
 
-  removeRules(table: TableName, name: string, isGone: (rule: Rule) => boolean): void {
+  removeRules(table: TableName, name: string, isGone: (rule: IptablesRule) => boolean): void {
     const rules = this.chain(table, name)?.rules ?? [];
     this.setChain(
       table,
@@ -120,4 +122,4 @@ export class Tables {
   }
 }
 
-const keyOf = (rule: Rule): string => JSON.stringify(rule);
+const keyOf = (rule: IptablesRule): string => JSON.stringify(rule);

@@ -2,11 +2,11 @@ import type { Process } from '../process.ts';
 import type { Connection, Listener } from '../socket.ts';
 import { type HttpRequest, type HttpResponse, httpResponse, isHttpRequest } from './http.ts';
 
-/** Serves HTTP on a port, until the process ends; undefined when the port is taken. */
+/** Serves HTTP on a port until the process exits. Returns undefined if the port is in use. */
 export function serveHttp(
   process: Process,
   port: number,
-  answer: (request: HttpRequest, connection: Connection) => HttpResponse,
+  handle: (request: HttpRequest, connection: Connection) => HttpResponse,
   ip?: string,
 ): Listener | undefined {
   return process.net.listen(
@@ -14,9 +14,9 @@ export function serveHttp(
     port,
     () => ({
       received: (payload, connection) => {
-        // Bytes that are no request, as a TLS client's first ones.
+        // Anything that is not a request, such as a TLS handshake, gets a 400.
         const response = isHttpRequest(payload)
-          ? answer(payload, connection)
+          ? handle(payload, connection)
           : httpResponse(400, '400 Bad Request', { Connection: 'close' });
         connection.send(response, `${response.status} ${response.reason}`);
         if (!isHttpRequest(payload) || payload.headers['connection'] === 'close')

@@ -15,7 +15,7 @@ const fabric = {
   latencyMs: 0.25,
 };
 
-/** Everybody talks to everybody, both ways of detail, over a network that loses packets. */
+/** Builds machines that all connect to each other, in both detail modes, over a lossy network. */
 function build(mine: (name: string) => boolean): Shard {
   const plan = { seed: 11, sites: names, lookahead: 0.25, epoch: 0 };
   const shard = new Shard(plan, mine, () => undefined);
@@ -79,7 +79,7 @@ function talk(machine: Machine, stack: NetStack): void {
 
 const end = 60_000;
 
-/** Shards in lock-step, as workers run them: what passes between them is a copy. */
+/** Runs the shards in lock-step and copies their messages, as workers do. */
 function inShards(groups: readonly (readonly string[])[]): Record<string, string> {
   const shards = groups.map((group) => build((name) => group.includes(name)));
   for (;;) {
@@ -92,7 +92,7 @@ function inShards(groups: readonly (readonly string[])[]): Record<string, string
   return Object.assign({}, ...shards.map(({ hashes }) => hashes)) as Record<string, string>;
 }
 
-it('has the same history wherever the machines run', () => {
+it('produces the same history however the machines are split into shards', () => {
   const together = inShards([names]);
   expect(new Set(Object.values(together)).size).toBe(3);
   expect(inShards([['m1'], ['m2'], ['m3']])).toEqual(together);

@@ -9,10 +9,10 @@ import { Namespace } from './namespace.ts';
 import type { BriefSegment, NetEvent } from './net-event.ts';
 import { Netfilter } from './netfilter.ts';
 import { Neighbours } from './neighbours.ts';
-import { type Flight, Nic } from './nic.ts';
-import type { PacketEnd } from './packet-end.ts';
+import { type PacketInFlight, Nic } from './nic.ts';
+import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet } from './packet.ts';
-import { Path } from './path.ts';
+import { PacketPath } from './path.ts';
 import type { Outgoing, TcpConnection } from './tcp.ts';
 
 /** A machine's network: its card, its namespaces, and the paths of packets between them. */
@@ -26,15 +26,15 @@ export class NetStack {
   readonly bmc: Bmc;
   readonly host: Namespace;
   readonly namespaces = new Map<string, Namespace>();
-  readonly path: Path;
+  readonly path: PacketPath;
   readonly filter: Netfilter;
-  /** Grows whenever a packet could take another way than before. */
+  /** Incremented by every change that could affect a packet's path. */
   version = 1;
-  /** Whether it lets through what is not its own: Pods need that to reach other machines. */
+  /** Whether IP forwarding is on. Pods need it to reach other machines. */
   forwards = true;
   private readonly connections = new Map<number, TcpConnection>();
   private readonly bySite = new Map<number, FabricMachine>();
-  private readonly pods = new Map<string, PacketEnd>();
+  private readonly pods = new Map<string, RoutedNamespace>();
   private readonly byIp = new Map<string, FabricMachine>();
   private lastConnection = 0;
   private lastPacket = 0;
@@ -56,7 +56,7 @@ export class NetStack {
     this.host = new Namespace(this, 'host');
     this.namespaces.set('host', this.host);
     this.filter = new Netfilter(this.site, this.host, () => this.changed());
-    this.path = new Path(this);
+    this.path = new PacketPath(this);
     this.host.setUpHost(self, fabric);
     machine.onHalt(() => this.halt());
     machine.files.watch((path) => {
@@ -66,19 +66,19 @@ export class NetStack {
     });
   }
 
-  /** A namespace with a loopback device and nothing else, as a new sandbox has it. */
+  /** Creates a namespace with only a loopback device, for a new sandbox. */
   addPodNamespace(sandboxId: string): Namespace {
     const namespace = new Namespace(this, sandboxId);
     this.namespaces.set(sandboxId, namespace);
     return namespace;
   }
 
-  /** Joins a Pod's namespace to the bridge. */
+  /** Attaches a Pod's namespace to the bridge. */
   attach(pod: Namespace, attachment: Attachment): void {
     attach(this, pod, attachment);
   }
 
-  /** Takes a Pod's namespace away, with its devices and sockets; nothing if it is not there. */
+  /** Removes a Pod's namespace with its devices and sockets, if it exists. */
   removeNamespace(sandboxId: string): void {
     const namespace = this.namespaces.get(sandboxId);
     if (namespace === undefined || namespace === this.host) return;
@@ -92,12 +92,12 @@ export class NetStack {
     namespace.clear();
   }
 
-  /** The Pod that has an address on this machine's bridge. */
-  podAt(ip: string): PacketEnd | undefined {
+  /** Returns the Pod namespace with this address on the machine's bridge. */
+  podAt(ip: string): RoutedNamespace | undefined {
     return this.pods.get(ip);
   }
 
-  bindPod(ip: string, pod: PacketEnd): void {
+  bindPod(ip: string, pod: RoutedNamespace): void {
     this.pods.set(ip, pod);
     this.changed();
   }
@@ -107,12 +107,12 @@ export class NetStack {
     this.changed();
   }
 
-  /** Routes, addresses or rules are other than before. */
+  /** Signals that routes, addresses or rules have changed. */
   changed(): void {
     this.version += 1;
   }
 
-  /** A number that no other packet in the world has. */
+  /** Returns a packet id that is unique in the whole world. */
   packetId(): number {
     this.lastPacket += 1;
     return this.lastPacket * this.fabric.machines.length + this.site.index;
@@ -126,16 +126,16 @@ export class NetStack {
     return this.byIp.get(ip);
   }
 
-  /** A connection's own: its number. */
-  adopt(connection: TcpConnection): number {
+  /** Called by a new connection. Registers it and returns its id. */
+  addConnection(connection: TcpConnection): number {
     this.lastConnection += 1;
     this.connections.set(this.lastConnection, connection);
     return this.lastConnection;
   }
 
-  dismiss(connection: TcpConnection): void {
+  removeConnection(connection: TcpConnection): void {
     this.connections.delete(connection.id);
-    // The packets that would have told conntrack went the short way.
+    // Brief segments bypass conntrack, so it has not seen the connection close.
     if (connection.isBrief) this.filter.conntrack.finish(connection.local, connection.remote);
   }
 
@@ -171,17 +171,17 @@ export class NetStack {
       case 'neighbourFailed':
         return this.path.neighbourFailed(event.packet);
       case 'power-answer':
-        return this.bmc.answered(event);
+        return this.bmc.receiveResponse(event);
       case 'arp':
         return this.neighbours.receive(event);
       case 'silent':
-        for (const packet of this.neighbours.silent(event.neighbour)) {
+        for (const packet of this.neighbours.handleTimeout(event.neighbour)) {
           this.path.neighbourFailed(packet);
         }
     }
   }
 
-  /** A connection's packet leaves: the short way once that is known, else hop by hop. */
+  /** Sends a segment: directly once a brief connection knows its peer, otherwise hop by hop. */
   sendSegment(connection: TcpConnection, segment: Outgoing): void {
     if (!this.machine.isOn) return;
     if (connection.isBrief && connection.peer !== 0 && segment.kind !== 'SYN-ACK') {
@@ -194,7 +194,7 @@ export class NetStack {
   private packetOf(connection: TcpConnection, segment: Outgoing): Packet {
     const { local, remote, isBrief, id, peer } = connection;
     const { kind, seq, ack, payload, note } = segment;
-    // Field by field, as `blank` has them: a spread costs ten times as much here.
+    // Written field by field, in the order of `blankPacket`, because a spread is ten times slower.
     return {
       id: this.packetId(),
       protocol: 'tcp',
@@ -226,14 +226,14 @@ export class NetStack {
       connection.path = path;
     }
     const id = this.packetId();
-    const isBarred =
+    const isFiltered =
       this.filter.isStrict &&
       (!this.filter.admits('OUTPUT', this.packetOf(connection, segment)) ||
         (path.isEncapsulated &&
           path.to !== undefined &&
           !this.path.admitsTunnel('OUTPUT', path.to)));
-    if (path.to === undefined || isBarred) {
-      this.nic.drop(id, isBarred ? 'filter OUTPUT' : 'no route');
+    if (path.to === undefined || isFiltered) {
+      this.nic.drop(id, isFiltered ? 'filter OUTPUT' : 'no route');
       return;
     }
     const { kind, seq, ack, payload, note } = segment;
@@ -251,7 +251,7 @@ export class NetStack {
     };
     const { src, dst, isEncapsulated } = path;
     const program = connection.owner.program.name;
-    const flight: Flight = {
+    const flight: PacketInFlight = {
       id,
       what: note,
       protocol: 'tcp',
@@ -264,7 +264,7 @@ export class NetStack {
     this.deliverBrief(event, flight, connection.peerSite);
   }
 
-  private deliverBrief(event: BriefSegment, flight: Flight, site: number): void {
+  private deliverBrief(event: BriefSegment, flight: PacketInFlight, site: number): void {
     if (site === this.site.index) {
       this.site.after(loopbackMs, nicAddress, event);
       this.nic.traceFlight(flight, this.self.name, this.site.now + loopbackMs);
@@ -277,11 +277,11 @@ export class NetStack {
   private receiveBrief(event: BriefSegment): void {
     const from = this.bySite.get(event.site);
     if (event.site !== this.site.index && !this.nic.accepts(from, 0)) return;
-    this.neighbours.heard(event.site);
+    this.neighbours.confirm(event.site);
     const connection = this.connections.get(event.to);
     if (connection !== undefined && this.filter.isStrict && !this.admits(connection, event)) return;
-    const isPassedOn = event.site !== this.site.index && connection?.namespace.isHost === false;
-    if (isPassedOn && !this.forwards) return;
+    const isForwarded = event.site !== this.site.index && connection?.namespace.isHost === false;
+    if (isForwarded && !this.forwards) return;
     if (connection !== undefined && connection.peerSite === event.site) {
       connection.receive(event);
     } else if (event.kind !== 'RST' && event.kind !== 'ACK') {
@@ -292,14 +292,14 @@ export class NetStack {
   private admits(connection: TcpConnection, segment: BriefSegment): boolean {
     const answer = this.packetOf(connection, { ...segment, note: '' });
     const { src, sport, dst, dport, ...packet } = answer;
-    // What comes through a tunnel is answered through it.
+    // If the reply would use the tunnel, this segment arrived through it.
     const { isEncapsulated, to } = this.path.briefPath(connection.namespace, { ...answer });
     if (isEncapsulated && to !== undefined && !this.path.admitsTunnel('INPUT', to)) return false;
-    const came = { ...packet, src: dst, sport: dport, dst: src, dport: sport };
-    return this.filter.admits(connection.namespace.isHost ? 'INPUT' : 'FORWARD', came);
+    const incoming = { ...packet, src: dst, sport: dport, dst: src, dport: sport };
+    return this.filter.admits(connection.namespace.isHost ? 'INPUT' : 'FORWARD', incoming);
   }
 
-  /** Nobody here knows the connection: it was before a reboot, or its process is gone. */
+  /** Sends RST for an unknown connection, which predates a reboot or whose process has exited. */
   private resetBrief(event: BriefSegment, from: FabricMachine | undefined): void {
     const reset: BriefSegment = {
       type: 'segment',
@@ -325,11 +325,11 @@ export class NetStack {
   private receiveFrame(event: NetEvent & { type: 'frame' }): void {
     const { packet } = event;
     if (!this.nic.accepts(this.bySite.get(event.hop), packet.id)) return;
-    this.neighbours.heard(event.hop);
+    this.neighbours.confirm(event.hop);
     this.path.fromWire(packet, event.vxlan === true ? this.bySite.get(event.hop) : undefined);
   }
 
-  /** The power is gone: no connection, no namespace, no rule outlives it. */
+  /** Drops all connections, namespaces and rules at power-off. */
   private halt(): void {
     for (const connection of this.connections.values()) connection.forget();
     this.connections.clear();
@@ -345,8 +345,8 @@ export class NetStack {
 }
 
 /**
- * Gives a machine its network. To be called first for every machine when a world is built: the
- * card is receiver 1 on each site, so that machines need not ask each other.
+ * Installs a machine's network stack. Call it first for every machine when building a world: the
+ * stack must be receiver 1 on each site, so that machines know each other's address.
  */
 export function installNetwork(machine: Machine, fabric: Fabric): NetStack {
   const stack = new NetStack(machine, fabric);

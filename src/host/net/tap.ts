@@ -1,16 +1,16 @@
-/** Packets as somebody sees them who listens at a device: tcpdump. */
+/** Packet capture at a device, for tcpdump. */
 import type { Packet } from './packet.ts';
 
-/** A packet at one device. It is rewritten on its further way: who keeps it, copies it. */
-export interface Sighting {
+/** A packet seen at one device. Later hops modify `packet`, so copy it to keep it. */
+export interface CapturedPacket {
   readonly packet: Packet;
   /** The network namespace that the device is in. */
   readonly namespace: string;
   readonly device: string;
   readonly direction: 'In' | 'Out';
-  /** The addresses of the machines, where it is wrapped into a datagram of VXLAN. */
+  /** The outer addresses, if the packet is encapsulated in VXLAN. */
   readonly tunnel?: { readonly src: string; readonly dst: string } | undefined;
 }
 
-/** Hears of each packet but the brief ones. */
-export type Tap = (sighting: Sighting) => void;
+/** A callback for every packet except those of brief connections. */
+export type Tap = (captured: CapturedPacket) => void;

@@ -3,12 +3,12 @@ import type { Process } from '../process.ts';
 import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from '../socket.ts';
 import type { FabricMachine } from './fabric.ts';
 import type { Segment } from './net-event.ts';
-import type { PacketEnd } from './packet-end.ts';
+import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet, PacketKind } from './packet.ts';
 import { type TcpBook, type TcpEffect, type TcpEvent, tcpChart } from './tcp-chart.ts';
 
 /** The namespace in which a connection lives. */
-export interface ConnectionHome extends PacketEnd {
+export interface ConnectionHome extends RoutedNamespace {
   readonly stack: ConnectionStack;
   /** It is over. */
   disown(owner: Process, socket: { close(): void }): void;

@@ -1,6 +1,6 @@
 /** /sys/fs/cgroup of a container, made when somebody reads it: its limits, and what it uses of them. */
 import type { Site } from '../../kernel/index.ts';
-import { type Entry, Files } from '../files.ts';
+import { type FileEntry, Files } from '../files.ts';
 import { type Consumer, cpuMsOf } from './cpu.ts';
 
 /** The scheduler's period in µs, and the least of it that the kubelet gives. */
@@ -18,7 +18,7 @@ export class CgroupFiles extends Files {
     this.site = site;
   }
 
-  override entry(path: string): Entry | undefined {
+  override entry(path: string): FileEntry | undefined {
     if (path === '/') return { type: 'directory', mode: 0o555 };
     const value = this.values().get(path.slice(1));
     return value === undefined ? undefined : { type: 'file', text: `${value}\n`, mode: 0o444 };

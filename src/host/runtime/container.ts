@@ -316,7 +316,7 @@ function rootOf(image: Image, clock: () => number): Files {
     files.link(path, target);
   }
   for (const [path, owner] of Object.entries(image.owners ?? {}))
-    files.change(path, { owner, group: owner });
+    files.setAttributes(path, { owner, group: owner });
   files.makeDirectory('/tmp');
   if (files.read('/etc/passwd') !== undefined) files.makeDirectory('/root');
   return files;

@@ -1,6 +1,6 @@
 /** Finds what a command runs: execvp in a tree of files where some paths are programs. */
 import { programIn } from '../executable.ts';
-import { type Files, normal } from '../files.ts';
+import { type Files, normalizePath } from '../files.ts';
 import { defaultPath } from '../login.ts';
 import type { Program } from '../program.ts';
 import { isUnsimulated, unsimulated } from '../unsimulated.ts';
@@ -41,13 +41,19 @@ function find(
 ): Executable | string {
   const [name = ''] = args;
   if (name.includes('/')) {
-    const found = load(programs, installed, files, normal(name, cwd), args);
+    const found = load(programs, installed, files, normalizePath(name, cwd), args);
     return typeof found === 'string'
       ? `exec: "${name}": ${found === missing ? `stat ${name}: ${found}` : found}`
       : found;
   }
   for (const directory of path.split(':')) {
-    const found = load(programs, installed, files, normal(`${directory}/${name}`, cwd), args);
+    const found = load(
+      programs,
+      installed,
+      files,
+      normalizePath(`${directory}/${name}`, cwd),
+      args,
+    );
     if (typeof found !== 'string') return found;
   }
   if (isUnsimulated(files, name, true)) return { program: refused(unsimulated(name), 127), args };
@@ -88,7 +94,10 @@ function load(
     const problem = `/usr/bin/env: '${option.replaceAll('\r', '\\r')}': No such file or directory`;
     return typeof found === 'string' ? { program: refused(problem, 127), args } : found;
   }
-  const found = load(programs, installed, files, normal(interpreter), [interpreter, ...words]);
+  const found = load(programs, installed, files, normalizePath(interpreter), [
+    interpreter,
+    ...words,
+  ]);
   return typeof found === 'string' ? { program: refused(`exec ${at}: ${found}`), args } : found;
 }
 

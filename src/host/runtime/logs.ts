@@ -3,7 +3,7 @@
  * the format of the CRI: `2025-01-02T03:04:05.123456789Z stdout F text`.
  */
 import { formatMicroTime } from '../../kernel/calendar.ts';
-import { type Entry, Files } from '../files.ts';
+import { type FileEntry, Files } from '../files.ts';
 import type { Sink } from '../process.ts';
 
 export type LogStream = 'stdout' | 'stderr';
@@ -105,7 +105,7 @@ export class LogFiles extends Files {
     this.logs.delete(path);
   }
 
-  override entry(path: string): Entry | undefined {
+  override entry(path: string): FileEntry | undefined {
     const log = this.logs.get(path);
     if (log !== undefined) {
       const text = log.lines

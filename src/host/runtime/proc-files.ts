@@ -2,7 +2,7 @@
  * /proc of a container, made when somebody reads it: its processes with their status, command line
  * and environment, and the root of each.
  */
-import { type Entry, Files } from '../files.ts';
+import { type FileEntry, Files } from '../files.ts';
 import { modeOf } from '../kernel-facts/apparmor.ts';
 import type { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
@@ -11,7 +11,7 @@ import type { Container } from './container.ts';
 import { mountsOf } from './mounts.ts';
 import { startParameters } from '../kernel-facts/sysctl.ts';
 
-const directory: Entry = { type: 'directory', mode: 0o555 };
+const directory: FileEntry = { type: 'directory', mode: 0o555 };
 /** These are the machine's, whatever the container's limits are. */
 const ofMachine = ['cpuinfo', 'loadavg', 'meminfo', 'swaps', 'uptime', 'version'];
 const isParameter = (path: string): boolean => /^\/sys(\/|$)/.test(path);
@@ -28,7 +28,7 @@ export class ProcFiles extends Files {
     this.container = container;
   }
 
-  override entry(path: string): Entry | undefined {
+  override entry(path: string): FileEntry | undefined {
     if (path === '/') return directory;
     if (isParameter(path)) return this.machineFiles().entry(`/proc${path}`);
     if (ofMachine.includes(path.slice(1))) return this.machine.files.entry(`/proc${path}`);

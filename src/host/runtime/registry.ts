@@ -1,7 +1,7 @@
 /**
  * What the world's image registries serve: data. Errors are worded as containerd 2.1 words them.
  */
-import type { Reach } from '../machine.ts';
+import type { Reachability } from '../machine.ts';
 import { officialImages, publishers, registries } from './elsewhere-data.ts';
 import { type Image, imageIdOf, referenceOf } from './image.ts';
 import { type ImageReference, parseReference } from './reference.ts';
@@ -120,7 +120,7 @@ export function registryOf(name: string): string {
 }
 
 /** What a pull comes to on a machine that no registry can be reached from. */
-export function unreachableRegistry(name: string, { ip, problem }: Reach): Outcome<never> {
+export function unreachableRegistry(name: string, { ip, problem }: Reachability): Outcome<never> {
   const parsed = parseReference(name);
   if (typeof parsed === 'string') {
     return failure('Unknown', `failed to parse image reference "${name}": ${parsed}`);

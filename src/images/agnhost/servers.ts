@@ -1,5 +1,5 @@
 /** agnhost's small servers, each a command of its own. */
-import { type Daemon, type Process, endOnSignal, normal } from '../../host/index.ts';
+import { type Daemon, type Process, endOnSignal, normalizePath } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { pathOf, serveHttp } from '../http-server.ts';
 import { hostname, isOn, log, option } from './options.ts';
@@ -80,7 +80,7 @@ export function porter(process: Process): Daemon {
 export function testWebserver(process: Process): Daemon {
   const { files } = process;
   serveHttp(process, Number(option(process, 'port', '80')), (request) => {
-    const path = normal(pathOf(request));
+    const path = normalizePath(pathOf(request));
     const entry = files.stat(path);
     if (entry === undefined) return httpResponse(404, '404 page not found\n', plain);
     const page = entry.type === 'directory' ? files.read(`${path}/index.html`) : files.read(path);

@@ -11,7 +11,7 @@ import {
   type VerifyOptions,
   verifyOptionsFor,
 } from '../../lib/x509/verify.ts';
-import { normal, type Process } from '../../host/index.ts';
+import { normalizePath, type Process } from '../../host/index.ts';
 import type { EtcdFlags } from './start-up.ts';
 import { parseEndpointUrl } from './urls.ts';
 
@@ -36,7 +36,7 @@ export interface HandshakeFailure {
 }
 
 const textAt = ({ files, cwd }: Process, path: string | undefined): string =>
-  (path && files.read(normal(path, cwd))) ?? '';
+  (path && files.read(normalizePath(path, cwd))) ?? '';
 
 /** Returns an error if the client cannot use its TLS files. */
 export function tlsFilesProblem(
@@ -47,8 +47,8 @@ export function tlsFilesProblem(
     return `KeyFile and CertFile must both be present[key: ${key ?? ''}, cert: ${certificate ?? ''}]`;
   for (const path of [certificate, key, authority]) {
     if (!path) continue;
-    const at = normal(path, process.cwd);
-    if (process.files.isClosed(at)) return `open ${path}: permission denied`;
+    const at = normalizePath(path, process.cwd);
+    if (process.files.isUnreadable(at)) return `open ${path}: permission denied`;
     if (process.files.read(at) === undefined) return `open ${path}: no such file or directory`;
   }
   return certificate ? pairProblem(textAt(process, certificate), textAt(process, key)) : undefined;

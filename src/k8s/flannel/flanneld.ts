@@ -7,7 +7,7 @@
  */
 import type { Node, Pod } from '../../api/types.gen.ts';
 import type { Daemon, Process } from '../../host/index.ts';
-import { isIn } from '../../host/net/address.ts';
+import { isInCidr } from '../../host/net/address.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { stackOf } from '../../host/net/stack.ts';
@@ -147,7 +147,7 @@ export class Flanneld implements Daemon {
   private rangeProblem(range: string | undefined): string | undefined {
     const { nodeName, options } = this;
     if (range === undefined) return `node "${nodeName}" pod cidr not assigned`;
-    if (isIn(range.replace(/\/.*/, ''), options.network)) return undefined;
+    if (isInCidr(range.replace(/\/.*/, ''), options.network)) return undefined;
     return `subnet "${options.network}" specified in the flannel net config doesn't contain "${range}" PodCIDR of the "${nodeName}" node`;
   }
 

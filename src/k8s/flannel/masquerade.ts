@@ -2,14 +2,14 @@
  * The rules of flanneld --ip-masq: packets from Pods to the outside get the node's address, and
  * packets between Pods keep theirs. Upstream: pkg/trafficmngr/iptables/iptables.go.
  */
-import { jump, type Rule, type Tables } from '../../host/net/rule.ts';
+import { jump, type IptablesRule, type Iptables } from '../../host/net/rule.ts';
 
 const masq = 'flanneld masq';
 const forward = 'flanneld forward';
 
 /** Installs flannel's chains and the jumps to them. */
-export function setUpMasquerade(tables: Tables, network: string, subnet: string): void {
-  const rules: Rule[] = [
+export function setUpMasquerade(tables: Iptables, network: string, subnet: string): void {
+  const rules: IptablesRule[] = [
     { comment: masq, mark: { value: 0x4000, mask: 0x4000 }, target: { type: 'RETURN' } },
     { comment: masq, source: subnet, destination: network, target: { type: 'RETURN' } },
     { comment: masq, source: network, destination: subnet, target: { type: 'RETURN' } },

@@ -4,7 +4,7 @@
  * pkg/proxy/conntrack/cleanup.go.
  */
 import type { NetStack } from '../../host/net/stack.ts';
-import type { Rule, TableName } from '../../host/net/rule.ts';
+import type { IptablesRule, TableName } from '../../host/net/rule.ts';
 import { Actor } from '../../kernel/index.ts';
 import type { EndpointSlice, Service } from '../../api/types.gen.ts';
 import type { InformerFactory } from '../client/index.ts';
@@ -29,7 +29,7 @@ export class Proxier {
   private readonly health: ServiceHealth | undefined;
   private readonly services: { list(): readonly Service[] };
   private readonly slices: { list(): readonly EndpointSlice[] };
-  private readonly written = new Map<string, readonly Rule[]>();
+  private readonly written = new Map<string, readonly IptablesRule[]>();
   private ports: readonly ProxiedPort[] = [];
   private syncs = 0;
 
@@ -104,7 +104,7 @@ export class Proxier {
     }
   }
 
-  private set(table: TableName, name: string, rules: readonly Rule[]): void {
+  private set(table: TableName, name: string, rules: readonly IptablesRule[]): void {
     const { tables } = this.stack.filter;
     const key = `${table} ${name}`;
     const old = this.written.get(key);
@@ -138,6 +138,6 @@ export class Proxier {
   }
 }
 
-function same(a: readonly Rule[], b: readonly Rule[]): boolean {
+function same(a: readonly IptablesRule[], b: readonly IptablesRule[]): boolean {
   return a.length === b.length && JSON.stringify(a) === JSON.stringify(b);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Tables } from '../../host/net/rule.ts';
+import { Iptables } from '../../host/net/rule.ts';
 import { saveTable } from '../../host/net/iptables-save.ts';
 import { base32Digest, sha256 } from '../../lib/sha256.ts';
 import { buildProxyRules } from './rules.ts';
@@ -81,7 +81,7 @@ const slices = [
 
 it('writes the rules that iptables-save would show', () => {
   const set = buildProxyRules(proxiedPorts(services, slices, 'me'), { clusterCidr: '10.0.0.0/8' });
-  const tables = new Tables(() => undefined);
+  const tables = new Iptables(() => undefined);
   for (const table of ['filter', 'nat'] as const) {
     for (const [name, rules] of set[table]) tables.setChain(table, name, rules);
   }

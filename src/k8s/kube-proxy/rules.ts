@@ -6,7 +6,7 @@
  * Simplified: Services support only IPv4 and no SCTP, and node ports listen on all of a node's
  * addresses.
  */
-import type { Rule, Target } from '../../host/net/rule.ts';
+import type { IptablesRule, RuleTarget } from '../../host/net/rule.ts';
 import { jump } from '../../host/net/rule.ts';
 import {
   endpointChain,
@@ -25,8 +25,8 @@ import {
 
 /** Chains of the two tables that kube-proxy fills, in the order in which they are written. */
 export interface RuleSet {
-  readonly filter: ReadonlyMap<string, readonly Rule[]>;
-  readonly nat: ReadonlyMap<string, readonly Rule[]>;
+  readonly filter: ReadonlyMap<string, readonly IptablesRule[]>;
+  readonly nat: ReadonlyMap<string, readonly IptablesRule[]>;
 }
 
 export interface RuleOptions {
@@ -47,7 +47,7 @@ export function buildProxyRules(ports: readonly ProxiedPort[], options: RuleOpti
 }
 
 class RuleWriter implements RuleSet {
-  readonly filter = new Map<string, Rule[]>(
+  readonly filter = new Map<string, IptablesRule[]>(
     [
       'KUBE-NODEPORTS',
       'KUBE-SERVICES',
@@ -56,7 +56,7 @@ class RuleWriter implements RuleSet {
       'KUBE-PROXY-FIREWALL',
     ].map((name) => [name, []]),
   );
-  readonly nat = new Map<string, Rule[]>([
+  readonly nat = new Map<string, IptablesRule[]>([
     ['KUBE-NODEPORTS', []],
     ['KUBE-SERVICES', []],
     ['KUBE-POSTROUTING', postrouting],
@@ -89,7 +89,7 @@ class RuleWriter implements RuleSet {
     this.filter.set('KUBE-FORWARD', forward);
   }
 
-  private add(table: 'filter' | 'nat', chain: string, rule: Rule): void {
+  private add(table: 'filter' | 'nat', chain: string, rule: IptablesRule): void {
     const rules = this[table].get(chain);
     if (rules === undefined) this[table].set(chain, [rule]);
     else rules.push(rule);
@@ -159,7 +159,7 @@ class RuleWriter implements RuleSet {
   private external(chains: PortChains): void {
     const { name, isExternalLocal } = chains.port;
     const where = `for ${name} external destinations`;
-    const add = (rule: Rule) => this.add('nat', chains.external, rule);
+    const add = (rule: IptablesRule) => this.add('nat', chains.external, rule);
     if (!isExternalLocal) {
       add({ comment: `masquerade traffic ${where}`, target: markMasq });
     } else {
@@ -264,23 +264,23 @@ class PortChains {
     return this.categories.hasAny && loadBalancerIPs.length > 0 && sourceRanges.length > 0;
   }
 
-  match(destination: string, destinationPort: number): Omit<Rule, 'target'> {
+  match(destination: string, destinationPort: number): Omit<IptablesRule, 'target'> {
     return { protocol: this.port.protocol, destination, destinationPort };
   }
-  rule(what: string, match: Omit<Rule, 'target'>, target: Target): Rule {
+  rule(what: string, match: Omit<IptablesRule, 'target'>, target: RuleTarget): IptablesRule {
     return { comment: `${this.port.name} ${what}`, ...match, target };
   }
   /**
    * Rejects traffic if there are no endpoints, and drops it if the policy allows none on this node.
    */
-  noEndpointsRule(match: Omit<Rule, 'target'>): Rule {
+  noEndpointsRule(match: Omit<IptablesRule, 'target'>): IptablesRule {
     return this.categories.hasAny
       ? this.rule('has no local endpoints', match, { type: 'DROP' })
       : this.rule('has no endpoints', match, { type: 'REJECT' });
   }
 }
 
-const postrouting: Rule[] = [
+const postrouting: IptablesRule[] = [
   {
     mark: { value: masqueradeMark, mask: masqueradeMark, isNot: true },
     target: { type: 'RETURN' },
@@ -292,7 +292,7 @@ const postrouting: Rule[] = [
   },
 ];
 
-const forward: Rule[] = [
+const forward: IptablesRule[] = [
   { states: ['INVALID'], target: { type: 'DROP' } },
   {
     comment: 'kubernetes forwarding rules',
@@ -310,7 +310,7 @@ const forward: Rule[] = [
 export const proxyJumpRules: readonly {
   readonly table: 'filter' | 'nat';
   readonly from: string;
-  readonly rule: Rule;
+  readonly rule: IptablesRule;
 }[] = [
   [
     'filter',

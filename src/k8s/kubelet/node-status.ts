@@ -7,7 +7,7 @@ import { formatTime } from '../../kernel/calendar.ts';
 import { formatQuantity } from '../../api/quantity.ts';
 import type { Node, NodeCondition, NodeStatus } from '../../api/types.gen.ts';
 import type { Machine } from '../../host/index.ts';
-import { hex, systemUuidOf, uuidFrom } from '../../host/machine-id.ts';
+import { hexIdFrom, systemUuidOf, uuidFrom } from '../../host/machine-id.ts';
 import { type ContainerRuntime, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
 import type { KubeletConfig } from './config.ts';
 
@@ -167,12 +167,12 @@ function conditionsOf(
 
 /** What a machine is known by: the same at every boot. */
 function machineIdOf({ name, description: { mac } }: Machine): string {
-  return hex(`${name}/${mac}`);
+  return hexIdFrom(`${name}/${mac}`);
 }
 
 /** A new one at every boot. */
 export const bootIdOf = ({ name, bootedAt }: Machine): string =>
-  uuidFrom(hex(`${name}@${bootedAt}`));
+  uuidFrom(hexIdFrom(`${name}@${bootedAt}`));
 
 /** CPU in thousandths as a quantity. */
 export const cpuText = (millis: number): string =>

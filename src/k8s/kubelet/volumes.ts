@@ -14,7 +14,7 @@ import type {
   SecretVolumeSource,
   Volume,
 } from '../../api/types.gen.ts';
-import { Files, type Machine, normal, parentOf } from '../../host/index.ts';
+import { Files, type Machine, normalizePath, parentOf } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ApiClient } from '../client/api-client.ts';
@@ -111,7 +111,7 @@ export class PodDisk {
             `path "${path}" does not exist`,
         );
       }
-      return { files: this.machine.files, path: normal(path), isReadOnly: false };
+      return { files: this.machine.files, path: normalizePath(path), isReadOnly: false };
     }
     throw new MountProblem(
       `MountVolume.SetUp failed for volume "${name}" : ` +
@@ -137,7 +137,7 @@ export class PodDisk {
     else if (type === 'CharDevice' && !path.startsWith('/dev/')) fail('a character device');
     else if (type === 'BlockDevice' && !path.startsWith('/dev/')) fail('a block device');
     else if (type === '' && entry === undefined) files.makeDirectory(path);
-    return { files, path: normal(path), isReadOnly: false };
+    return { files, path: normalizePath(path), isReadOnly: false };
   }
 
   private *payloadOf(pod: Pod, volume: Volume, facts: EnvironmentFacts): Coroutine<Payload> {
@@ -184,8 +184,8 @@ export class PodDisk {
   /** Gives a directory to the Pod's fsGroup (pkg/volume/volume_linux.go), or to all. */
   private own({ spec }: Pod, path: string, mode: number): void {
     const group = spec?.securityContext?.fsGroup;
-    if (group === undefined) this.files.change(path, { mode });
-    else this.files.change(path, { mode: mode | 0o2770, owner: 0, group });
+    if (group === undefined) this.files.setAttributes(path, { mode });
+    else this.files.setAttributes(path, { mode: mode | 0o2770, owner: 0, group });
   }
 
   /**
@@ -201,7 +201,7 @@ export class PodDisk {
     const group = spec?.securityContext?.fsGroup;
     if (old === undefined) {
       files.makeDirectory(path);
-      files.change(path, {
+      files.setAttributes(path, {
         mode: group === undefined ? 0o777 : 0o3777,
         owner: 0,
         group: group ?? 0,
@@ -250,8 +250,8 @@ export class PodDisk {
     const mode = modes[key] ?? modes['*'] ?? 0o644;
     const owner = owners[key] ?? 0;
     // The group may read what it owns.
-    if (group !== undefined) files.change(file, { mode: mode | 0o440, owner, group });
-    else if (mode !== 0o644) files.change(file, { mode, owner });
+    if (group !== undefined) files.setAttributes(file, { mode: mode | 0o440, owner, group });
+    else if (mode !== 0o644) files.setAttributes(file, { mode, owner });
   }
 }
 

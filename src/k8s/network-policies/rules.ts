@@ -3,7 +3,7 @@
  * selects, one for what it may hear and one for what it may ask. What is allowed gets a mark there, and
  * what has none at the chain's end is dropped.
  */
-import type { Rule } from '../../host/net/rule.ts';
+import type { IptablesRule } from '../../host/net/rule.ts';
 import type {
   LabelSelector,
   Namespace,
@@ -24,7 +24,7 @@ export const root = 'KUBE-NETWORK-POLICIES';
 export const isOwn = (chain: string): boolean => chain === root || chain.startsWith('KNP-');
 
 const allowedBit = 0x20000;
-const allow: Rule['target'] = { type: 'MARK', op: 'or', bits: allowedBit };
+const allow: IptablesRule['target'] = { type: 'MARK', op: 'or', bits: allowedBit };
 const mark = { value: allowedBit, mask: allowedBit };
 
 type Side = 'Ingress' | 'Egress';
@@ -40,10 +40,15 @@ const isOf = (side: Side, { spec }: NetworkPolicy): boolean =>
   spec.policyTypes?.includes(side) ?? (side === 'Ingress' || spec.egress !== undefined);
 
 /** Chains by name, for the Pods of one node. */
-export function chainsFor(cluster: Cluster, nodeName: string): Map<string, readonly Rule[]> {
-  const chains = new Map<string, readonly Rule[]>();
+export function chainsFor(
+  cluster: Cluster,
+  nodeName: string,
+): Map<string, readonly IptablesRule[]> {
+  const chains = new Map<string, readonly IptablesRule[]>();
   // Only who begins is asked.
-  const first: Rule[] = [{ states: ['ESTABLISHED', 'RELATED'], target: { type: 'RETURN' } }];
+  const first: IptablesRule[] = [
+    { states: ['ESTABLISHED', 'RELATED'], target: { type: 'RETURN' } },
+  ];
   for (const pod of cluster.pods) {
     if (pod.spec?.nodeName !== nodeName || !hasNetwork(pod)) continue;
     const here = cluster.policies.filter(
@@ -82,8 +87,8 @@ function allowed(
   { metadata, spec }: NetworkPolicy,
   side: Side,
   pod: Pod,
-  chains: Map<string, readonly Rule[]>,
-): Rule[] {
+  chains: Map<string, readonly IptablesRule[]>,
+): IptablesRule[] {
   const rules =
     side === 'Ingress'
       ? (spec.ingress ?? []).map(({ from, ports }) => ({ peers: from, ports }))
@@ -92,7 +97,7 @@ function allowed(
   return rules.flatMap(({ peers = [], ports = [] }) => {
     const at = (address: string) =>
       side === 'Ingress' ? { source: address } : { destination: address };
-    const to = (match: Partial<Rule>, other?: Pod): Rule[] =>
+    const to = (match: Partial<IptablesRule>, other?: Pod): IptablesRule[] =>
       portsOf(ports, side === 'Ingress' ? pod : other).map((port) => ({
         comment,
         ...match,
@@ -112,7 +117,7 @@ function allowed(
       // Exceptions turn back before anything is allowed.
       const chain = `KNP-BLOCK-${chains.size}`;
       chains.set(chain, [
-        ...except.map((one): Rule => ({ ...at(one), target: { type: 'RETURN' } })),
+        ...except.map((one): IptablesRule => ({ ...at(one), target: { type: 'RETURN' } })),
         ...to({}),
       ]);
       return [{ comment, ...at(cidr), target: { type: 'jump', chain } }];
@@ -145,7 +150,7 @@ function podsOf(
 function portsOf(
   ports: readonly NetworkPolicyPort[],
   asked: Pod | undefined,
-): Pick<Rule, 'protocol' | 'destinationPort'>[] {
+): Pick<IptablesRule, 'protocol' | 'destinationPort'>[] {
   if (ports.length === 0) return [{}];
   return ports.flatMap(({ port, endPort, protocol = 'TCP' }) => {
     const kind = protocol.toLowerCase() as 'tcp' | 'udp';

@@ -1,5 +1,5 @@
 /** bc: numbers of any length. Follows POSIX.1-2017, bc. Simplified: no functions, no loops, base ten. */
-import { type Program, normal } from '../../host/index.ts';
+import { type Program, normalizePath } from '../../host/index.ts';
 import { command, forEachInputLine, splitLines } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 
@@ -221,7 +221,8 @@ export const bc: Program = command('bc', { long: { mathlib: 'l' } }, function* (
     return !isOver;
   };
   for (const path of words.operands)
-    for (const line of splitLines(process.files.read(normal(path, process.cwd)) ?? '')) run(line);
+    for (const line of splitLines(process.files.read(normalizePath(path, process.cwd)) ?? ''))
+      run(line);
   if (!isOver) yield* forEachInputLine(process, run);
   return 0;
 });

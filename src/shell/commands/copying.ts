@@ -1,5 +1,5 @@
 /** `cp`, `mv` and `ln`. Simplified: `-i` does not ask; a hard link is a copy. */
-import { type Process, type Program, normal, parentOf } from '../../host/index.ts';
+import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { command, usageError, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
@@ -41,7 +41,7 @@ function eachPair(
   if (last === undefined) throw usageError(process, 'missing file operand');
   if (sources.length === 0)
     throw usageError(process, `missing destination file operand after '${last}'`);
-  const entry = files.stat(normal(last, cwd));
+  const entry = files.stat(normalizePath(last, cwd));
   const isInto = entry?.type === 'directory' && !has('T');
   if (!isInto && sources.length > 1)
     throw new UsageError(
@@ -49,7 +49,7 @@ function eachPair(
     );
   return eachPath(process, sources, (from) => {
     const to = isInto ? within(last, baseName(from)) : last;
-    return visit({ from, to, source: normal(from, cwd), target: normal(to, cwd) });
+    return visit({ from, to, source: normalizePath(from, cwd), target: normalizePath(to, cwd) });
   });
 }
 
@@ -77,7 +77,7 @@ function copyTree(process: Process, from: string, to: string, way: Way): string 
     error ??= inner;
   }
   if (way.preserves && process.identity.uid === 0 && (owner !== 0 || entry.type === 'directory'))
-    files.change(to, { mode, owner, group });
+    files.setAttributes(to, { mode, owner, group });
   return error;
 }
 
@@ -107,7 +107,7 @@ const cp = command(
         return `'${from}' and '${to}' are the same file`;
       if (target.startsWith(within(source, '')))
         return `cannot copy a directory, '${from}', into itself, '${to}'`;
-      if (files.isClosed(source))
+      if (files.isUnreadable(source))
         return cannot(process, `open '${from}'${said(process, ' for reading', '')}`, 'EACCES');
       if (has('n') && files.stat(target)?.type === 'file') return undefined;
       const start = /\/\.?$/.test(from) ? files.follow(source) : source;
@@ -126,7 +126,7 @@ function rename(process: Process, { source, target }: Pair): string | undefined 
   const { files } = process;
   if (files.isMountPoint(source) || files.isMountPoint(target)) return 'EBUSY';
   if (files.list(target)?.length) return 'ENOTEMPTY';
-  const error = files.removalRefusal(source);
+  const error = files.removalError(source);
   if (error !== undefined) return error;
   if (files.entry(target)?.type === 'link') files.remove(target);
   return (
@@ -159,7 +159,7 @@ const ln = command('ln', { valued: 't', flags: 'finsTv', long }, function* (proc
     words.operands.length === 1 && !words.has('t') ? [...words.operands, '.'] : words.operands;
   // With -n a link to a directory is replaced, not entered.
   const isReplaced =
-    words.has('n') && files.entry(normal(operands.at(-1) ?? '', cwd))?.type === 'link';
+    words.has('n') && files.entry(normalizePath(operands.at(-1) ?? '', cwd))?.type === 'link';
   const has = (option: string) => words.has(option) || (option === 'T' && isReplaced);
   const link = ({ from, source, target }: Pair): string | undefined => {
     const old = files.entry(target);

@@ -1,5 +1,5 @@
 /** `date`: what time it is, or how another time is written. Clocks of machines are not set here. */
-import { isCapable, normal, type Process } from '../../host/index.ts';
+import { isCapable, normalizePath, type Process } from '../../host/index.ts';
 import { formatTime, parseTime } from '../../kernel/calendar.ts';
 import { checkOptions, command, failWith, parseArgs, type ParsedArgs } from '../command.ts';
 import { formatDate } from './date-format.ts';
@@ -31,7 +31,7 @@ export const date = command('date', {}, function* (process) {
   checkOptions(process, words, options);
   const now = process.site.clock;
   const file = words.value('r');
-  const path = normal(file ?? '/', process.cwd);
+  const path = normalizePath(file ?? '/', process.cwd);
   if (process.files.stat(path) === undefined)
     return failWith(process, `${file}: No such file or directory`);
   const asked = words.value('s') ?? words.value('d');

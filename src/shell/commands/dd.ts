@@ -2,7 +2,7 @@
  * `dd`: blocks from one file to another. Its words are those of coreutils and of busybox's
  * coreutils/dd.c. Simplified: what is random repeats itself after a while.
  */
-import { type Process, type Program, normal, sleep } from '../../host/index.ts';
+import { type Process, type Program, normalizePath, sleep } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput } from '../command.ts';
@@ -77,7 +77,7 @@ function* sourceOf(process: Process, path: string | undefined): Coroutine<BlockS
   if (path === undefined || path === '/dev/stdin') text = yield* readInput(process);
   else if (path === '/dev/null') text = '';
   else {
-    const entry = process.files.stat(normal(path, process.cwd));
+    const entry = process.files.stat(normalizePath(path, process.cwd));
     if (entry?.type === 'directory')
       return `error reading ${quoted(process, path)}: Is a directory`;
     if (entry?.type !== 'file')

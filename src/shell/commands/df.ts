@@ -1,5 +1,5 @@
 /** df, as coreutils 9.1 and busybox print it. */
-import { type Process, normal } from '../../host/index.ts';
+import { type Process, normalizePath } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { command, failWith } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
@@ -49,7 +49,7 @@ export const df = command(
     let status = 0;
     const asked: Space[] = [];
     for (const path of operands) {
-      const at = files.follow(normal(path, cwd));
+      const at = files.follow(normalizePath(path, cwd));
       const space = files.stat(at) === undefined ? undefined : spaceAt(spaces, at);
       if (space !== undefined) asked.push(space);
       else {

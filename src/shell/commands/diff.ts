@@ -2,7 +2,7 @@
  * `diff`: the changes between two files or directories, as GNU diffutils 3.8 writes them; busybox's
  * knows the unified form only. Files have no times here: the unified form's heads name the present.
  */
-import { type Process, normal } from '../../host/index.ts';
+import { type Process, normalizePath } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, failWith, readInput, type ParsedArgs } from '../command.ts';
@@ -44,7 +44,7 @@ export const diff = command('diff', options, function* (process, words) {
     process.printError("diff: Try 'diff --help' for more information.\n");
     return 2;
   }
-  const typeOf = (path: string) => process.files.stat(normal(path, process.cwd))?.type;
+  const typeOf = (path: string) => process.files.stat(normalizePath(path, process.cwd))?.type;
   const [left, right] = [typeOf(a), typeOf(b)];
   if (left === 'directory' && right === 'directory') return yield* folders(process, words, a, b);
   // A file and a directory: the file of that name in the directory.
@@ -56,7 +56,7 @@ export const diff = command('diff', options, function* (process, words) {
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 function* folders(process: Process, words: ParsedArgs, a: string, b: string): Coroutine<number> {
-  const list = (path: string) => process.files.list(normal(path, process.cwd)) ?? [];
+  const list = (path: string) => process.files.list(normalizePath(path, process.cwd)) ?? [];
   const [left, right] = [list(a), list(b)];
   let status = 0;
   for (const name of [...new Set([...left, ...right])].toSorted()) {
@@ -66,7 +66,7 @@ function* folders(process: Process, words: ParsedArgs, a: string, b: string): Co
       status = Math.max(status, 1);
       continue;
     }
-    const isFolder = process.files.stat(normal(one, process.cwd))?.type === 'directory';
+    const isFolder = process.files.stat(normalizePath(one, process.cwd))?.type === 'directory';
     if (isFolder && !words.has('r')) {
       process.print(`Common subdirectories: ${one} and ${other}\n`);
       continue;
@@ -124,7 +124,7 @@ function compared(line: string, { has }: ParsedArgs): string {
 
 function* textOf(process: Process, path: string): Coroutine<string | undefined> {
   if (path === '-') return yield* readInput(process);
-  const entry = process.files.stat(normal(path, process.cwd));
+  const entry = process.files.stat(normalizePath(path, process.cwd));
   if (entry?.type === 'file') return entry.text;
   failWith(process, `${path}: ${errnoMessage('ENOENT')}`);
   return undefined;

@@ -1,5 +1,5 @@
 /** od, hexdump, xxd and strings: files byte by byte. */
-import { type Process, type Program, normal } from '../../host/index.ts';
+import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, readOperand } from '../command.ts';
@@ -16,7 +16,7 @@ function* bytesFrom(
 ): Coroutine<Uint8Array | undefined> {
   let text = '';
   for (const path of paths.length === 0 ? ['-'] : paths) {
-    const endless = endlessDevice(process, normal(path, process.cwd));
+    const endless = endlessDevice(process, normalizePath(path, process.cwd));
     const piece =
       endless === undefined
         ? yield* readOperand(process, path)

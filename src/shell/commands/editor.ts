@@ -4,11 +4,11 @@
  * work: `:wq`, `:q!`, and what `sed` can do, such as `:%s/a/b/`.
  */
 import {
-  type Edited,
+  type EditResult,
   Inbox,
   type Process,
   type Program,
-  normal,
+  normalizePath,
   openFiles,
   select,
 } from '../../host/index.ts';
@@ -21,9 +21,9 @@ function* edit(process: Process): Coroutine<number> {
     process.printError('Vim: Error reading input, exiting...\n');
     return 1;
   }
-  const path = normal(name ?? 'noname', process.cwd);
+  const path = normalizePath(name ?? 'noname', process.cwd);
   let text = process.files.read(path) ?? '';
-  const done = new Inbox<Edited>();
+  const done = new Inbox<EditResult>();
   const opened = openFiles(process.machine);
   opened.set(path, done);
   const tell = (isOpen: boolean) => {
@@ -44,7 +44,7 @@ function* edit(process: Process): Coroutine<number> {
     process.print(':');
     const found = yield* select([done, process.stdin]);
     if (found?.index === 0) {
-      const { text: edited } = found.value as Edited;
+      const { text: edited } = found.value as EditResult;
       process.print('\n');
       if (edited !== undefined) save(edited);
       return 0;

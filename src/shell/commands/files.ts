@@ -1,5 +1,5 @@
 /** Commands that make and remove files and directories, and those about their names. */
-import { type Process, type Program, normal, parentOf } from '../../host/index.ts';
+import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { command, failWith, readOperand } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
@@ -11,7 +11,7 @@ import { ls } from './ls.ts';
 import { changedMode, modes } from './modes.ts';
 import { timeOf } from './date.ts';
 
-const at = (process: Process, path: string) => normal(path, process.cwd);
+const at = (process: Process, path: string) => normalizePath(path, process.cwd);
 
 const dirName = (path: string): string =>
   path.replace(/\/*[^/]*\/*$/, '') || (path.startsWith('/') ? '/' : '.');
@@ -33,7 +33,7 @@ const mkdir = command(
       if (error !== undefined || made?.type !== 'directory') return error;
       if (has('v')) process.print(`mkdir: created directory '${path}'\n`);
       const usual = (made.mode | 0o777) & ~process.umask;
-      return files.change(to, {
+      return files.setAttributes(to, {
         mode: mode === undefined ? usual : changedMode(process, mode, made),
       });
     };

@@ -1,5 +1,5 @@
 /** `find`, as POSIX has it, with GNU's usual additions. Simplified: no `-ls`, and `-printf` knows no times; links are not followed. */
-import { type Entry, type Process, type Program, normal } from '../../host/index.ts';
+import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
@@ -18,7 +18,7 @@ interface Visit {
   /** As it is printed. */
   readonly path: string;
   readonly at: string;
-  readonly entry: Entry;
+  readonly entry: FileEntry;
   readonly depth: number;
   isPruned?: boolean;
 }
@@ -69,7 +69,7 @@ class Search {
 
   private *walk(path: string, depth: number): Coroutine {
     const { process, depths, expression } = this;
-    const at = normal(path, process.cwd);
+    const at = normalizePath(path, process.cwd);
     const entry = path.endsWith('/') ? process.files.stat(at) : process.files.entry(at);
     if (entry === undefined) {
       this.status = failWith(
@@ -232,7 +232,7 @@ class Search {
         return ({ at }) => isAsMany(age, Math.floor((site.clock - files.writtenAt(at)) / unit));
       }
       case '-newer': {
-        const since = files.writtenAt(normal(this.argument(name), cwd));
+        const since = files.writtenAt(normalizePath(this.argument(name), cwd));
         return ({ at }) => files.writtenAt(at) > since;
       }
       case '-user': {

@@ -3,7 +3,7 @@
  * words are busybox's, which GNU's differ from little.
  */
 import { gunzipSync, gzipSync } from 'fflate';
-import { type Process, type Program, normal } from '../../host/index.ts';
+import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, parseArgs, readInput, type ParsedArgs } from '../command.ts';
@@ -31,7 +31,7 @@ function* one(
   name: string,
   isPacking: boolean,
 ): Coroutine<number> {
-  const path = normal(name, process.cwd);
+  const path = normalizePath(name, process.cwd);
   const isStdin = name === '-';
   const text = isStdin ? yield* readInput(process) : process.files.read(path);
   if (text === undefined) {

@@ -2,7 +2,7 @@
  * Commands that show: less and more (a page is all there is: the terminal scrolls by itself), man
  * (there are no manual pages), and du (coreutils 9.1).
  */
-import { type Files, type Process, type Program, normal } from '../../host/index.ts';
+import { type Files, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { command, failWith, parseArgs, readInput } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
@@ -24,7 +24,7 @@ const pager = (name: 'less' | 'more'): Program =>
     }
     let status = 0;
     for (const path of operands) {
-      const entry = process.files.stat(normal(path, process.cwd));
+      const entry = process.files.stat(normalizePath(path, process.cwd));
       if (entry?.type === 'file') {
         if (name === 'more' && operands.length > 1) {
           process.print(`::::::::::::::\n${path}\n::::::::::::::\n`);
@@ -72,7 +72,7 @@ export function blocksOf(files: Files, path: string): number {
   if (entry.type === 'file') return Math.ceil(byteLength(entry.text) / 4096) * 4;
   if (entry.type === 'link') return 0;
   let sum = 4;
-  for (const name of files.list(path) ?? []) sum += blocksOf(files, normal(name, path));
+  for (const name of files.list(path) ?? []) sum += blocksOf(files, normalizePath(name, path));
   return sum;
 }
 
@@ -101,7 +101,7 @@ const du = command(
     const sizeOf = (at: string) =>
       has('b') ? byteLength(files.read(at) ?? '') / 1024 : blocksOf(files, at);
     const visit = (path: string, depth: number): number => {
-      const at = normal(path, process.cwd);
+      const at = normalizePath(path, process.cwd);
       const isFolder = files.entry(at)?.type === 'directory';
       let sum = isFolder ? 4 : sizeOf(at);
       const names = isFolder ? (files.list(at) ?? []) : [];
@@ -114,7 +114,7 @@ const du = command(
     let status = 0;
     let total = 0;
     for (const path of operands.length === 0 ? ['.'] : operands) {
-      if (files.stat(normal(path, process.cwd)) !== undefined) total += visit(path, 0);
+      if (files.stat(normalizePath(path, process.cwd)) !== undefined) total += visit(path, 0);
       else status = failWith(process, `cannot access '${path}': ${errnoMessage('ENOENT')}`);
     }
     if (has('c')) process.print(`${shown(total)}\ttotal\n`);

@@ -1,5 +1,5 @@
 /** `ls`, as GNU's and as busybox' print it. */
-import { type Entry, type Files, normal, type Process } from '../../host/index.ts';
+import { type FileEntry, type Files, normalizePath, type Process } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { largest } from '../../kernel/lists.ts';
 import { command, failWith, type ParsedArgs } from '../command.ts';
@@ -10,7 +10,7 @@ import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
 
 /** `drwxr-xr-x` */
-export const modeOf = (entry: Entry): string => {
+export const modeOf = (entry: FileEntry): string => {
   if (entry.type === 'link') return 'lrwxrwxrwx';
   const bits = [6, 3, 0].map((shift, i) => {
     const three = entry.mode >> shift;
@@ -23,13 +23,13 @@ export const modeOf = (entry: Entry): string => {
 };
 
 /** What `-F` puts behind a name. */
-const markOf = (entry: Entry): string =>
+const markOf = (entry: FileEntry): string =>
   entry.type === 'directory' ? '/' : entry.type === 'link' ? '@' : entry.mode & 0o111 ? '*' : '';
 
 interface Row {
   readonly name: string;
   readonly path: string;
-  readonly entry: Entry;
+  readonly entry: FileEntry;
   readonly bytes: number;
   readonly writtenAt: number;
 }
@@ -40,7 +40,7 @@ function rowOf(
   name: string,
   isFollowed = false,
 ): Row | undefined {
-  const path = normal(name, directory);
+  const path = normalizePath(name, directory);
   const entry = isFollowed ? files.stat(path) : files.entry(path);
   if (entry === undefined) return undefined;
   const bytes =
@@ -177,7 +177,7 @@ export const ls = command(
       return rows;
     };
     const showDirectory = (path: string, title: string | undefined) => {
-      const at = normal(path, cwd);
+      const at = normalizePath(path, cwd);
       const names = (files.list(at) ?? []).filter(
         (name) => (has('a') || has('A') || !name.startsWith('.')) && !ignored.test(name),
       );
@@ -191,7 +191,7 @@ export const ls = command(
       if (!has('R')) return;
       for (const name of names) {
         const below = `${path === '/' ? '' : path}/${name}`;
-        if (files.entry(normal(below, cwd))?.type === 'directory')
+        if (files.entry(normalizePath(below, cwd))?.type === 'directory')
           showDirectory(below, `\n${below}:\n`);
       }
     };
@@ -199,7 +199,7 @@ export const ls = command(
     const single: string[] = [];
     const directories: string[] = [];
     for (const path of operands.length === 0 ? ['.'] : operands) {
-      const at = normal(path, cwd);
+      const at = normalizePath(path, cwd);
       const isFollowed = !isLong || has('L') || /[./]$/.test(path);
       const entry = (isFollowed ? files.stat(at) : undefined) ?? files.entry(at);
       if (entry === undefined) {

@@ -1,5 +1,11 @@
 /** `chmod`, `chown` and `chgrp`. */
-import { isCapable, type Entry, type Process, type Program, normal } from '../../host/index.ts';
+import {
+  isCapable,
+  type FileEntry,
+  type Process,
+  type Program,
+  normalizePath,
+} from '../../host/index.ts';
 import { command } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
@@ -7,7 +13,7 @@ import { accountId } from './accounts.ts';
 import { eachPath, within } from './file-words.ts';
 import { quoted, said } from './gnu.ts';
 
-type Owned = Exclude<Entry, { type: 'link' }>;
+type Owned = Exclude<FileEntry, { type: 'link' }>;
 
 const long = { recursive: 'R' };
 
@@ -48,9 +54,9 @@ export function changedMode(process: Process, text: string, { mode, type }: Owne
 /** A path and all below it; links in it are left alone. */
 function treeOf(process: Process, path: string): string[] {
   const { files, cwd } = process;
-  const inner = (files.list(normal(path, cwd)) ?? [])
+  const inner = (files.list(normalizePath(path, cwd)) ?? [])
     .map((name) => within(path, name))
-    .filter((one) => files.entry(normal(one, cwd))?.type !== 'link');
+    .filter((one) => files.entry(normalizePath(one, cwd))?.type !== 'link');
   return [path, ...inner.flatMap((one) => treeOf(process, one))];
 }
 
@@ -61,7 +67,7 @@ function changeAll(
   change: (at: string, entry: Owned) => string | undefined,
 ): number {
   return eachPath(process, paths, (path) => {
-    const at = normal(path, process.cwd);
+    const at = normalizePath(path, process.cwd);
     const entry = process.files.stat(at);
     if (entry === undefined || entry.type === 'link')
       return `${said(process, `cannot access '${path}'`, path)}: ${errnoMessage('ENOENT')}`;
@@ -80,7 +86,7 @@ const chmod = command('chmod', { long }, function* (process, { operands, has }) 
   ];
   const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
   return changeAll(process, all, 'permissions', (at, entry) =>
-    process.files.change(at, { mode: changedMode(process, mode, entry) }),
+    process.files.setAttributes(at, { mode: changedMode(process, mode, entry) }),
   );
 });
 
@@ -102,7 +108,7 @@ const owning = (name: 'chown' | 'chgrp'): Program =>
     const isRefused = !isCapable(identity, 'CHOWN') && container !== undefined;
     const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
     return changeAll(process, all, name === 'chgrp' ? 'group' : 'ownership', (at) =>
-      isRefused ? 'EPERM' : files.change(at, to),
+      isRefused ? 'EPERM' : files.setAttributes(at, to),
     );
   });
 

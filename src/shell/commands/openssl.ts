@@ -5,8 +5,8 @@
  */
 import { base64Letters, decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { sha256 } from '../../lib/sha256.ts';
-import { normal, type Process, type Program, sleep, take } from '../../host/index.ts';
-import { hex } from '../../host/machine-id.ts';
+import { normalizePath, type Process, type Program, sleep, take } from '../../host/index.ts';
+import { hexIdFrom } from '../../host/machine-id.ts';
 import {
   type CertificateSubject,
   decodeCertificate,
@@ -68,7 +68,7 @@ class Call {
   put(text: string, option = '-out'): number {
     const path = this.value(option);
     if (path === undefined) this.process.print(text);
-    else if (this.process.files.write(normal(path, this.process.cwd), text) !== undefined) {
+    else if (this.process.files.write(normalizePath(path, this.process.cwd), text) !== undefined) {
       return this.fail(`Can't open "${path}" for writing, No such file or directory`);
     }
     return 0;
@@ -76,7 +76,7 @@ class Call {
 
   read(option: string): string | undefined {
     const path = this.value(option) ?? '';
-    const text = this.process.files.read(normal(path, this.process.cwd));
+    const text = this.process.files.read(normalizePath(path, this.process.cwd));
     if (text === undefined) {
       this.fail(`Could not open file or uri for loading from ${path}: No such file or directory`);
     }
@@ -144,11 +144,11 @@ function showRequest(call: Call): number {
 /** A certificate for `-days`, signed by `-CA` or else with its own key. */
 function issued(call: Call, subject: CertificateSubject): string {
   const { files, cwd, site } = call.process;
-  const file = (option: string) => files.read(normal(call.value(option) ?? '', cwd)) ?? '';
+  const file = (option: string) => files.read(normalizePath(call.value(option) ?? '', cwd)) ?? '';
   const secret = ['-in', '-key', '-keyout', '-signkey'].map(file).join('');
   const notBefore = Math.floor(site.clock);
   const notAfter = notBefore + (Number(call.value('-days') ?? 30) || 0) * 86_400_000;
-  const own = { ...subject, key: hex(secret), notBefore, notAfter };
+  const own = { ...subject, key: hexIdFrom(secret), notBefore, notAfter };
   const authority = decodeCertificate(file('-CA'));
   return encodeCertificate({ ...own, issuerKey: own.key, ...signatureOf(authority) });
 }
@@ -227,7 +227,9 @@ function* digest(call: Call): Coroutine<number> {
   const path = call.last;
   const { process } = call;
   const text =
-    path === undefined ? yield* readInput(process) : process.files.read(normal(path, process.cwd));
+    path === undefined
+      ? yield* readInput(process)
+      : process.files.read(normalizePath(path, process.cwd));
   if (text === undefined)
     return call.fail(`Can't open "${path}" for reading, No such file or directory`);
   const hex = [...sha256(text)].map((word) => word.toString(16).padStart(8, '0')).join('');

@@ -1,5 +1,12 @@
 /** What is mounted where, and a shell that takes another directory for its root. */
-import { isCapable, Files, type Process, type Program, normal, take } from '../../host/index.ts';
+import {
+  isCapable,
+  Files,
+  type Process,
+  type Program,
+  normalizePath,
+  take,
+} from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { command, failWith } from '../command.ts';
 import { argvFor, findProgram } from '../find-program.ts';
@@ -35,7 +42,7 @@ const chroot: Program = {
   *main(process) {
     const [operand, ...rest] = process.args.slice(1);
     if (operand === undefined) return failWith(process, 'missing operand', 125);
-    const at = normal(operand, process.cwd);
+    const at = normalizePath(operand, process.cwd);
     const { files, identity } = process;
     const problem =
       files.stat(at)?.type !== 'directory'

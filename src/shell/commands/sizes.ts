@@ -1,5 +1,5 @@
 /** Files of a given size, and parts of files: fallocate, truncate, split, stat. */
-import { type Entry, type Process, type Program, normal } from '../../host/index.ts';
+import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { byteLength, bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
@@ -25,7 +25,7 @@ const fallocate = command(
     const { container, machine, files, cwd } = process;
     if (size > bytesMost && container === undefined && size < machine.description.diskBytes / 2) {
       // A machine's swap file: it says how large it is, and takes no such room.
-      const error = files.write(normal(path, cwd), `room for ${size} bytes\n`);
+      const error = files.write(normalizePath(path, cwd), `room for ${size} bytes\n`);
       return error === undefined
         ? 0
         : failWith(process, `cannot open ${path}: ${errnoMessage(error)}`);
@@ -67,7 +67,7 @@ const truncate = command(
 
 /** Cuts a file, or fills it up with zeros. */
 function resize(process: Process, path: string, sizeFor: (old: number) => number): number {
-  const at = normal(path, process.cwd);
+  const at = normalizePath(path, process.cwd);
   const old = bytesOf(process.files.read(at) ?? '');
   const size = sizeFor(old.length);
   const text =
@@ -133,7 +133,7 @@ const split = command(
       const suffix = words.has('d')
         ? String(at).padStart(2, '0')
         : `${alphabet[Math.floor(at / 26)]}${alphabet[at % 26]}`;
-      const error = process.files.write(normal(prefix + suffix, process.cwd), piece);
+      const error = process.files.write(normalizePath(prefix + suffix, process.cwd), piece);
       if (error !== undefined)
         return failWith(process, `${prefix}${suffix}: ${errnoMessage(error)}`);
     }
@@ -150,9 +150,13 @@ const timeOf = (ms: number): string => {
 };
 
 /** What `-c` names by its letters. */
-function factsOf(process: Process, path: string, entry: Entry): Readonly<Record<string, string>> {
+function factsOf(
+  process: Process,
+  path: string,
+  entry: FileEntry,
+): Readonly<Record<string, string>> {
   const { files } = process;
-  const at = normal(path, process.cwd);
+  const at = normalizePath(path, process.cwd);
   const { owner = 0, group = 0 } = entry.type === 'link' ? {} : entry;
   const size =
     entry.type === 'file'
@@ -222,7 +226,7 @@ const stat = command(
     if (operands.length === 0) return failWith(process, 'missing operand');
     let status = 0;
     for (const path of operands) {
-      const at = normal(path, process.cwd);
+      const at = normalizePath(path, process.cwd);
       const entry = has('L') ? process.files.stat(at) : process.files.entry(at);
       if (entry === undefined) {
         status = failWith(

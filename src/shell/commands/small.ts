@@ -1,5 +1,5 @@
 /** Small commands that scripts and people lean on: expr, readlink, realpath, mktemp, tac, nl, column. */
-import { type Process, type Program, normal, parentOf, take } from '../../host/index.ts';
+import { type Process, type Program, normalizePath, parentOf, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith, forEachLine, splitLines, readInput, readOperand } from '../command.ts';
@@ -122,11 +122,11 @@ const expr: Program = {
 
 /** A path without links in it; undefined where a part but the last is missing. */
 function real(process: Process, path: string): string | undefined {
-  let at = normal(path, process.cwd);
+  let at = normalizePath(path, process.cwd);
   for (let hops = 0; hops < 40; hops += 1) {
     const entry = process.files.entry(at);
     if (entry?.type !== 'link') break;
-    at = normal(entry.target, parentOf(at));
+    at = normalizePath(entry.target, parentOf(at));
   }
   return process.files.stat(parentOf(at)) === undefined ? undefined : at;
 }
@@ -148,7 +148,7 @@ const realpath = command(
 const readlink = command('readlink', {}, function* (process, { operands, has }) {
   let status = 0;
   for (const path of operands) {
-    const entry = process.files.entry(normal(path, process.cwd));
+    const entry = process.files.entry(normalizePath(path, process.cwd));
     const link = entry?.type === 'link' ? entry.target : undefined;
     const found = has('f') || has('e') || has('m') ? real(process, path) : link;
     if (found === undefined) status = 1;
@@ -169,7 +169,7 @@ const mktemp = command('mktemp', mktempOptions, function* (process, { operands, 
   const name = template.replace(/X{3,}(?=[^X/]*$)/, (run) =>
     Array.from(run, () => letters[process.site.random.below(letters.length)]).join(''),
   );
-  const path = normal(name, process.cwd);
+  const path = normalizePath(name, process.cwd);
   const { files } = process;
   const error = has('u')
     ? undefined
@@ -293,7 +293,7 @@ const nohup: Program = {
 const install = command('install', { valued: 'mogt' }, function* (process, words) {
   const { files, cwd } = process;
   if (words.has('d')) {
-    for (const path of words.operands) files.makeDirectory(normal(path, cwd));
+    for (const path of words.operands) files.makeDirectory(normalizePath(path, cwd));
     return 0;
   }
   const folder = words.value('t');
@@ -303,7 +303,7 @@ const install = command('install', { valued: 'mogt' }, function* (process, words
   if (sources.length === 0) {
     return failWith(process, `missing destination file operand after '${to}'`);
   }
-  const at = normal(to, cwd);
+  const at = normalizePath(to, cwd);
   if (words.has('D')) files.makeDirectory(folder === undefined ? parentOf(at) : at);
   const isFolder = files.stat(at)?.type === 'directory';
   if (!isFolder && (sources.length > 1 || folder !== undefined)) {

@@ -1,6 +1,6 @@
 /** tar: create, extract, list. The words are GNU's on Debian and Ubuntu, busybox's elsewhere. */
 import { gunzipSync, gzipSync } from 'fflate';
-import { type Process, type Program, normal, parentOf } from '../../host/index.ts';
+import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -98,7 +98,7 @@ export const tar: Program = {
     if (!['c', 'x', 't'].some((letter) => letters.has(letter))) {
       return fail(process, says.nothing, says.fatal);
     }
-    const base = normal(directory, process.cwd);
+    const base = normalizePath(directory, process.cwd);
     const found = process.files.stat(base);
     if (found?.type !== 'directory') {
       const problem = errnoMessage(found === undefined ? 'ENOENT' : 'ENOTDIR');
@@ -168,7 +168,7 @@ function create(process: Process, words: TarWords, base: string, says: Says): nu
   let status = 0;
   let hasWarned = false;
   for (const operand of words.operands) {
-    if (process.files.entry(normal(operand, base)) === undefined) {
+    if (process.files.entry(normalizePath(operand, base)) === undefined) {
       status = fail(process, says.noFile(operand, errnoMessage('ENOENT')), says.fatal);
       continue;
     }
@@ -201,7 +201,7 @@ const relative = (entry: TarEntry, letters: ReadonlySet<string>): TarEntry =>
 /** An entry and all below it. */
 // oxlint-disable-next-line max-params -- a tree, where it is, and where it goes
 function gather(process: Process, base: string, name: string, entries: TarEntry[]): void {
-  const path = normal(name, base);
+  const path = normalizePath(name, base);
   const entry = process.files.entry(path);
   if (entry === undefined) return;
   const time = Math.floor(process.site.clock / 1000);
@@ -230,14 +230,18 @@ function deliver(process: Process, { archive }: TarWords, bytes: Uint8Array): st
     if (archive === '-') process.print(piece);
     else text += piece;
   }
-  return archive === '-' ? undefined : process.files.write(normal(archive, process.cwd), text);
+  return archive === '-'
+    ? undefined
+    : process.files.write(normalizePath(archive, process.cwd), text);
 }
 
 // oxlint-disable-next-line max-params -- who, what, where, and in which words
 function* unpack(process: Process, words: TarWords, base: string, says: Says): Coroutine<number> {
   const { archive, letters, operands } = words;
   const text =
-    archive === '-' ? yield* readInput(process) : process.files.read(normal(archive, process.cwd));
+    archive === '-'
+      ? yield* readInput(process)
+      : process.files.read(normalizePath(archive, process.cwd));
   if (text === undefined) {
     return fail(process, says.noArchive(archive, errnoMessage('ENOENT')), says.fatal);
   }
@@ -286,7 +290,7 @@ const isWanted = (name: string, operands: readonly string[]): boolean =>
 function extract(process: Process, base: string, entry: TarEntry): string | undefined {
   const { files } = process;
   // No archive writes outside the directory that it is unpacked in.
-  const path = normal(`${base}/${normal(entry.name)}`);
+  const path = normalizePath(`${base}/${normalizePath(entry.name)}`);
   if (entry.type === 'directory') return files.makeDirectory(path);
   const problem = files.makeDirectory(parentOf(path));
   if (problem !== undefined) return problem;

@@ -3,7 +3,7 @@
  * the file; and which file of several a change goes to. Follows client-go tools/clientcmd/config.go.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
-import { type Process, normal } from '../../host/index.ts';
+import { type Process, normalizePath } from '../../host/index.ts';
 import {
   type Kubeconfig,
   type NamedEntry,
@@ -135,7 +135,7 @@ export function withWholePaths(config: Kubeconfig): Kubeconfig {
   const whole = (list: ListName) =>
     config[list].map((entry): NamedEntry => {
       const folder = folderOf(entry.origin ?? '/');
-      return { ...entry, value: mapPaths(list, entry.value, (one) => normal(one, folder)) };
+      return { ...entry, value: mapPaths(list, entry.value, (one) => normalizePath(one, folder)) };
     });
   return {
     ...config,

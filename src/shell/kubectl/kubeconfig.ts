@@ -3,7 +3,7 @@
  * what a Pod without one falls back to. Follows client-go tools/clientcmd.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
-import { type Process, normal } from '../../host/index.ts';
+import { type Process, normalizePath } from '../../host/index.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
 import {
   certificateCredential,
@@ -58,9 +58,9 @@ export const homeOf = ({ env, user }: Process): string =>
 
 /** The files that kubectl reads, in order of precedence. */
 export function configPaths(process: Process, flag: string): readonly string[] {
-  if (flag !== '') return [normal(flag, process.cwd)];
+  if (flag !== '') return [normalizePath(flag, process.cwd)];
   const listed = (process.env['KUBECONFIG'] ?? '').split(':').filter((path) => path !== '');
-  if (listed.length > 0) return listed.map((path) => normal(path, process.cwd));
+  if (listed.length > 0) return listed.map((path) => normalizePath(path, process.cwd));
   return [`${homeOf(process)}/.kube/config`];
 }
 
@@ -76,7 +76,7 @@ export function loadConfig(process: Process, flag: string, isLenient = false): K
       if (flag !== '' && !isLenient) throw failed(`stat ${flag}: no such file or directory`);
       continue;
     }
-    if (process.files.isClosed(path)) {
+    if (process.files.isUnreadable(path)) {
       throw failed(`error loading config file "${path}": open ${path}: permission denied`);
     }
     config = merge(config, readConfig(text, path, shownPath(process, flag, path)));
@@ -88,7 +88,7 @@ export function loadConfig(process: Process, flag: string, isLenient = false): K
 export function shownPath(process: Process, flag: string, path: string): string {
   if (flag !== '') return flag;
   const listed = (process.env['KUBECONFIG'] ?? '').split(':');
-  return listed.find((one) => one !== '' && normal(one, process.cwd) === path) ?? path;
+  return listed.find((one) => one !== '' && normalizePath(one, process.cwd) === path) ?? path;
 }
 
 /** Reads one kubeconfig file; `shown` is what messages call it. */
@@ -214,7 +214,7 @@ function checkFlags(
     );
   }
   const isMissing = (path: string) =>
-    path !== '' && process.files.read(normal(path, process.cwd)) === undefined;
+    path !== '' && process.files.read(normalizePath(path, process.cwd)) === undefined;
   const unread = (what: string, path: string, of: string) =>
     failed(
       `unable to read ${what} ${path} for ${of} due to open ${path}: no such file or directory`,
@@ -253,7 +253,7 @@ function trustOf(
   return verifyOptionsFor(
     path === ''
       ? decodeBase64(textOf(cluster['certificate-authority-data']))
-      : process.files.read(normal(path, process.cwd)),
+      : process.files.read(normalizePath(path, process.cwd)),
     name || (parseServer(textOf(cluster['server']))?.ip ?? ''),
   );
 }

@@ -2,7 +2,7 @@
  * What the Tab key offers: commands, paths, and what kubectl knows. It looks at the world and
  * changes nothing in it, as no process runs for it.
  */
-import { type Machine, type Process, defaultPath, normal } from '../../host/index.ts';
+import { type Machine, type Process, defaultPath, normalizePath } from '../../host/index.ts';
 import { builtins } from '../../shell/builtins.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { completeKubectl } from './complete-kubectl.ts';
@@ -119,7 +119,7 @@ function paths(shell: Process, word: string): string[] {
   const at = word.lastIndexOf('/') + 1;
   const typedDirectory = word.slice(0, at);
   const home = shell.env['HOME'] ?? '/root';
-  const directory = normal(typedDirectory.replace(/^~(?=\/)/, home) || '.', shell.cwd);
+  const directory = normalizePath(typedDirectory.replace(/^~(?=\/)/, home) || '.', shell.cwd);
   const names = shell.files.list(directory) ?? [];
   const showsHidden = word.slice(at).startsWith('.');
   return names

@@ -4,7 +4,7 @@
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod, Service } from '../../api/types.gen.ts';
-import { isIn } from '../../host/net/address.ts';
+import { isInCidr } from '../../host/net/address.ts';
 import type { RecordedChoices, Choices } from '../../kernel/index.ts';
 import type { ClusterState } from '../../world/cluster-state.ts';
 import { isAddress, isContainerId, isNodePort, ownerOf, stemOf } from './typed-words.ts';
@@ -132,10 +132,10 @@ export class NameAssignment {
       (made) => made.what === 'address' && this.find(made, made.of) !== undefined,
     );
     const node = [...this.cluster.of<Node>('Node').values()].find(
-      ({ spec }) => spec?.podCIDR !== undefined && isIn(word, spec.podCIDR),
+      ({ spec }) => spec?.podCIDR !== undefined && isInCidr(word, spec.podCIDR),
     );
     if (node === undefined) {
-      const isNear = ({ value }: Made) => isIn(word, `${value}/${serviceBits}`);
+      const isNear = ({ value }: Made) => isInCidr(word, `${value}/${serviceBits}`);
       const service = addresses.find((made) => made.kind === 'Service' && isNear(made));
       return service && { [service.key]: word };
     }

@@ -1,8 +1,8 @@
 /** One request of the browser and its answer, over a connection of its own. */
 import type { Process } from '../../host/index.ts';
-import { type Exchange, exchange } from '../../host/net/exchange.ts';
+import { type ExchangeResult, exchange } from '../../host/net/exchange.ts';
 import { type HttpResponse } from '../../host/net/http.ts';
-import { text } from '../../host/net/packet.ts';
+import { hostPortText } from '../../host/net/packet.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { fetchOutside } from '../../shell/commands/net/outside.ts';
@@ -46,7 +46,7 @@ export function* fetched(
   const result = yield* exchange(process, { ip, port }, request, {
     note,
     timeoutMs: answerMs,
-    opened: (local) => asked(text(local), note),
+    opened: (local) => asked(hostPortText(local), note),
   });
   if (result.type === 'failure') return { url, problem: problemOf(result) };
   if (isPlainAnswer(address, result.payload)) return { url, problem: 'ERR_SSL_PROTOCOL_ERROR' };
@@ -66,7 +66,7 @@ function received(url: string, response: HttpResponse): Received {
   return { url, status, reason, headers: Object.fromEntries(lower), body };
 }
 
-function problemOf({ phase, reason }: Exchange & { type: 'failure' }): PageProblem {
+function problemOf({ phase, reason }: ExchangeResult & { type: 'failure' }): PageProblem {
   if (reason === 'reset') return 'ERR_CONNECTION_RESET';
   if (phase === 'answer') {
     return reason === 'closed' ? 'ERR_EMPTY_RESPONSE' : 'ERR_CONNECTION_TIMED_OUT';

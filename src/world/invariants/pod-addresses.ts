@@ -1,5 +1,5 @@
 import type { Node, Pod } from '../../api/types.gen.ts';
-import { isIn } from '../../host/net/index.ts';
+import { isInCidr } from '../../host/net/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { type Liveness, type Safety, nameOf } from './invariant.ts';
 import type { ClusterView } from './view.ts';
@@ -10,7 +10,7 @@ import type { ClusterView } from './view.ts';
  */
 function isOfNode(view: ClusterView, node: string, ip: string): boolean {
   const range = view.find<Node>('Node', node)?.spec.podCIDR;
-  return range !== undefined && isIn(ip, range);
+  return range !== undefined && isInCidr(ip, range);
 }
 
 /** No two sandboxes that live have one address. */

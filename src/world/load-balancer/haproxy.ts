@@ -12,7 +12,7 @@ import {
   type Program,
   type Signal,
   endOnSignal,
-  normal,
+  normalizePath,
 } from '../../host/index.ts';
 import { isIp } from '../../host/net/address.ts';
 import { addressInHosts } from '../../host/net/resolver.ts';
@@ -43,7 +43,7 @@ function configurationOf(process: Process): readonly Proxy[] | undefined {
     process.printError('Usage : haproxy [-f <cfgfile|cfgdir>]* [ -c ]\n');
     return undefined;
   }
-  const text = files.read(normal(path, cwd));
+  const text = files.read(normalizePath(path, cwd));
   const read =
     text === undefined
       ? `Cannot open configuration file/directory ${path} : No such file or directory`

@@ -1,5 +1,5 @@
 /** `snapshot save`, `status` and `restore`. Upstream: etcdutl/snapshot/v3_snapshot.go. */
-import { normal, parentOf } from '../../../host/index.ts';
+import { normalizePath, parentOf } from '../../../host/index.ts';
 import { parseInitialCluster } from '../bootstrap.ts';
 import { initialMemberData } from '../disk.ts';
 import { etcdVersion } from '../server.ts';
@@ -17,7 +17,7 @@ export const save: Command = function* (call) {
       `snapshot must be requested to one selected node, not multiple [${endpoints.join(' ')}]`,
     );
   }
-  const path = normal(given, process.cwd);
+  const path = normalizePath(given, process.cwd);
   if (process.files.stat(parentOf(path))?.type !== 'directory') {
     throw new Refusal(
       `could not open ${given}.part (open ${given}.part: no such file or directory)`,
@@ -42,7 +42,7 @@ export const save: Command = function* (call) {
 export const snapshotStatus: Command = function* (call, disk) {
   const { files, cwd } = call.process;
   const path = call.words[2] ?? '';
-  const text = files.read(normal(path, cwd));
+  const text = files.read(normalizePath(path, cwd));
   if (text === undefined) throw new Refusal(`stat ${path}: no such file or directory`);
   const store = disk.find(call.process, text)?.store;
   if (store === undefined) throw new Refusal('invalid database');
@@ -66,8 +66,8 @@ export const restore: Command = function* (call, disk) {
   // The old membership is discarded: each member of the new cluster is restored with the full list.
   const initial = parseInitialCluster(call.flags);
   if (typeof initial === 'string') throw new Refusal(initial);
-  const at = normal(directory, cwd);
-  const text = files.read(normal(path, cwd));
+  const at = normalizePath(directory, cwd);
+  const text = files.read(normalizePath(path, cwd));
   if (text === undefined) throw new Refusal(`open ${path}: no such file or directory`);
   if ((files.list(at) ?? []).some((name) => name !== '.keep')) {
     throw new Refusal(`data-dir "${directory}" not empty or could not be read`);

@@ -2,7 +2,7 @@
  * POSIX awk. Simplified: in awk, commands from `system()` and pipes run after the program ends, so
  * it cannot use their results. In BEGIN, `getline` reads only named files.
  */
-import { type Process, type Program, normal } from '../../../host/index.ts';
+import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { failWith, forEachLine, readOperand } from '../../command.ts';
 import { AwkInterpreter } from './interpreter.ts';
@@ -23,7 +23,8 @@ export const awk: Program = {
       const word = rest.shift() ?? '';
       const value = word.slice(2) || (rest.shift() ?? '');
       if (word[1] === 'F') assignments.push(['FS', value === 't' ? '\t' : unescaped(value)]);
-      else if (word[1] === 'f') programs.push(process.files.read(normal(value, process.cwd)) ?? '');
+      else if (word[1] === 'f')
+        programs.push(process.files.read(normalizePath(value, process.cwd)) ?? '');
       else
         assignments.push([
           value.split('=')[0] ?? '',

@@ -1,5 +1,5 @@
 /** Input and output of an awk program: records, files, and commands, which run after it ends. */
-import { normal, type Process, type Sink } from '../../../host/index.ts';
+import { normalizePath, type Process, type Sink } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from '../../posix-regexp.ts';
@@ -50,7 +50,7 @@ export class AwkStreams {
   open(name: string, separator: string): Iterator<string, undefined> | undefined {
     const text = this.read.has(name)
       ? undefined
-      : this.process.files.read(normal(name, this.process.cwd));
+      : this.process.files.read(normalizePath(name, this.process.cwd));
     if (text !== undefined) this.read.set(name, splitRecords(text, separator).values());
     return this.read.get(name);
   }

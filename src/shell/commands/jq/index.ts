@@ -1,6 +1,6 @@
 /** jq 1.6: its command line. Simplified: no modules, no streaming, no colours. */
 import type { Json } from '../../../lib/json.ts';
-import { type Process, type Program, normal } from '../../../host/index.ts';
+import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import { splitLines, readInput, readOperand } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
 import { Runner, UnknownFunction } from './run.ts';
@@ -51,7 +51,7 @@ function optionsOf({ args, files, cwd }: Process): Options {
     else if (arg === '--indent') indent = Number(args[(at += 1)]);
     else if (['--arg', '--argjson', '--slurpfile', '--rawfile'].includes(arg)) {
       const [key = '', value = ''] = [args[(at += 1)], args[(at += 1)]];
-      const text = arg.endsWith('file') ? (files.read(normal(value, cwd)) ?? '') : value;
+      const text = arg.endsWith('file') ? (files.read(normalizePath(value, cwd)) ?? '') : value;
       bind(
         key,
         arg === '--arg' || arg === '--rawfile'
@@ -143,7 +143,7 @@ export const jq: Program = {
       }
       paths = files;
       const script = options.flags.has('f')
-        ? (process.files.read(normal(given, process.cwd)) ?? '')
+        ? (process.files.read(normalizePath(given, process.cwd)) ?? '')
         : given;
       filter = parseFilter(script);
     } catch (problem) {

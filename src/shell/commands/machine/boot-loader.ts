@@ -16,7 +16,7 @@ export const updateGrub = command('update-grub', {}, function* (process) {
     return 1;
   }
   const said = readEnvironmentFile(process.files.read('/etc/default/grub') ?? '');
-  const { release, words } = bootEntryOf(process.files);
+  const { release, args: words } = bootEntryOf(process.files);
   const own = ['GRUB_CMDLINE_LINUX', 'GRUB_CMDLINE_LINUX_DEFAULT'].map((name) => said.get(name));
   writeEntry(process, [words[0], 'ro', ...own]);
   process.printError(
@@ -30,7 +30,7 @@ export const grubby = command(
   'grubby',
   { valued: 'UARI', long: { 'update-kernel': 'U', args: 'A', 'remove-args': 'R', info: 'I' } },
   function* (process, { has, value }) {
-    const { release, words } = bootEntryOf(process.files);
+    const { release, args: words } = bootEntryOf(process.files);
     if (process.identity.uid !== 0)
       return failWith(process, '/boot/loader/entries: Permission denied');
     if (has('I')) {

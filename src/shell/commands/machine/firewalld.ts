@@ -4,7 +4,7 @@
  * masquerading is noted and changes no packet.
  */
 import { endOnSignal, type Files, type Machine, type Program } from '../../../host/index.ts';
-import { type Firewall, isIn, stackOf } from '../../../host/net/index.ts';
+import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';
 
 /** What a zone can name. */
 export type Item = 'interface' | 'source' | 'service' | 'port' | 'masquerade';
@@ -102,7 +102,9 @@ export function coversPort(ports: string, port: number, protocol: string): boole
 export function zoneOf({ byName, defaultZone }: Zones, device = '', ip?: string): Zone | undefined {
   const all = [...byName.values()];
   return (
-    all.find(({ items }) => items.source?.some((range) => ip !== undefined && isIn(ip, range))) ??
+    all.find(({ items }) =>
+      items.source?.some((range) => ip !== undefined && isInCidr(ip, range)),
+    ) ??
     all.find(({ items }) => items.interface?.includes(device)) ??
     byName.get(defaultZone)
   );
@@ -135,7 +137,7 @@ export const runningZones = (machine: Machine): Zones | undefined => running.get
 export function reload(machine: Machine): void {
   const zones = readZones(machine.files);
   running.set(machine, zones);
-  stackOf({ machine }).filter.guard(firewallOf(zones));
+  stackOf({ machine }).filter.setFirewall(firewallOf(zones));
 }
 
 export const firewalld: Program = {
@@ -147,7 +149,7 @@ export const firewalld: Program = {
       signal: endOnSignal(process),
       ended: () => {
         running.delete(machine);
-        stackOf({ machine }).filter.guard(undefined);
+        stackOf({ machine }).filter.setFirewall(undefined);
       },
     };
   },

@@ -6,8 +6,8 @@ import {
   swapsPath,
   writeSwaps,
 } from '../../../host/kernel-facts/index.ts';
-import { normal, type Process } from '../../../host/index.ts';
-import { hex, uuidFrom } from '../../../host/machine-id.ts';
+import { normalizePath, type Process } from '../../../host/index.ts';
+import { hexIdFrom, uuidFrom } from '../../../host/machine-id.ts';
 import { memoryOf } from '../../../host/runtime/index.ts';
 import { command, failWith } from '../../command.ts';
 import { errnoMessage } from '../../streams.ts';
@@ -61,7 +61,7 @@ const pageBytes = 4_096;
 
 const mkswap = command('mkswap', {}, function* (process, { operands: [path] }) {
   if (path === undefined) return failWith(process, 'error: Nowhere to set up swap on?');
-  const at = normal(path, process.cwd);
+  const at = normalizePath(path, process.cwd);
   const text = process.files.read(at);
   if (text === undefined)
     return failWith(process, `cannot open ${path}: No such file or directory`);
@@ -73,7 +73,7 @@ const mkswap = command('mkswap', {}, function* (process, { operands: [path] }) {
     return failWith(process, `cannot open ${path}: ${errnoMessage(problem)}`);
   process.print(
     `Setting up swapspace version 1, size = ${short(bytes).replace(/(\.0)?(\wi)$/, ' $2B')} (${bytes} bytes)\n` +
-      `no label, UUID=${uuidFrom(hex(process.machine.name + at))}\n`,
+      `no label, UUID=${uuidFrom(hexIdFrom(process.machine.name + at))}\n`,
   );
   return 0;
 });

@@ -6,7 +6,12 @@ import {
   setParameter,
   startParameters,
 } from '../../../host/kernel-facts/index.ts';
-import { type NetNamespace, normal, type Process, type Program } from '../../../host/index.ts';
+import {
+  type NetNamespace,
+  normalizePath,
+  type Process,
+  type Program,
+} from '../../../host/index.ts';
 import { said } from '../gnu.ts';
 
 const ofPods = new WeakMap<NetNamespace, Map<string, string>>();
@@ -68,7 +73,7 @@ function printAll(process: Process, below: string, isShort: boolean): number {
 function load(process: Process, paths: readonly string[]): number {
   let code = 0;
   for (const path of paths) {
-    const text = process.files.read(normal(path, process.cwd));
+    const text = process.files.read(normalizePath(path, process.cwd));
     if (text === undefined) {
       process.printError(`sysctl: cannot open "${path}": No such file or directory\n`);
       code = 1;

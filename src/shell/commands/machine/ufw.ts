@@ -3,7 +3,7 @@
  * answer. Simplified: a rule names a port or a source of what comes in, and `iptables` does not list it.
  */
 import type { Files, Machine, Program } from '../../../host/index.ts';
-import { type Firewall, isIn, stackOf } from '../../../host/net/index.ts';
+import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';
 import { coversPort, services } from './firewalld.ts';
 
 const settingsPath = '/etc/ufw/ufw.conf';
@@ -23,7 +23,9 @@ const firewallOf =
     if (hook === 'FORWARD' || protocol === 'icmp') return 'ACCEPT';
     const first = rules.find((rule) => {
       const [to = '', , from = any] = rule.split(' ');
-      return (to === any || coversPort(to, dport, protocol)) && (from === any || isIn(src, from));
+      return (
+        (to === any || coversPort(to, dport, protocol)) && (from === any || isInCidr(src, from))
+      );
     });
     return first?.includes(' ALLOW ') ? 'ACCEPT' : 'DROP';
   };
@@ -35,12 +37,12 @@ const isInForce = (machine: Machine): boolean => inForce.get(machine) === machin
 /** Puts the rules in force where it is enabled: at each boot, too. */
 export function startUfw(machine: Machine): void {
   if (!isEnabled(machine.files)) return;
-  stackOf({ machine }).filter.guard(firewallOf(rulesOf(machine.files)));
+  stackOf({ machine }).filter.setFirewall(firewallOf(rulesOf(machine.files)));
   inForce.set(machine, machine.bootedAt);
 }
 
 function stopUfw(machine: Machine): void {
-  stackOf({ machine }).filter.guard(undefined);
+  stackOf({ machine }).filter.setFirewall(undefined);
   inForce.delete(machine);
 }
 

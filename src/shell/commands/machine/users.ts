@@ -114,7 +114,11 @@ const useradd: Edit = (tables, name, { has, value }, files) => {
   ]);
   if (files.stat(home) || !(has('m') || (isRedHat && !has('M') && !has('r')))) return;
   files.makeDirectory(home);
-  files.change(home, { owner: Number(uid), group: Number(gid), mode: isRedHat ? 0o700 : 0o750 });
+  files.setAttributes(home, {
+    owner: Number(uid),
+    group: Number(gid),
+    mode: isRedHat ? 0o700 : 0o750,
+  });
 };
 
 const usermod: Edit = (tables, name, { has, value }) => {

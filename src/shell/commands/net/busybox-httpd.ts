@@ -1,5 +1,5 @@
 /** busybox's `httpd`, the smallest web server of any course: the files of a folder. Simplified: no CGI, no httpd.conf. */
-import { normal, type Process, type Program } from '../../../host/index.ts';
+import { normalizePath, type Process, type Program } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse, reasons } from '../../../host/net/http.ts';
 import { serveHttp } from '../../../host/net/serve-http.ts';
 import { failWith, parseArgs } from '../../command.ts';
@@ -9,7 +9,7 @@ export const busyboxHttpd: Program = {
   name: 'httpd',
   start: (process) => {
     const { has, value } = parseArgs(process.args, { valued: 'chpru' });
-    const home = normal(value('h') ?? '.', process.cwd);
+    const home = normalizePath(value('h') ?? '.', process.cwd);
     const port = Number(value('p')?.replace(/^.*:/, '') ?? 80);
     const refuse = (problem: string) => {
       process.end(failWith(process, problem));
@@ -28,7 +28,7 @@ export const busyboxHttpd: Program = {
       return {};
     }
     const listener = serveHttp(process, port, ({ path }, { remote }) => {
-      const response = answer(process, home, normal(path.replace(/\?.*/s, '')));
+      const response = answer(process, home, normalizePath(path.replace(/\?.*/s, '')));
       if (has('v'))
         process.printError(`[::ffff:${remote.ip}]:${remote.port}: response:${response.status}\n`);
       return response;

@@ -1,7 +1,7 @@
 /** Connections that a client keeps for what it asks next of the same server. */
 import { type Process, Inbox, select } from '../../../host/index.ts';
-import { isIn } from '../../../host/net/address.ts';
-import type { Exchange, ExchangeOptions } from '../../../host/net/exchange.ts';
+import { isInCidr } from '../../../host/net/address.ts';
+import type { ExchangeResult, ExchangeOptions } from '../../../host/net/exchange.ts';
 import type { CloseReason, Connection, Endpoint } from '../../../host/socket.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 
@@ -24,7 +24,7 @@ const hintAfterMs = 5_000;
 function hintFor({ machine }: Process, ip: string): string | undefined {
   if (
     machine.description.role !== 'workstation' ||
-    !(isIn(ip, '10.96.0.0/12') || isIn(ip, '10.244.0.0/16'))
+    !(isInCidr(ip, '10.96.0.0/12') || isInCidr(ip, '10.244.0.0/16'))
   )
     return undefined;
   return (
@@ -66,7 +66,7 @@ export class Connections {
     remote: Endpoint,
     payload: unknown,
     options: ExchangeOptions,
-  ): Coroutine<Exchange> {
+  ): Coroutine<ExchangeResult> {
     const { site } = this.process;
     const begun = site.now;
     const old = this.to(server);

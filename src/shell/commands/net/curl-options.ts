@@ -1,5 +1,5 @@
 import { encodeBase64 } from '../../../lib/base64.ts';
-import { normal, type Process } from '../../../host/index.ts';
+import { normalizePath, type Process } from '../../../host/index.ts';
 import { parseSecondsToMs } from '../../numbers.ts';
 import { readInput } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -112,7 +112,7 @@ function* dataOf(process: Process, name: string, value: string): Coroutine<strin
   const text =
     value === '@-'
       ? yield* readInput(process)
-      : process.files.read(normal(value.slice(1), process.cwd));
+      : process.files.read(normalizePath(value.slice(1), process.cwd));
   // Why YAML has to be sent with --data-binary.
   return name === 'data' ? text?.replaceAll(/[\r\n]/g, '') : text;
 }

@@ -1,7 +1,7 @@
 /** curl's certificates, and its words for a handshake that fails (lib/vtls/openssl.c). */
 import { decodeCertificate, isKeyOf } from '../../../lib/x509/certificate.ts';
 import { publicCaVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
-import { normal, type Process } from '../../../host/index.ts';
+import { normalizePath, type Process } from '../../../host/index.ts';
 import type { CurlOptions } from './curl-options.ts';
 import type { Handshake } from './secure.ts';
 
@@ -18,7 +18,7 @@ export function handshakeOf(
   options: CurlOptions,
 ): Handshake | Failure {
   const { authorityFile, certificateFile, keyFile = certificateFile, isInsecure } = options;
-  const read = (path: string | undefined) => path && files.read(normal(path, cwd));
+  const read = (path: string | undefined) => path && files.read(normalizePath(path, cwd));
   const certificate = decodeCertificate(read(certificateFile) ?? '');
   if (certificateFile !== undefined && certificate === undefined) {
     const why =

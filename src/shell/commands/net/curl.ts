@@ -3,8 +3,8 @@
  * HTTPS reaches the API server, which speaks its own messages. Its certificate and etcd's are checked;
  * for other servers any --cacert will do.
  */
-import { type Process, type Program, normal, sleep } from '../../../host/index.ts';
-import type { Exchange } from '../../../host/net/exchange.ts';
+import { type Process, type Program, normalizePath, sleep } from '../../../host/index.ts';
+import type { ExchangeResult } from '../../../host/net/exchange.ts';
 import { type HttpResponse, isHttpResponse } from '../../../host/net/http.ts';
 import { isPublic } from '../../../host/net/address.ts';
 import { resolve } from '../../../host/net/resolver.ts';
@@ -214,7 +214,7 @@ function failureOf(
   options: CurlOptions,
   address: WebAddress,
   ip: string,
-  { phase, reason, ms }: Exchange & { type: 'failure' },
+  { phase, reason, ms }: ExchangeResult & { type: 'failure' },
   number: number,
 ): Failure {
   const whole = Math.floor(ms);
@@ -285,7 +285,7 @@ function deliver(
     ? address.path.replace(/\?.*/, '').split('/').at(-1)
     : options.output;
   if (name === undefined || name === '-') process.print(text);
-  else if (name !== '/dev/null') process.files.write(normal(name, process.cwd), text);
+  else if (name !== '/dev/null') process.files.write(normalizePath(name, process.cwd), text);
 }
 
 function writeOut(

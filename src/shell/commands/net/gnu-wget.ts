@@ -1,5 +1,5 @@
 /** GNU Wget 1.21, which Debian and Ubuntu have: the same transfers, told at length (src/http.c, src/progress.c). */
-import { normal, type Process } from '../../../host/index.ts';
+import { normalizePath, type Process } from '../../../host/index.ts';
 import { exchange } from '../../../host/net/exchange.ts';
 import { type HttpResponse } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
@@ -127,7 +127,7 @@ function save(
   if (isOut) process.print(body);
   else if (
     name !== '/dev/null' &&
-    process.files.write(normal(name, process.cwd), body) !== undefined
+    process.files.write(normalizePath(name, process.cwd), body) !== undefined
   ) {
     say(`${name}: No such file or directory\n`);
     return 3;
@@ -145,7 +145,8 @@ function save(
 
 /** What is there already stays: the new one is called `name.1`. */
 function freeName(process: Process, name: string): string {
-  const isTaken = (one: string) => process.files.stat(normal(one, process.cwd)) !== undefined;
+  const isTaken = (one: string) =>
+    process.files.stat(normalizePath(one, process.cwd)) !== undefined;
   let number = 0;
   while (isTaken(number === 0 ? name : `${name}.${number}`)) number += 1;
   return number === 0 ? name : `${name}.${number}`;

@@ -3,7 +3,7 @@
  * words of ipmitool 1.8. Simplified: who is asked does not ask back for a password.
  */
 import { Inbox, type Process, type Program, select } from '../../../host/index.ts';
-import { type PowerAnswer, type PowerVerb, stackOf } from '../../../host/net/index.ts';
+import { type PowerResponse, type PowerVerb, stackOf } from '../../../host/net/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import { parseArgs } from '../../command.ts';
 
@@ -36,21 +36,21 @@ export const ipmitool: Program = {
     }
     const ip = yield* resolve(process, host);
     if (ip === undefined) return failed(process, `Address lookup for ${host} failed\n`);
-    const answers = new Inbox<PowerAnswer>();
+    const answers = new Inbox<PowerResponse>();
     const stack = stackOf(process);
     const machine = stack.machineAt(ip);
     if (machine !== undefined) {
-      stack.bmc.ask(machine, verb as PowerVerb, (answer) => answers.push(answer));
+      stack.bmc.request(machine, verb as PowerVerb, (answer) => answers.push(answer));
     }
     const found = yield* select([answers], patienceMs);
     if (found === undefined) {
       return failed(process, 'Error: Unable to establish IPMI v2 / RMCP+ session\n');
     }
-    return tell(process, verb as PowerVerb, found.value as PowerAnswer);
+    return tell(process, verb as PowerVerb, found.value as PowerResponse);
   },
 };
 
-function tell(process: Process, verb: PowerVerb, { isDone, isOn }: PowerAnswer): number {
+function tell(process: Process, verb: PowerVerb, { isDone, isOn }: PowerResponse): number {
   if (verb === 'status') {
     process.print(`Chassis Power is ${isOn ? 'on' : 'off'}\n`);
     return 0;

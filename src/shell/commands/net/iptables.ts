@@ -7,9 +7,9 @@ import { ruleText, saveTable } from '../../../host/net/iptables-save.ts';
 import type {
   ConnectionState,
   Protocol,
-  Rule,
+  IptablesRule,
   TableName,
-  Target,
+  RuleTarget,
 } from '../../../host/net/index.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import { parseArgs } from '../../command.ts';
@@ -100,7 +100,7 @@ function act(
 const known = new Set(['p', 's', 'd', 'i', 'o', 'j', 'm', 'P', 'S', 'C', 'R']);
 
 /** The words of a rule: `-p tcp --dport 6443 -s 10.0.0.0/8 -j DROP`. */
-function parseRule(words: readonly string[]): Rule {
+function parseRule(words: readonly string[]): IptablesRule {
   const long = {
     protocol: 'p',
     source: 's',
@@ -147,7 +147,7 @@ function parseRule(words: readonly string[]): Rule {
   return { ...set, target: targetOf(value('j'), value('R')) };
 }
 
-function targetOf(name: string | undefined, reason: string | undefined): Target {
+function targetOf(name: string | undefined, reason: string | undefined): RuleTarget {
   if (name === 'ACCEPT' || name === 'DROP' || name === 'RETURN') return { type: name };
   if (name === 'REJECT')
     return { type: 'REJECT', ...(reason === undefined ? {} : { with: reason }) };
@@ -195,7 +195,7 @@ function listing(
     .join('\n');
 }
 
-function row(rule: Rule, anywhere: string): string {
+function row(rule: IptablesRule, anywhere: string): string {
   const { target, protocol = 'all', source, destination, notSource, notDestination } = rule;
   const name = target.type === 'jump' ? target.chain : target.type;
   const place = (is: string | undefined, isNot: string | undefined) =>

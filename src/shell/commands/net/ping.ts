@@ -10,7 +10,7 @@ import {
   select,
   sleep,
 } from '../../../host/index.ts';
-import { Namespace, type ProbeAnswer } from '../../../host/net/namespace.ts';
+import { Namespace, type ProbeResponse } from '../../../host/net/namespace.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';
@@ -107,7 +107,7 @@ class PingRun {
     net.probe(this.process, { ip: this.ip, seq }, (answer) => this.answered(seq, answer));
   }
 
-  private answered(seq: number, { type, from, ttl, ms }: ProbeAnswer): void {
+  private answered(seq: number, { type, from, ttl, ms }: ProbeResponse): void {
     if (type === 'reply') {
       this.times.push(ms);
       this.process.print(

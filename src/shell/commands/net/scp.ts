@@ -1,5 +1,5 @@
 /** `scp`: files to and from another machine, over `ssh`. Simplified: no folders. */
-import { type Process, type Program, normal, take } from '../../../host/index.ts';
+import { type Process, type Program, normalizePath, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { parseArgs } from '../../command.ts';
 import { Collector, errnoMessage, inboxOf } from '../../streams.ts';
@@ -49,9 +49,9 @@ function* there(
 }
 
 function* upload(process: Process, source: string, host: string, path: string): Coroutine<number> {
-  const text = process.files.read(normal(source, process.cwd));
+  const text = process.files.read(normalizePath(source, process.cwd));
   if (text === undefined) {
-    const isFolder = process.files.stat(normal(source, process.cwd)) !== undefined;
+    const isFolder = process.files.stat(normalizePath(source, process.cwd)) !== undefined;
     const local = `local "${source}"`;
     process.printError(
       isFolder
@@ -76,7 +76,7 @@ function* download(
 ): Coroutine<number> {
   const text = yield* there(process, host, `cat ${quoted(path)}`, path);
   if (text === undefined) return 1;
-  const at = normal(target, process.cwd);
+  const at = normalizePath(target, process.cwd);
   const isFolder = process.files.stat(at)?.type === 'directory';
   const error = process.files.write(isFolder ? `${at}/${nameOf(path)}` : at, text);
   if (error !== undefined) {

@@ -1,6 +1,6 @@
 /** busybox traceroute: UDP probes with growing TTLs; layout after networking/traceroute.c. */
 import { Inbox, type Process, type Program, select } from '../../../host/index.ts';
-import { Namespace, type ProbeAnswer } from '../../../host/net/namespace.ts';
+import { Namespace, type ProbeResponse } from '../../../host/net/namespace.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith } from '../../command.ts';
@@ -52,12 +52,12 @@ function* probe(
   ttl: number,
   port: number | undefined,
   waitMs: number,
-): Coroutine<ProbeAnswer | undefined> {
+): Coroutine<ProbeResponse | undefined> {
   const { net } = process;
   if (!(net instanceof Namespace)) return undefined;
-  const inbox = new Inbox<ProbeAnswer>();
+  const inbox = new Inbox<ProbeResponse>();
   net.probe(process, { ip, ttl, ...(port === undefined ? {} : { port }) }, (answer) =>
     inbox.push(answer),
   );
-  return (yield* select([inbox], waitMs))?.value as ProbeAnswer | undefined;
+  return (yield* select([inbox], waitMs))?.value as ProbeResponse | undefined;
 }

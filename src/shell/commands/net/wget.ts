@@ -1,5 +1,5 @@
 /** busybox wget for HTTP; messages after networking/wget.c and libbb/xconnect.c. */
-import { type Process, type Program, normal } from '../../../host/index.ts';
+import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import { exchange } from '../../../host/net/exchange.ts';
 import { type HttpResponse } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
@@ -132,10 +132,11 @@ function save(
   if (isOut) process.print(response.body);
   else if (
     words.value('O') === undefined &&
-    process.files.stat(normal(name, process.cwd)) !== undefined
+    process.files.stat(normalizePath(name, process.cwd)) !== undefined
   ) {
     return failWith(process, `can't open '${name}': File exists`);
-  } else if (name !== '/dev/null') process.files.write(normal(name, process.cwd), response.body);
+  } else if (name !== '/dev/null')
+    process.files.write(normalizePath(name, process.cwd), response.body);
   if (isQuiet) return 0;
   const shown = (isOut ? '-' : name).slice(0, 20).padEnd(20);
   const count = String(byteLength(response.body)).padStart(5);

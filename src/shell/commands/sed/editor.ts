@@ -1,5 +1,5 @@
 /** Runs a script of sed's over lines: the pattern space, the hold space, and what goes out. */
-import { type Process, normal } from '../../../host/index.ts';
+import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { stepsPerLine } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
@@ -169,8 +169,8 @@ export class Editor {
       );
     else if (name === 'i') this.print(`${text}\n`);
     else if (name === 'a') this.after.push(`${text}\n`);
-    else if (name === 'r') this.after.push(files.read(normal(text, cwd)) ?? '');
-    else if (name === 'w') files.append(normal(text, cwd), `${this.space}\n`);
+    else if (name === 'r') this.after.push(files.read(normalizePath(text, cwd)) ?? '');
+    else if (name === 'w') files.append(normalizePath(text, cwd), `${this.space}\n`);
     else if (name === 'h') this.held = this.space;
     else if (name === 'H') this.held += `\n${this.space}`;
     else if (name === 'g') this.space = this.held;

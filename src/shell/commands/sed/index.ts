@@ -1,5 +1,5 @@
 /** sed, as GNU's 4.9 edits streams. Simplified: no `e`, no scripts with `#!`. */
-import { type Process, type Program, normal } from '../../../host/index.ts';
+import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { checkOptions, failWith, parseArgs } from '../../command.ts';
 import { errnoMessage } from '../../streams.ts';
@@ -51,7 +51,8 @@ export const sed: Program = {
     const end = words.has('z') ? '\0' : '\n';
     const operands = [...words.operands];
     const file = words.value('f');
-    if (file !== undefined) scripts.push(process.files.read(normal(file, process.cwd)) ?? '');
+    if (file !== undefined)
+      scripts.push(process.files.read(normalizePath(file, process.cwd)) ?? '');
     if (scripts.length === 0) {
       const first = operands.shift();
       if (first === undefined) {
@@ -105,7 +106,7 @@ export const sed: Program = {
 /** `-i` writes a new file beside the old one and gives it the old one's name: either may be refused. */
 function replace(process: Process, path: string, text: string, suffix: string): number {
   const { files, pid } = process;
-  const at = normal(path, process.cwd);
+  const at = normalizePath(path, process.cwd);
   const letters = (Math.imul(pid, 0x9e3779b1) >>> 0).toString(36).padEnd(6, 'X').slice(0, 6);
   const temporary = said(process, `${path.replace(/[^/]*$/, '') || './'}sed`, path) + letters;
   const refuse = (gnu: string, busybox: string, error: string) =>
@@ -114,7 +115,7 @@ function replace(process: Process, path: string, text: string, suffix: string): 
       `${said(process, gnu, busybox)}: ${errnoMessage(error)}`,
       isGnu(process) ? 4 : 1,
     );
-  const refusal = files.removalRefusal(at);
+  const refusal = files.removalError(at);
   if (refusal !== undefined)
     return refuse(
       `couldn't open temporary file ${temporary}`,

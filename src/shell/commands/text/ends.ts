@@ -1,5 +1,5 @@
 /** head and tail, as POSIX, GNU and busybox have them. */
-import { type Process, normal, sleep, take } from '../../../host/index.ts';
+import { type Process, normalizePath, sleep, take } from '../../../host/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -151,7 +151,7 @@ function* follow(
   isNamed: boolean,
   last: number,
 ): Coroutine<number> {
-  const read = () => process.files.read(normal(path, process.cwd));
+  const read = () => process.files.read(normalizePath(path, process.cwd));
   let seen = read();
   if (seen === undefined) {
     const problem = 'No such file or directory';

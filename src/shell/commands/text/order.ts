@@ -1,5 +1,5 @@
 /** sort, uniq, comm, join and shuf: lines in an order, and what lines have in common. */
-import { type Process, normal } from '../../../host/index.ts';
+import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, splitLines, readInput, readOperand } from '../../command.ts';
 import { UsageError, invalidNumberError, parseCount, parseSize } from '../../numbers.ts';
@@ -184,7 +184,8 @@ export const sort = command('sort', sortOptions, function* (process, words) {
   const sorted = kept.map(({ line }) => line);
   const to = words.value('o');
   if (to === undefined) print(process, sorted);
-  else process.files.write(normal(to, process.cwd), sorted.map((line) => `${line}\n`).join(''));
+  else
+    process.files.write(normalizePath(to, process.cwd), sorted.map((line) => `${line}\n`).join(''));
   return 0;
 });
 
@@ -226,7 +227,8 @@ export const uniq = command('uniq', uniqOptions, function* (process, words) {
   );
   const to = operands[1];
   if (to === undefined) print(process, shown);
-  else process.files.write(normal(to, process.cwd), shown.map((line) => `${line}\n`).join(''));
+  else
+    process.files.write(normalizePath(to, process.cwd), shown.map((line) => `${line}\n`).join(''));
   return 0;
 });
 
@@ -356,7 +358,7 @@ export const shuf = command(
     if (to === undefined) print(process, drawn);
     else {
       const error = process.files.write(
-        normal(to, process.cwd),
+        normalizePath(to, process.cwd),
         drawn.map((line) => `${line}\n`).join(''),
       );
       if (error !== undefined) return failWith(process, `${to}: ${errnoMessage(error)}`);

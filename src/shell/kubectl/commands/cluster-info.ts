@@ -1,7 +1,7 @@
 /** `kubectl cluster-info` and its dump. Follows kubectl pkg/cmd/clusterinfo. */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
@@ -68,7 +68,7 @@ function* namespacesOf(
 function outputOf({ process }: Context, folder: string): (file: string, text: string) => void {
   if (folder === '' || folder === '-') return (_file, text) => process.print(text);
   return (file, text) => {
-    const path = `${normal(folder, process.cwd)}/${file}`;
+    const path = `${normalizePath(folder, process.cwd)}/${file}`;
     process.files.makeDirectory(path.slice(0, path.lastIndexOf('/')));
     process.files.write(path, text);
   };

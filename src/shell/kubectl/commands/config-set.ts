@@ -1,7 +1,7 @@
 /** `kubectl config set-cluster`, `set-credentials`, `set-context`. */
 import { encodeBase64 } from '../../../lib/base64.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { failed } from '../errors.ts';
@@ -49,7 +49,7 @@ function setFile(
   name: string,
   { path, embeds }: { path: string; embeds: boolean },
 ): void {
-  const whole = path === '' ? '' : normal(path, process.cwd);
+  const whole = path === '' ? '' : normalizePath(path, process.cwd);
   if (embeds) {
     value[`${name}-data`] = encodeBase64(process.files.read(whole) ?? '');
     delete value[name];
@@ -60,7 +60,7 @@ function setFile(
 }
 
 function checkFile({ process }: Context, name: string, path: string): void {
-  if (path === '' || process.files.stat(normal(path, process.cwd)) !== undefined) return;
+  if (path === '' || process.files.stat(normalizePath(path, process.cwd)) !== undefined) return;
   throw failed(`could not stat ${name} file ${path}: stat ${path}: no such file or directory`);
 }
 

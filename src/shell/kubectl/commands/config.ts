@@ -1,6 +1,6 @@
 /** `kubectl config`: what the files hold, and which context counts. Follows kubectl pkg/cmd/config. */
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
@@ -80,7 +80,7 @@ const flattened = (config: Kubeconfig, { process }: Context): Kubeconfig =>
       const file = value[name];
       if (field.type !== 'path' || name === 'tokenFile' || typeof file !== 'string' || file === '')
         continue;
-      const text = process.files.read(normal(file, process.cwd));
+      const text = process.files.read(normalizePath(file, process.cwd));
       if (text === undefined) throw failed(`open ${file}: no such file or directory`);
       delete result[name];
       result[`${name}-data`] = encodeBase64(text);

@@ -3,7 +3,7 @@
  * filespec.go. Simplified: no wildcards in local names, and nothing to retry.
  */
 import type { Pod } from '../../../api/types.gen.ts';
-import { Inbox, type Process, normal, parentOf } from '../../../host/index.ts';
+import { Inbox, type Process, normalizePath, parentOf } from '../../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { inboxOf } from '../../streams.ts';
@@ -64,13 +64,13 @@ const unslashed = (path: string): string =>
 // oxlint-disable-next-line max-params -- from here, to there
 function* copyTo(context: Context, from: string, to: FileSpec, options: Options): Coroutine {
   const { process } = context;
-  if (process.files.entry(normal(from, process.cwd)) === undefined) {
+  if (process.files.entry(normalizePath(from, process.cwd)) === undefined) {
     throw failed(`${from} doesn't exist in local filesystem`);
   }
   const isDirectory = yield* succeeds(context, to, options, ['test', '-d', to.path]);
   const path = clean(isDirectory ? `${to.path}/${baseOf(clean(from))}` : to.path);
   const entries: TarEntry[] = [];
-  gather(process, normal(from, process.cwd), baseOf(path), entries);
+  gather(process, normalizePath(from, process.cwd), baseOf(path), entries);
   const preserve = options['no-preserve'] ? ['--no-same-permissions', '--no-same-owner'] : [];
   const words = ['tar', ...preserve, '-xmf', '-', '-C', directoryOf(path)];
   yield* run(context, to, options, words, {
@@ -141,8 +141,8 @@ function unpack(context: Context, from: FileSpec, to: string, entries: readonly 
   for (const entry of entries) {
     if (!entry.name.startsWith(prefix)) throw failed('tar contents corrupted');
     const target = clean(`${to}/${entry.name.slice(prefix.length)}`);
-    const path = normal(target, process.cwd);
-    if (!isBelow(path, normal(to, process.cwd))) {
+    const path = normalizePath(target, process.cwd);
+    if (!isBelow(path, normalizePath(to, process.cwd))) {
       context.printError(`warning: file "${target}" is outside target destination, skipping\n`);
     } else if (entry.type === 'link') {
       const advice =

@@ -1,7 +1,7 @@
 /** `kubectl create configmap` and `secret`. Follows kubectl pkg/cmd/create. */
 import { isConfigMapKey, isEnvName } from '../../../api/name-rules.ts';
 import type { JsonObject } from '../../../lib/json.ts';
-import { type Process, normal } from '../../../host/index.ts';
+import { type Process, normalizePath } from '../../../host/index.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
@@ -104,7 +104,7 @@ function addFiles(
     throw failed(`key name for file path ${second} missing`);
   if (second === '') throw failed(`file path for key name ${first} missing`);
   const path = second ?? first;
-  const place = normal(path, process.cwd);
+  const place = normalizePath(path, process.cwd);
   const entry = process.files.stat(place);
   if (entry === undefined) throw failed(`error reading ${path}: no such file or directory`);
   if (entry.type === 'file') {
@@ -125,7 +125,7 @@ function addEnvironment(
   path: string,
   add: (key: string, value: string) => void,
 ): void {
-  const text = process.files.read(normal(path, process.cwd));
+  const text = process.files.read(normalizePath(path, process.cwd));
   if (text === undefined) throw failed(`error reading ${path}: no such file or directory`);
   for (const line of text.split('\n').map((one) => one.trimStart())) {
     if (line === '' || line.startsWith('#')) continue;
@@ -163,7 +163,7 @@ const tls = command(secret.children.tls, function* (context, { args }, flags) {
   const name = oneName(args, 'create secret tls');
   if (flags.cert === '' || flags.key === '') throw failed('key and cert must be specified');
   const read = (path: string): string => {
-    const text = context.process.files.read(normal(path, context.process.cwd));
+    const text = context.process.files.read(normalizePath(path, context.process.cwd));
     if (text === undefined)
       throw failed(`Cannot read file ${path}, open ${path}: no such file or directory`);
     return text;
@@ -218,7 +218,7 @@ function loginOf(context: Context, flags: Login): string {
   const [file] = flags['from-file'];
   if (file !== undefined) {
     const path = file.slice(file.indexOf('=') + 1);
-    const text = context.process.files.read(normal(path, context.process.cwd));
+    const text = context.process.files.read(normalizePath(path, context.process.cwd));
     if (text === undefined) throw failed(`error reading ${path}: no such file or directory`);
     return text;
   }

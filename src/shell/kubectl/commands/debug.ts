@@ -5,7 +5,7 @@
 import type { JsonObject } from '../../../lib/json.ts';
 import { createTwoWayPatch, strategicMerge } from '../../../api/patch/index.ts';
 import type { Container, ContainerStatus, Pod, PodSpec } from '../../../api/types.gen.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
@@ -62,7 +62,7 @@ export const debug = command(debugHelp, function* (context, { args, dash }: Posi
 
 function customOf(context: Context, path: string): Partial<Container> | undefined {
   if (path === '') return undefined;
-  const text = context.process.files.read(normal(path, context.process.cwd));
+  const text = context.process.files.read(normalizePath(path, context.process.cwd));
   if (text === undefined) {
     throw failed(
       'must pass a container spec json file for custom profile: ' +

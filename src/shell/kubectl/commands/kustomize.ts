@@ -1,6 +1,6 @@
 /** `kubectl kustomize`. Follows kubectl pkg/cmd/kustomize and kustomize/commands/build. */
 import type { JsonObject } from '../../../lib/json.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { failed } from '../errors.ts';
@@ -25,7 +25,7 @@ export const kustomize = command(kustomizeHelp, function* (context, { args }, fl
   const { output } = flags;
   if (output === '') return context.print(text);
   const { files, cwd } = context.process;
-  const path = normal(output, cwd);
+  const path = normalizePath(output, cwd);
   if (files.stat(path)?.type === 'directory') {
     for (const object of objects) files.write(`${path}/${fileNameOf(object)}`, yamlText(object));
     return;

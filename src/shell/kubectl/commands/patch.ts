@@ -2,7 +2,7 @@
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { jsonPatch, mergePatch, strategicMerge } from '../../../api/patch/index.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
@@ -116,7 +116,9 @@ const isSame = (a: JsonObject, b: JsonObject): boolean =>
 function patchOf(context: Context, flags: PatchFlags): PatchText {
   const file = flags['patch-file'];
   const text =
-    file === '' ? flags.patch : context.process.files.read(normal(file, context.process.cwd));
+    file === ''
+      ? flags.patch
+      : context.process.files.read(normalizePath(file, context.process.cwd));
   if (text === undefined) {
     throw failed(`unable to read patch file: open ${file}: no such file or directory`);
   }

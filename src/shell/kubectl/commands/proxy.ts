@@ -4,7 +4,7 @@
  * when it has ended; no unix sockets.
  */
 import type { Json } from '../../../lib/json.ts';
-import { type Connection, Inbox, normal, select } from '../../../host/index.ts';
+import { type Connection, Inbox, normalizePath, select } from '../../../host/index.ts';
 import {
   type HttpRequest,
   type HttpResponse,
@@ -222,7 +222,7 @@ function isAccepted(filter: Filter, { method, headers }: HttpRequest, path: stri
 }
 
 function fileOf({ process }: Context, { www, wwwPrefix }: Rules, asked: string): HttpResponse {
-  const path = normal(`${normal(www, process.cwd)}/${asked.slice(wwwPrefix.length)}`);
+  const path = normalizePath(`${normalizePath(www, process.cwd)}/${asked.slice(wwwPrefix.length)}`);
   const text = process.files.read(path) ?? process.files.read(`${path}/index.html`);
   return text === undefined ? plain(404, '404 page not found\n') : plain(200, text);
 }

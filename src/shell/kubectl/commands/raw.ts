@@ -1,7 +1,7 @@
 /** `--raw`: a request to a path as it stands. Follows kubectl pkg/rawhttp/raw.go. */
 import type { Json } from '../../../lib/json.ts';
 import { inServerFieldOrder } from '../../../api/field-order.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import type { Method } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
@@ -51,7 +51,7 @@ const sentJson = (answer: Json): string =>
 function* bodyOf({ process }: Context, filename: string): Coroutine<string> {
   if (filename === '') return '';
   if (filename === '-') return yield* readAll(process);
-  const text = process.files.read(normal(filename, process.cwd));
+  const text = process.files.read(normalizePath(filename, process.cwd));
   if (text === undefined) throw failed(`open ${filename}: no such file or directory`);
   return text;
 }

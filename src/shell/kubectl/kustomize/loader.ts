@@ -2,7 +2,7 @@
  * Files as a kustomization may see them: those in or below its own directory, and addresses of
  * the web. Follows kustomize api/internal/loader/fileloader.go, kyaml/filesys.
  */
-import { type Files, normal } from '../../../host/index.ts';
+import { type Files, normalizePath } from '../../../host/index.ts';
 import type { FetchUrl } from '../context.ts';
 import { failed } from '../errors.ts';
 
@@ -40,7 +40,7 @@ export class Loader {
   ): Loader {
     const { files, cwd, fetchUrl } = place;
     if (isRepository(typed)) throw notCloned();
-    return new Loader(directory(files, typed, normal(typed, cwd)), files, fetchUrl, isFree);
+    return new Loader(directory(files, typed, normalizePath(typed, cwd)), files, fetchUrl, isFree);
   }
 
   /** Its root, and those of the kustomizations that led here. */
@@ -53,7 +53,7 @@ export class Loader {
     if (path === '') throw failed('new root cannot be empty');
     if (isRepository(path)) throw notCloned();
     if (path.startsWith('/')) throw failed(`new root '${path}' cannot be absolute`);
-    const at = normal(path, this.root);
+    const at = normalizePath(path, this.root);
     const root = directory(this.files, at, at);
     const visited = this.visited.find((one) => isIn(one, root));
     if (visited !== undefined) {
@@ -69,7 +69,7 @@ export class Loader {
       if (text === undefined) throw failed(`${httpError}: status code 404 (Not Found)`);
       return text;
     }
-    const at = normal(path, this.root);
+    const at = normalizePath(path, this.root);
     const entry = this.files.stat(at);
     if (entry === undefined) throw failed(missing(this.files, at, at));
     if (entry.type !== 'file') throw failed(`'${at}' must resolve to a file`);

@@ -4,7 +4,7 @@
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import { utf16 } from '../../../api/saved-text.ts';
-import { type Process, normal, take } from '../../../host/index.ts';
+import { type Process, normalizePath, take } from '../../../host/index.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { FetchUrl } from '../context.ts';
@@ -51,7 +51,7 @@ export function* readManifests(
       collect(marked(yield* readAll(process)), 'STDIN', into);
       continue;
     }
-    const isDirectory = process.files.stat(normal(name, process.cwd))?.type === 'directory';
+    const isDirectory = process.files.stat(normalizePath(name, process.cwd))?.type === 'directory';
     hasDirectory ||= isDirectory;
     for (const { text, source } of filesOf(process, name, options)) {
       collect(text, source, into);
@@ -87,7 +87,7 @@ function filesOf(
     if (text !== undefined) return [{ text, source: name }];
     throw unread(process, name);
   }
-  const path = normal(name, process.cwd);
+  const path = normalizePath(name, process.cwd);
   const entry = process.files.stat(path);
   if (entry?.type === 'file') return [{ text: marked(entry.text), source: name }];
   if (entry?.type === 'directory') {
@@ -131,7 +131,7 @@ function unread(process: Process, url: string): CommandError {
 }
 
 function inDirectory(process: Process, name: string, isRecursive: boolean): readonly Found[] {
-  const path = normal(name, process.cwd);
+  const path = normalizePath(name, process.cwd);
   return (process.files.list(path) ?? []).flatMap((child): readonly Found[] => {
     const source = `${name.replace(/\/$/, '')}/${child}`;
     const entry = process.files.stat(`${path}/${child}`);
@@ -148,10 +148,10 @@ function globbed(process: Process, name: string): readonly Found[] {
   if (!/[*?[]/.test(pattern)) return [];
   const directory = name.slice(0, slash + 1);
   const regex = patternToRegExp(pattern, { isPath: true });
-  return (process.files.list(normal(directory, process.cwd)) ?? [])
+  return (process.files.list(normalizePath(directory, process.cwd)) ?? [])
     .filter((child) => regex.test(child))
     .flatMap((child) => {
-      const text = process.files.read(normal(directory + child, process.cwd));
+      const text = process.files.read(normalizePath(directory + child, process.cwd));
       return text === undefined ? [] : [{ text: marked(text), source: directory + child }];
     });
 }

@@ -3,7 +3,7 @@
  * Follows cli-runtime pkg/genericclioptions/print_flags.go and printers/name.go.
  */
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import type { AnyFlags, Help } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName } from '../discovery.ts';
@@ -130,7 +130,7 @@ function required(argument: string, format: string): string {
 // oxlint-disable-next-line max-params -- what the message calls it
 function fileText(context: Context, argument: string, format: string, what = '--template'): string {
   const path = required(argument, format);
-  const text = context.process.files.read(normal(path, context.process.cwd));
+  const text = context.process.files.read(normalizePath(path, context.process.cwd));
   if (text === undefined) {
     throw failed(`error reading ${what} ${path}, open ${path}: no such file or directory\n`);
   }

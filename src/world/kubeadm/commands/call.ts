@@ -1,7 +1,7 @@
 /** What every command of `kubeadm` has at hand: its words, the machine, and the API as somebody. */
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import { normal, parentOf, type Process, take } from '../../../host/index.ts';
+import { normalizePath, parentOf, type Process, take } from '../../../host/index.ts';
 import {
   type ApiRequest,
   type ApiResponse,
@@ -121,8 +121,8 @@ export class Call {
 
   read(path: string): string | undefined {
     const { files, cwd } = this.process;
-    const at = this.rehearsed.get(path) ?? normal(path, cwd);
-    if (files.isClosed(at)) throw new Refusal(`open ${path}: permission denied`);
+    const at = this.rehearsed.get(path) ?? normalizePath(path, cwd);
+    if (files.isUnreadable(at)) throw new Refusal(`open ${path}: permission denied`);
     return files.read(at);
   }
 
@@ -136,7 +136,7 @@ export class Call {
   /** Writes a file and the folders above it. */
   write(path: string, text: string, mode = 0o600): void {
     const { files } = this.process;
-    const at = this.isDryRun ? this.rehearse(path, text) : normal(path, this.process.cwd);
+    const at = this.isDryRun ? this.rehearse(path, text) : normalizePath(path, this.process.cwd);
     files.makeDirectory(parentOf(at));
     const problem = files.write(at, text, mode);
     if (problem !== undefined) {
@@ -178,7 +178,7 @@ export function adminOf(one: Call): ClientConfig {
   const { files, env } = one.process;
   const usual = '/etc/kubernetes/admin.conf';
   const own = `${env['HOME']}/.kube/config`;
-  const isOwn = files.isClosed(usual) && files.stat(own) !== undefined;
+  const isOwn = files.isUnreadable(usual) && files.stat(own) !== undefined;
   return configOf(one, one.text('kubeconfig') ?? (isOwn ? own : usual));
 }
 

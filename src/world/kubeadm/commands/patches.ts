@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../lib/json.ts';
 import { jsonPatch, mergePatch, PatchError, strategicMerge } from '../../../api/patch/index.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
-import { normal } from '../../../host/index.ts';
+import { normalizePath } from '../../../host/index.ts';
 import { type Call, Refusal } from './call.ts';
 import { parsed } from './configuration-file.ts';
 
@@ -10,7 +10,7 @@ import { parsed } from './configuration-file.ts';
 export function patched(call: Call, target: string, text: string): string {
   const folder = call.text('patches') ?? call.settings.patches?.directory;
   if (folder === undefined) return text;
-  const at = normal(folder, call.process.cwd);
+  const at = normalizePath(folder, call.process.cwd);
   const names = call.process.files.list(at);
   if (names === undefined) {
     throw new Refusal(

@@ -3,7 +3,7 @@
  * (cmd/kubeadm/app/preflight/checks.go). Each check reads what the machine really says.
  */
 import { Inbox, type Program, select } from '../../../host/index.ts';
-import { isIn, resolverConfig } from '../../../host/net/index.ts';
+import { isInCidr, resolverConfig } from '../../../host/net/index.ts';
 import { type Outcome, type Pulled, rpcText, runtimeOf } from '../../../host/runtime/index.ts';
 import { systemdOf } from '../../../host/systemd.ts';
 import { kubernetesReleases, kubernetesVersion, releaseOf } from '../../../k8s/client/index.ts';
@@ -173,7 +173,7 @@ const direct =
     const isRange = target.includes('/');
     const host = isRange ? addressIn(target, 1) : target;
     const exempt = (env['NO_PROXY'] || env['no_proxy'] || '').split(/\s*,\s*/);
-    if (exempt.some((one) => one === '*' || isIn(host, one))) return nothing;
+    if (exempt.some((one) => one === '*' || isInCidr(host, one))) return nothing;
     return isRange
       ? warned(
           'HTTPProxyCIDR',

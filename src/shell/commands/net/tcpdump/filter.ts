@@ -1,5 +1,5 @@
 /** The part of pcap-filter(7) that people type: protocols, hosts, nets and ports, with and, or, not. */
-import { isIn, isIp } from '../../../../host/net/address.ts';
+import { isInCidr, isIp } from '../../../../host/net/address.ts';
 import type { Packet } from '../../../../host/net/packet.ts';
 import { UsageError } from '../../../numbers.ts';
 
@@ -108,5 +108,5 @@ function endTest(kind: string, value: string): EndTest {
   }
   const [address = '', length = '32'] = value.split('/');
   if (!isIp(address) || !/^([12]?\d|3[0-2])$/.test(length)) throw mistake();
-  return (ip) => isIn(ip, `${address}/${length}`);
+  return (ip) => isInCidr(ip, `${address}/${length}`);
 }

@@ -8,7 +8,7 @@ import type { Namespace } from '../../../../host/net/namespace.ts';
 import { vxlanPort } from '../../../../host/net/path.ts';
 import { resolve } from '../../../../host/net/resolver.ts';
 import { stackOf } from '../../../../host/net/stack.ts';
-import type { Sighting } from '../../../../host/net/tap.ts';
+import type { CapturedPacket } from '../../../../host/net/tap.ts';
 import { formatTime } from '../../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../../command.ts';
@@ -59,7 +59,7 @@ function* capture(
       `listening on ${device}, link-type ${link}, snapshot length 262144 bytes\n`,
   );
   const lines = new Inbox<string>();
-  const tap = (sighting: Sighting): void => {
+  const tap = (sighting: CapturedPacket): void => {
     const { namespace, packet } = sighting;
     if (namespace !== process.net.name || (device !== 'any' && sighting.device !== device)) return;
     // What it prints may travel by ssh, and would be printed in its turn.
@@ -88,7 +88,7 @@ function* capture(
 }
 
 /** A filter does not look into a tunnel. */
-const outermost = ({ packet, tunnel }: Sighting): Header =>
+const outermost = ({ packet, tunnel }: CapturedPacket): Header =>
   tunnel === undefined
     ? packet
     : // Linux chooses the port by the inner packet, so that one flow keeps one.
@@ -99,7 +99,7 @@ const outermost = ({ packet, tunnel }: Sighting): Header =>
         dport: vxlanPort,
       };
 
-function shown({ site }: Process, sighting: Sighting, { has, value }: ParsedArgs): string {
+function shown({ site }: Process, sighting: CapturedPacket, { has, value }: ParsedArgs): string {
   const { packet, device, direction, tunnel } = sighting;
   const micros = Math.floor(((site.clock % 1000) + (site.now % 1)) * 1000);
   const time = `${formatTime(site.clock).slice(11, 19)}.${String(micros).padStart(6, '0')} `;

@@ -1,5 +1,5 @@
 /** `dpkg` (1.22): what is installed, which files it has brought, and a package out of a file. */
-import { normal, type Process, type Program } from '../../../../host/index.ts';
+import { normalizePath, type Process, type Program } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { setUp } from './apt-transaction.ts';
 import { type Installed, installedOn, statusText } from './database.ts';
@@ -24,7 +24,7 @@ function table(rows: readonly Installed[]): string {
 function* install(process: Process, path: string): Coroutine<string | undefined> {
   if (process.identity.uid !== 0)
     return 'dpkg: error: requested operation requires superuser privilege';
-  const text = process.files.read(normal(path, process.cwd));
+  const text = process.files.read(normalizePath(path, process.cwd));
   if (text === undefined)
     return `dpkg: error: cannot access archive '${path}': No such file or directory`;
   const control = /^\{"control":"([^"]*)"/.exec(text)?.[1]?.replaceAll('\\n', '\n');
@@ -88,6 +88,6 @@ export const dpkg: Program = {
       );
     }
     const paths = found.flatMap((one) => Object.keys(archiveOf(process, one).files).sort());
-    return say(paths.map((path) => `${normal(path)}\n`).join(''));
+    return say(paths.map((path) => `${normalizePath(path)}\n`).join(''));
   },
 };

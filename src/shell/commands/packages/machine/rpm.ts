@@ -1,5 +1,5 @@
 /** `rpm` (4.16): what is installed, and whose signatures count. Simplified: only dnf installs. */
-import { normal, type Process } from '../../../../host/index.ts';
+import { normalizePath, type Process } from '../../../../host/index.ts';
 import { command } from '../../../command.ts';
 import { installedOn } from './database.ts';
 import { plainName } from './dnf-text.ts';
@@ -17,7 +17,7 @@ export const importKey = ({ files }: Process, key: SigningKey): void =>
 
 /** The key at an address, or in a file. */
 export const keyAt = ({ machine, files, cwd }: Process, url: string): SigningKey | undefined =>
-  keysIn(machine.web(url) ?? files.read(normal(url.replace('file://', ''), cwd)))[0];
+  keysIn(machine.web(url) ?? files.read(normalizePath(url.replace('file://', ''), cwd)))[0];
 
 function importAll(process: Process, urls: readonly string[]): number {
   for (const url of urls) {
@@ -57,7 +57,7 @@ export const rpm = command(
     let missing = 0;
     for (const word of operands.length === 0 ? ['*'] : operands) {
       const found = installed.filter((one) =>
-        has('f') ? filesOf(one).includes(normal(word, process.cwd)) : fits(one.name, word),
+        has('f') ? filesOf(one).includes(normalizePath(word, process.cwd)) : fits(one.name, word),
       );
       for (const line of found.flatMap(linesOf)) process.print(`${line.replace(/\/$/, '')}\n`);
       if (found.length > 0 || has('a')) continue;

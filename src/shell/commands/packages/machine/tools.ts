@@ -1,5 +1,5 @@
 /** What stands beside apt: `apt-mark`, `apt-cache`, `apt-key`, `add-apt-repository`, `dpkg`, `gpg`. */
-import { normal, type Process, type Program, take } from '../../../../host/index.ts';
+import { normalizePath, type Process, type Program, take } from '../../../../host/index.ts';
 import { failWith, readInput, readOperand } from '../../../command.ts';
 import { aptOnMachine } from './apt.ts';
 import { installedOn, register } from './database.ts';
@@ -137,7 +137,7 @@ const gpg: Program = {
       return 2;
     }
     const at = words.findIndex((word) => word === '-o' || word === '--output');
-    const output = at < 0 ? undefined : normal(words[at + 1] ?? '', process.cwd);
+    const output = at < 0 ? undefined : normalizePath(words[at + 1] ?? '', process.cwd);
     const inputs = words.filter((word, i) => !word.startsWith('-') && (at < 0 || i !== at + 1));
     const text =
       inputs[0] === undefined ? yield* readInput(process) : yield* readOperand(process, inputs[0]);
