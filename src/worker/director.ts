@@ -139,7 +139,7 @@ export class SessionDirector extends Queries implements Director {
     engine.setInputs(this.timeline.current.inputs);
     this.deferredCode.busyAt = this.environment.now();
     this.play();
-    this.pacer.respond(engine.observer.story.newest);
+    this.pacer.respond(engine.observer.narrator.newest);
   }
 
   async play(): Promise<void> {
@@ -180,7 +180,7 @@ export class SessionDirector extends Queries implements Director {
     const { now, observer } = engine;
     // Just before the sentence that is the newest now.
     if (direction === -1)
-      return this.goTo((observer.story.newest?.at ?? now + timeResolution) - timeResolution);
+      return this.goTo((observer.narrator.newest?.at ?? now + timeResolution) - timeResolution);
     await this.travel((isWanted) => toNextSentence(engine, this.going(isWanted, true)));
     this.played();
   }
@@ -333,7 +333,7 @@ export class SessionDirector extends Queries implements Director {
     engine.onEntry = (entry) => this.meetBreakpoint(entry);
     this.timeline.reach(engine.now);
     this.lastGood = engine.now;
-    this.pacer.settle(engine.observer.story.newest);
+    this.pacer.settle(engine.observer.narrator.newest);
     this.publisher.renew();
   }
 
@@ -429,7 +429,7 @@ export class SessionDirector extends Queries implements Director {
       if (this.engine !== engine) return;
       // Programs of the world catch what is thrown in them.
       if (missingCode.isMet) meetMissingCode();
-      pacer.read(engine.observer.story.newest, real);
+      pacer.read(engine.observer.narrator.newest, real);
       if (isThere || !this.isPlaying || limits.isOver() || isWaiting()) break;
       if (engine.interestMs === undefined && !engine.isBeforeSentence) break;
       if (engine.interestMs !== undefined) pacer.notice(engine.interestMs, real);

@@ -109,7 +109,7 @@ export class HistoryRecorder {
   }
 
   take(entry: TraceEntry): void {
-    if (!this.narrationBuffer.hold(entry, this.observer.story)) this.show(entry);
+    if (!this.narrationBuffer.hold(entry, this.observer.narrator)) this.show(entry);
   }
 
   private show(entry: TraceEntry): void {

@@ -36,7 +36,7 @@ export class Onlooker {
 
   take(entry: TraceEntry): void {
     // A sentence is read with the picture that stands before the next one.
-    if (this.observer.story.isBegunBy(entry)) this.look();
+    if (this.observer.narrator.startsSentence(entry)) this.look();
     this.observer.take(entry);
   }
 

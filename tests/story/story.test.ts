@@ -51,7 +51,7 @@ function tell(plot: string): string {
       if (verb === '$') player.command('console', rest.join(' '), 600_000);
       else if (verb === 'fault') player.fault(rest.join(' '));
       else if (verb === 'advance') player.advance(durationMs(rest.join(' ')));
-      const news = observer.story.tell(true).filter(({ id }) => id > last);
+      const news = observer.narrator.update(true).filter(({ id }) => id > last);
       last = news.at(-1)?.id ?? last;
       const lines = news.flatMap((activity) => [
         `${clock(activity.at, 1).padStart(8)}  ${written(inEnglish[activity.did](activity), ': ', '.')}`,

@@ -107,7 +107,7 @@ export class LiveDirector implements Director {
 
   async step(direction: 1 | -1): Promise<void> {
     if (this.past !== undefined) return await this.past.director.step(direction);
-    const { newest } = this.present.world.engine.observer.story;
+    const { newest } = this.present.world.engine.observer.narrator;
     if (direction === -1 && newest !== undefined) await this.goBack(newest.at - timeResolution);
   }
 

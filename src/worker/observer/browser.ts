@@ -2,10 +2,10 @@
 import type { TraceEntry } from '../../kernel/index.ts';
 import { visitOf, type VisitRecord } from '../../world/browser/record.ts';
 import type { Answerer, BrowserView, PageProblem, PageView, Why } from '../queries/browser-view.ts';
-import { contentOf, partViews } from './readable.ts';
-import { type PodIn, RequestWay } from './request-way.ts';
-import { SeenPages } from './seen-pages.ts';
-import { type DirectorEnvironment, whyNoPage } from './why-no-page.ts';
+import { contentOf, partViews } from './page-content.ts';
+import { type PodLookup, RequestRoute } from './request-route.ts';
+import { BrowserHistory } from './browser-history.ts';
+import { type ObservedCluster, explainLoadFailure } from './load-failure.ts';
 
 /** Causes for which a request gets neither a response nor a refusal, and so times out. */
 const timeoutCauses: ReadonlySet<Why['because']> = new Set([
@@ -20,21 +20,21 @@ const timeoutCauses: ReadonlySet<Why['because']> = new Set([
 const addressErrors = /REFUSED|TIMED_OUT|UNREACHABLE|NOT_RESOLVED/;
 
 export class BrowserObserver {
-  private readonly route: RequestWay;
-  private readonly environment: DirectorEnvironment;
-  private readonly history = new SeenPages();
+  private readonly route: RequestRoute;
+  private readonly environment: ObservedCluster;
+  private readonly history = new BrowserHistory();
   private loading: BrowserView['loading'];
   private page: PageView | undefined;
   private isChanged = false;
 
-  constructor(podIn: PodIn, environment: DirectorEnvironment) {
-    this.route = new RequestWay(podIn);
+  constructor(podIn: PodLookup, environment: ObservedCluster) {
+    this.route = new RequestRoute(podIn);
     this.environment = environment;
   }
 
   /** The machines and Pods that the current request has reached so far. */
   get requestHops(): readonly Answerer[] {
-    return this.route.stops;
+    return this.route.hops;
   }
 
   take(entry: TraceEntry): void {
@@ -55,7 +55,7 @@ export class BrowserObserver {
       browser: {
         ...(loading === undefined ? {} : { loading }),
         ...(page === undefined ? {} : { page }),
-        ...seen.around,
+        ...seen.neighbors,
       },
     };
   }
@@ -66,11 +66,11 @@ export class BrowserObserver {
       case 'begun':
         this.history.go(url, record.way);
         this.loading = { url, since: at, ...this.predictTimeout(url) };
-        return this.route.forget();
+        return this.route.reset();
       case 'asked':
         return this.route.follow(record);
       case 'answered':
-        return this.route.rest();
+        return this.route.stopFollowing();
       case 'loaded':
         return this.finishLoading(at, record);
       case 'failed':
@@ -79,26 +79,26 @@ export class BrowserObserver {
   }
 
   private predictTimeout(url: string): { readonly doubt?: Why } {
-    const doubt = whyNoPage(url, this.environment);
+    const doubt = explainLoadFailure(url, this.environment);
     return doubt !== undefined && timeoutCauses.has(doubt.because) ? { doubt } : {};
   }
 
   private finishLoading(at: number, record: VisitRecord & { state: 'loaded' }): void {
     const { url, status, page, parts } = record;
-    const by = this.route.stops;
+    const by = this.route.hops;
     this.show({ url, at, status, content: contentOf(page), parts: partViews(parts), by });
   }
 
   private fail(url: string, at: number, problem: PageProblem): void {
-    const why = addressErrors.test(problem) ? whyNoPage(url, this.environment) : undefined;
-    const by = this.route.stops;
+    const why = addressErrors.test(problem) ? explainLoadFailure(url, this.environment) : undefined;
+    const by = this.route.hops;
     this.show({ url, at, problem, by, ...(why === undefined ? {} : { why }) });
   }
 
   private show(page: PageView): void {
     this.page = page;
     this.loading = undefined;
-    this.history.arrive(page.url);
-    this.route.forget();
+    this.history.replace(page.url);
+    this.route.reset();
   }
 }

@@ -1,4 +1,4 @@
-/** What the stage shows of a machine, and of the Node that its kubelet registered. */
+/** Builds the view of a machine and of the Node that its kubelet registered. */
 import { type Amounts, amountOf } from '../../api/kinds/pod/facts.ts';
 import type { Node } from '../../api/types.gen.ts';
 import type { MachineDescription } from '../../host/index.ts';
@@ -11,7 +11,7 @@ import type {
 } from '../protocol.ts';
 import { inventoryView, type SystemFacts } from './setup/inventory-view.ts';
 
-/** What is known of a machine beside its Node. */
+/** The observed state of a machine, apart from its Node. */
 export interface MachineFacts {
   readonly description: Omit<MachineDescription, 'disk'>;
   isOn: boolean;
@@ -24,18 +24,18 @@ export interface MachineFacts {
   raft?: RaftView | undefined;
 }
 
-/** By name. */
-export type Machines = ReadonlyMap<string, MachineFacts>;
+/** The observed machines, by name. */
+export type MachineFactsByName = ReadonlyMap<string, MachineFacts>;
 
-/** A Node is called as its machine is, unless that was given another host name. */
-export function machineOfNode(node: Node, machines: Machines): MachineFacts | undefined {
+/** Returns a Node's machine. Matches by IP first, because the host name may have been changed. */
+export function machineOfNode(node: Node, machines: MachineFactsByName): MachineFacts | undefined {
   const named = machines.get(node.metadata.name);
   const ip = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
   if (named?.description.ip === ip) return named;
   return [...machines.values()].find(({ description }) => description.ip === ip) ?? named;
 }
 
-/** Undefined for a Node that is Ready. */
+/** Returns why a Node is NotReady, or undefined if it is Ready. */
 export function notReadyOf({ status }: Node): NotReadyReason | undefined {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready === undefined || ready.status === 'True') return undefined;
@@ -99,6 +99,6 @@ export function nodeStatus(node: Node): string {
   return node.spec?.unschedulable === true ? `${status},SchedulingDisabled` : status;
 }
 
-/** Whether the control plane has given the machine up: its Pods' states are not known. */
-export const isLost = (node: Node | undefined): boolean =>
+/** Whether the Node's Ready condition is Unknown, so that its Pods' states are unknown too. */
+export const isNodeUnknown = (node: Node | undefined): boolean =>
   node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'Unknown';

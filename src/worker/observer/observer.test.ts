@@ -28,24 +28,24 @@ function flight(observer: Observer, at: number, id: number, dueAt: number): void
   observer.take({ at, site: 0, record });
 }
 
-describe('what the page is told', () => {
-  it('comes in updates of a bounded size, and none of it is lost', () => {
+describe('updates', () => {
+  it('are limited in size and together contain every object', () => {
     const observer = new Observer(definition, 0);
     for (let i = 0; i < 1_000; i++) write(observer, openAt + i, i);
-    const told: string[] = [];
+    const received: string[] = [];
     let reset = true;
     do {
       const { pods } = observer.update(openAt + 1_000, reset);
       expect(pods.length).toBeLessThanOrEqual(300);
-      told.push(...pods.map(({ name }) => name));
+      received.push(...pods.map(({ name }) => name));
       reset = false;
     } while (observer.hasMore);
-    expect(told.length).toBe(1_000);
-    expect(new Set(told).size).toBe(1_000);
+    expect(received.length).toBe(1_000);
+    expect(new Set(received).size).toBe(1_000);
     expect(observer.update(openAt + 1_000, false).pods).toEqual([]);
   });
 
-  it('says that a Pod is gone which was still to be told', () => {
+  it('report a Pod as removed if it is deleted before it was sent', () => {
     const observer = new Observer(definition, 0);
     for (let i = 0; i < 400; i++) write(observer, openAt, i);
     observer.update(openAt, false);
@@ -55,7 +55,7 @@ describe('what the page is told', () => {
     expect(pods.map(({ uid }) => uid)).not.toContain('u399');
   });
 
-  it('has every tick and every message in flight again after a reset', () => {
+  it('repeat all ticks and in-flight messages after a reset', () => {
     const observer = new Observer(definition, 0);
     write(observer, openAt + 1, 1);
     flight(observer, openAt + 1, 1, openAt + 100);
@@ -70,9 +70,9 @@ describe('what the page is told', () => {
     expect(again.flights).toEqual(first.flights.slice(0, 1));
   });
 
-  it('counts many messages in flight seldom, and shows its newest', () => {
+  it('handle many in-flight messages in linear time and keep the newest', () => {
     const observer = new Observer(definition, 0);
-    // If each of them were counted again for every other one, this would take minutes.
+    // This would take minutes if the list were scanned for every new message.
     for (let i = 0; i < 100_000; i++) flight(observer, openAt, i, openAt + 100);
     const { flights } = observer.update(openAt + 1, true);
     expect(flights).toHaveLength(400);
@@ -80,7 +80,7 @@ describe('what the page is told', () => {
     expect(observer.update(openAt + 200, true).flights).toEqual([]);
   });
 
-  it('keeps a long life in bounds', () => {
+  it('use bounded memory over a long session', () => {
     const observer = new Observer(definition, 0);
     for (let i = 0; i < 12_000; i++) {
       write(observer, openAt + i, i);
@@ -114,7 +114,7 @@ describe('cards', () => {
     return observer.update(openAt, true);
   };
 
-  it('are for what one creates, not for what the cluster keeps for itself', () => {
+  it("are made for the user's objects, not for system objects", () => {
     const { cards } = cardsOf(
       make('ConfigMap', 'settings', { data: { COLOR: 'blue' } }),
       make('Secret', 'login', { data: { password: 'aHVudGVyMg==' } }),
@@ -131,7 +131,7 @@ describe('cards', () => {
     expect(JSON.stringify(cards)).not.toContain('aHVudGVyMg');
   });
 
-  it('know the Pods that use them', () => {
+  it('are referenced by the Pods that use them', () => {
     const env = [{ name: 'P', valueFrom: { secretKeyRef: { name: 'login', key: 'password' } } }];
     const volumes = [
       { name: 'kube-api-access-x', projected: { sources: [{ configMap: { name: 'ca' } }] } },

@@ -1,6 +1,6 @@
 /**
- * Watches history and keeps what the stage shows of it. It reads the trace and nothing else, so
- * it cannot change what it sees, and nothing that it shows is invented.
+ * Reads the trace and keeps the state that the page shows. It has no other input, so it cannot
+ * affect the simulation, and everything it shows really happened.
  */
 import { podRequests } from '../../api/kinds/pod/facts.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
@@ -17,7 +17,7 @@ import { cardView, isCard } from './card-view.ts';
 import { FlightReader } from './flights.ts';
 import {
   type MachineFacts,
-  isLost,
+  isNodeUnknown,
   machineOfNode,
   machineView,
   shownComponents,
@@ -25,71 +25,73 @@ import {
 import { OpenFiles } from './open-files.ts';
 import { isOwner, ownerView, serviceView } from './owner-view.ts';
 import { type PullFacts, type RuntimeFacts, podView } from './pod-view.ts';
-import { ClusterSetup } from './setup/cluster-setup.ts';
-import { Story } from './story.ts';
+import { ClusterSetupTracker } from './setup/cluster-setup.ts';
+import { Narrator } from './narrator.ts';
 import { Terminals } from './terminals.ts';
 import { tickOf } from './ticks.ts';
 
-/** A decision of the scheduler, as it traced it. */
+/** A scheduling decision, as the scheduler traced it. */
 export interface DecisionFacts {
   readonly at: Ms;
-  /** Empty: none was fit. */
+  /** Empty if no node fit. */
   readonly node: string;
   readonly table: DecisionTable;
 }
 
 /** How many causes are remembered for each object. */
-const mostCauses = 60;
+const maxCauses = 60;
 
-/** Objects in one update; the others are in the next ones, so that no frame of the page is long. */
-const mostObjects = 300;
+/**
+ * The maximum number of objects in one update. The rest follow, to keep the page's frames short.
+ */
+const maxObjects = 300;
 
-/** Ticks and the causes of objects that are gone: the oldest are forgotten. */
-const mostTicks = 5_000;
-const mostGone = 1_000;
+/** Limits on ticks and on deleted objects whose causes are kept. The oldest are dropped. */
+const maxTicks = 5_000;
+const maxDeleted = 1_000;
 
 type Fields = Readonly<Record<string, unknown>>;
 const text = (fields: Fields, name: string): string => String(fields[name] ?? '');
 const number = (fields: Fields, name: string): number => Number(fields[name] ?? 0);
 
 export class Observer {
-  /** The cluster at the moment of what was taken last. */
+  /** The cluster as of the last entry. */
   readonly cluster = new ClusterState();
-  /** Why each object is as it is: who wrote it last, oldest first, by uid. */
+  /** The recent writes to each object, oldest first, by uid. */
   readonly causes = new Map<string, Cause[]>();
   /** The scheduler's last decision about each Pod, by the Pod's key. */
   readonly decisions = new Map<string, DecisionFacts>();
   readonly machines = new Map<string, MachineFacts>();
-  readonly story: Story;
+  readonly narrator: Narrator;
   private readonly definition: WorldDefinition;
   private readonly epoch: number;
   private readonly runtime = new Map<string, RuntimeFacts>();
   private readonly pulls = new Map<string, PullFacts>();
-  /** By the names of their machines; and those names by the Nodes' own. */
+  /** Nodes by machine name, and machine names by Node name. */
   private readonly nodes = new Map<string, Node>();
-  private readonly homes = new Map<string, string>();
-  private readonly setup = new ClusterSetup(this.machines);
+  private readonly machineNames = new Map<string, string>();
+  private readonly setup = new ClusterSetupTracker(this.machines);
   private readonly podsByNode = new Map<string, Map<string, Pod>>();
   private readonly slices = new Map<string, Map<string, EndpointSlice>>();
   private readonly services = new Map<string, Service>();
   private readonly changedObjects = new Set<string>();
   private readonly changedMachines = new Set<string>();
   private readonly removed = new Set<string>();
-  private readonly messages = new FlightReader((ip) => this.placeOf(ip));
+  private readonly messages = new FlightReader((ip) => this.endpointOf(ip));
   private readonly inFlight = new InFlightMessages();
   private ticks: Tick[] = [];
-  private ticksTold = 0;
-  /** Objects that are gone, whose causes are still known. */
-  private readonly gone: string[] = [];
+  private ticksSent = 0;
+  /** Uids of deleted objects whose causes are still kept. */
+  private readonly deleted: string[] = [];
   private readonly terminals = new Terminals();
   private readonly openFiles = new OpenFiles();
-  /** From the first visit on. */
+  /** Created on the first page visit. */
   private browser: BrowserObserver | undefined;
 
   constructor(definition: WorldDefinition, epoch: number) {
     this.definition = definition;
     this.epoch = epoch;
-    this.story = new Story(
+    this.narrator = new Narrator(
       definition.openAt,
       this.cluster,
       this.machines,
@@ -103,16 +105,16 @@ export class Observer {
     return this.cluster.objects;
   }
 
-  /** Takes one entry of the trace. */
+  /** Processes one trace entry. */
   take(entry: TraceEntry): void {
     const fields: Fields = entry.record;
-    this.story.take(entry);
+    this.narrator.take(entry);
     if (this.cluster.isErasedBy(entry)) this.erase(entry.at);
     const previous = this.cluster.follow(entry);
     for (const { description } of this.setup.take(entry))
       this.changedMachines.add(description.name);
     const tick = tickOf(entry, this.definition.openAt, previous);
-    if (tick !== undefined) this.mark(tick);
+    if (tick !== undefined) this.addTick(tick);
     switch (entry.record.type) {
       case 'write':
         return this.write(entry.at, fields);
@@ -151,14 +153,14 @@ export class Observer {
     }
   }
 
-  /** Whether the last update left something for the next. */
+  /** Whether changes are left over for the next update. */
   get hasMore(): boolean {
     return this.changedObjects.size > 0;
   }
 
   /**
-   * What has changed since the last update; with `reset`, everything. Of many objects the first
-   * ones come now, and the others with the updates that follow.
+   * Returns the changes since the last update; with `reset`, the whole state. If many objects
+   * changed, the rest come with the following updates.
    */
   update(now: Ms, reset: boolean): StageUpdate {
     if (reset) this.markAll();
@@ -167,7 +169,7 @@ export class Observer {
     const services = [];
     const cards = [];
     for (const uid of this.changedObjects) {
-      if (pods.length + owners.length + services.length + cards.length >= mostObjects) break;
+      if (pods.length + owners.length + services.length + cards.length >= maxObjects) break;
       this.changedObjects.delete(uid);
       const object = this.objects.get(uid);
       if (object === undefined) continue;
@@ -178,7 +180,7 @@ export class Observer {
         services.push(serviceView(object as Service, slices));
       } else if (this.isNew(object) && isCard(object)) cards.push(cardView(object));
     }
-    const story = this.story.tell(reset);
+    const story = this.narrator.update(reset);
     const update: StageUpdate = {
       now,
       reset,
@@ -188,14 +190,14 @@ export class Observer {
       services,
       ...(cards.length === 0 ? {} : { cards }),
       removed: reset ? [] : [...this.removed],
-      flights: this.inFlight.tell(now, reset),
-      ticks: reset ? [...this.ticks] : this.ticks.slice(this.ticksTold),
+      flights: this.inFlight.update(now, reset),
+      ticks: reset ? [...this.ticks] : this.ticks.slice(this.ticksSent),
       ...(story.length === 0 ? {} : { story }),
-      terminals: this.terminals.tell(reset),
-      ...this.openFiles.told(reset),
+      terminals: this.terminals.update(reset),
+      ...this.openFiles.update(reset),
       ...this.browser?.update(reset),
     };
-    this.told();
+    this.markSent();
     return update;
   }
 
@@ -205,15 +207,15 @@ export class Observer {
     return undefined;
   }
 
-  /** The Node that a machine's kubelet has registered. */
+  /** Returns the Node that a machine's kubelet registered. */
   nodeOn(machine: string): Node | undefined {
     return this.nodes.get(machine);
   }
 
-  /** The machine that a Pod is bound to; empty while there is none. */
+  /** Returns the name of the machine that a Pod is bound to, or '' if it is unscheduled. */
   machineOf({ spec }: Pod): string {
     const node = spec?.nodeName ?? '';
-    return this.homes.get(node) ?? node;
+    return this.machineNames.get(node) ?? node;
   }
 
   podViewOf(pod: Pod): PodView {
@@ -221,18 +223,18 @@ export class Observer {
     const view = podView(pod, {
       epoch: this.epoch,
       runtime: this.runtime.get(pod.metadata.uid),
-      isNodeLost: isLost(this.nodes.get(node)),
-      pullOf: (image) => this.pulls.get(`${node} ${normalImage(image)}`),
+      isNodeLost: isNodeUnknown(this.nodes.get(node)),
+      pullOf: (image) => this.pulls.get(`${node} ${normalizeImage(image)}`),
     });
     return node === (view.node ?? '') ? view : { ...view, node };
   }
 
-  /** All objects are gone, though nobody has deleted them. */
+  /** Removes all objects, when etcd's data is lost without any delete request. */
   private erase(at: Ms): void {
     for (const object of this.objects.values()) this.write(at, { object, verb: 'delete' });
   }
 
-  /** What was there before the page opened is the cluster's own. */
+  /** Whether an object was created after the world opened. Older ones are system objects. */
   private isNew({ metadata }: ApiObject): boolean {
     const made = parseTime(metadata.creationTimestamp) ?? 0;
     return made - this.epoch >= this.definition.openAt;
@@ -247,7 +249,7 @@ export class Observer {
       isCableCut: false,
       components: new Map(),
       requested: {},
-      system: { units: new Map(), downloads: new Map(), lastWords: new Map() },
+      system: { units: new Map(), downloads: new Map(), lastLogLines: new Map() },
     });
     this.changedMachines.add(name);
   }
@@ -260,7 +262,7 @@ export class Observer {
     const object = fields['object'] as ApiObject;
     const { uid } = object.metadata;
     const isGone = fields['verb'] === 'delete';
-    this.remember(at, fields, object);
+    this.recordCause(at, fields, object);
     if (isGone) {
       this.removed.add(uid);
       this.forgetCauses(uid);
@@ -272,7 +274,7 @@ export class Observer {
     else if (object.kind === 'EndpointSlice') this.sliceWritten(object as EndpointSlice, isGone);
   }
 
-  private remember(at: Ms, fields: Fields, object: ApiObject): void {
+  private recordCause(at: Ms, fields: Fields, object: ApiObject): void {
     if (object.kind === 'Lease' || object.kind === 'Event') return;
     const { uid } = object.metadata;
     const causes = this.causes.get(uid) ?? [];
@@ -283,7 +285,7 @@ export class Observer {
       what: text(fields, 'verb'),
       because: text(fields, 'because'),
     });
-    if (causes.length > mostCauses) causes.splice(1, 1);
+    if (causes.length > maxCauses) causes.splice(1, 1);
   }
 
   private podWritten(pod: Pod, isGone: boolean): void {
@@ -300,7 +302,7 @@ export class Observer {
     const counts = !isGone && !/Succeeded|Failed/.test(pod.status?.phase ?? '');
     if (counts) bound.set(uid, pod);
     else bound.delete(uid);
-    // Requests are of the spec: a status write changes nothing.
+    // Requests are in the spec, so a status write does not change them.
     if (counts && known?.spec === pod.spec) return;
     const total: Record<string, number> = {};
     for (const each of bound.values()) {
@@ -319,12 +321,12 @@ export class Observer {
   private nodeWritten(node: Node, isGone: boolean): void {
     const name = machineOfNode(node, this.machines)?.description.name;
     if (name === undefined) return;
-    this.homes.set(node.metadata.name, name);
-    const wasLost = isLost(this.nodes.get(name));
+    this.machineNames.set(node.metadata.name, name);
+    const wasLost = isNodeUnknown(this.nodes.get(name));
     if (isGone) this.nodes.delete(name);
     else this.nodes.set(name, node);
     this.changedMachines.add(name);
-    if (isLost(this.nodes.get(name)) !== wasLost) {
+    if (isNodeUnknown(this.nodes.get(name)) !== wasLost) {
       for (const uid of this.podsByNode.get(name)?.keys() ?? []) this.changedObjects.add(uid);
     }
   }
@@ -357,7 +359,7 @@ export class Observer {
 
   private flight(entry: TraceEntry): void {
     const flight = this.messages.flightOf(entry);
-    if (flight !== undefined) this.inFlight.launch(flight);
+    if (flight !== undefined) this.inFlight.add(flight);
   }
 
   private podRuntime(at: Ms, fields: Fields): void {
@@ -377,7 +379,7 @@ export class Observer {
       const name = text(fields, 'name');
       const attempt = number(fields, 'attempt');
       const known = facts.containers.get(name);
-      // An old attempt's removal says nothing of the new one.
+      // Ignore the removal of an earlier attempt.
       if (known !== undefined && known.attempt > attempt) return;
       const dueAt = fields['dueAt'] === undefined ? undefined : number(fields, 'dueAt');
       facts.containers.set(name, { state: text(fields, 'state'), attempt, dueAt, since: at });
@@ -387,7 +389,7 @@ export class Observer {
 
   private pull(fields: Fields): void {
     const machine = text(fields, 'machine');
-    const key = `${machine} ${normalImage(text(fields, 'image'))}`;
+    const key = `${machine} ${normalizeImage(text(fields, 'image'))}`;
     const isOver = fields['state'] === 'done' || fields['state'] === 'failed';
     if (isOver) this.pulls.delete(key);
     else
@@ -419,7 +421,7 @@ export class Observer {
     return machineView(this.facts(name), this.nodes.get(name));
   }
 
-  private placeOf(ip: string) {
+  private endpointOf(ip: string) {
     for (const { description } of this.machines.values()) {
       if (description.ip === ip) return { machine: description.name };
     }
@@ -433,36 +435,36 @@ export class Observer {
   }
 
   private markAll(): void {
-    // In the order in which they were made, whichever has changed since the last update.
+    // Use creation order, whichever objects changed since the last update.
     this.changedObjects.clear();
     for (const uid of this.objects.keys()) this.changedObjects.add(uid);
     for (const name of this.machines.keys()) this.changedMachines.add(name);
   }
 
-  private told(): void {
+  private markSent(): void {
     this.changedMachines.clear();
     this.removed.clear();
-    this.ticksTold = this.ticks.length;
+    this.ticksSent = this.ticks.length;
   }
 
-  private mark(tick: Tick): void {
+  private addTick(tick: Tick): void {
     const { ticks } = this;
     ticks.push(tick);
-    if (ticks.length < 2 * mostTicks) return;
-    ticks.splice(0, mostTicks);
-    this.ticksTold = Math.max(0, this.ticksTold - mostTicks);
+    if (ticks.length < 2 * maxTicks) return;
+    ticks.splice(0, maxTicks);
+    this.ticksSent = Math.max(0, this.ticksSent - maxTicks);
   }
 
   private forgetCauses(uid: string): void {
-    this.gone.push(uid);
-    if (this.gone.length <= mostGone) return;
-    const oldest = this.gone.shift() as string;
+    this.deleted.push(uid);
+    if (this.deleted.length <= maxDeleted) return;
+    const oldest = this.deleted.shift() as string;
     if (!this.objects.has(oldest)) this.causes.delete(oldest);
   }
 }
 
-/** Pulls are by normalised reference, Pods by what was written. */
-function normalImage(image: string): string {
+/** Normalizes an image reference, so that a Pod's image can be matched with a pull. */
+function normalizeImage(image: string): string {
   const short = image.replace(/^docker\.io\/(library\/)?/, '');
   return /:[^/]*$|@/.test(short) ? short : `${short}:latest`;
 }

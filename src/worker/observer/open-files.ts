@@ -1,4 +1,4 @@
-/** Files that programs have given to an editor and wait for (`kubectl edit`). */
+/** Files that a program has opened in the editor and is waiting for (`kubectl edit`). */
 import type { OpenFile } from '../protocol.ts';
 
 export class OpenFiles {
@@ -13,8 +13,8 @@ export class OpenFiles {
     this.isChanged = true;
   }
 
-  /** All of them; nothing when it is as the last update told. */
-  told(reset: boolean): { readonly openFiles?: readonly OpenFile[] } {
+  /** Returns all open files, or nothing if they are unchanged since the last update. */
+  update(reset: boolean): { readonly openFiles?: readonly OpenFile[] } {
     if (!this.isChanged && !reset) return {};
     this.isChanged = false;
     return { openFiles: [...this.files.values()] };

@@ -1,4 +1,4 @@
-/** What the stage shows of what owns Pods, and of Services. */
+/** Builds the views of Pod owners (Deployments, Jobs and so on) and of Services. */
 import type { ApiObject } from '../../api/object.ts';
 import type {
   CronJob,

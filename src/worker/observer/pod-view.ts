@@ -1,4 +1,4 @@
-/** What the stage shows of a Pod: its object, and what its machine's runtime really does. */
+/** Builds the view of a Pod from its API object and the real state of the container runtime. */
 import type { Container, ContainerStatus, Pod } from '../../api/types.gen.ts';
 import { isPodFinished, isPodReady } from '../../api/kinds/pod/facts.ts';
 import { podSummary } from '../../api/kinds/pod/status-text.ts';
@@ -6,11 +6,11 @@ import { referencesOfPod, mayReferenceObjects } from './card-view.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ContainerView, Look, PodView, Wait } from '../protocol.ts';
 
-/** What a machine's runtime has told of one Pod. */
+/** The container runtime's state of one Pod. */
 export interface RuntimeFacts {
   /** PID of the pause process; 0 when there is none. */
   pausePid: number;
-  /** Its id. */
+  /** The sandbox id. */
   sandbox?: string;
   ip: string;
   readonly containers: Map<string, ContainerFacts>;
@@ -19,54 +19,59 @@ export interface RuntimeFacts {
 export interface ContainerFacts {
   readonly state: string;
   readonly attempt: number;
-  /** When the present state ends by itself, in simulated ms. */
+  /** When the current state will time out, in simulated ms. */
   readonly dueAt: number | undefined;
   readonly since: number;
 }
 
-/** An image on its way, by machine and reference. */
+/** An image pull in progress. */
 export interface PullFacts {
   readonly since: number;
   readonly until: number;
 }
 
-export interface PodSurroundings {
+export interface PodViewContext {
   readonly epoch: number;
   readonly runtime: RuntimeFacts | undefined;
   readonly isNodeLost: boolean;
   readonly pullOf: (image: string) => PullFacts | undefined;
 }
 
-export function podView(pod: Pod, around: PodSurroundings): PodView {
+export function podView(pod: Pod, context: PodViewContext): PodView {
   const { metadata, spec, status } = pod;
   const summary = podSummary(pod);
-  const own = ownContainers(pod, around);
+  const own = containerViews(pod, context);
   const isPulling = own.some(({ look }) => look === 'pulling');
   const owner = metadata.ownerReferences?.find(({ controller }) => controller === true);
-  const ip = around.runtime?.ip || status?.podIP;
+  const ip = context.runtime?.ip || status?.podIP;
   return {
     uid: metadata.uid,
     namespace: metadata.namespace ?? '',
     name: metadata.name,
     ...(spec?.nodeName === undefined ? {} : { node: spec.nodeName }),
     ...(ip === undefined || ip === '' ? {} : { ip }),
-    look: podLook(pod, summary.reason, around, isPulling),
+    look: podDisplayState(pod, summary.reason, context, isPulling),
     status: summary.reason,
     ready: `${summary.ready}/${summary.total}`,
     labels: metadata.labels ?? {},
     ...(owner === undefined ? {} : { owner: owner.uid }),
-    ...(around.runtime?.pausePid ? { pausePid: around.runtime.pausePid } : {}),
+    ...(context.runtime?.pausePid ? { pausePid: context.runtime.pausePid } : {}),
     hostNetwork: spec?.hostNetwork === true,
     containers: own,
-    ...graceOf(pod, around.epoch),
+    ...graceOf(pod, context.epoch),
     ...(mayReferenceObjects(pod) ? { uses: referencesOfPod(pod) } : {}),
-    createdAt: (parseTime(metadata.creationTimestamp) ?? around.epoch) - around.epoch,
+    createdAt: (parseTime(metadata.creationTimestamp) ?? context.epoch) - context.epoch,
   };
 }
 
-function podLook(pod: Pod, reason: string, around: PodSurroundings, isPulling: boolean): Look {
+function podDisplayState(
+  pod: Pod,
+  reason: string,
+  context: PodViewContext,
+  isPulling: boolean,
+): Look {
   if (pod.metadata.deletionTimestamp !== undefined) return 'terminating';
-  if (around.isNodeLost) return 'unknown';
+  if (context.isNodeLost) return 'unknown';
   if (isPodFinished(pod)) return pod.status?.phase === 'Succeeded' ? 'succeeded' : 'failed';
   if (/BackOff$|^Err|^Invalid|Error$/.test(reason)) return 'backoff';
   if (pod.status?.phase === 'Running') return isPodReady(pod) ? 'ready' : 'running';
@@ -81,7 +86,7 @@ function graceOf(pod: Pod, epoch: number): { grace?: Wait } {
   return { grace: { since: until - deletionGracePeriodSeconds * 1000, until } };
 }
 
-function ownContainers(pod: Pod, around: PodSurroundings): ContainerView[] {
+function containerViews(pod: Pod, context: PodViewContext): ContainerView[] {
   const { spec, status } = pod;
   const view =
     (isInit: boolean, statuses: readonly ContainerStatus[] | undefined) => (container: Container) =>
@@ -89,7 +94,7 @@ function ownContainers(pod: Pod, around: PodSurroundings): ContainerView[] {
         container,
         statuses?.find(({ name }) => name === container.name),
         isInit,
-        around,
+        context,
       );
   return [
     ...(spec?.initContainers ?? []).map(view(true, status?.initContainerStatuses)),
@@ -101,32 +106,35 @@ function containerView(
   container: Container,
   status: ContainerStatus | undefined,
   isInit: boolean,
-  around: PodSurroundings,
+  context: PodViewContext,
 ): ContainerView {
-  const facts = around.runtime?.containers.get(container.name);
-  const pull = around.pullOf(container.image ?? '');
+  const facts = context.runtime?.containers.get(container.name);
+  const pull = context.pullOf(container.image ?? '');
   const isRunning = facts?.state === 'running';
   const isPulling = pull !== undefined && !isRunning && facts?.state !== 'exited';
-  const [look, words] = isPulling
+  const [look, statusText] = isPulling
     ? (['pulling', 'Pulling'] as const)
-    : looksOf(facts?.state, status);
+    : containerDisplayState(facts?.state, status);
   const wait = isPulling
     ? { since: pull.since, until: pull.until }
-    : waitOf(facts, status, around.epoch);
+    : waitOf(facts, status, context.epoch);
   return {
     name: container.name,
     image: container.image ?? '',
     isInit,
     look,
-    status: words,
+    status: statusText,
     isReady: status?.ready === true,
     restarts: status?.restartCount ?? 0,
     ...(wait === undefined ? {} : { wait }),
   };
 }
 
-/** The runtime's word counts for what runs; the kubelet's for why something does not. */
-function looksOf(
+/**
+ * Returns a container's display state and status text. The runtime decides whether it runs; the
+ * kubelet's status explains why it does not.
+ */
+function containerDisplayState(
   state: string | undefined,
   status: ContainerStatus | undefined,
 ): readonly [Look, string] {
@@ -144,7 +152,7 @@ function looksOf(
   return waiting === undefined ? ['pending', 'Waiting'] : ['creating', waiting];
 }
 
-/** `back-off 1m20s restarting failed container…`: counted from the end of the last run. */
+/** Returns the stop or back-off wait. `back-off 1m20s restarting…` counts from the last exit. */
 function waitOf(
   facts: ContainerFacts | undefined,
   status: ContainerStatus | undefined,

@@ -3,13 +3,13 @@ import type { RaftRecord } from '../../world/records.ts';
 import type { RaftView } from '../protocol.ts';
 import { RaftLogs } from './raft-view.ts';
 
-it('knows the terms of a log from its last entry, also where a leader was cut off', () => {
+it("derives a log's terms from its last entry, also for a partitioned leader", () => {
   const logs = new RaftLogs();
   const views = new Map<string, RaftView>();
   for (const [machine, lastIndex, lastTerm, log] of [
     ['a', 1, 2, '2'],
     ['b', 2, 2, '22'],
-    // What a appends now, nobody else gets.
+    // From here on, a's new entries are not replicated.
     ['a', 5, 2, '22222'],
     ['b', 3, 4, '224'],
     ['b', 4, 4, '2244'],

@@ -1,31 +1,32 @@
-/** What the stage shows of etcd's members: what each believes, and the end of its log. */
+/** Builds the views of etcd members: the Raft status of each, and the end of its log. */
 import type { Lease } from '../../api/types.gen.ts';
 import type { RaftRecord } from '../../world/records.ts';
 import type { RaftView } from '../protocol.ts';
-import type { MachineFacts, Machines } from './machine-view.ts';
+import type { MachineFacts, MachineFactsByName } from './machine-view.ts';
 
-/** Entries at the end of a log that are shown. */
-const mostEntries = 16;
+/** The number of entries shown from the end of a log. */
+const maxEntries = 16;
 
-/** Where a term's entries begin, and the term of the entry before them; 0 where that is unknown. */
+/** The index of a term's first entry, and the term of the entry before it (0 if unknown). */
 interface TermStart {
   readonly index: number;
   readonly before: number;
 }
 
 /**
- * A record names only the last entry of a log. That is enough: logs with the same last entry are the
- * same (Raft's log matching), and the first who has an entry of a term is that term's leader.
+ * Reconstructs logs from records, which name only a log's last entry. That is enough: logs with the
+ * same last entry are identical (Raft's Log Matching), and a term's first entry appears on its
+ * leader first.
  */
 export class RaftLogs {
   /** By cluster and term. */
   private readonly starts = new Map<string, TermStart>();
 
-  /** A member's view after its record. */
+  /** Returns a member's view after a record. */
   viewOf(record: RaftRecord, previous: RaftView | undefined): RaftView {
-    const { type: _type, machine: _machine, ...belief } = record;
+    const { type: _type, machine: _machine, ...status } = record;
     const { cluster, lastIndex, lastTerm } = record;
-    // After a restore terms count from the beginning again.
+    // Terms start again from the beginning after a restore.
     if ((this.starts.get(`${cluster}/${lastTerm}`)?.index ?? Infinity) > lastIndex) {
       const isNext =
         previous?.cluster === cluster &&
@@ -38,22 +39,25 @@ export class RaftLogs {
     }
     const isSame = previous?.lastIndex === lastIndex && previous.lastTerm === lastTerm;
     const log = isSame ? previous.log : this.logOf(record);
-    return { ...belief, log, leases: previous?.leases ?? [] };
+    return { ...status, log, leases: previous?.leases ?? [] };
   }
 
   private logOf({ cluster, lastIndex, lastTerm }: RaftRecord): number[] {
     const log: number[] = [];
-    for (let term = lastTerm; term > 0 && log.length < mostEntries;) {
+    for (let term = lastTerm; term > 0 && log.length < maxEntries;) {
       const { index, before } = this.starts.get(`${cluster}/${term}`) as TermStart;
-      while (lastIndex - log.length >= index && log.length < mostEntries) log.unshift(term);
+      while (lastIndex - log.length >= index && log.length < maxEntries) log.unshift(term);
       term = before;
     }
     return log;
   }
 }
 
-/** The machine whose scheduler or controller manager holds a Lease: it signs `HOSTNAME_uuid`. */
-export function holderOf({ metadata, spec }: Lease, machines: Machines): MachineFacts | undefined {
+/** Returns the machine that holds a leader election Lease. Its identity is `HOSTNAME_uuid`. */
+export function leaseHolderOf(
+  { metadata, spec }: Lease,
+  machines: MachineFactsByName,
+): MachineFacts | undefined {
   if (!/^kube-(scheduler|controller-manager)$/.test(metadata.name)) return undefined;
   const [host] = (spec?.holderIdentity ?? '').split('_');
   return [...machines.values()].find(
@@ -61,10 +65,10 @@ export function holderOf({ metadata, spec }: Lease, machines: Machines): Machine
   );
 }
 
-/** Notes who holds a Lease; gives the machines for which that is news. */
-export function followLease(lease: Lease, machines: Machines): readonly MachineFacts[] {
+/** Records which machine holds a Lease. Returns the machines whose state changed. */
+export function trackLease(lease: Lease, machines: MachineFactsByName): readonly MachineFacts[] {
   const { name } = lease.metadata;
-  const holder = holderOf(lease, machines);
+  const holder = leaseHolderOf(lease, machines);
   const changed: MachineFacts[] = [];
   for (const facts of machines.values()) {
     const { raft } = facts;

@@ -1,11 +1,11 @@
-/** What stands on the terminals, and what of it is new. */
+/** Tracks the text of each terminal, and the part that is new since the last update. */
 import type { TerminalText } from '../protocol.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Characters: what scrolled far out of view is forgotten. */
-const most = 400_000;
-const kept = 200_000;
+/** Scrollback limits in characters: longer text is cut to the shorter length. */
+const maxLength = 400_000;
+const keptLength = 200_000;
 
 export class Terminals {
   private readonly texts = new Map<string, TerminalText>();
@@ -16,7 +16,7 @@ export class Terminals {
     const more = String(fields['text'] ?? '');
     const { text = '', isAtPrompt = false, prompts = 0 } = this.texts.get(terminal) ?? {};
     const all = text + more;
-    const shown = all.length > most ? all.slice(-kept) : all;
+    const shown = all.length > maxLength ? all.slice(-keptLength) : all;
     this.texts.set(terminal, { terminal, text: shown, isAtPrompt, prompts });
     this.printed.set(terminal, (this.printed.get(terminal) ?? '') + more);
   }
@@ -29,13 +29,13 @@ export class Terminals {
     if (!this.printed.has(terminal)) this.printed.set(terminal, '');
   }
 
-  /** What was printed since the last time; with `reset`, all of it. */
-  tell(reset: boolean): readonly TerminalText[] {
-    const news = [...this.printed].map(([terminal, text]) => {
+  /** Returns the text printed since the last update; with `reset`, all of it. */
+  update(reset: boolean): readonly TerminalText[] {
+    const changes = [...this.printed].map(([terminal, text]) => {
       const { isAtPrompt = false, prompts = 0 } = this.texts.get(terminal) ?? {};
       return { terminal, text, isAtPrompt, prompts };
     });
     this.printed = new Map();
-    return reset ? [...this.texts.values()] : news;
+    return reset ? [...this.texts.values()] : changes;
   }
 }

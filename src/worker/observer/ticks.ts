@@ -1,11 +1,11 @@
-/** Moments worth a mark on the timeline. */
+/** Selects the events that get a mark on the timeline. */
 import { isPodReady } from '../../api/kinds/pod/facts.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Event, Pod } from '../../api/types.gen.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Tick } from '../protocol.ts';
 
-/** Kinds whose birth and end are marked. */
+/** Kinds whose creation and deletion are marked. */
 const marked = new Set([
   'Pod',
   'Deployment',

@@ -1,6 +1,6 @@
 /** A look at another moment: a spare world goes there, and what is shown stays where it is. */
 import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
-import { glimpseOf } from '../observer/glimpse.ts';
+import { clusterPreviewOf } from '../observer/cluster-preview.ts';
 import type { Played } from './played.ts';
 import type { Glimpse } from '../protocol.ts';
 import type { ReplayCheckpoints } from './replay-checkpoints.ts';
@@ -21,5 +21,5 @@ export async function glimpseAt(
     return undefined;
   }
   checkpoints.keep(standby);
-  return going.isWanted() ? glimpseOf(standby.observer, moment) : undefined;
+  return going.isWanted() ? clusterPreviewOf(standby.observer, moment) : undefined;
 }

@@ -3,7 +3,7 @@
  * has been read.
  */
 import type { TraceEntry } from '../../kernel/index.ts';
-import type { Story } from '../observer/story.ts';
+import type { Narrator } from '../observer/narrator.ts';
 
 export class NarrationBuffer {
   /** Whether the next entry that starts a sentence is held back. */
@@ -16,8 +16,8 @@ export class NarrationBuffer {
   }
 
   /** Buffers the entry if it must wait. Returns true if it was buffered. */
-  hold(entry: TraceEntry, story: Story): boolean {
-    if (!this.isHolding && !(this.holdsNextSentence && story.isBegunBy(entry))) return false;
+  hold(entry: TraceEntry, story: Narrator): boolean {
+    if (!this.isHolding && !(this.holdsNextSentence && story.startsSentence(entry))) return false;
     this.held.push(entry);
     return true;
   }

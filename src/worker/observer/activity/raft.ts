@@ -2,15 +2,15 @@
 import type { Lease } from '../../../api/types.gen.ts';
 import type { DaemonRecord, RaftRecord } from '../../../world/records.ts';
 import type { ActivityType, RaftView } from '../../protocol.ts';
-import type { Machines } from '../machine-view.ts';
-import { holderOf } from '../raft-view.ts';
+import type { MachineFactsByName } from '../machine-view.ts';
+import { leaseHolderOf } from '../raft-view.ts';
 import { type ActivityDraft, draft, narratedMachine } from './draft.ts';
 
 /** Returns the draft for a member's new Raft status. `machines` still has the old status. */
 export function raftActivity(
   at: number,
   is: RaftRecord,
-  machines: Machines,
+  machines: MachineFactsByName,
 ): ActivityDraft | undefined {
   const known = machines.get(is.machine)?.raft;
   const was = known?.cluster === is.cluster ? known : undefined;
@@ -73,10 +73,10 @@ export function leaseActivity(
   at: number,
   lease: Lease,
   previous: Lease,
-  machines: Machines,
+  machines: MachineFactsByName,
 ): ActivityDraft | undefined {
-  const holder = holderOf(lease, machines);
-  if (holder?.raft === undefined || holder === holderOf(previous, machines)) return undefined;
+  const holder = leaseHolderOf(lease, machines);
+  if (holder?.raft === undefined || holder === leaseHolderOf(previous, machines)) return undefined;
   const things = [narratedMachine(holder.description.name)];
   return draft(at, lease.metadata.name, 'took-over', { things });
 }

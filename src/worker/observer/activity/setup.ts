@@ -8,10 +8,10 @@ import type {
   UnitRecord,
 } from '../../../world/setup-records.ts';
 import type { Activity, ActivityType } from '../../protocol.ts';
-import type { MachineFacts, Machines } from '../machine-view.ts';
-import { lastWordsOf, nodePackageOf, settingsOf } from '../setup/inventory-view.ts';
+import type { MachineFacts, MachineFactsByName } from '../machine-view.ts';
+import { lastLogLineOf, nodePackageOf, settingsOf } from '../setup/inventory-view.ts';
 import { runAfter } from '../setup/kubeadm-run.ts';
-import { applicantOf } from '../setup/setup.ts';
+import { csrMachineOf } from '../setup/track-setup.ts';
 import { type ActivityDraft, type ObservedWrite, draft, narratedMachine } from './draft.ts';
 
 /** A sentence about one machine, without its time. */
@@ -97,9 +97,9 @@ function unitChange(
   if (unit === 'firewalld' && /^(in)?active$/.test(state)) {
     return { did: 'configured', facts: { firewalld: Number(state === 'active') } };
   }
-  const problem = lastWordsOf(record);
+  const problem = lastLogLineOf(record);
   // Narrate a crash loop once per error message. A killed process logs none.
-  if (!/\b(failed|error)\b/.test(problem) || problem === system.lastWords.get(unit))
+  if (!/\b(failed|error)\b/.test(problem) || problem === system.lastLogLines.get(unit))
     return undefined;
   return { did: 'crash-looping', facts: { unit, problem }, dueAt: kubeadm?.wait?.until };
 }
@@ -146,10 +146,13 @@ function kubeadmChange(
 }
 
 /** Narrates a joining kubelet's CertificateSigningRequest. Returns undefined for other requests. */
-export function csrActivity(write: ObservedWrite, machines: Machines): ActivityDraft | undefined {
+export function csrActivity(
+  write: ObservedWrite,
+  machines: MachineFactsByName,
+): ActivityDraft | undefined {
   const { at, user, previous } = write;
   const request = write.object as CertificateSigningRequest;
-  const name = applicantOf(request, machines)?.description.name;
+  const name = csrMachineOf(request, machines)?.description.name;
   if (name === undefined) return undefined;
   const options = {
     things: [narratedMachine(name)],

@@ -1,24 +1,24 @@
-/** Keeps the facts of machines that only some worlds have: how they are set up, and Raft. */
+/** Tracks the machine state that only some worlds have: setup progress and Raft. */
 import type { Lease } from '../../../api/types.gen.ts';
 import type { TraceEntry } from '../../../kernel/index.ts';
 import { type HistoryRecord, recordOf } from '../../../world/records.ts';
-import type { MachineFacts, Machines } from '../machine-view.ts';
-import { followLease, RaftLogs } from '../raft-view.ts';
-import { followSetup } from './setup.ts';
+import type { MachineFacts, MachineFactsByName } from '../machine-view.ts';
+import { trackLease, RaftLogs } from '../raft-view.ts';
+import { trackSetup } from './track-setup.ts';
 
 const none: readonly MachineFacts[] = [];
 
-export class ClusterSetup {
-  private readonly machines: Machines;
-  /** Until history speaks of either, their code need not even be loaded. */
+export class ClusterSetupTracker {
+  private readonly machines: MachineFactsByName;
+  /** The code for setup and Raft need not be loaded until the trace has such a record. */
   private isBuiltByHand = false;
   private logs: RaftLogs | undefined;
 
-  constructor(machines: Machines) {
+  constructor(machines: MachineFactsByName) {
     this.machines = machines;
   }
 
-  /** Takes an entry; gives the machines that it has changed. */
+  /** Processes an entry. Returns the machines that it changed. */
   take(entry: TraceEntry): readonly MachineFacts[] {
     const { at } = entry;
     const record = recordOf(entry);
@@ -29,12 +29,12 @@ export class ClusterSetup {
     this.isBuiltByHand ||= record.type === 'inventory' || record.type === 'kubeadm';
     if (record.type === 'raft') this.logs ??= new RaftLogs();
     const changed = this.logs && this.followRaft(record, this.logs);
-    return changed ?? (this.isBuiltByHand ? followSetup(at, record, this.machines) : none);
+    return changed ?? (this.isBuiltByHand ? trackSetup(at, record, this.machines) : none);
   }
 
   private followRaft(record: HistoryRecord, logs: RaftLogs): readonly MachineFacts[] | undefined {
     if (record.type === 'write' && record.object.kind === 'Lease') {
-      return followLease(record.object as Lease, this.machines);
+      return trackLease(record.object as Lease, this.machines);
     }
     const facts = 'machine' in record ? this.machines.get(record.machine) : undefined;
     if (facts === undefined) return undefined;
@@ -42,7 +42,7 @@ export class ClusterSetup {
       facts.raft = logs.viewOf(record, facts.raft);
       return [facts];
     }
-    // A role does not outlive its process.
+    // A member loses its role when its process exits.
     if (record.type === 'daemon' && record.name === 'etcd' && facts.raft !== undefined) {
       if (!record.isRunning) facts.raft = { ...facts.raft, role: 'follower', leader: '' };
     }

@@ -1,23 +1,23 @@
-/** A machine's inventory, held against what a node needs. */
+/** Compares a machine's inventory with the requirements for a node. */
 import type { InventoryRecord, UnitRecord } from '../../../world/setup-records.ts';
 import type { InventoryView, PackageView, SettingView, Wait } from '../../protocol.ts';
 
-/** What history has said of a machine's operating system. */
+/** The observed state of a machine's operating system. */
 export interface SystemFacts {
   inventory?: InventoryRecord;
-  /** By name, each with the moment of its last change. */
+  /** The systemd units by name, each with the time of its last change. */
   readonly units: Map<string, UnitRecord & { readonly at: number }>;
-  /** Of the command that is installing something, by package. */
+  /** The downloads of the running install command, by package. */
   readonly downloads: Map<string, Wait>;
-  /** What units said when they ended last, by name. */
-  readonly lastWords: Map<string, string>;
+  /** The last log line of each unit that exited, by name. */
+  readonly lastLogLines: Map<string, string>;
 }
 
-/** Which of a node's packages this is, if any. Docker calls its containerd `containerd.io`. */
+/** Returns the node package with this name, if any. Docker's containerd is `containerd.io`. */
 export const nodePackageOf = (name: string): PackageView['name'] | undefined =>
   /^(containerd|kubelet|kubeadm|kubectl)(\.io)?$/.exec(name)?.[1] as PackageView['name'];
 
-/** Those that the kernel has. */
+/** Returns the kernel settings that matter to a node. */
 export function settingsOf(inventory: InventoryRecord): SettingView[] {
   const { hasSwap, isForwarding, modules, selinux } = inventory;
   const hasFilter = modules.includes('br_netfilter');
@@ -30,7 +30,7 @@ export function settingsOf(inventory: InventoryRecord): SettingView[] {
   return selinux === undefined ? settings : [...settings, { name: 'SELinux', isOn, isFit: !isOn }];
 }
 
-/** What the stage shows of a machine that is being set up. */
+/** Returns the view of a machine that is being set up. */
 export function inventoryView(inventory: InventoryRecord, facts: SystemFacts): InventoryView {
   const settings = settingsOf(inventory);
   const firewall = facts.units.get('firewalld')?.state;
@@ -45,7 +45,7 @@ export function inventoryView(inventory: InventoryRecord, facts: SystemFacts): I
 function packageView(
   name: PackageView['name'],
   { packages, hasCri }: InventoryRecord,
-  { units, downloads, lastWords }: SystemFacts,
+  { units, downloads, lastLogLines: lastWords }: SystemFacts,
 ): PackageView {
   const installed = packages.find((each) => nodePackageOf(each.name) === name);
   const known = { name, version: installed?.version ?? '', isHeld: installed?.isHeld ?? false };
@@ -62,6 +62,6 @@ function packageView(
   return { ...known, state: name === 'containerd' && !hasCri ? 'no-cri' : 'running' };
 }
 
-/** A unit's last line without klog's head, which is another one each time. */
-export const lastWordsOf = ({ lastLine }: UnitRecord): string =>
+/** Returns a unit's last log line without the klog header, which differs every time. */
+export const lastLogLineOf = ({ lastLine }: UnitRecord): string =>
   (lastLine?.text ?? '').replace(/^.*? err="(.*)"$/, '$1').replace(/^time="[^"]*" /, '');

@@ -1,13 +1,13 @@
 /**
- * A run of kubeadm as a row of steps: a fold over its records. The steps are its phases; those of
- * `join` are parted further, because three things happen in `kubelet-start` that kubeadm only waits for.
+ * Folds kubeadm's records into a list of steps. The steps are its phases; `join` gets extra ones,
+ * because in `kubelet-start` kubeadm only waits while three separate things happen.
  */
 import type { KubeadmRecord } from '../../../world/setup-records.ts';
 import type { KubeadmRun, KubeadmStep } from '../../protocol.ts';
 
-type Made = 'files' | 'objects' | 'images';
+type OutputKind = 'files' | 'objects' | 'images';
 
-const stepCalled = (name: string): KubeadmStep => ({
+const newStep = (name: string): KubeadmStep => ({
   name,
   state: 'ahead',
   files: [],
@@ -35,27 +35,31 @@ const changeStep = (
   steps: run.steps.map((step) => (step.name === name ? { ...step, ...change(step) } : step)),
 });
 
-/** The state of a step; undefined where the run has none of that name. */
-export const stateOf = (run: KubeadmRun | undefined, name: string) =>
+/** Returns the state of a step, or undefined if the run has no such step. */
+export const stepStateOf = (run: KubeadmRun | undefined, name: string) =>
   run?.steps.find((step) => step.name === name)?.state;
 
-/** Ends a step that is under way. */
-export const finish = (run: KubeadmRun, name: string, state: KubeadmStep['state'] = 'done') =>
-  stateOf(run, name) === 'running' ? changeStep(run, name, () => ({ state })) : run;
+/** Ends a step if it is running. */
+export const finishStep = (run: KubeadmRun, name: string, state: KubeadmStep['state'] = 'done') =>
+  stepStateOf(run, name) === 'running' ? changeStep(run, name, () => ({ state })) : run;
 
-/** Begins a step that lies ahead, and ends the one before it. The kubelet ends `register`. */
-export function enter(run: KubeadmRun, name: string): KubeadmRun {
-  if (stateOf(run, name) !== 'ahead') return run;
-  const left = run.current === 'register' ? run : finish(run, run.current);
+/** Starts a pending step and ends the previous one. Only the kubelet ends `register`. */
+export function startStep(run: KubeadmRun, name: string): KubeadmRun {
+  if (stepStateOf(run, name) !== 'ahead') return run;
+  const left = run.current === 'register' ? run : finishStep(run, run.current);
   const entered = changeStep(left, name, () => ({ state: 'running' }));
   return { ...entered, current: name, awaited: undefined, wait: undefined };
 }
 
-/** Adds to what a step has made. */
-export const note = (run: KubeadmRun, made: Made, what: string, name = run.current): KubeadmRun =>
-  changeStep(run, name, (step) => ({ [made]: [...new Set([...step[made], what])] }));
+/** Adds a file, object or image to a step's outputs. */
+export const addOutput = (
+  run: KubeadmRun,
+  made: OutputKind,
+  what: string,
+  name = run.current,
+): KubeadmRun => changeStep(run, name, (step) => ({ [made]: [...new Set([...step[made], what])] }));
 
-function begin(
+function startRun(
   before: KubeadmRun | undefined,
   at: number,
   { command, pid }: KubeadmRecord,
@@ -65,54 +69,54 @@ function begin(
   const kept = isPartial && before?.command === command ? before.steps : [];
   const steps = new Map(kept.map((step) => [step.name, step]));
   for (const name of stepsOf(command, phases)) {
-    steps.set(name, { ...(steps.get(name) ?? stepCalled(name)), state: 'ahead' });
+    steps.set(name, { ...(steps.get(name) ?? newStep(name)), state: 'ahead' });
   }
   const run = { command, pid, isPartial, current: '', changedAt: at, isSettled: false };
   return { ...run, state: 'running', steps: [...steps.values()] };
 }
 
-/** A refusal without the words around it: of preflight, what its checks have found. */
-function gistOf(problem: string): string {
+/** Returns an error message without its boilerplate. For preflight, returns the failed checks. */
+function summarizeError(problem: string): string {
   const findings = problem.match(/\[ERROR .*/g)?.map((line) => line.replace(/.*?\]: /, ''));
   const frame = /^error execution phase \S+|\[preflight\] (Some fatal|If you know).*/g;
   return findings?.join('; ') ?? problem.replace(frame, '').replace(/\s+/g, ' ').trim();
 }
 
-/** The machine's run after a record. Commands without phases leave it as it is. */
+/** Returns the machine's run after a record. Commands without phases do not change it. */
 export function runAfter(
   run: KubeadmRun | undefined,
   at: number,
   record: KubeadmRecord,
 ): KubeadmRun | undefined {
-  if (record.event === 'plan') return begin(run, at, record, record.phases);
+  if (record.event === 'plan') return startRun(run, at, record, record.phases);
   const isOwn = run?.state === 'running' && run.pid === record.pid;
   if (record.event === 'begin') {
     const [phase = ''] = record.phase.split('/');
     // `kubeadm init phase certs ca` has no plan.
-    return enter(isOwn ? run : begin(run, at, record, [phase]), phase);
+    return startStep(isOwn ? run : startRun(run, at, record, [phase]), phase);
   }
   if (!isOwn) return run;
   switch (record.event) {
     case 'file':
-      return note(run, 'files', record.path);
+      return addOutput(run, 'files', record.path);
     case 'object':
-      return note(run, 'objects', `${record.kind}/${record.name}`);
+      return addOutput(run, 'objects', `${record.kind}/${record.name}`);
     case 'wait': {
-      if (record.for === 'certificate' && stateOf(run, 'tls-bootstrap') === 'done') return run;
+      if (record.for === 'certificate' && stepStateOf(run, 'tls-bootstrap') === 'done') return run;
       const wait = record.dueAt === undefined ? undefined : { since: at, until: record.dueAt };
       const steps: Readonly<Record<string, string>> = {
         'cluster-info': 'discovery',
         certificate: 'tls-bootstrap',
       };
-      return { ...enter(run, steps[record.for] ?? ''), awaited: record.for, wait };
+      return { ...startStep(run, steps[record.for] ?? ''), awaited: record.for, wait };
     }
     case 'end': {
       const state = record.outcome;
-      const problem = record.problem && gistOf(record.problem);
+      const problem = record.problem && summarizeError(record.problem);
       const isLeftToKubelet = state === 'done' && run.current === 'register';
       const ended = isLeftToKubelet
         ? run
-        : finish(run, run.current, state === 'done' ? 'done' : 'failed');
+        : finishStep(run, run.current, state === 'done' ? 'done' : 'failed');
       return { ...ended, state, problem, changedAt: at, awaited: undefined, wait: undefined };
     }
     default:

@@ -1,27 +1,27 @@
-/** A moment in few words: which Pods were where, and in what state. */
+/** A short summary of the cluster at one time: which Pods were where, and in what state. */
 import type { Pod } from '../../api/types.gen.ts';
 import type { Glimpse, Look } from '../protocol.ts';
 import type { Observer } from './observer.ts';
 import { isOwner, ownerView } from './owner-view.ts';
 import { isForCluster } from '../machine-views.ts';
 
-/** More than this are not looked at one by one. */
-const mostPods = 120;
-const mostOwners = 4;
+/** The maximum number of Pods in a preview. */
+const maxPods = 120;
+const maxOwners = 4;
 
-/** The cluster's own Pods are always there. */
-const isOfSystem = (namespace: string | undefined): boolean => /^kube-/.test(namespace ?? '');
+/** System Pods are left out, because they are always there. */
+const isKubeNamespace = (namespace: string | undefined): boolean => /^kube-/.test(namespace ?? '');
 
-export function glimpseOf(observer: Observer, at: number): Glimpse {
+export function clusterPreviewOf(observer: Observer, at: number): Glimpse {
   const looks = new Map<string, Look[]>();
   const owners: Glimpse['owners'][number][] = [];
   let pods = 0;
   for (const object of observer.objects.values()) {
-    if (isOfSystem(object.metadata.namespace)) continue;
-    if (object.kind === 'Pod' && (pods += 1) <= mostPods) {
+    if (isKubeNamespace(object.metadata.namespace)) continue;
+    if (object.kind === 'Pod' && (pods += 1) <= maxPods) {
       const { node = '', look } = observer.podViewOf(object as Pod);
       looks.set(node, [...(looks.get(node) ?? []), look]);
-    } else if (isOwner(object) && owners.length < mostOwners) {
+    } else if (isOwner(object) && owners.length < maxOwners) {
       const { owner, kind, name, ready, wanted } = ownerView(object);
       if (owner === undefined) owners.push({ kind, name, ready, wanted });
     }

@@ -1,4 +1,4 @@
-/** Why an address did not answer the laptop: what the cluster's state at that moment says of it. */
+/** Explains from the cluster's state why an address did not respond to the laptop. */
 import type { EndpointSlice, Ingress, Pod, Service } from '../../api/types.gen.ts';
 import { matchesPairs } from '../../api/selectors.ts';
 import { isIp } from '../../host/net/address.ts';
@@ -8,60 +8,64 @@ import type { Why } from '../queries/browser-view.ts';
 import type { MachineFacts } from './machine-view.ts';
 import { isForCluster } from '../machine-views.ts';
 
-export interface DirectorEnvironment {
+export interface ObservedCluster {
   readonly cluster: ClusterState;
   readonly machines: ReadonlyMap<string, MachineFacts>;
 }
 
-/** Undefined when nothing that is known explains it. */
-export function whyNoPage(url: string, around: DirectorEnvironment): Why | undefined {
+/** Returns the explanation, or undefined if no known cause applies. */
+export function explainLoadFailure(url: string, observed: ObservedCluster): Why | undefined {
   const { host = '', port = 80 } = parseUrl(url) ?? {};
   if (/(^|\.)localhost$/.test(host) || host.startsWith('127.')) {
     return { because: 'not-forwarded', names: { port: `${port}` } };
   }
-  return isIp(host) ? whyNotAddress(host, port, around) : whyNotName(host, around);
+  return isIp(host) ? explainAddress(host, port, observed) : explainHostName(host, observed);
 }
 
-function whyNotAddress(ip: string, port: number, around: DirectorEnvironment): Why | undefined {
-  const { cluster, machines } = around;
+function explainAddress(ip: string, port: number, observed: ObservedCluster): Why | undefined {
+  const { cluster, machines } = observed;
   const service = servicesOf(cluster).find(({ spec }) => spec?.clusterIP === ip);
   if (service !== undefined) {
     const { name } = service.metadata;
-    return { because: 'cluster-ip', names: { ip, name }, ...insteadOf(service, around) };
+    return { because: 'cluster-ip', names: { ip, name }, ...alternativeAddress(service, observed) };
   }
   const machine = [...machines.values()].find(({ description }) => description.ip === ip);
-  if (machine !== undefined) return whyNotMachine(machine, port, around);
+  if (machine !== undefined) return explainMachine(machine, port, observed);
   const pod = [...cluster.of<Pod>('Pod').values()].find(({ status }) => status?.podIP === ip);
   if (pod === undefined) return { because: 'no-machine', names: { ip } };
   return { because: 'pod-ip', names: { ip, name: pod.metadata.name } };
 }
 
-function whyNotMachine(
+function explainMachine(
   { description, isOn, isCableCut }: MachineFacts,
   port: number,
-  around: DirectorEnvironment,
+  observed: ObservedCluster,
 ): Why | undefined {
   const names = { machine: description.name, port: `${port}` };
   if (!isOn) return { because: 'powered-off', names };
   if (isCableCut) return { because: 'cable-cut', names };
-  const services = servicesOf(around.cluster);
+  const services = servicesOf(observed.cluster);
   const portOf = ({ spec }: Service) => spec?.ports?.find(({ nodePort }) => nodePort === port);
   const service = services.find((each) => portOf(each) !== undefined);
-  if (service !== undefined) return whyNotService(service, portOf(service)?.targetPort, around);
-  // A Service's own port, where the nodes have another one for it.
+  if (service !== undefined) return explainService(service, portOf(service)?.targetPort, observed);
+  // The user tried a Service's port instead of its node port.
   const inner = services.find(
     ({ spec }) =>
       spec?.ports?.some((each) => each.port === port && each.nodePort !== undefined) === true,
   );
   if (inner === undefined) return { because: 'closed-port', names };
   const given = { ...names, name: inner.metadata.name };
-  return { because: 'inner-port', names: given, ...insteadOf(inner, around, description.ip) };
+  return {
+    because: 'inner-port',
+    names: given,
+    ...alternativeAddress(inner, observed, description.ip),
+  };
 }
 
-function whyNotService(
+function explainService(
   { metadata, spec }: Service,
   targetPort: number | string | undefined,
-  { cluster }: DirectorEnvironment,
+  { cluster }: ObservedCluster,
 ): Why | undefined {
   const { name, namespace } = metadata;
   const isOfService = (slice: EndpointSlice): boolean =>
@@ -76,21 +80,21 @@ function whyNotService(
   }
   if (isReady) return { because: 'only-local', names: { name } };
   const selector = spec?.selector ?? {};
-  const isChosen = [...cluster.of<Pod>('Pod').values()].some(
+  const isSelected = [...cluster.of<Pod>('Pod').values()].some(
     (pod) =>
       pod.metadata.namespace === namespace && matchesPairs(selector, pod.metadata.labels ?? {}),
   );
-  if (isChosen) return { because: 'none-ready', names: { name } };
+  if (isSelected) return { because: 'none-ready', names: { name } };
   const pairs = Object.entries(selector).map(([key, value]) => `${key}=${value}`);
   return { because: 'none-chosen', names: { name, labels: pairs.join(',') } };
 }
 
-function whyNotName(host: string, around: DirectorEnvironment): Why {
-  const { cluster } = around;
+function explainHostName(host: string, observed: ObservedCluster): Why {
+  const { cluster } = observed;
   const ingress = [...cluster.of<Ingress>('Ingress').values()].find(({ spec }) =>
     spec?.rules?.some((rule) => rule.host === host),
   );
-  const node = nodeIp(around);
+  const node = nodeIp(observed);
   if (ingress !== undefined) {
     return { because: 'ingress-name', names: { host, name: ingress.metadata.name, node } };
   }
@@ -98,15 +102,15 @@ function whyNotName(host: string, around: DirectorEnvironment): Why {
   const isInner = !host.includes('.') || /\.(svc|local)$|\.svc\./.test(host);
   const service = servicesOf(cluster).find(({ metadata }) => metadata.name === first);
   if (service === undefined || !isInner) return { because: 'unknown-name', names: { host } };
-  return { because: 'service-name', names: { host }, ...insteadOf(service, around) };
+  return { because: 'service-name', names: { host }, ...alternativeAddress(service, observed) };
 }
 
 const servicesOf = (cluster: ClusterState): readonly Service[] => [
   ...cluster.of<Service>('Service').values(),
 ];
 
-/** The address of a node that is on: a worker's, if there is one. */
-function nodeIp({ machines }: DirectorEnvironment): string {
+/** Returns the IP of a node that is powered on, preferably a worker. */
+function nodeIp({ machines }: ObservedCluster): string {
   const nodes = [...machines.values()].filter(
     ({ description, isOn }) => isOn && isForCluster(description),
   );
@@ -114,11 +118,11 @@ function nodeIp({ machines }: DirectorEnvironment): string {
   return node?.description.ip ?? '';
 }
 
-/** Where the laptop does reach a Service, if it has opened a port on the nodes. */
-function insteadOf(
+/** Returns an address where the laptop can reach a Service, if it has a node port. */
+function alternativeAddress(
   { spec }: Service,
-  around: DirectorEnvironment,
-  node = nodeIp(around),
+  observed: ObservedCluster,
+  node = nodeIp(observed),
 ): Pick<Why, 'instead'> {
   const port = spec?.ports?.find(({ nodePort }) => nodePort !== undefined)?.nodePort;
   return port === undefined ? {} : { instead: `${node}:${port}` };

@@ -1,17 +1,22 @@
-/** Follows how machines are set up: their operating systems, kubeadm, and the kubelet's part in `join`. */
+/** Tracks machine setup: the operating system, kubeadm, and the kubelet's part in `join`. */
 import type { CertificateSigningRequest, Node } from '../../../api/types.gen.ts';
 import { subjectOf } from '../../../k8s/controllers/certificates/request.ts';
 import type { HistoryRecord, WriteRecord } from '../../../world/records.ts';
 import { isResetDone } from '../../../world/setup-records.ts';
-import { type MachineFacts, type Machines, machineOfNode, notReadyOf } from '../machine-view.ts';
-import { lastWordsOf, nodePackageOf } from './inventory-view.ts';
-import { enter, finish, note, runAfter, stateOf } from './kubeadm-run.ts';
+import {
+  type MachineFacts,
+  type MachineFactsByName,
+  machineOfNode,
+  notReadyOf,
+} from '../machine-view.ts';
+import { lastLogLineOf, nodePackageOf } from './inventory-view.ts';
+import { startStep, finishStep, addOutput, runAfter, stepStateOf } from './kubeadm-run.ts';
 
-/** Takes a record into the facts of machines; gives those that have changed. */
-export function followSetup(
+/** Applies a record to the machines' state. Returns the machines that changed. */
+export function trackSetup(
   at: number,
   record: HistoryRecord,
-  machines: Machines,
+  machines: MachineFactsByName,
 ): readonly MachineFacts[] {
   if (record.type === 'write') return followWrite(record, machines);
   if (record.type === 'prompt') return record.isAtPrompt ? forgetDownloads(machines) : [];
@@ -29,8 +34,8 @@ export function followSetup(
       break;
     }
     case 'unit':
-      if (record.dueAt !== undefined) system.lastWords.set(record.unit, lastWordsOf(record));
-      else if (record.state === 'inactive') system.lastWords.delete(record.unit);
+      if (record.dueAt !== undefined) system.lastLogLines.set(record.unit, lastLogLineOf(record));
+      else if (record.state === 'inactive') system.lastLogLines.delete(record.unit);
       break;
     case 'kubeadm':
       facts.kubeadm = runAfter(kubeadm, at, record);
@@ -43,7 +48,7 @@ export function followSetup(
       break;
     case 'pull':
       if (kubeadm?.awaited !== 'images' || record.state !== 'done') return [];
-      facts.kubeadm = note(kubeadm, 'images', record.image);
+      facts.kubeadm = addOutput(kubeadm, 'images', record.image);
       break;
     default:
       return [];
@@ -51,24 +56,24 @@ export function followSetup(
   return [facts];
 }
 
-/** An installation that was interrupted leaves nothing on its way. */
-function forgetDownloads(machines: Machines): readonly MachineFacts[] {
+/** Clears the downloads that an interrupted installation left behind. */
+function forgetDownloads(machines: MachineFactsByName): readonly MachineFacts[] {
   const busy = [...machines.values()].filter(({ system }) => system.downloads.size > 0);
   for (const { system } of busy) system.downloads.clear();
   return busy;
 }
 
-/** The joining machine whose kubelet has made a request for a certificate. */
-export function applicantOf(
+/** Returns the joining machine whose kubelet made this CertificateSigningRequest. */
+export function csrMachineOf(
   request: CertificateSigningRequest,
-  machines: Machines,
+  machines: MachineFactsByName,
 ): MachineFacts | undefined {
   if (request.spec.username?.startsWith('system:bootstrap:') !== true) return undefined;
   const subject = subjectOf(request)?.commonName;
   const joining = [...machines.values()].filter(
     ({ kubeadm }) => kubeadm?.command === 'join' && kubeadm.state === 'running',
   );
-  // With --node-name a machine asks under any name: of several that join at once it is not known then.
+  // With --node-name the name is arbitrary, so the machine is unknown if several join at once.
   return joining.find(
     ({ description, system }) =>
       joining.length === 1 ||
@@ -76,22 +81,28 @@ export function applicantOf(
   );
 }
 
-function followWrite({ object, user }: WriteRecord, machines: Machines): readonly MachineFacts[] {
+function followWrite(
+  { object, user }: WriteRecord,
+  machines: MachineFactsByName,
+): readonly MachineFacts[] {
   const { kind, metadata } = object;
   if (kind === 'CertificateSigningRequest') {
     const request = object as CertificateSigningRequest;
-    const facts = applicantOf(request, machines);
+    const facts = csrMachineOf(request, machines);
     if (facts?.kubeadm === undefined) return [];
-    const asking = enter(facts.kubeadm, 'tls-bootstrap');
-    const run = note(asking, 'objects', `${kind}/${metadata.name}`, 'tls-bootstrap');
-    facts.kubeadm = request.status?.certificate === undefined ? run : enter(run, 'register');
+    const asking = startStep(facts.kubeadm, 'tls-bootstrap');
+    const run = addOutput(asking, 'objects', `${kind}/${metadata.name}`, 'tls-bootstrap');
+    facts.kubeadm = request.status?.certificate === undefined ? run : startStep(run, 'register');
     return [facts];
   }
   const facts = kind === 'Node' ? machineOfNode(object as Node, machines) : undefined;
   const run = facts?.kubeadm;
   if (facts === undefined || run === undefined) return [];
-  if (stateOf(run, 'register') === 'running' && user.startsWith('system:node:')) {
-    facts.kubeadm = finish(note(run, 'objects', `Node/${metadata.name}`, 'register'), 'register');
+  if (stepStateOf(run, 'register') === 'running' && user.startsWith('system:node:')) {
+    facts.kubeadm = finishStep(
+      addOutput(run, 'objects', `Node/${metadata.name}`, 'register'),
+      'register',
+    );
   } else if (run.state !== 'running' && notReadyOf(object as Node) === undefined) {
     facts.kubeadm = { ...run, isSettled: true };
   }

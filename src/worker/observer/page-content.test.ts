@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textOf } from '../../kernel/bytes.ts';
-import { contentOf, partViews } from './readable.ts';
+import { contentOf, partViews } from './page-content.ts';
 
 const sent = (body: string, type?: string) =>
   contentOf({
@@ -11,7 +11,7 @@ const sent = (body: string, type?: string) =>
     body,
   });
 
-test('what came is read as browsers read it', () => {
+test('classifies response bodies as browsers do', () => {
   expect(sent('<h1>Hi</h1>')).toMatchObject({ form: 'html', type: 'text/html' });
   expect(sent('This is v1\n')).toMatchObject({ form: 'text', text: 'This is v1\n' });
   expect(sent('{"a":1}', 'application/json')).toMatchObject({ form: 'text' });
@@ -20,7 +20,7 @@ test('what came is read as browsers read it', () => {
   expect(sent('x'.repeat(3_000_000), 'text/html')).not.toHaveProperty('text');
 });
 
-test('other encodings are told by the header, by the page, or by what is no UTF-8', () => {
+test('detects the charset from the header, a meta tag or invalid UTF-8', () => {
   const latin = textOf(Uint8Array.of(0x47, 0x72, 0xfc, 0xdf, 0x65));
   expect(sent(latin, 'text/plain; charset=iso-8859-1').text).toBe('Grüße');
   expect(sent(latin, 'text/plain').text).toBe('Grüße');
@@ -30,7 +30,7 @@ test('other encodings are told by the header, by the page, or by what is no UTF-
   expect(sent('你好', 'text/html; charset=no-such').text).toBe('你好');
 });
 
-test('images are data, and so many as there is room for', () => {
+test('converts images to data URLs up to the size limit', () => {
   const image = (reference: string, size: number) =>
     ({ kind: 'image', reference, type: 'image/png', body: 'x'.repeat(size) }) as const;
   const views = partViews([image('a', 3), image('b', 3_000_000)]);

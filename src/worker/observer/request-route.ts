@@ -1,15 +1,15 @@
 /**
- * Follows one HTTP request through the network by its packets' hops: who had it, one after the other.
- * What a Pod asks another one before it answers (a proxy does) is part of the way.
+ * Follows one HTTP request through its packets' hops, and lists the machines and Pods that received
+ * it. Requests that a proxy makes before it responds are part of the route.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Answerer } from '../queries/browser-view.ts';
 
 /** A hop of a packet as src/host/net/path.ts traces it. */
-interface Hop {
+interface PacketHop {
   readonly id: number;
-  /** Steps of this packet so far. */
+  /** The number of hops that this packet has made so far. */
   readonly seq: number;
   readonly machine: string;
   readonly where: string;
@@ -19,64 +19,64 @@ interface Hop {
   readonly src: string;
 }
 
-/** The Pod that a sandbox is of. */
-export type PodIn = (sandbox: string) => ApiObject | undefined;
+/** Looks up the Pod that owns a sandbox. */
+export type PodLookup = (sandbox: string) => ApiObject | undefined;
 
 const isRequest = (note: string): boolean => /^(GET|HEAD|POST) /.test(note);
 const isLoopback = (end: string): boolean => end.startsWith('127.');
 
-export class RequestWay {
-  private readonly podIn: PodIn;
-  private asked: { readonly from: string; readonly note: string } | undefined;
+export class RequestRoute {
+  private readonly podIn: PodLookup;
+  private request: { readonly from: string; readonly note: string } | undefined;
   private packet = 0;
-  private holder: Hop | undefined;
+  private holder: PacketHop | undefined;
   private reached: Answerer[] = [];
 
-  constructor(podIn: PodIn) {
+  constructor(podIn: PodLookup) {
     this.podIn = podIn;
   }
 
-  get stops(): readonly Answerer[] {
+  get hops(): readonly Answerer[] {
     return this.reached;
   }
 
-  /** From now on: the request that leaves from this end. */
+  /** Starts following the request sent from this address. */
   follow(asked: { readonly from: string; readonly note: string }): void {
-    this.forget();
-    this.asked = asked;
+    this.reset();
+    this.request = asked;
   }
 
-  /** It has been answered: what is asked from now on is something else. */
-  rest(): void {
-    this.asked = undefined;
+  /** Stops following once there is a response. Later requests are unrelated. */
+  stopFollowing(): void {
+    this.request = undefined;
   }
 
-  forget(): void {
-    this.asked = undefined;
+  reset(): void {
+    this.request = undefined;
     this.holder = undefined;
     this.packet = 0;
     this.reached = [];
   }
 
   take({ record }: TraceEntry): void {
-    if (this.asked === undefined || record.type !== 'hop' || record['where'] !== 'socket') return;
-    const hop = record as unknown as Hop;
+    if (this.request === undefined || record.type !== 'hop' || record['where'] !== 'socket') return;
+    const hop = record as unknown as PacketHop;
     if (hop.seq === 1) {
       if (this.isNext(hop)) this.packet = hop.id;
     } else if (hop.id === this.packet) this.arrive(hop);
   }
 
-  private isNext({ src, note, machine, device }: Hop): boolean {
-    const { asked, holder } = this;
+  private isNext({ src, note, machine, device }: PacketHop): boolean {
+    const { request: asked, holder } = this;
     if (holder === undefined) return src === asked?.from;
     if (!isRequest(note)) return false;
-    // A forwarded port: it goes on inside the Pod, from there to there.
+    // With port-forward, the request continues on the Pod's loopback interface.
     if (holder.device === 'host' && isLoopback(holder.src))
       return device !== 'host' && isLoopback(src) && note === asked?.note;
     return machine === holder.machine && device === holder.device;
   }
 
-  private arrive(hop: Hop): void {
+  private arrive(hop: PacketHop): void {
     this.holder = hop;
     const { machine } = hop;
     const pod = this.podIn(hop.device)?.metadata;

@@ -1,31 +1,31 @@
-/** What a server sent in a form that a page can be made of: text as text, images as data URLs. */
+/** Decodes HTTP responses for display: text as text, images as data URLs. */
 import { encodeBase64 } from '../../lib/base64.ts';
 import { byteLength, bytesOf } from '../../kernel/bytes.ts';
 import type { Part, Received } from '../../world/browser/record.ts';
 import type { Content, PartView } from '../queries/browser-view.ts';
 
-/** Bytes of a page, and of all its images and styles: more is not shown. */
-const mostBytes = 2 * 1024 * 1024;
+/** The size limit for a page, and for all its images and stylesheets together. */
+const maxBytes = 2 * 1024 * 1024;
 
 export function contentOf({ body, headers }: Received): Content {
   const bytes = byteLength(body);
   const given = headers['content-type'] ?? '';
-  const type = (given === '' ? sniffed(body) : given).replace(/;.*/s, '').trim().toLowerCase();
-  if (bytes > mostBytes) return { type, bytes, form: 'too-large' };
+  const type = (given === '' ? sniffType(body) : given).replace(/;.*/s, '').trim().toLowerCase();
+  if (bytes > maxBytes) return { type, bytes, form: 'too-large' };
   if (type.startsWith('image/')) return { type, bytes, form: 'image', text: dataUrl(type, body) };
   if (/^text\/html$|xhtml/.test(type))
-    return { type, bytes, form: 'html', text: decoded(body, charsetOf(given) ?? charsetIn(body)) };
+    return { type, bytes, form: 'html', text: decode(body, charsetOf(given) ?? charsetIn(body)) };
   if (/^text\/|json|xml|javascript/.test(type))
-    return { type, bytes, form: 'text', text: decoded(body, charsetOf(given)) };
+    return { type, bytes, form: 'text', text: decode(body, charsetOf(given)) };
   return { type, bytes, form: 'file' };
 }
 
-/** As many as there is room for. */
+/** Returns the views of a page's images and stylesheets, up to the size limit. */
 export function partViews(parts: readonly Part[]): readonly PartView[] {
   let bytes = 0;
   return parts.flatMap(({ kind, reference, type, body }) => {
     bytes += byteLength(body);
-    if (bytes > mostBytes) return [];
+    if (bytes > maxBytes) return [];
     const text = kind === 'image' ? dataUrl(type.replace(/;.*/s, ''), body) : body;
     return [{ kind, reference, text }];
   });
@@ -33,8 +33,8 @@ export function partViews(parts: readonly Part[]): readonly PartView[] {
 
 const dataUrl = (type: string, body: string): string => `data:${type};base64,${encodeBase64(body)}`;
 
-/** Roughly the MIME Sniffing Standard's table for what has no type. */
-function sniffed(body: string): string {
+/** Guesses a missing content type, roughly as the MIME Sniffing Standard does. */
+function sniffType(body: string): string {
   const start = body.slice(0, 1024);
   if (
     /^\s*<(!doctype html|!--|html|head|title|body|script|style|table|iframe|h1|div|font|a|b|p|br)[\s>]/i.test(
@@ -52,16 +52,16 @@ const charsetOf = (type: string): string | undefined => /charset\s*=\s*"?([\w-]+
 const charsetIn = (body: string): string | undefined =>
   charsetOf(/<meta\b[^>]*charset[^>]*>/i.exec(body.slice(0, 1024))?.[0] ?? '');
 
-/** A byte that stands for itself is of no UTF-8. */
-const isForeign = /[\udc80-\udcff]/;
+/** Matches the surrogates that represent bytes which are not valid UTF-8. */
+const invalidUtf8 = /[\udc80-\udcff]/;
 
-function decoded(body: string, charset: string | undefined): string {
-  const isUtf8 = charset === undefined ? !isForeign.test(body) : /^utf-?8$/i.test(charset);
+function decode(body: string, charset: string | undefined): string {
+  const isUtf8 = charset === undefined ? !invalidUtf8.test(body) : /^utf-?8$/i.test(charset);
   if (isUtf8) return body;
   try {
     return new TextDecoder(charset ?? 'windows-1252').decode(bytesOf(body));
   } catch {
-    // Nobody knows this encoding.
+    // Unknown encoding.
     return body;
   }
 }
