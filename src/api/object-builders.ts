@@ -1,6 +1,8 @@
 /** Builders for the RBAC objects, ConfigMaps and volumes of built-in manifests. */
 import type { JsonObject } from '../lib/json.ts';
 
+const rbac = 'rbac.authorization.k8s.io';
+
 export const hostPath = (name: string, path: string, type = ''): JsonObject => ({
   name,
   hostPath: { path, type },

@@ -5,7 +5,7 @@ import { savedJson } from '../api/saved-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
 import { asOpenedNow } from './session-clock.ts';
 import { recordProblem } from './session-record.ts';
-import type { TimedInput } from './input.ts';
+import { type TimedInput, isInput } from './input.ts';
 import { versionedWorldNames } from './definition.ts';
 
 /** What a learner does in a lesson and not in the cluster. */
@@ -194,8 +194,7 @@ function inputsProblem(inputs: unknown): string | undefined {
     const at = timed['at'] as number;
     if (at < last) return `input ${i} is earlier than the one before it`;
     last = at;
-    if (!isRecord(timed['input']) || !hasShape(timed['input']))
-      return `input ${i} is of no known kind`;
+    if (!isInput(timed['input'])) return `input ${i} is of no known kind`;
   }
   return undefined;
 }

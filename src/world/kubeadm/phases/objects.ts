@@ -5,8 +5,6 @@ import { sha256 } from '../../../lib/sha256.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { readYaml } from '../../../k8s/client/index.ts';
 
-const rbac = 'rbac.authorization.k8s.io';
-
 /** kubeadm's annotation of what it wrote, to see later whether somebody has changed it. */
 export function componentHash(data: Readonly<Record<string, string>>): JsonObject {
   const text = Object.keys(data)
