@@ -1,6 +1,11 @@
 /** The page's end of the line to the director: a worker behind Comlink, or a served world. */
 import { proxy, wrap } from 'comlink';
-import { type Crash, type Director, type Listener, remoteDirector } from '../worker/protocol.ts';
+import {
+  type CrashReport,
+  type Director,
+  type UpdateListener,
+  remoteDirector,
+} from '../worker/protocol.ts';
 import { connectServed, isServed, type LineListener } from './served.ts';
 
 /** A worker whose script has arrived; whoever asked another one would wait for ever. */
@@ -47,7 +52,7 @@ export async function connect(
       const ask = remote[call] as (...given: readonly unknown[]) => Promise<unknown>;
       return ask(...words);
     }),
-    subscribe: async (listener: Listener, crashed: (crash: Crash) => void) =>
+    subscribe: async (listener: UpdateListener, crashed: (crash: CrashReport) => void) =>
       (await door).remote.subscribe(proxy(listener), proxy(crashed)),
   };
 }

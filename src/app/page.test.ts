@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { midRollout, nodeLost } from '../scene/fixtures/moments.ts';
 import { applyUpdate, emptyModel } from '../scene/model.ts';
-import { nodeMonitorGracePeriodMs, type StageUpdate, type Tick } from '../worker/protocol.ts';
+import { nodeMonitorGracePeriodMs, type ViewUpdate, type Tick } from '../worker/protocol.ts';
 import { actionsFor } from './actions.ts';
 import { clock, factorText } from './clock.ts';
 import { planChart } from './inspector/chart-layout.ts';
@@ -16,7 +16,7 @@ import { tintLabels } from './console/tint.ts';
 import { labelLines } from './editor/label-lines.ts';
 import { hueOf } from '../scene/text.ts';
 
-const modelOf = (update: StageUpdate) => applyUpdate(emptyModel(), update);
+const modelOf = (update: ViewUpdate) => applyUpdate(emptyModel(), update);
 
 describe('clock', () => {
   it.each([

@@ -1,7 +1,7 @@
 /** The page's line to a world that `kubarium serve` serves: the director's doors over a socket. */
 import {
   type Director,
-  type Listener,
+  type UpdateListener,
   type PageMessage,
   type ServedMessage,
   remoteDirector,
@@ -24,7 +24,7 @@ interface Waiting {
 /** Connects; what is asked before the socket is open waits for it. */
 export function connectServed(heardLine: LineListener): Director {
   const waiting = new Map<number, Waiting>();
-  let listener: Listener | undefined;
+  let listener: UpdateListener | undefined;
   let lastId = 0;
   let isLost = false;
   let socket = open();

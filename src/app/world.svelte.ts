@@ -5,19 +5,19 @@
 import type {
   Breakpoint,
   BrowserView,
-  Crash,
+  CrashReport,
   Director,
   Input,
   LessonMove,
   LessonView,
   OpenFile,
-  Opening,
+  OpenRequest,
   Pace,
   Playback,
   Refusal,
-  Report,
+  UpdateMessage,
   SessionFile,
-  StageUpdate,
+  ViewUpdate,
   TerminalText,
 } from '../worker/protocol.ts';
 import { applyUpdate, emptyModel } from '../scene/model.ts';
@@ -63,7 +63,7 @@ class World {
   focused = $state<string | undefined>();
   unfolded = $state.raw<ReadonlySet<string>>(new Set());
   breakpoints = $state.raw<readonly Breakpoint[]>([]);
-  crash = $state.raw<Crash | undefined>();
+  crash = $state.raw<CrashReport | undefined>();
   /** How many inputs the last recovery went on with. */
   recovered: number | undefined;
   notice = $state.raw<Notice | undefined>();
@@ -97,7 +97,7 @@ class World {
   /** The stage has the screen: a class looks at it. */
   isPresented = false;
   /** Told of all that this page is told, while a class's window shows it, too. */
-  onlooker: ((report: Report) => void) | undefined;
+  onlooker: ((report: UpdateMessage) => void) | undefined;
   #opening: () => void = () => undefined;
   /** Kept when the first world is open: what is typed before that waits for it. */
   #opened = new Promise<void>((resolve) => (this.#opening = resolve));
@@ -294,7 +294,7 @@ class World {
     this.#saveSoon();
   }
 
-  async #open(opening: Opening): Promise<Refusal | undefined> {
+  async #open(opening: OpenRequest): Promise<Refusal | undefined> {
     const { lessonId } = this;
     this.isOpening = true;
     this.isNew = opening.session === undefined;
@@ -310,7 +310,7 @@ class World {
     return refusal;
   }
 
-  #hear(update: StageUpdate, playback: Playback): void {
+  #hear(update: ViewUpdate, playback: Playback): void {
     this.onlooker?.({ update, playback });
     // Another session: what lay ahead in the last one does not lie ahead in this one.
     if (this.isOpening && update.reset) {

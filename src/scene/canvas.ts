@@ -1,5 +1,5 @@
 /** The canvas over the picture: drops on their way, and Pods too many for capsules. */
-import type { Flight, Look } from '../worker/protocol.ts';
+import type { Flight, DisplayState } from '../worker/protocol.ts';
 import type { Dot, FlightGlyph } from './frame.ts';
 import type { Box, Point } from './geometry.ts';
 import { along, overlaps } from './geometry.ts';
@@ -46,7 +46,7 @@ export function readPalette(element: Element): Palette {
   );
 }
 
-const LOOK_COLOUR: Readonly<Record<Look, string>> = {
+const LOOK_COLOUR: Readonly<Record<DisplayState, string>> = {
   pending: 'waiting',
   pulling: 'waiting',
   creating: 'waiting',
@@ -92,7 +92,7 @@ function drawBatch(
   key: string,
   palette: Palette,
 ): void {
-  const [look, quiet] = key.split('/') as [Look, string];
+  const [look, quiet] = key.split('/') as [DisplayState, string];
   const colour = palette[LOOK_COLOUR[look]] ?? '#888';
   context.globalAlpha = quiet === 'true' && (look === 'ready' || look === 'running') ? 0.35 : 1;
   const isHollow = look === 'pending' || look === 'pulling' || look === 'creating';

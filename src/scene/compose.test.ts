@@ -1,6 +1,6 @@
 /** The layout of the cluster view, without a browser. tests/browser checks what is drawn. */
 import { describe, expect, it } from 'vitest';
-import type { StageUpdate } from '../worker/protocol.ts';
+import type { ViewUpdate } from '../worker/protocol.ts';
 import { compose } from './compose.ts';
 import { machine, pod, threeMachines } from './fixtures/cluster.ts';
 import { ENGLISH } from './fixtures/english.ts';
@@ -16,7 +16,7 @@ const DESKTOP: Size = [1088, 560];
 const TABLET: Size = [1024, 330];
 const PHONE: Size = [390, 600];
 
-function frameOf(update: StageUpdate, [width, height]: Size): Frame {
+function frameOf(update: ViewUpdate, [width, height]: Size): Frame {
   const viewport = { width, height, scale: 1, view: { x: 0, y: 0, width, height } };
   const attention = { unfolded: new Set<string>(), speech: ENGLISH };
   return compose(applyUpdate(emptyModel(), update), viewport, attention);
@@ -115,7 +115,7 @@ it('kube-proxy has a label on every node', () => {
 it.each([TABLET, PHONE])(
   'low workers name kube-proxy until Pods need the room: %i x %i',
   (width) => {
-    const labels = (update: StageUpdate) =>
+    const labels = (update: ViewUpdate) =>
       frameOf(update, [width, width < 400 ? 368 : 310]).components.filter(
         ({ label }) => label === 'kube-proxy',
       );

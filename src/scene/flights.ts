@@ -1,5 +1,5 @@
 /** The ways that messages take: out of a machine by its cable, along the trunk, into the other. */
-import type { Flight, Place } from '../worker/protocol.ts';
+import type { Flight, FlightEndpoint } from '../worker/protocol.ts';
 import type { FlightGlyph, Frame } from './frame.ts';
 import { componentKey, machineKey, memberKey } from './frame.ts';
 import type { Box, Point, Route } from './geometry.ts';
@@ -23,7 +23,7 @@ export function flightPlanner(): (flights: readonly Flight[], frame: Frame) => F
   };
 }
 
-const nameOf = ({ machine, component = '', pod = '' }: Place): string =>
+const nameOf = ({ machine, component = '', pod = '' }: FlightEndpoint): string =>
   `${machine}/${component}/${pod}`;
 
 function plan({ from, to }: Flight, frame: Frame): Route | undefined {
@@ -60,7 +60,7 @@ function rimPoint(box: Box, towards: Point): Point {
   return { x: x + dx * share, y: y + dy * share };
 }
 
-function boxOf(place: Place, frame: Frame): Box | undefined {
+function boxOf(place: FlightEndpoint, frame: Frame): Box | undefined {
   const box =
     (place.component !== undefined
       ? frame.places.get(componentKey(place.machine, place.component))

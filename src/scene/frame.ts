@@ -3,7 +3,7 @@ import type {
   CardView,
   ComponentView,
   Flight,
-  Look,
+  DisplayState,
   MachineView,
   OwnerView,
   PodView,
@@ -166,7 +166,7 @@ export interface GroupGlyph {
   readonly title: string;
   readonly count: number;
   readonly trouble: string;
-  readonly worst: Look;
+  readonly worst: DisplayState;
 }
 
 /** One Pod of a group, or of a tank too small for capsules: drawn on the canvas. */
@@ -176,7 +176,7 @@ export interface Dot {
   readonly y: number;
   readonly width: number;
   readonly height: number;
-  readonly look: Look;
+  readonly look: DisplayState;
   readonly isQuiet: boolean;
 }
 
@@ -225,7 +225,7 @@ export interface LineGlyph {
   /** One of its ends is pointed at. */
   readonly isLit?: boolean;
   readonly hue?: number;
-  readonly look?: Look;
+  readonly look?: DisplayState;
 }
 
 export interface WireGlyph {

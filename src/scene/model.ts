@@ -10,7 +10,7 @@ import type {
   OwnerView,
   PodView,
   ServiceView,
-  StageUpdate,
+  ViewUpdate,
   Tick,
 } from '../worker/protocol.ts';
 
@@ -51,7 +51,7 @@ export function emptyModel(): SceneModel {
 }
 
 /** Applies one update in place. */
-export function applyUpdate(model: SceneModel, update: StageUpdate): SceneModel {
+export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   if (update.reset) forget(model, update.now);
   const touched =
     update.reset ||
@@ -92,7 +92,7 @@ function remove(model: SceneModel, uid: string): void {
   model.cards.delete(uid);
 }
 
-function inTheAir(flights: readonly Flight[], update: StageUpdate): Flight[] {
+function inTheAir(flights: readonly Flight[], update: ViewUpdate): Flight[] {
   const kept = flights.filter((flight) => flight.dueAt + SPLASH_MS > update.now);
   if (update.flights.length === 0) return kept;
   const known = new Set(kept.map((flight) => flight.id));

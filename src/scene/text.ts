@@ -1,5 +1,5 @@
 /** How text is fitted and what is said of states: pure, without measuring on the page. */
-import { isSystemNamespace, type Look, type PodView } from '../worker/protocol.ts';
+import { isSystemNamespace, type DisplayState, type PodView } from '../worker/protocol.ts';
 
 /** Width of a character in pixels at the sizes of the scene's style sheet. */
 export const MONO_11 = 6.65;
@@ -48,7 +48,7 @@ export function brief(what: string): string {
 }
 
 /** The worse, the earlier: a group says the worst first, and shows it first. */
-const BADNESS: Readonly<Record<Look, number>> = {
+const BADNESS: Readonly<Record<DisplayState, number>> = {
   failed: 9,
   backoff: 8,
   unknown: 7,
@@ -64,7 +64,7 @@ const BADNESS: Readonly<Record<Look, number>> = {
 /** From here on something is wrong. */
 export const TROUBLE = 7;
 
-export const badness = (look: Look): number => BADNESS[look];
+export const badness = (look: DisplayState): number => BADNESS[look];
 
 /** `2 CrashLoopBackOff · 1 Pending`: what is not Ready among Pods, worst first. */
 export function troubles(pods: readonly PodView[], notReady: string, kinds = 2): string {

@@ -6,37 +6,37 @@ import { type TraceEntry, timeResolution } from '../kernel/index.ts';
 import { defaultWorld, worldByName } from '../world/bare.ts';
 import { isRefusal, readSession, unknownWorld } from '../world/session-file.ts';
 import { Queries } from './queries/queries.ts';
-import { metBreakpoint } from './playback/breakpoints.ts';
+import { hitBreakpoint } from './playback/breakpoints.ts';
 import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';
 import { diffIn } from './queries/diff.ts';
 import { type Engine, InlineEngine } from './engine.ts';
-import { glimpseAt } from './playback/glimpse-at.ts';
+import { previewAt } from './playback/preview-at.ts';
 import { type AdvanceOptions, advanceInSlices } from './playback/advance-in-slices.ts';
 import { Handover, isHaste, isSteadyPace } from './shards/handover.ts';
 import { enterFaults } from './playback/scripted-faults.ts';
 import { Seek } from './playback/seek.ts';
 import { ConvergenceCheck } from './observer/convergence.ts';
-import { hasBegun, playMove, setUp, setupInputs } from './playback/lesson-setup.ts';
-import { toNextSentence } from './playback/next-sentence.ts';
+import { hasStartedLesson, playMove, setUpLesson, setupInputs } from './playback/lesson-setup.ts';
+import { advanceToNextSentence } from './playback/next-sentence.ts';
 import { Pacer } from './playback/pacer.ts';
 import type {
   Breakpoint,
-  Crash,
-  Difference,
+  CrashReport,
+  SessionDifference,
   DiffView,
   Director,
-  Glimpse,
+  ClusterPreview,
   Input,
   Lesson,
   LessonMove,
-  Listener,
+  UpdateListener,
   Mark,
-  Opening,
+  OpenRequest,
   Pace,
   Playback,
   Refusal,
   SessionFile,
-  TakenBack,
+  UndoneInput,
   ReplayProgress,
 } from './protocol.ts';
 import { ParallelEngine } from './shards/parallel-engine.ts';
@@ -49,7 +49,7 @@ import { BranchMigration } from './session-migration/branch-migration.ts';
 import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
-import type { Played } from './playback/played.ts';
+import type { TimelineEntry } from './playback/timeline-entry.ts';
 import { budgetMs, frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
 import { Timeline } from './playback/timeline.ts';
 
@@ -57,11 +57,11 @@ export class SessionDirector extends Queries implements Director {
   private readonly environment: DirectorEnvironment;
   private readonly pacer = new Pacer();
   timeline = Timeline.fresh(defaultWorld, 1, 0);
-  private readonly past = (inputs: readonly Played[]) =>
-    this.timeline.past(inputs, this.deferredCode.descriptions);
+  private readonly past = (inputs: readonly TimelineEntry[]) =>
+    this.timeline.engineOptions(inputs, this.deferredCode.descriptions);
   checkpoints = new ReplayCheckpoints(0, this.past);
   private engine: Engine | undefined;
-  private crashed: ((crash: Crash) => void) | undefined;
+  private crashed: ((crash: CrashReport) => void) | undefined;
   private isPlaying = true;
   private advancing: Promise<void> | undefined;
   private readonly handover = new Handover();
@@ -87,7 +87,7 @@ export class SessionDirector extends Queries implements Director {
     environment.every(frameMs, () => this.tick());
   }
 
-  async open(opening: Opening): Promise<Refusal | undefined> {
+  async open(opening: OpenRequest): Promise<Refusal | undefined> {
     const { session, lesson } = opening;
     const { environment } = this;
     const { world = lesson?.world.name ?? defaultWorld, seed = lesson?.world.seed ?? 1 } = opening;
@@ -99,12 +99,13 @@ export class SessionDirector extends Queries implements Director {
     if (definition === undefined) return unknownWorld(name);
     const { openAt } = definition;
     const before = this.timeline;
-    this.timeline = checked ? Timeline.of(checked) : Timeline.fresh(name, seed, openAt);
+    this.timeline = checked ? Timeline.fromSession(checked) : Timeline.fresh(name, seed, openAt);
     this.timeline.lesson = lesson;
     this.leave();
     this.shardWorkers.dismiss();
     this.shardWorkers = shardWorkersFor(environment);
-    if (this.timeline.isAsWorldOf(before) && !this.isCrashed) this.checkpoints.beginAnew(lesson);
+    if (this.timeline.hasSameWorld(before) && !this.isCrashed)
+      this.checkpoints.resetForSession(lesson);
     else this.checkpoints = new ReplayCheckpoints(checkpointsFor(definition.machines), this.past);
     this.engine = undefined;
     this.lastGood = 0;
@@ -118,19 +119,19 @@ export class SessionDirector extends Queries implements Director {
     const isFar = replayTimeLimit(() => environment.now(), inputs);
     await this.goTo(Math.max(checked?.at ?? checked?.until ?? current.until, openAt), isFar);
     this.deferredCode.busyAt = environment.now();
-    if (lesson !== undefined && !hasBegun(inputs, lesson)) await this.beginLesson(lesson);
+    if (lesson !== undefined && !hasStartedLesson(inputs, lesson)) await this.beginLesson(lesson);
     // Whoever left it in the past was looking at something there.
     if (checked?.at === undefined) this.play();
     return undefined;
   }
 
-  async subscribe(listener: Listener, crashed: (crash: Crash) => void): Promise<void> {
+  async subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void): Promise<void> {
     this.crashed = crashed;
-    this.publisher.tellTo(listener);
+    this.publisher.setListener(listener);
   }
 
   async act(input: Input): Promise<void> {
-    await this.seeking.arrival();
+    await this.seeking.whenIdle();
     // Shards that are on their way would come past the moment of the input.
     await this.advancing;
     const { engine } = this;
@@ -139,24 +140,24 @@ export class SessionDirector extends Queries implements Director {
     engine.setInputs(this.timeline.current.inputs);
     this.deferredCode.busyAt = this.environment.now();
     this.play();
-    this.pacer.respond(engine.observer.narrator.newest);
+    this.pacer.resetAfterInput(engine.observer.narrator.newest);
   }
 
   async play(): Promise<void> {
     this.isPlaying = true;
     this.stoppedBy = undefined;
-    this.publisher.stir();
+    this.publisher.markDirty();
   }
 
   async pause(): Promise<void> {
     this.isPlaying = false;
-    this.publisher.stir();
+    this.publisher.markDirty();
   }
 
   async setPace(pace: Pace, allowance = this.pacer.allowance): Promise<void> {
     this.pacer.allowance = allowance;
     this.pacer.pace = pace;
-    this.publisher.stir();
+    this.publisher.markDirty();
     const { engine, isPlaying } = this;
     if (!(engine instanceof ParallelEngine) || !isHaste(pace)) return;
     await this.goTo(engine.now);
@@ -181,12 +182,12 @@ export class SessionDirector extends Queries implements Director {
     // Just before the sentence that is the newest now.
     if (direction === -1)
       return this.goTo((observer.narrator.newest?.at ?? now + timeResolution) - timeResolution);
-    await this.travel((isWanted) => toNextSentence(engine, this.going(isWanted, true)));
+    await this.travel((isWanted) => advanceToNextSentence(engine, this.going(isWanted, true)));
     this.played();
   }
 
-  async undo(): Promise<TakenBack | undefined> {
-    const taken = this.timeline.takeBack(this.engine?.now ?? 0);
+  async undo(): Promise<UndoneInput | undefined> {
+    const taken = this.timeline.undo(this.engine?.now ?? 0);
     if (taken !== undefined) await this.goTo(taken.at - timeResolution);
     return taken;
   }
@@ -205,7 +206,7 @@ export class SessionDirector extends Queries implements Director {
   async beginStepAgain(isShown = false): Promise<void> {
     const engine = await this.loadedEngine();
     const step = engine?.lesson?.view.step;
-    const at = step && this.timeline.beginAgain(step, engine?.now ?? 0, isShown);
+    const at = step && this.timeline.restartStep(step, engine?.now ?? 0, isShown);
     if (typeof at !== 'number') return;
     await this.goTo(at);
     this.play();
@@ -218,15 +219,15 @@ export class SessionDirector extends Queries implements Director {
     await this.goTo(Math.max(0, Math.min(at, branch.until)));
   }
 
-  async glimpse(at: number): Promise<Glimpse | undefined> {
+  async glimpse(at: number): Promise<ClusterPreview | undefined> {
     await this.deferredCode.fetched();
-    const isHere = this.seeking.here();
+    const isHere = this.seeking.currentCheck();
     const glimpses = (this.glimpses += 1);
-    if (this.engine === undefined || this.seeking.isUnderWay) return undefined;
+    if (this.engine === undefined || this.seeking.isRunning) return undefined;
     const { inputs, until } = this.timeline.current;
     const going = this.going(() => isHere() && this.glimpses === glimpses);
     const limits = () => this.limits(spareMs, false);
-    return await glimpseAt(this.checkpoints, Math.min(at, until), inputs, { ...going, limits });
+    return await previewAt(this.checkpoints, Math.min(at, until), inputs, { ...going, limits });
   }
 
   async diff(manifest: string): Promise<DiffView> {
@@ -241,12 +242,12 @@ export class SessionDirector extends Queries implements Director {
 
   async export(): Promise<SessionFile> {
     await this.deferredCode.fetched();
-    const engine = this.seeking.isUnderWay || this.isCrashed ? undefined : this.engine;
+    const engine = this.seeking.isRunning || this.isCrashed ? undefined : this.engine;
     if (engine) await keepRecord(engine, this.timeline.current, () => this.markOf(engine));
     return this.timeline.session(this.engine?.now);
   }
 
-  async differences(): Promise<readonly Difference[]> {
+  async differences(): Promise<readonly SessionDifference[]> {
     return this.migration.differences;
   }
 
@@ -263,7 +264,7 @@ export class SessionDirector extends Queries implements Director {
   private async beginLesson({ steps: [first] }: Lesson): Promise<void> {
     const { engine } = this;
     if (engine === undefined || first === undefined) return;
-    await this.travel((isWanted) => setUp(engine, this.going(isWanted)));
+    await this.travel((isWanted) => setUpLesson(engine, this.going(isWanted)));
     this.played();
     if (this.engine === engine) await this.move({ do: 'begin', step: first.id });
   }
@@ -298,7 +299,7 @@ export class SessionDirector extends Queries implements Director {
       const engine = this.checkpoints.take(until, inputs);
       try {
         while (!engine.advance(until, this.limits(seekMs, false))) {
-          this.seeking.pass({ now: engine.now, until });
+          this.seeking.reportProgress({ now: engine.now, until });
           await this.environment.yieldToEvents();
           if (!isCurrent()) return this.checkpoints.keep(engine);
           if (!isFar(engine.now)) continue;
@@ -333,16 +334,16 @@ export class SessionDirector extends Queries implements Director {
     engine.onEntry = (entry) => this.meetBreakpoint(entry);
     this.timeline.reach(engine.now);
     this.lastGood = engine.now;
-    this.pacer.settle(engine.observer.narrator.newest);
-    this.publisher.renew();
+    this.pacer.reset(engine.observer.narrator.newest);
+    this.publisher.reset();
   }
 
   /** Does something that may take long; whatever else wants to go elsewhere ends it. */
   private async travel(way: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
-    const going = this.seeking.go((isCurrent) => this.guarded(() => way(isCurrent)));
-    this.publisher.stir();
+    const going = this.seeking.run((isCurrent) => this.guarded(() => way(isCurrent)));
+    this.publisher.markDirty();
     await going;
-    this.publisher.stir();
+    this.publisher.markDirty();
   }
 
   /** Shards that are on their way come to rest first, and nothing sets them going meanwhile. */
@@ -356,12 +357,12 @@ export class SessionDirector extends Queries implements Director {
 
   protected async loadedEngine(): Promise<Engine | undefined> {
     await this.deferredCode.fetched();
-    await this.seeking.arrival();
+    await this.seeking.whenIdle();
     return this.engine;
   }
 
   private meetBreakpoint(entry: TraceEntry): void {
-    const met = metBreakpoint(entry, this.breakpoints);
+    const met = hitBreakpoint(entry, this.breakpoints);
     if (met === undefined) return;
     this.stoppedBy = met;
     this.isPlaying = false;
@@ -372,7 +373,7 @@ export class SessionDirector extends Queries implements Director {
     const real = this.environment.now();
     const passed = Math.min(100, real - this.lastReal);
     this.lastReal = real;
-    if (!this.seeking.isUnderWay && this.advancing === undefined && !this.isCrashed) {
+    if (!this.seeking.isRunning && this.advancing === undefined && !this.isCrashed) {
       if (this.isPlaying && !this.handover.isHolding) this.start(this.advance(passed, real));
       void this.considerShards(passed);
       if (this.environment.now() - real < quietMs) this.workOnSpares();
@@ -380,7 +381,7 @@ export class SessionDirector extends Queries implements Director {
     }
     void this.guarded(async () => {
       if (this.engine === undefined || missingCode.isMet) return;
-      this.publisher.tell(this.engine, () => this.playback);
+      this.publisher.publish(this.engine, () => this.playback);
     });
   }
 
@@ -394,7 +395,7 @@ export class SessionDirector extends Queries implements Director {
   /** When play is steady, the nodes go to other workers. */
   private async considerShards(passed: number): Promise<void> {
     const { engine, pacer, isPlaying } = this;
-    const isHere = this.seeking.here();
+    const isHere = this.seeking.currentCheck();
     const isReady = this.deferredCode.isLoaded && engine instanceof InlineEngine;
     const isSteady = isReady && isPlaying && isSteadyPace(pacer.pace);
     const taken = await this.handover.consider(
@@ -419,7 +420,7 @@ export class SessionDirector extends Queries implements Director {
     const isWaiting = (): boolean => engine.isBeforeSentence && pacer.isReading(real);
     if (isWaiting()) return;
     const isHurried = !isReading(engine.lesson?.view, engine.now);
-    pacer.pass(passed, real, isHurried && this.convergence.isConverging(real, engine.observer));
+    pacer.elapse(passed, real, isHurried && this.convergence.isConverging(real, engine.observer));
     const end = engine.now + pacer.allowance;
     let until = Math.min(end, engine.now + passed * pacer.factor);
     const limits = this.limits(budgetMs, pacer.isExplaining);
@@ -432,7 +433,7 @@ export class SessionDirector extends Queries implements Director {
       pacer.read(engine.observer.narrator.newest, real);
       if (isThere || !this.isPlaying || limits.isOver() || isWaiting()) break;
       if (engine.interestMs === undefined && !engine.isBeforeSentence) break;
-      if (engine.interestMs !== undefined) pacer.notice(engine.interestMs, real);
+      if (engine.interestMs !== undefined) pacer.slowDown(engine.interestMs, real);
       until = Math.min(until, engine.now + passed * pacer.factor);
     }
     if (pacer.allowance < Infinity && end < Infinity) pacer.allowance = end - engine.now;
@@ -444,7 +445,7 @@ export class SessionDirector extends Queries implements Director {
     const now = this.engine?.now ?? 0;
     this.timeline.reach(now);
     this.lastGood = now;
-    this.publisher.stir();
+    this.publisher.markDirty();
     this.pacer.reach(now, this.environment.now());
   }
 
@@ -463,9 +464,9 @@ export class SessionDirector extends Queries implements Director {
     return {
       isPlaying,
       pace: pacer.pace,
-      factor: isPlaying && pacer.allowance > 0 ? pacer.shown : 0,
+      factor: isPlaying && pacer.allowance > 0 ? pacer.displayedFactor : 0,
       ...timeline.playbackAt(engine?.now ?? 0),
-      isSeeking: this.seeking.isUnderWay,
+      isSeeking: this.seeking.isRunning,
       ...(stoppedBy === undefined ? {} : { stoppedBy }),
     };
   }
@@ -485,6 +486,6 @@ export class SessionDirector extends Queries implements Director {
     this.isCrashed = true;
     void this.pause();
     if (this.engine instanceof ParallelEngine) this.shardWorkers.dismiss();
-    this.crashed?.(this.timeline.crash(error, this.lastGood));
+    this.crashed?.(this.timeline.crashReport(error, this.lastGood));
   }
 }

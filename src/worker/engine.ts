@@ -9,7 +9,7 @@ import { type Progress, createProgress } from '../lesson/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
 import { type Answer, World, type WorldDefinition } from '../world/bare.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
-import { type Played, isMove, isSame } from './playback/played.ts';
+import { type TimelineEntry, isMove, isSameEntry } from './playback/timeline-entry.ts';
 import { interestOf } from './playback/interest.ts';
 import { type MachineDetails, type MachineQuery, lookAt } from './queries/machine-query.ts';
 import { Observer } from './observer/observer.ts';
@@ -55,7 +55,7 @@ export interface Engine {
   /** Stops the running advance after the current entry. */
   halt(): void;
   /** Replaces the list of inputs. Those already entered must be unchanged. */
-  setInputs(inputs: readonly Played[]): void;
+  setInputs(inputs: readonly TimelineEntry[]): void;
   queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
   /** Returns the time and hash of the trace, or undefined if events at this time are pending. */
   mark(): Promise<Mark | undefined>;
@@ -65,7 +65,7 @@ export interface EngineOptions {
   readonly definition: WorldDefinition;
   readonly seed: number;
   readonly epoch: number;
-  readonly inputs: readonly Played[];
+  readonly inputs: readonly TimelineEntry[];
   readonly descriptions?: () => Descriptions | undefined;
   /** Receives the responses to real clients, in a served world. */
   readonly answer?: Answer;
@@ -136,9 +136,9 @@ export class InlineEngine implements Engine {
   readonly recorder: HistoryRecorder;
   /** Receives the trace. A handover to shard workers replaces it. */
   sink: (entry: TraceEntry) => void;
-  private inputs: readonly Played[];
+  private inputs: readonly TimelineEntry[];
   /** The inputs that have been entered into the world. */
-  private readonly entered: Played[] = [];
+  private readonly entered: TimelineEntry[] = [];
 
   constructor(options: EngineOptions) {
     const { definition, seed, epoch, inputs, descriptions, answer, book } = options;
@@ -229,15 +229,15 @@ export class InlineEngine implements Engine {
     this.recorder.isHalted = true;
   }
 
-  setInputs(inputs: readonly Played[]): void {
+  setInputs(inputs: readonly TimelineEntry[]): void {
     const last = this.entered.at(-1);
-    const isKept = last === undefined || isSame(last, inputs[this.entered.length - 1]);
+    const isKept = last === undefined || isSameEntry(last, inputs[this.entered.length - 1]);
     assert(isKept, 'what has been given to a world stays given, at', last?.at ?? 0);
     this.inputs = inputs;
   }
 
   /** Drops the inputs that were already entered. Returns the remaining ones. */
-  dropEnteredInputs(): Played[] {
+  dropEnteredInputs(): TimelineEntry[] {
     const left = this.inputs.slice(this.entered.length);
     this.inputs = left;
     this.entered.length = 0;
@@ -250,12 +250,13 @@ export class InlineEngine implements Engine {
   }
 
   /** Whether a session with these inputs passes through the current state. */
-  isPrefixOf(inputs: readonly Played[]): boolean {
+  isPrefixOf(inputs: readonly TimelineEntry[]): boolean {
     const { entered: given, now } = this;
     if (!this.isWhole) return false;
     const next = inputs[given.length];
     return (
-      (next === undefined || next.at > now) && given.every((played, i) => isSame(played, inputs[i]))
+      (next === undefined || next.at > now) &&
+      given.every((played, i) => isSameEntry(played, inputs[i]))
     );
   }
 

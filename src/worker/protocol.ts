@@ -1,6 +1,6 @@
 /**
- * What passes between the page and the director (the worker that runs a session): plain data only.
- * Times are simulated milliseconds since the world's epoch unless a name says otherwise.
+ * The messages between the page and the director (the worker that runs a session). They are plain
+ * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
 import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
 import type { Refusal, SessionFile } from '../world/session-file.ts';
@@ -9,7 +9,7 @@ import type { BrowserView } from './queries/browser-view.ts';
 import type { Activity } from './activity.ts';
 import type { MachineView, Wait } from './machine-views.ts';
 
-/** A figure that the page tells: out of the program that keeps to it. */
+/** Re-exported so that the page's texts use the controller's real value. */
 export { nodeMonitorGracePeriodMs } from '../k8s/controllers/node-lifecycle/grace-period.ts';
 
 export type {
@@ -41,17 +41,17 @@ export type {
   TimedMove,
 } from '../world/session-file.ts';
 export type { Fault, Input, TimedInput } from '../world/input.ts';
-/** A director at the other end of a line, for the page. */
+/** A proxy for a director behind a WebSocket. */
 export { remoteDirector } from './director-calls.ts';
-/** The words of a lesson's faults (`power-off worker-1`) as what the hand does. */
+/** Parses a lesson's fault text (`power-off worker-1`) into a fault. */
 export { faultOf } from '../world/fault-words.ts';
 export { interruptionIn } from '../world/interruption.ts';
 export { asMeant } from '../api/as-meant.ts';
 
-// ── What the stage shows ──────────────────────────────────────────────────────────────────────
+// ── The cluster view ──────────────────────────────────────────────────────────────────────────
 
-/** The looks a Pod or container can have; the words beside them are Kubernetes' own. */
-export type Look =
+/** How a Pod or container is drawn. The status text next to it is Kubernetes' own. */
+export type DisplayState =
   | 'pending'
   | 'pulling'
   | 'creating'
@@ -67,7 +67,7 @@ export interface ContainerView {
   readonly name: string;
   readonly image: string;
   readonly isInit: boolean;
-  readonly look: Look;
+  readonly look: DisplayState;
   /** `Running`, `CrashLoopBackOff`, `ContainerCreating`, `Completed`… */
   readonly status: string;
   readonly isReady: boolean;
@@ -79,10 +79,10 @@ export interface PodView {
   readonly uid: string;
   readonly namespace: string;
   readonly name: string;
-  /** Machine it is bound to. */
+  /** The machine that it is bound to. */
   readonly node?: string;
   readonly ip?: string;
-  readonly look: Look;
+  readonly look: DisplayState;
   /** The STATUS column of `kubectl get pods`. */
   readonly status: string;
   /** The READY column. */
@@ -96,12 +96,12 @@ export interface PodView {
   readonly containers: readonly ContainerView[];
   /** While it is being deleted: the grace period. */
   readonly grace?: Wait;
-  /** Settings and volumes of its namespace that it uses, as `ConfigMap/web`. */
+  /** The ConfigMaps, Secrets and claims that it uses, as in `ConfigMap/web`. */
   readonly uses?: readonly string[];
   readonly createdAt: number;
 }
 
-/** Something that owns Pods, directly or not. */
+/** An object that owns Pods, directly or indirectly. */
 export interface OwnerView {
   readonly uid: string;
   readonly kind: string;
@@ -112,9 +112,9 @@ export interface OwnerView {
   readonly actual: number;
   readonly ready: number;
   readonly selector: Readonly<Record<string, string>>;
-  /** For a ReplicaSet: its image, which tells revisions apart. */
+  /** For a ReplicaSet: its image, which distinguishes revisions. */
   readonly note?: string;
-  /** Of a Deployment's ReplicaSets the one with the highest is the version that is wanted. */
+  /** For a ReplicaSet: its revision. The highest is the Deployment's desired version. */
   readonly revision?: number;
   readonly isTerminating: boolean;
 }
@@ -124,41 +124,41 @@ export interface ServiceView {
   readonly namespace: string;
   readonly name: string;
   readonly type: string;
-  /** `None` for a headless one. */
+  /** `None` for a headless Service. */
   readonly clusterIP: string;
   readonly ports: readonly string[];
   readonly selector: Readonly<Record<string, string>>;
-  /** What is ready behind it, as its EndpointSlices say: uids of Pods, addresses of others. */
+  /** The ready endpoints from its EndpointSlices: uids of Pods, or addresses for other targets. */
   readonly endpoints: readonly string[];
 }
 
-/** What has no other form on the stage: a ConfigMap, a volume, an Ingress, a Namespace… */
+/** An object without its own shape in the cluster view: a ConfigMap, a volume, an Ingress… */
 export interface CardView {
   readonly uid: string;
   readonly kind: string;
-  /** Empty for what belongs to the whole cluster. */
+  /** Empty for cluster-scoped objects. */
   readonly namespace: string;
   readonly name: string;
-  /** What it says in few words: its keys, its size, its host. */
+  /** A short summary, such as its keys, size or host. */
   readonly note: string;
-  /** Objects that it names, as `Service/web`; and the Pods that it is about, by their labels. */
+  /** The objects that it refers to, as in `Service/web`, and the labels of the Pods it selects. */
   readonly leadsTo?: readonly string[];
   readonly selector?: Readonly<Record<string, string>>;
   readonly isTerminating: boolean;
 }
 
 /** Where a message starts or ends: a component or a Pod on a machine, or the machine's NIC. */
-export interface Place {
+export interface FlightEndpoint {
   readonly machine: string;
   readonly component?: string;
   readonly pod?: string;
 }
 
-/** A message on its way. Its position follows from the clock alone. */
+/** A message in flight. Its position is computed from the time alone. */
 export interface Flight {
   readonly id: string;
-  readonly from: Place;
-  readonly to: Place;
+  readonly from: FlightEndpoint;
+  readonly to: FlightEndpoint;
   readonly sentAt: number;
   readonly dueAt: number;
   readonly kind: 'read' | 'write' | 'watch' | 'answer' | 'packet' | 'etcd' | 'heartbeat' | 'vote';
@@ -171,18 +171,18 @@ export interface Flight {
   readonly isDropped?: boolean;
 }
 
-/** A moment worth marking on the timeline. */
+/** An event that is marked on the timeline. */
 export interface Tick {
   readonly at: number;
   readonly kind:
     'input' | 'fault' | 'created' | 'ready' | 'deleted' | 'warning' | 'failed' | 'node';
-  /** Kubernetes' own words, or the command typed: never translated. */
+  /** Kubernetes' own terms, or the typed command. Never translated. */
   readonly what: string;
   readonly uid?: string;
 }
 
-/** Changes since the last update. `reset` says: forget all that came before. */
-export interface StageUpdate {
+/** The changes since the last update. With `reset`, they replace all earlier state. */
+export interface ViewUpdate {
   readonly now: number;
   readonly reset: boolean;
   readonly machines: readonly MachineView[];
@@ -195,19 +195,19 @@ export interface StageUpdate {
   readonly removed: readonly string[];
   readonly flights: readonly Flight[];
   readonly ticks: readonly Tick[];
-  /** Sentences that are new or say more now; absent when there are none. */
+  /** Narration sentences that are new or extended. Absent when there are none. */
   readonly story?: readonly Activity[];
   /** New text on terminals; with `reset`, the whole of it. */
   readonly terminals: readonly TerminalText[];
   /** All files that are open in an editor; absent when that has not changed. */
   readonly openFiles?: readonly OpenFile[];
-  /** The web browser of the learner's machine; absent when it shows what it showed. */
+  /** The laptop's web browser. Absent when unchanged. */
   readonly browser?: BrowserView;
   /** Absent when it has not changed; with `reset`, also when there is no lesson. */
   readonly lesson?: LessonView;
 }
 
-/** A file that a program has given to an editor and waits for. */
+/** A file that a program has opened in the editor and is waiting for. */
 export interface OpenFile {
   readonly machine: string;
   readonly path: string;
@@ -225,25 +225,25 @@ export interface TerminalText {
 
 // ── Playback ──────────────────────────────────────────────────────────────────────────────────
 
-/** `explain` slows down where something is worth seeing, and hurries through silence. */
+/** `explain` slows down for interesting events and speeds through idle time. */
 export type Pace = 'explain' | number;
 
-/** A history of the session, as it is seen from the one that is shown. */
+/** A branch of the session, described relative to the shown branch. */
 export interface Branch {
   readonly id: string;
-  /** Where it parts from the shown one; for that one itself, where it parted last. */
+  /** When it diverges from the shown branch. For the shown branch, its latest fork. */
   readonly forkedAt: number;
-  /** How far it was played when one left it; of the shown one `Playback.until` is newer. */
+  /** How far it had been played when it was left. For the shown branch use `Playback.until`. */
   readonly until: number;
-  /** What was done there and not here, oldest first: as it was typed. Not all, when it is much. */
+  /** Its first few inputs that the shown branch lacks, as typed, oldest first. */
   readonly done: readonly { readonly at: number; readonly what: string }[];
-  /** The first thing that was done here and not there. */
+  /** The first input of the shown branch that it lacks. */
   readonly without?: string;
 }
 
-/** An input that was taken back, and the branch on which it is not. */
-export interface TakenBack {
-  /** As it was typed; empty for what has no words, as Ctrl-C. */
+/** An input that was undone, and the branch that still has it. */
+export interface UndoneInput {
+  /** The input as typed. Empty if it has no text, as with Ctrl-C. */
   readonly what: string;
   readonly at: number;
   readonly branch: string;
@@ -260,38 +260,40 @@ export interface Playback {
   /** How far this branch has been played: the right end of the timeline. */
   readonly until: number;
   readonly branch: string;
-  /** The shown one first. */
+  /** The shown branch comes first. */
   readonly branches: readonly Branch[];
   readonly canUndo: boolean;
   readonly isSeeking: boolean;
-  /** Why it stopped by itself: the breakpoint that was met. */
+  /** The breakpoint that paused playback. */
   readonly stoppedBy?: string;
-  /** The world is served to others, too: it has one history, and nobody takes that back. */
+  /** The world is shared with other clients, so it has one branch and no undo. */
   readonly isServed?: true;
 }
 
 /** `pod-failed`: stop when a Pod fails or crashes; and so on. */
 export type Breakpoint = 'pod-failed' | 'pod-ready' | 'node-not-ready' | 'warning-event';
 
-/** What was at some moment of the shown history, in few words: for a look without going there. */
-export interface Glimpse {
+/**
+ * A short summary of the cluster at some time of the shown branch, for a preview without seeking.
+ */
+export interface ClusterPreview {
   readonly at: number;
-  /** The cluster's machines, with the looks of the learner's own Pods on them. */
+  /** The cluster's machines, with the display states of the learner's Pods on them. */
   readonly machines: readonly {
     readonly name: string;
     readonly isOn: boolean;
-    readonly pods: readonly Look[];
+    readonly pods: readonly DisplayState[];
   }[];
   /** Pods without a node. */
-  readonly waiting: readonly Look[];
-  /** What nothing else owns. */
+  readonly waiting: readonly DisplayState[];
+  /** The top-level Pod owners. */
   readonly owners: readonly Pick<OwnerView, 'kind' | 'name' | 'ready' | 'wanted'>[];
 }
 
 // ── Inspecting ────────────────────────────────────────────────────────────────────────────────
 
-/** What was clicked: an object by uid, a machine, or a component of one. */
-export type Subject =
+/** The inspector's subject: an object by uid, a machine, or a machine's component. */
+export type InspectorSubject =
   | { readonly type: 'object'; readonly uid: string }
   | { readonly type: 'machine'; readonly name: string }
   | { readonly type: 'component'; readonly machine: string; readonly name: string };
@@ -305,7 +307,7 @@ export interface EventLine {
   readonly count: number;
 }
 
-/** A statechart as data, with where it is now. */
+/** A statechart as data, with its current state. */
 export interface ChartView {
   /** `container`, `podWorker`, `nodeLease`… */
   readonly id: string;
@@ -321,24 +323,24 @@ export interface ChartView {
   }[];
 }
 
-/** One link of the chain of causes, newest first. */
+/** One write in an object's chain of causes. Chains are ordered newest first. */
 export interface Cause {
   readonly at: number;
-  /** Who wrote: `deployment-controller`, `kubelet worker-1`, `kubectl`. */
+  /** The writer: `deployment-controller`, `kubelet worker-1`, `kubectl`. */
   readonly by: string;
   readonly what: string;
   readonly because: string;
 }
 
 export interface Inspection {
-  readonly subject: Subject;
+  readonly subject: InspectorSubject;
   readonly title: string;
   readonly kind: string;
   readonly yaml: string;
   readonly events: readonly EventLine[];
   readonly charts: readonly ChartView[];
   readonly why: readonly Cause[];
-  /** Facts in a table: processes of a machine, routes, filter and score of a decision. */
+  /** Tables, such as a machine's processes and routes, or a scheduling decision's scores. */
   readonly tables: readonly {
     readonly title: string;
     readonly columns: readonly string[];
@@ -352,7 +354,7 @@ export interface Completion {
   readonly candidates: readonly string[];
 }
 
-/** What an apply would change, as the server says (dry run): per object, both as YAML. */
+/** The result of a server-side dry run of `apply`: each object's YAML before and after. */
 export interface DiffView {
   readonly error?: string;
   readonly objects: readonly {
@@ -362,92 +364,92 @@ export interface DiffView {
   }[];
 }
 
-/** A worker threw: the message, the session up to the last good moment, and that moment. */
-export interface Crash {
+/** An error thrown in a worker, with the last good time and the session up to that time. */
+export interface CrashReport {
   readonly message: string;
   readonly lastGood: number;
   readonly session: SessionFile;
 }
 
-// ── The director's doors (through Comlink) ────────────────────────────────────────────────────
+// ── The director's API (through Comlink) ──────────────────────────────────────────────────────
 
-export interface Opening {
+export interface OpenRequest {
   readonly session?: SessionFile;
   readonly world?: string;
   readonly seed?: number;
-  /** The lesson that the session is of, or that a new session is to be of. */
+  /** The lesson of the saved session, or the lesson to start in a new session. */
   readonly lesson?: Lesson;
 }
 
-export type Listener = (update: StageUpdate, playback: Playback) => void;
+export type UpdateListener = (update: ViewUpdate, playback: Playback) => void;
 
-/** What a listener has been told at one moment. */
-export interface Report {
-  readonly update: StageUpdate;
+/** The arguments of one call to an update listener. */
+export interface UpdateMessage {
+  readonly update: ViewUpdate;
   readonly playback: Playback;
 }
 
-/** How far a replay has come, and where it goes: simulated ms. */
+/** The current and the target time of a replay, in simulated ms. */
 export interface ReplayProgress {
   readonly now: number;
   readonly until: number;
 }
 
-/** Something of the user's that does not get on. */
-export interface Stuck {
+/** One of the user's objects that is not making progress. */
+export interface StuckObject {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
-  /** The cluster's word for it, such as `ImagePullBackOff`; ours are `NoPods`, `NoAddress`, `Finalizers`. */
+  /** Kubernetes' reason, such as `ImagePullBackOff`, or our `NoPods`, `NoAddress`, `Finalizers`. */
   readonly reason: string;
-  /** The cluster's own sentence; may be empty. */
+  /** Kubernetes' message. May be empty. */
   readonly message: string;
 }
 
-/** How a saved history that another program has begun differs when this one plays it. */
-export type Difference =
-  /** A command that worked. */
+/** A difference that appears when this release replays a session saved by another release. */
+export type SessionDifference =
+  /** A command that used to succeed and now fails. */
   | { readonly what: 'fails'; readonly command: string }
-  /** A name that was typed, and that no object has. */
+  /** A typed name that no object has now. */
   | { readonly what: 'unassigned'; readonly word: string }
-  /** `Deployment default/web` is not there, is other than it was, is there although it was not. */
+  /** An object, such as `Deployment default/web`, that is now missing, changed or extra. */
   | { readonly what: 'missing' | 'changed' | 'extra'; readonly object: string }
-  /** A file whose text is another one, by its path. */
+  /** The path of a file whose content differs. */
   | { readonly what: 'file'; readonly object: string };
 
 export interface Director {
-  /** Opens a world or a session; plays on from where it was saved, unless that was in the past. */
-  open(opening: Opening): Promise<Refusal | undefined>;
-  /** Of the session that is open, to what it was when it was saved. */
-  differences(): Promise<readonly Difference[]>;
-  /** At most 60 calls a second, only when something changed or time moves. */
-  subscribe(listener: Listener, crashed: (crash: Crash) => void): Promise<void>;
-  /** Acting in the past forks. Acting while paused plays on. */
+  /** Opens a world or a session. Resumes playing, unless it was saved while showing the past. */
+  open(opening: OpenRequest): Promise<Refusal | undefined>;
+  /** Returns how the open session differs from its saved state. */
+  differences(): Promise<readonly SessionDifference[]>;
+  /** Calls the listener at most 60 times a second, when the state or the time has changed. */
+  subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void): Promise<void>;
+  /** Enters an input. In the past this forks a branch; while paused it resumes playback. */
   act(input: Input): Promise<void>;
-  /** The command of a line that the lesson's step does not allow. */
+  /** Returns the command in a line that the lesson's step does not allow, if any. */
   refusedIn(line: string): Promise<string | undefined>;
   play(): Promise<void>;
   pause(): Promise<void>;
   /** @param allowance simulated ms after which the clock stops, until more is allowed. For tests. */
   setPace(pace: Pace, allowance?: number): Promise<void>;
   setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void>;
-  /** To a moment of this branch. */
+  /** Seeks to a time on the current branch. */
   seek(at: number): Promise<void>;
-  /** To the next (or previous) moment at which something was written, and pauses. */
+  /** Moves to the next (or previous) write, and pauses. */
   step(direction: 1 | -1): Promise<void>;
-  /** Goes back to before the last input that is seen, and stays there, on a new branch. */
-  undo(): Promise<TakenBack | undefined>;
-  /** Begins a step of the lesson, or answers a question of it. */
+  /** Forks a new branch just before the last visible input, and pauses there. */
+  undo(): Promise<UndoneInput | undefined>;
+  /** Starts a lesson step, or answers a lesson's question. */
   move(move: LessonMove): Promise<void>;
-  /** Plays on from where the present step of the lesson began, without what came after. */
+  /** Restarts the current lesson step, without the inputs made since it started. */
   beginStepAgain(): Promise<void>;
-  /** @param at where to; its end when absent. */
+  /** @param at the time to show. Defaults to the end of the branch. */
   switchBranch(id: string, at?: number): Promise<void>;
-  /** Undefined when something else was asked for meanwhile. */
-  glimpse(at: number): Promise<Glimpse | undefined>;
-  inspect(subject: Subject): Promise<Inspection | undefined>;
-  /** What of the user's does not get on, if anything. */
-  stuck(): Promise<Stuck | undefined>;
+  /** Returns a preview of another time, or undefined if a newer request replaced this one. */
+  glimpse(at: number): Promise<ClusterPreview | undefined>;
+  inspect(subject: InspectorSubject): Promise<Inspection | undefined>;
+  /** Returns one of the user's objects that is stuck, if any. */
+  stuck(): Promise<StuckObject | undefined>;
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
   /** Files on the console's machine: paths below the home directory. */
   files(): Promise<readonly string[]>;
@@ -456,15 +458,15 @@ export interface Director {
   /** JSON Schema of all kinds of this world, for the editor. */
   schema(): Promise<unknown>;
   export(): Promise<SessionFile>;
-  /** Undefined when nothing is being replayed. */
+  /** Returns undefined if no replay is running. */
   replayProgress(): Promise<ReplayProgress | undefined>;
-  /** Frame-by-frame script time and such, for the benchmark. */
+  /** Returns performance counters, for the benchmark. */
   figures(): Promise<Readonly<Record<string, number>>>;
 }
 
-// ── The same doors over a WebSocket, to a world that is being served ──────────────────────────
+// ── The same API over a WebSocket, for a served world ─────────────────────────────────────────
 
-/** From the page: a call of a door, or that the last update was taken in. */
+/** A message from the page: a method call, or an acknowledgement of the last update. */
 export type PageMessage =
   | {
       readonly id: number;
@@ -473,7 +475,7 @@ export type PageMessage =
     }
   | { readonly heard: number };
 
-/** To the page. */
+/** A message to the page: a call's result, or an update. */
 export type ServedMessage =
   | { readonly id: number; readonly value?: unknown; readonly failed?: string }
-  | { readonly update: StageUpdate; readonly playback: Playback; readonly count: number };
+  | { readonly update: ViewUpdate; readonly playback: Playback; readonly count: number };

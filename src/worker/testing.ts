@@ -2,7 +2,7 @@
 import './deferred/late.ts';
 import { SessionDirector } from './director.ts';
 import type { Port, ShardHandle } from './shards/lockstep-protocol.ts';
-import type { Crash, Listener, Playback, StageUpdate } from './protocol.ts';
+import type { CrashReport, UpdateListener, Playback, ViewUpdate } from './protocol.ts';
 import { ShardHost } from './shards/shard-host.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 
@@ -11,8 +11,8 @@ export class Bench {
   real = 1_000;
   /** What the clock moves on by with each look at it. */
   costMs = 0;
-  readonly updates: StageUpdate[] = [];
-  readonly crashes: Crash[] = [];
+  readonly updates: ViewUpdate[] = [];
+  readonly crashes: CrashReport[] = [];
   playback!: Playback;
   readonly director: SessionDirector;
   private frame: () => void = () => undefined;
@@ -29,7 +29,7 @@ export class Bench {
       cores: 2 + shards,
       ...(shards === 0 ? {} : { startShard: async () => shardHere() }),
     });
-    const listener: Listener = (update, playback) => {
+    const listener: UpdateListener = (update, playback) => {
       this.updates.push(update);
       this.playback = playback;
     };
@@ -56,7 +56,7 @@ export class Bench {
   }
 
   /** Everything that the page would show if it were opened now. */
-  async picture(): Promise<StageUpdate> {
+  async picture(): Promise<ViewUpdate> {
     const { director, updates } = this;
     const from = updates.length;
     await director.subscribe(
@@ -102,8 +102,8 @@ function pass(to: Port, message: unknown): void {
 /** Promises that wait for nothing else have been kept. */
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-function merged(updates: readonly StageUpdate[]): StageUpdate {
-  const [first, ...more] = updates as [StageUpdate, ...StageUpdate[]];
+function merged(updates: readonly ViewUpdate[]): ViewUpdate {
+  const [first, ...more] = updates as [ViewUpdate, ...ViewUpdate[]];
   return {
     ...first,
     pods: [first, ...more].flatMap(({ pods }) => pods),

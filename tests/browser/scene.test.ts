@@ -8,7 +8,7 @@ import type { Attention, Frame, Viewport } from '../../src/scene/frame.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
 import type { Picture } from '../../src/scene/picture.ts';
 import { createPicture } from '../../src/scene/picture.ts';
-import type { StageUpdate } from '../../src/worker/protocol.ts';
+import type { ViewUpdate } from '../../src/worker/protocol.ts';
 
 const NOTHING: Attention = { unfolded: new Set(), speech: ENGLISH };
 
@@ -38,20 +38,20 @@ function bench(): Bench {
   return { svg, picture };
 }
 
-function frameOf(update: StageUpdate, viewport = wide, attention = NOTHING): Frame {
+function frameOf(update: ViewUpdate, viewport = wide, attention = NOTHING): Frame {
   return compose(applyUpdate(emptyModel(), update), viewport, attention);
 }
 
 /** Nothing moves, and nobody acts. */
 const still = { isStill: true, isReduced: false, isActing: () => false };
 
-function draw({ svg, picture }: Bench, update: StageUpdate, viewport = wide): string {
+function draw({ svg, picture }: Bench, update: ViewUpdate, viewport = wide): string {
   picture.draw(frameOf(update, viewport));
   picture.tick({ now: update.now, flights: update.flights, ...still });
   return svg.innerHTML;
 }
 
-const moment = (name: string): StageUpdate => (moments[name] as () => StageUpdate)();
+const moment = (name: string): ViewUpdate => (moments[name] as () => ViewUpdate)();
 
 beforeEach(() => {
   document.documentElement.dataset['theme'] = 'abyss';

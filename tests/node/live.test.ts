@@ -10,7 +10,7 @@ import { appServer } from '../../src/cli/bridge/app-server.ts';
 import { Present } from '../../src/cli/live/present.ts';
 import { SharedWorld } from '../../src/cli/live/shared-world.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
-import type { Playback, ServedMessage, StageUpdate } from '../../src/worker/protocol.ts';
+import type { Playback, ServedMessage, ViewUpdate } from '../../src/worker/protocol.ts';
 import { worldByName } from '../../src/world/index.ts';
 
 const dist = mkdtempSync(path.join(tmpdir(), 'kubarium-dist-'));
@@ -90,7 +90,7 @@ class Page {
     this.say(JSON.stringify({ heard: message.count }));
   }
 
-  private take(update: StageUpdate): void {
+  private take(update: ViewUpdate): void {
     if (update.reset) {
       this.pods.clear();
       this.text = '';

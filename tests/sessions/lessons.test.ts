@@ -13,7 +13,7 @@ import { sourceIn } from '../../src/cli/lesson/author/named-way.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
 import { solvedStepsOf, type ResultFile } from '../../src/lesson/result.ts';
 import { InlineEngine, unlimited } from '../../src/worker/engine.ts';
-import { merge } from '../../src/worker/playback/played.ts';
+import { mergeEntries } from '../../src/worker/playback/timeline-entry.ts';
 import { Bench } from '../../src/worker/testing.ts';
 import { worldByName } from '../../src/world/index.ts';
 import type { SessionFile } from '../../src/world/session-file.ts';
@@ -27,7 +27,7 @@ const lessonOf = (session: SessionFile): Lesson =>
 function reachedWithoutMigration(session: SessionFile, lesson: Lesson): readonly string[] {
   const { seed, epoch, until } = session;
   const definition = worldByName(session.world)!;
-  const inputs = merge(session.inputs, session.lesson?.moves);
+  const inputs = mergeEntries(session.inputs, session.lesson?.moves);
   const engine = new InlineEngine({ definition, seed, epoch, inputs, descriptions, lesson });
   engine.advance(until, unlimited);
   return solvedStepsOf(engine.lesson!.view);

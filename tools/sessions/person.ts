@@ -1,7 +1,7 @@
 /** Somebody at the page: reads what it shows, types, waits for prompts, breaks things. */
 import { faultOf } from '../../src/world/fault-words.ts';
 import { durationMs } from '../../src/world/player.ts';
-import type { Director, Input, StageUpdate } from '../../src/worker/protocol.ts';
+import type { Director, Input, ViewUpdate } from '../../src/worker/protocol.ts';
 import type { Step } from './scenario.ts';
 
 /** A page with its cluster. */
@@ -19,7 +19,7 @@ const patienceMs = 20 * 60_000;
 export class Person {
   private readonly page: Page;
   private readonly prompts = new Map<string, boolean>();
-  private openFiles: StageUpdate['openFiles'] = [];
+  private openFiles: ViewUpdate['openFiles'] = [];
   private now = 0;
   /** When the world opened. */
   private openAt: number | undefined;
@@ -31,7 +31,7 @@ export class Person {
   }
 
   /** The page shows something new. */
-  see({ now, terminals, openFiles }: StageUpdate): void {
+  see({ now, terminals, openFiles }: ViewUpdate): void {
     this.now = now;
     this.openAt ??= now;
     this.openFiles = openFiles ?? this.openFiles;

@@ -1,5 +1,5 @@
 /** The presenter's end of the line to the class's windows. */
-import type { Report } from '../../worker/protocol.ts';
+import type { UpdateMessage } from '../../worker/protocol.ts';
 import { shell } from '../console/console.svelte.ts';
 import { lesson } from '../reader/lesson.svelte.ts';
 import { pictureOf } from '../session/picture.ts';
@@ -98,7 +98,7 @@ class Audience {
 }
 
 /** All that this page knows of the world, for one that knows nothing yet. */
-function wholeWorld(): Report {
+function wholeWorld(): UpdateMessage {
   const { model, playback, terminal, transcript, isAtPrompt } = world;
   const text = { terminal, text: transcript, isAtPrompt };
   const { update } = pictureOf(model, playback, text, world.lesson);

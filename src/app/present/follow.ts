@@ -1,5 +1,5 @@
 /** The class's end of the line: a director that is told of the presenter's world, and changes nothing. */
-import { type Director, type Listener, remoteDirector } from '../../worker/protocol.ts';
+import { type Director, type UpdateListener, remoteDirector } from '../../worker/protocol.ts';
 import { channelOf, newName, type Seen, type ToClass, type ToPresenter } from './line.ts';
 import type { Press } from './remote.ts';
 
@@ -26,7 +26,7 @@ export function followPresenter(): Director {
 }
 
 /** Kept when the whole world has come; what was told before that is part of it. */
-function listen(line: BroadcastChannel, listener: Listener): Promise<void> {
+function listen(line: BroadcastChannel, listener: UpdateListener): Promise<void> {
   return new Promise((resolve) => {
     let isWhole = false;
     line.addEventListener('message', ({ data }) => {

@@ -3,7 +3,7 @@
  * what it is told of it; the class's only shows that. They find each other by a name on a BroadcastChannel:
  * so either can be closed, loaded anew or opened by hand, and there can be a second projector.
  */
-import type { Report } from '../../worker/protocol.ts';
+import type { UpdateMessage } from '../../worker/protocol.ts';
 import type { Theme } from '../settings.svelte.ts';
 import type { Language } from '../words/index.svelte.ts';
 import type { Press } from './remote.ts';
@@ -22,7 +22,7 @@ export interface Seen {
 
 export type ToClass =
   /** The world, or what is new of it; `to` one window, when that has asked for all of it. */
-  | { readonly report: Report; readonly to?: string }
+  | { readonly report: UpdateMessage; readonly to?: string }
   | { readonly seen: Seen }
   /** The presenter's window is here (again): who is there? */
   | { readonly who: true };

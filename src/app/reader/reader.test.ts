@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { justOpened, midRollout, nodeLost } from '../../scene/fixtures/moments.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { hueOf } from '../../scene/text.ts';
-import type { GoalView, Shortfall, StageUpdate, Tick } from '../../worker/protocol.ts';
+import type { GoalView, Shortfall, ViewUpdate, Tick } from '../../worker/protocol.ts';
 import { en as page } from '../words/en.ts';
 import { pairsIn, wordsIn } from './pairs.ts';
 import { suggestionFor } from './suggestions.ts';
@@ -11,7 +11,7 @@ import { en } from './words/en.ts';
 import { zh } from './words/zh.ts';
 
 const all = { ...page, ...en };
-const modelOf = (update: StageUpdate) => applyUpdate(emptyModel(), update);
+const modelOf = (update: ViewUpdate) => applyUpdate(emptyModel(), update);
 
 describe('what to try', () => {
   it('begins with the manifest, then goes on with what has not been tried', () => {

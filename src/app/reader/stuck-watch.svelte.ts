@@ -1,5 +1,5 @@
 /** Asks the world, while its time passes, what of the learner's does not get on. */
-import type { Stuck } from '../../worker/protocol.ts';
+import type { StuckObject } from '../../worker/protocol.ts';
 import { later } from '../stage/beat.ts';
 import { world } from '../world.svelte.ts';
 
@@ -7,8 +7,8 @@ import { world } from '../world.svelte.ts';
 const ASK_MS = 600;
 
 /** For a component, as long as it is on the page. */
-export function watchStuck(): { readonly now: Stuck | undefined } {
-  let stuck = $state.raw<Stuck | undefined>();
+export function watchStuck(): { readonly now: StuckObject | undefined } {
+  let stuck = $state.raw<StuckObject | undefined>();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   async function ask(): Promise<void> {

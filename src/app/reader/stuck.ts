@@ -1,9 +1,9 @@
 /** What to say of something that does not get on, and what to try next. */
-import type { Stuck } from '../../worker/protocol.ts';
+import type { StuckObject } from '../../worker/protocol.ts';
 import type { Suggestion } from './suggestions.ts';
 import type { ReaderWords } from './words/en.ts';
 
-export function suggestionForStuck(stuck: Stuck, words: ReaderWords): Suggestion {
+export function suggestionForStuck(stuck: StuckObject, words: ReaderWords): Suggestion {
   const { kind, name, namespace, reason, message } = stuck;
   const where = namespace === 'default' || namespace === '' ? '' : ` -n ${namespace}`;
   const describe = `kubectl describe ${kind.toLowerCase()} ${name}${where}`;

@@ -1,5 +1,5 @@
 /** What is other than it was in a session that an earlier version has saved: in one sentence. */
-import type { Difference, SessionFile } from '../../worker/protocol.ts';
+import type { SessionDifference, SessionFile } from '../../worker/protocol.ts';
 import { download } from '../download.ts';
 import { settings } from '../settings.svelte.ts';
 import { words } from '../words/index.svelte.ts';
@@ -30,20 +30,23 @@ const zh: typeof en = {
 };
 
 /** Says it, and offers the session as it was. */
-export function sayDifferences(differences: readonly Difference[], session: SessionFile): void {
+export function sayDifferences(
+  differences: readonly SessionDifference[],
+  session: SessionFile,
+): void {
   const go = (): void => download('kubarium-session.json', JSON.stringify(session));
   world.say(wordsFor(differences), 'bad', { text: words.now.download, go });
 }
 
 /** The first one is said, the others are counted. */
-function wordsFor(differences: readonly Difference[]): string {
+function wordsFor(differences: readonly SessionDifference[]): string {
   const told = settings.language === 'zh' ? zh : en;
   const [first] = differences;
   if (first === undefined) return '';
   return told.head + oneOf(first, told) + told.more(differences.length - 1) + told.end;
 }
 
-function oneOf(difference: Difference, words: typeof en): string {
+function oneOf(difference: SessionDifference, words: typeof en): string {
   switch (difference.what) {
     case 'fails':
       return words.fails(difference.command);

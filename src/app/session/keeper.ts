@@ -2,7 +2,7 @@
  * Keeps this tab's session, so that a reload finds it again and no other tab writes over it. A new
  * tab goes on with the newest session; when that is open in another tab, with a copy.
  */
-import type { Breakpoint, Pace, Report, SessionFile } from '../../worker/protocol.ts';
+import type { Breakpoint, Pace, UpdateMessage, SessionFile } from '../../worker/protocol.ts';
 import {
   isOfLesson,
   LESSON,
@@ -47,7 +47,7 @@ export interface Found {
   readonly session: unknown;
   readonly left?: Left;
   /** What was shown last: until the world is there it may be looked at. */
-  readonly picture?: Report;
+  readonly picture?: UpdateMessage;
 }
 
 export class Keeper {
@@ -112,7 +112,7 @@ export class Keeper {
    * Where the clock stands is kept apart, at once: a page that closes waits for nothing.
    * @param picture what is shown at that moment.
    */
-  keepMoment(left: Left, picture?: Report): void {
+  keepMoment(left: Left, picture?: UpdateMessage): void {
     const { tab } = this;
     keep(MOMENT_KEY, JSON.stringify({ ...left, tab } satisfies Moment));
     if (picture === undefined) return;
@@ -155,7 +155,7 @@ interface Moment extends Left {
   readonly tab: string;
 }
 
-interface Picture extends Report {
+interface Picture extends UpdateMessage {
   readonly tab: string;
   readonly now: number;
   readonly program: string;

@@ -3,7 +3,7 @@
  * left it while its history is being replayed. The clock stands and says so.
  */
 import type { SceneModel } from '../../scene/model.ts';
-import type { LessonView, Playback, Report, TerminalText } from '../../worker/protocol.ts';
+import type { LessonView, Playback, UpdateMessage, TerminalText } from '../../worker/protocol.ts';
 
 /** Characters of the terminal: some screens full. */
 const TEXT_MAX = 20_000;
@@ -14,7 +14,7 @@ export function pictureOf(
   playback: Playback,
   terminal: TerminalText,
   lesson: LessonView | undefined,
-): Report {
+): UpdateMessage {
   const { now, machines, pods, owners, services, ticks, story } = model;
   return {
     update: {

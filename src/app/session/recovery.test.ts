@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Crash, TimedInput } from '../../worker/protocol.ts';
+import type { CrashReport, TimedInput } from '../../worker/protocol.ts';
 import { recoveryOf } from './recovery.ts';
 
 const typed = (at: number, text: string): TimedInput => ({
   at,
   input: { type: 'line', terminal: 'console', text },
 });
-const crashAt = (lastGood: number, ...inputs: readonly TimedInput[]): Crash => ({
+const crashAt = (lastGood: number, ...inputs: readonly TimedInput[]): CrashReport => ({
   message: 'boom',
   lastGood,
   session: {

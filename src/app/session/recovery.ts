@@ -1,5 +1,5 @@
 /** How to go on after the simulation threw: from where all was well, without what came after. */
-import type { Crash, SessionFile, TimedInput } from '../../worker/protocol.ts';
+import type { CrashReport, SessionFile, TimedInput } from '../../worker/protocol.ts';
 
 export interface RecoveryOption {
   readonly session: SessionFile;
@@ -14,7 +14,7 @@ export interface RecoveryOption {
  * @param recovered how many inputs the last recovery went on with.
  */
 export function recoveryOf(
-  { session, lastGood }: Crash,
+  { session, lastGood }: CrashReport,
   recovered: number | undefined,
 ): RecoveryOption {
   const inputs = session.inputs.filter(({ at }) => at <= lastGood);

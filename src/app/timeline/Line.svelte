@@ -3,7 +3,7 @@
    * The line itself: ticks by kind, a peek on hover, a handle to drag or to walk by keys, and under
    * it the branches that left it.
    */
-  import type { Branch, Glimpse, Tick } from '../../worker/protocol.ts';
+  import type { Branch, ClusterPreview, Tick } from '../../worker/protocol.ts';
   import { clock } from '../clock.ts';
   import { later } from '../stage/beat.ts';
   import { words } from '../words/index.svelte.ts';
@@ -16,7 +16,7 @@
   let width = $state(600);
   let peekX = $state<number | undefined>();
   let peekedBranch = $state.raw<Branch | undefined>();
-  let glimpse = $state.raw<Glimpse | undefined>();
+  let glimpse = $state.raw<ClusterPreview | undefined>();
   let isDragging = $state(false);
   /** While the handle is dragged, it is where the finger is: the world follows as fast as it can. */
   let draggedTo = $state(0);

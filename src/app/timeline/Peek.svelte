@@ -1,11 +1,14 @@
 <script lang="ts">
   /** What was at another moment: the cluster in small, and what happened just then. */
-  import type { Glimpse, Tick } from '../../worker/protocol.ts';
+  import type { ClusterPreview, Tick } from '../../worker/protocol.ts';
   import { clock } from '../clock.ts';
   import { words } from '../words/index.svelte.ts';
 
-  let { at, ticks, glimpse }: { at: number; ticks: readonly Tick[]; glimpse: Glimpse | undefined } =
-    $props();
+  let {
+    at,
+    ticks,
+    glimpse,
+  }: { at: number; ticks: readonly Tick[]; glimpse: ClusterPreview | undefined } = $props();
 
   const TICKS = 4;
 </script>

@@ -2,7 +2,7 @@
 import type { Lesson } from '../../lesson/lesson.ts';
 import { solvedStepsOf } from '../../lesson/result.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
-import { merge } from '../../worker/playback/played.ts';
+import { mergeEntries } from '../../worker/playback/timeline-entry.ts';
 import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
 import { worldByName } from '../../world/index.ts';
 import type { SessionFile } from '../../world/session-file.ts';
@@ -15,7 +15,7 @@ export function replayed(session: SessionFile, lesson: Lesson): readonly string[
   if (definition === undefined || !isOfLesson) return [];
   const told = migrateSession(session, descriptions);
   const { seed, epoch, until, book } = told;
-  const inputs = merge(told.inputs, told.lesson?.moves);
+  const inputs = mergeEntries(told.inputs, told.lesson?.moves);
   const engine = new InlineEngine({ definition, seed, epoch, inputs, descriptions, lesson, book });
   engine.advance(Math.max(until, inputs.at(-1)?.at ?? 0), unlimited);
   return engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view);

@@ -15,20 +15,20 @@ import type { DirectorEnvironment } from '../../worker/director-environment.ts';
 import type {
   Breakpoint,
   Completion,
-  Crash,
+  CrashReport,
   DiffView,
   Director,
-  Glimpse,
+  ClusterPreview,
   Input,
   Inspection,
-  Listener,
+  UpdateListener,
   Pace,
   Playback,
   Refusal,
   SessionFile,
-  Stuck,
-  StageUpdate,
-  Subject,
+  StuckObject,
+  ViewUpdate,
+  InspectorSubject,
   ReplayProgress,
 } from '../../worker/protocol.ts';
 import { oneHistory, type Present } from './present.ts';
@@ -40,7 +40,7 @@ export class LiveDirector implements Director {
   private readonly present: Present;
   private readonly environment: DirectorEnvironment;
   private readonly isReady: () => boolean;
-  private listener: Listener | undefined;
+  private listener: UpdateListener | undefined;
   private unfollow: (() => void) | undefined;
   /** The end of history as the page was last told. */
   private toldUntil = Infinity;
@@ -60,7 +60,7 @@ export class LiveDirector implements Director {
     return undefined;
   }
 
-  async subscribe(listener: Listener): Promise<void> {
+  async subscribe(listener: UpdateListener): Promise<void> {
     this.listener = listener;
     this.returnToPresent();
   }
@@ -128,18 +128,18 @@ export class LiveDirector implements Director {
   }
 
   /** Of the past that is looked at; the present is everybody's, and has no time for it. */
-  async glimpse(at: number): Promise<Glimpse | undefined> {
+  async glimpse(at: number): Promise<ClusterPreview | undefined> {
     return await this.past?.director.glimpse(at);
   }
 
-  async stuck(): Promise<Stuck | undefined> {
+  async stuck(): Promise<StuckObject | undefined> {
     const { past, present } = this;
     if (past !== undefined) return past.director.stuck();
     const { observer, epoch, now } = present.world.engine;
     return stuckIn(observer.cluster, epoch + now);
   }
 
-  async inspect(subject: Subject): Promise<Inspection | undefined> {
+  async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
     const { past, present } = this;
     return past === undefined
       ? await inspect(present.world.engine, subject)
@@ -214,7 +214,7 @@ export class LiveDirector implements Director {
     this.close();
     this.past = past;
     // The present is others', too: it goes on, whatever the past does.
-    const crashed = ({ message }: Crash): void => {
+    const crashed = ({ message }: CrashReport): void => {
       this.problem = message;
       this.returnToPresent();
     };
@@ -237,7 +237,7 @@ export class LiveDirector implements Director {
 
   private hearPast(
     past: NonNullable<LiveDirector['past']>,
-    update: StageUpdate,
+    update: ViewUpdate,
     playback: Playback,
     end: number,
   ): unknown {

@@ -2,7 +2,7 @@
  * A served world that pages look at: the present is one for all of them. It keeps its history, so
  * that a page can look back, as long as that has a sensible size.
  */
-import type { Playback, SessionFile, StageUpdate, TimedInput } from '../../worker/protocol.ts';
+import type { Playback, SessionFile, ViewUpdate, TimedInput } from '../../worker/protocol.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Answer } from '../../world/index.ts';
 import { InlineEngine, type EngineOptions } from '../../worker/engine.ts';
@@ -13,7 +13,7 @@ import { type Opening, sessionOf } from '../open-world.ts';
 export interface Onlooker {
   /** False while it has not taken in what it was told: it gets the whole picture later. */
   isReady(): boolean;
-  hear(update: StageUpdate, playback: Playback): void;
+  hear(update: ViewUpdate, playback: Playback): void;
 }
 
 /** More inputs than this are not kept: then the past can no longer be seen. */

@@ -1,6 +1,6 @@
 /** A short summary of the cluster at one time: which Pods were where, and in what state. */
 import type { Pod } from '../../api/types.gen.ts';
-import type { Glimpse, Look } from '../protocol.ts';
+import type { ClusterPreview, DisplayState } from '../protocol.ts';
 import type { Observer } from './observer.ts';
 import { isOwner, ownerView } from './owner-view.ts';
 import { isForCluster } from '../machine-views.ts';
@@ -12,9 +12,9 @@ const maxOwners = 4;
 /** System Pods are left out, because they are always there. */
 const isKubeNamespace = (namespace: string | undefined): boolean => /^kube-/.test(namespace ?? '');
 
-export function clusterPreviewOf(observer: Observer, at: number): Glimpse {
-  const looks = new Map<string, Look[]>();
-  const owners: Glimpse['owners'][number][] = [];
+export function clusterPreviewOf(observer: Observer, at: number): ClusterPreview {
+  const looks = new Map<string, DisplayState[]>();
+  const owners: ClusterPreview['owners'][number][] = [];
   let pods = 0;
   for (const object of observer.objects.values()) {
     if (isKubeNamespace(object.metadata.namespace)) continue;

@@ -3,7 +3,7 @@
  * client program of a control plane connection is learned from its first packet.
  */
 import type { TraceEntry } from '../../kernel/index.ts';
-import type { Flight, Place } from '../protocol.ts';
+import type { Flight, FlightEndpoint } from '../protocol.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 const text = (fields: Fields, name: string): string => String(fields[name] ?? '');
@@ -31,9 +31,9 @@ export class FlightReader {
   private readonly heartbeats = new Map<string, number>();
   /** Machines where a load balancer listens on the API server's port. */
   private readonly balancers = new Set<string>();
-  private readonly placeOf: (ip: string) => Place | undefined;
+  private readonly placeOf: (ip: string) => FlightEndpoint | undefined;
 
-  constructor(placeOf: (ip: string) => Place | undefined) {
+  constructor(placeOf: (ip: string) => FlightEndpoint | undefined) {
     this.placeOf = placeOf;
   }
 

@@ -10,7 +10,7 @@ import { parseTime } from '../../kernel/calendar.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { ClusterState } from '../../world/cluster-state.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
-import type { Cause, PodView, StageUpdate, Tick } from '../protocol.ts';
+import type { Cause, PodView, ViewUpdate, Tick } from '../protocol.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
 import { BrowserObserver } from './browser.ts';
 import { cardView, isCard } from './card-view.ts';
@@ -162,7 +162,7 @@ export class Observer {
    * Returns the changes since the last update; with `reset`, the whole state. If many objects
    * changed, the rest come with the following updates.
    */
-  update(now: Ms, reset: boolean): StageUpdate {
+  update(now: Ms, reset: boolean): ViewUpdate {
     if (reset) this.markAll();
     const pods = [];
     const owners = [];
@@ -181,7 +181,7 @@ export class Observer {
       } else if (this.isNew(object) && isCard(object)) cards.push(cardView(object));
     }
     const story = this.narrator.update(reset);
-    const update: StageUpdate = {
+    const update: ViewUpdate = {
       now,
       reset,
       machines: [...this.changedMachines].map((name) => this.machineViewOf(name)),

@@ -4,7 +4,7 @@ import { isPodFinished, isPodReady } from '../../api/kinds/pod/facts.ts';
 import { podSummary } from '../../api/kinds/pod/status-text.ts';
 import { referencesOfPod, mayReferenceObjects } from './card-view.ts';
 import { parseTime } from '../../kernel/calendar.ts';
-import type { ContainerView, Look, PodView, Wait } from '../protocol.ts';
+import type { ContainerView, DisplayState, PodView, Wait } from '../protocol.ts';
 
 /** The container runtime's state of one Pod. */
 export interface RuntimeFacts {
@@ -69,7 +69,7 @@ function podDisplayState(
   reason: string,
   context: PodViewContext,
   isPulling: boolean,
-): Look {
+): DisplayState {
   if (pod.metadata.deletionTimestamp !== undefined) return 'terminating';
   if (context.isNodeLost) return 'unknown';
   if (isPodFinished(pod)) return pod.status?.phase === 'Succeeded' ? 'succeeded' : 'failed';
@@ -137,7 +137,7 @@ function containerView(
 function containerDisplayState(
   state: string | undefined,
   status: ContainerStatus | undefined,
-): readonly [Look, string] {
+): readonly [DisplayState, string] {
   const waiting = status?.state?.waiting?.reason;
   const ended = status?.state?.terminated;
   if (state === 'running') return [status?.ready === true ? 'ready' : 'running', 'Running'];

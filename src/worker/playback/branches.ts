@@ -1,80 +1,80 @@
-/** How the histories of a session part: where, and by what was done differently. */
-import { type Played, inputsOf, isSame } from './played.ts';
+/** Compares the branches of a session: where they diverge, and which inputs differ. */
+import { type TimelineEntry, inputsOf, isSameEntry } from './timeline-entry.ts';
 import type { Branch, Input } from '../protocol.ts';
 
-/** One history: its inputs, and how far it has been played. */
-export interface BranchCourse {
+/** One branch: its inputs, and how far it has been played. */
+export interface BranchHistory {
   readonly id: string;
-  readonly inputs: readonly Played[];
+  readonly inputs: readonly TimelineEntry[];
   readonly until: number;
 }
 
-/** More of them than this tell nothing new of a branch. */
-const mostDone = 8;
+/** The maximum number of inputs listed for a branch. */
+const maxListedInputs = 8;
 
-/** The branches as they are seen from one of them: that one first, then in the order of making. */
-export function branchViews(courses: Iterable<BranchCourse>, shown: BranchCourse): Branch[] {
-  const others = [...courses].filter((course) => course !== shown);
-  const views = others.map((course) => viewOf(course, shown));
-  // The shown one is told apart from the one that it left last.
-  const parting = others
-    .map((other) => ({ other, at: partingOf(shown, other) }))
-    .reduce<{ other: BranchCourse | undefined; at: number }>(
+/** Returns views of the branches relative to the shown one, which comes first; the rest by age. */
+export function branchViews(branches: Iterable<BranchHistory>, shown: BranchHistory): Branch[] {
+  const others = [...branches].filter((branch) => branch !== shown);
+  const views = others.map((branch) => viewOf(branch, shown));
+  // The shown branch is compared with the one that it diverged from last.
+  const divergence = others
+    .map((other) => ({ other, at: divergenceTime(shown, other) }))
+    .reduce<{ other: BranchHistory | undefined; at: number }>(
       (latest, each) => (each.at >= latest.at ? each : latest),
       { other: undefined, at: 0 },
     );
-  return [viewOf(shown, parting.other), ...views];
+  return [viewOf(shown, divergence.other), ...views];
 }
 
-/** Simulated ms: so short a wait at the end of a history is nothing to come back for. */
+/** Idle time at the end of a branch, in simulated ms, that is too short to keep the branch for. */
 const shortWait = 60_000;
 
-/** Whether a history is only the beginning of another one, but for a short wait. */
-export function isBeginningOf(course: BranchCourse, other: BranchCourse): boolean {
-  const isWhole = firstDifference(course.inputs, other.inputs) === course.inputs.length;
-  return isWhole && course.until - shortWait <= partingOf(course, other);
+/** Whether a branch is a prefix of another, ignoring a short idle time at its end. */
+export function isPrefixOf(branch: BranchHistory, other: BranchHistory): boolean {
+  const isWhole = firstDifference(branch.inputs, other.inputs) === branch.inputs.length;
+  return isWhole && branch.until - shortWait <= divergenceTime(branch, other);
 }
 
-/** The first moment at which two histories differ; the earlier end, when neither did more. */
-export function partingOf(one: BranchCourse, other: BranchCourse): number {
+/** Returns the time at which two branches diverge, or the earlier end if their inputs are equal. */
+export function divergenceTime(one: BranchHistory, other: BranchHistory): number {
   const first = firstDifference(one.inputs, other.inputs);
   const next = [one.inputs[first], other.inputs[first]].flatMap((timed) => timed?.at ?? []);
   return next.length === 0 ? Math.min(one.until, other.until) : Math.min(...next);
 }
 
-function viewOf(course: BranchCourse, from: BranchCourse | undefined): Branch {
-  const { id, until, inputs } = course;
+function viewOf(branch: BranchHistory, from: BranchHistory | undefined): Branch {
+  const { id, until, inputs } = branch;
   const first = from === undefined ? 0 : firstDifference(inputs, from.inputs);
   return {
     id,
     until,
-    forkedAt: from === undefined ? 0 : partingOf(course, from),
-    done: doneFrom(inputs, first),
+    forkedAt: from === undefined ? 0 : divergenceTime(branch, from),
+    done: describeInputs(inputs, first),
     ...withoutOf(from?.inputs ?? [], first),
   };
 }
 
-function doneFrom(inputs: readonly Played[], first: number): Branch['done'] {
-  return inputsOf(inputs.slice(first, first + 4 * mostDone))
-    .map(({ at, input }) => ({ at, what: wordsOf(input) }))
+function describeInputs(inputs: readonly TimelineEntry[], first: number): Branch['done'] {
+  return inputsOf(inputs.slice(first, first + 4 * maxListedInputs))
+    .map(({ at, input }) => ({ at, what: describeInput(input) }))
     .filter(({ what }) => what !== '')
-    .slice(0, mostDone);
+    .slice(0, maxListedInputs);
 }
 
-function withoutOf(inputs: readonly Played[], first: number): { without?: string } {
-  const what = doneFrom(inputs, first)[0]?.what;
+function withoutOf(inputs: readonly TimelineEntry[], first: number): { without?: string } {
+  const what = describeInputs(inputs, first)[0]?.what;
   return what === undefined ? {} : { without: what };
 }
 
-function firstDifference(one: readonly Played[], other: readonly Played[]): number {
+function firstDifference(one: readonly TimelineEntry[], other: readonly TimelineEntry[]): number {
   const most = Math.min(one.length, other.length);
   let first = 0;
-  while (first < most && isSame(one[first] as Played, other[first])) first += 1;
+  while (first < most && isSameEntry(one[first] as TimelineEntry, other[first])) first += 1;
   return first;
 }
 
-/** An input in the words that were typed, or those of its fault; nothing for what says nothing. */
-export function wordsOf(input: Input): string {
+/** Describes an input by its typed text or its fault. Returns '' if it has no description. */
+export function describeInput(input: Input): string {
   switch (input.type) {
     case 'line':
       return `${input.text}`.trim().slice(0, 200);
@@ -84,8 +84,8 @@ export function wordsOf(input: Input): string {
     case 'visit':
       return input.url.slice(0, 200);
     case 'fault': {
-      const { do: what, ...whom } = input.fault;
-      return [what.replaceAll('-', ' '), ...Object.values(whom).toReversed()].join(' ');
+      const { do: what, ...target } = input.fault;
+      return [what.replaceAll('-', ' '), ...Object.values(target).toReversed()].join(' ');
     }
     default:
       return '';

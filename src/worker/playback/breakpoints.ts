@@ -1,23 +1,23 @@
-/** Moments at which the learner wants time to stop. */
+/** Breakpoints: events at which the learner wants playback to pause. */
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Breakpoint } from '../protocol.ts';
 
-interface Met {
+interface BreakpointHit {
   readonly breakpoint: Breakpoint;
   readonly what: string;
 }
 
-/** What an entry of history is at which one wanted to stop, in Kubernetes' own words. */
-export function metBreakpoint(
+/** Returns a description of the entry if it hits one of the wanted breakpoints. */
+export function hitBreakpoint(
   { record }: TraceEntry,
   wanted: readonly Breakpoint[],
 ): string | undefined {
   if (wanted.length === 0 || record.type !== 'write') return undefined;
-  const met = breakpointOfWrite(record['object'], String(record['verb']));
-  return met !== undefined && wanted.includes(met.breakpoint) ? met.what : undefined;
+  const hit = breakpointOfWrite(record['object'], String(record['verb']));
+  return hit !== undefined && wanted.includes(hit.breakpoint) ? hit.what : undefined;
 }
 
-function breakpointOfWrite(object: unknown, verb: string): Met | undefined {
+function breakpointOfWrite(object: unknown, verb: string): BreakpointHit | undefined {
   const { kind, metadata, status, type, reason } = object as {
     kind: string;
     metadata: { name: string };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Input, Lesson, LessonView, SessionFile } from '../protocol.ts';
 import { Bench } from '../testing.ts';
-import { hasBegun } from './lesson-setup.ts';
+import { hasStartedLesson } from './lesson-setup.ts';
 
 const text = `apiVersion: apps/v1
 kind: Deployment
@@ -55,13 +55,13 @@ const viewOf = ({ updates }: Bench): LessonView =>
   updates.findLast((update) => update.lesson !== undefined)?.lesson as LessonView;
 
 describe('a lesson in the director', () => {
-  it('begins anew for whoever was in steps that are gone', () => {
+  it('restarts a lesson whose saved steps no longer exist', () => {
     const begun = (step: string) => [{ at: 1, move: { do: 'begin', step } as const }];
-    expect(hasBegun(begun('none'), lesson)).toBe(true);
-    expect(hasBegun(begun('of-last-year'), lesson)).toBe(false);
+    expect(hasStartedLesson(begun('none'), lesson)).toBe(true);
+    expect(hasStartedLesson(begun('of-last-year'), lesson)).toBe(false);
   });
 
-  it('is set up, goes step by step, and is there again when it is opened again', async () => {
+  it('runs the setup, advances by steps, and is restored from a saved session', async () => {
     const bench = await opened();
     const { director } = bench;
     const begun = viewOf(bench);
@@ -90,7 +90,7 @@ describe('a lesson in the director', () => {
     const shown = viewOf(bench);
 
     const session = await director.export();
-    // The lesson's own trouble is in its history like a learner's, and comes once.
+    // The lesson's fault is recorded like a learner's, exactly once.
     const fault = { type: 'fault', fault: { do: 'power-off', machine: 'worker-1' } };
     expect(session.inputs).toMatchObject([{}, {}, {}, { input: fault }]);
     const moves = [{}, {}, {}, { move: { do: 'fault', step: 'none', fault: 0 } }];
@@ -98,13 +98,13 @@ describe('a lesson in the director', () => {
     const again = await opened(JSON.parse(JSON.stringify(session)) as SessionFile);
     expect(viewOf(again)).toEqual(shown);
 
-    // What was at an earlier moment is there when one looks at it.
+    // Seeking back shows the lesson's earlier state.
     await again.director.seek(begun.steps[0]?.begunAt ?? 0);
     await again.pass(32);
     expect(viewOf(again)).toEqual(begun);
   });
 
-  it('begins a step again, and takes back what was done in it, not what was set up', async () => {
+  it("restarting a step undoes the learner's inputs but keeps the setup", async () => {
     const bench = await opened();
     const { director } = bench;
     const begun = viewOf(bench);
@@ -126,7 +126,7 @@ describe('a lesson in the director', () => {
     expect(bench.playback.canUndo).toBe(false);
   });
 
-  it('shows a step on a branch of its own, and nobody has solved it', async () => {
+  it('demonstrates a step on a separate branch without marking it solved', async () => {
     const bench = await opened();
     const { director } = bench;
     const begun = viewOf(bench);
@@ -138,7 +138,7 @@ describe('a lesson in the director', () => {
     await bench.playTo(bench.now + 20_000);
     expect(viewOf(bench)).toMatchObject({ isShown: true, goals: [{ isMet: true }] });
     expect(bench.playback.branches).toHaveLength(2);
-    // Whoever opens it later still knows which branch is which.
+    // The saved session records that this branch is a demonstration.
     expect((await director.export()).lesson?.moves.at(-1)?.move).toEqual({ do: 'show' });
 
     await director.switchBranch(branch);
@@ -147,7 +147,7 @@ describe('a lesson in the director', () => {
     expect(bench.playback.branches).toHaveLength(1);
   });
 
-  it('begins in a cluster that is there, and nobody can tell', async () => {
+  it('starts from an existing checkpoint with the same result as from scratch', async () => {
     const bench = new Bench();
     const { director } = bench;
     await director.open({ world: 'three-nodes', seed: 3 });
@@ -202,7 +202,7 @@ describe('a lesson in the director', () => {
     expect(inputs.filter(({ input }) => input.type === 'script')).toHaveLength(2);
   });
 
-  it('meets a goal when its time has come, also on machines where nothing happens', async () => {
+  it('meets a timed goal on time, even if the machines are idle', async () => {
     const goals = [{ id: 'held', cel: 'true', holdForMs: 2_000 }];
     const world = { name: 'bare', seed: 1 };
     const steps = [{ id: 'wait', goals, hints: [] }];
@@ -215,7 +215,7 @@ describe('a lesson in the director', () => {
     expect(viewOf(bench).goals).toMatchObject([{ isMet: true }]);
   });
 
-  it('counts what other threads play', async () => {
+  it('evaluates goals for machines in other threads', async () => {
     const bench = await opened(undefined, 2);
     const { director } = bench;
     await bench.pass(3_000);

@@ -1,25 +1,25 @@
-/** What a lesson does before its learner does anything: part of the history, like all else. */
+/** Runs the setup of a lesson or step. Setup consists of ordinary inputs, so sessions replay it. */
 import { type Ms, minute } from '../../kernel/index.ts';
 import { setupRun } from '../../lesson/progress.ts';
 import type { Engine } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
-import { isMove, merge, momentAfter, type Played } from './played.ts';
+import { isMove, mergeEntries, nextInputTime, type TimelineEntry } from './timeline-entry.ts';
 import { type Lesson, type LessonMove, type Setup, type TimedInput, faultOf } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Simulated: longer than any setup takes that comes to its end. */
-const longest: Ms = 15 * minute;
-/** Simulated: after this a step begins anyway, since its learner may have broken the cluster. */
+/** The timeout for a lesson's setup, in simulated time. */
+const lessonSetupLimit: Ms = 15 * minute;
+/** The timeout for a step's setup. The step then starts anyway: the cluster may be broken. */
 export const stepSetupLimit: Ms = 10 * minute;
-/** How closely the moment is met at which everything is there. */
-const stride: Ms = 100;
+/** The interval for checking whether setup has finished. */
+const pollInterval: Ms = 100;
 
 /**
- * Returns the inputs that set up a lesson: its files, and a script in a shell of its own, so that the
- * console remembers nothing of it.
+ * Returns the inputs that set up a lesson: its files, and a script that runs in a separate shell so
+ * that it stays out of the console's history.
  */
 export const setupInputs = ({ setup }: Lesson, from: Ms): TimedInput[] =>
-  inputsOfSetup(setup, momentAfter(from), false);
+  inputsOfSetup(setup, nextInputTime(from), false);
 
 /** Returns the inputs that set up a step. They keep a copy of any file that they replace. */
 export const stepSetupInputs = (setup: Setup, at: Ms): TimedInput[] =>
@@ -43,25 +43,25 @@ function inputsOfSetup(setup: Setup, at: Ms, isStep: boolean): TimedInput[] {
       waited += action.waitMs;
     } else faults.push({ at: at + waited, input: { type: 'fault', fault: faultOf(action.fault) } });
   }
-  // The end of its script tells a step that its setup has run.
+  // A step always gets a script, because its exit signals that the setup has run.
   if (script.length === 0 && !isStep) return [...files, ...faults];
   const input = { type: 'script', run: setupRun, script: script.join('\n') || 'true' } as const;
   return [...files, { at, input }, ...faults];
 }
 
-/** Whether somebody is in it: of a step that a later release has no more, nobody knows anything. */
-export const hasBegun = (inputs: readonly Played[], { steps }: Lesson): boolean =>
+/** Whether the learner has started a step that still exists in this version of the lesson. */
+export const hasStartedLesson = (inputs: readonly TimelineEntry[], { steps }: Lesson): boolean =>
   inputs.some((played) => {
     const move = isMove(played) ? played.move : undefined;
     return move?.do === 'begin' && steps.some(({ id }) => id === move.step);
   });
 
-/** Plays on until everything is there that the first step needs. */
-export async function setUp(engine: Engine, going: AdvanceOptions): Promise<void> {
-  const end = engine.now + longest;
+/** Advances until the lesson's setup has finished. */
+export async function setUpLesson(engine: Engine, options: AdvanceOptions): Promise<void> {
+  const end = engine.now + lessonSetupLimit;
   while (engine.lesson?.isReady === false) {
     if (engine.now >= end) throw new Error('the lesson does not get to its beginning');
-    if (!(await advanceInSlices(engine, engine.now + stride, going))) return;
+    if (!(await advanceInSlices(engine, engine.now + pollInterval, options))) return;
   }
 }
 
@@ -70,12 +70,12 @@ export async function playMove(
   engine: Engine,
   timeline: Timeline,
   move: LessonMove,
-  going: AdvanceOptions,
+  options: AdvanceOptions,
 ): Promise<void> {
-  if (move.do === 'begin' && !(await setUpStep(engine, timeline, move.step, going))) return;
+  if (move.do === 'begin' && !(await setUpStep(engine, timeline, move.step, options))) return;
   const moved = timeline.record(engine.reached, (at) => ({ at, move }));
   engine.setInputs(timeline.current.inputs);
-  await advanceInSlices(engine, moved, going);
+  await advanceInSlices(engine, moved, options);
 }
 
 /** Returns whether the step can begin. An interrupted setup continues with the next `begin`. */
@@ -83,7 +83,7 @@ async function setUpStep(
   engine: Engine,
   timeline: Timeline,
   step: string,
-  going: AdvanceOptions,
+  options: AdvanceOptions,
 ): Promise<boolean> {
   const setup = timeline.lesson?.steps.find(({ id }) => id === step)?.setup;
   const { lesson } = engine;
@@ -93,13 +93,17 @@ async function setUpStep(
   if (!lesson.isPreparing(step)) {
     const move = { do: 'setup', step } as const;
     const at = timeline.record(engine.reached, (moment) => ({ at: moment, move }));
-    // In the order in which a saved session is merged: at one moment, the inputs come first.
-    timeline.current.inputs.splice(-1, 1, ...merge(stepSetupInputs(setup, at), [{ at, move }]));
+    // Use the order of a merged saved session: at equal times, inputs come before moves.
+    timeline.current.inputs.splice(
+      -1,
+      1,
+      ...mergeEntries(stepSetupInputs(setup, at), [{ at, move }]),
+    );
     engine.setInputs(timeline.current.inputs);
   }
   const end = engine.now + stepSetupLimit;
   do {
-    const hasArrived = await advanceInSlices(engine, engine.now + stride, going);
+    const hasArrived = await advanceInSlices(engine, engine.now + pollInterval, options);
     if (!hasArrived) return false;
     timeline.reach(engine.now);
   } while (!lesson.isPrepared && engine.now < end);

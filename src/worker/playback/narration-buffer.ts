@@ -16,17 +16,18 @@ export class NarrationBuffer {
   }
 
   /** Buffers the entry if it must wait. Returns true if it was buffered. */
-  hold(entry: TraceEntry, story: Narrator): boolean {
-    if (!this.isHolding && !(this.holdsNextSentence && story.startsSentence(entry))) return false;
+  hold(entry: TraceEntry, narrator: Narrator): boolean {
+    if (!this.isHolding && !(this.holdsNextSentence && narrator.startsSentence(entry)))
+      return false;
     this.held.push(entry);
     return true;
   }
 
   /** Returns the buffered entries and empties the buffer. */
   flush(holdsNextSentence: boolean): readonly TraceEntry[] {
-    const { held: behind } = this;
+    const { held } = this;
     this.holdsNextSentence = holdsNextSentence;
     this.held = [];
-    return behind;
+    return held;
   }
 }

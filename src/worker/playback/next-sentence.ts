@@ -1,23 +1,34 @@
-/** Goes from sentence to sentence of the story. */
+/** Steps through the narration one sentence at a time. */
 import type { Engine } from '../engine.ts';
 import type { AdvanceOptions } from './advance-in-slices.ts';
 import { mergeWindowMs } from '../observer/narrator.ts';
 
-/** How far the next sentence is looked for, in simulated ms. */
-const farthest = 600_000;
+/** How far ahead to search for the next sentence, in simulated ms. */
+const searchLimitMs = 600_000;
 
-/** To where the next sentence begins, and on until all of it is said. */
-export async function toNextSentence(engine: Engine, way: AdvanceOptions): Promise<void> {
-  if (!engine.isBeforeSentence && !(await toNews(engine, engine.now + farthest, way))) return;
-  await toNews(engine, engine.now + mergeWindowMs, way);
+/** Advances to the start of the next sentence, and then to its end. */
+export async function advanceToNextSentence(
+  engine: Engine,
+  options: AdvanceOptions,
+): Promise<void> {
+  if (
+    !engine.isBeforeSentence &&
+    !(await advanceToSentenceStart(engine, engine.now + searchLimitMs, options))
+  )
+    return;
+  await advanceToSentenceStart(engine, engine.now + mergeWindowMs, options);
 }
 
-/** Gives whether something new begins before that moment. */
-async function toNews(engine: Engine, until: number, way: AdvanceOptions): Promise<boolean> {
-  for (let isThere = false; !isThere && way.isWanted();) {
-    isThere = await engine.advance(until, way.limits());
+/** Advances until just before a new sentence. Returns whether there was one before `until`. */
+async function advanceToSentenceStart(
+  engine: Engine,
+  until: number,
+  options: AdvanceOptions,
+): Promise<boolean> {
+  for (let hasArrived = false; !hasArrived && options.isWanted();) {
+    hasArrived = await engine.advance(until, options.limits());
     if (engine.isBeforeSentence) return true;
-    await way.yieldToEvents();
+    await options.yieldToEvents();
   }
   return false;
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Pacer } from './pacer.ts';
 import type { Activity, ActivityType } from '../protocol.ts';
 
-it('shows what play comes to when the computer cannot keep the pace', () => {
+it('reports the actual speed when the computer cannot keep up', () => {
   const pacer = new Pacer();
   let [now, real] = [0, 0];
   const play = (factor: number): number => {
@@ -11,14 +11,14 @@ it('shows what play comes to when the computer cannot keep the pace', () => {
       now += 16 * factor;
       pacer.reach(now, real);
     }
-    return pacer.shown;
+    return pacer.displayedFactor;
   };
   pacer.pace = 10;
   expect(play(10)).toBe(10);
   pacer.pace = 1000;
-  expect(pacer.shown).toBe(1000);
+  expect(pacer.displayedFactor).toBe(1000);
   expect(play(55)).toBeCloseTo(55);
-  // Time that stands still is no slow play.
+  // A pause does not count as slow playback.
   real += 60_000;
   expect(play(1000)).toBe(1000);
 });
@@ -34,7 +34,7 @@ const sentence = (id: number, did: ActivityType, by = 'system:kube-scheduler'): 
   because: '',
 });
 
-/** For how many real ms the world would wait after each of these. */
+/** Returns how many real ms playback would wait after each activity. */
 function readingTimes(activities: readonly Activity[]): number[] {
   const pacer = new Pacer();
   let real = 0;
@@ -45,7 +45,7 @@ function readingTimes(activities: readonly Activity[]): number[] {
   });
 }
 
-it('leaves time to read each sentence: less, the better its kind is known', () => {
+it('allows less reading time each time a type of sentence repeats', () => {
   const times = readingTimes([1, 2, 3, 4, 5, 6].map((id) => sentence(id, 'placed')));
   expect(times[0]).toBeGreaterThanOrEqual(2_000);
   expect(times[0]).toBeLessThanOrEqual(3_000);
@@ -56,7 +56,7 @@ it('leaves time to read each sentence: less, the better its kind is known', () =
     sentence(2, 'ready'),
   ]);
   expect(own).toBeLessThan(other!);
-  // That it says more now is no reason to read it again.
+  // An extended sentence gets no extra reading time.
   expect(readingTimes([sentence(1, 'ready'), sentence(1, 'ready')])[1]).toBe(0);
 });
 

@@ -1,40 +1,39 @@
 /**
- * How fast time passes. At explain speed the world waits before each new sentence of its story until
- * the last one can have been read, slows down when something worth seeing happens, and hurries
- * through silence. When very much happens, each step gets less: a storm is seen as a storm. It
- * changes pacing, never history.
+ * Controls playback speed. At explain speed it waits before each new sentence until the previous
+ * one can have been read, slows down for interesting events, and speeds through idle time. In a
+ * burst of events each gets less time. Pacing never changes the simulation's history.
  */
 import type { Activity, Pace } from '../protocol.ts';
 
-/** Real ms to read a sentence of a kind that is new, or what oneself has done. */
+/** Real ms to read a new type of sentence, and a sentence about the learner's own action. */
 const readMs = 2_600;
 const ownMs = 1_300;
-/** Each time such a sentence is known better; it keeps at least so much. */
-const familiarity = 0.62;
-const glanceMs = 550;
+/** The factor by which reading time shrinks with each repetition, and its minimum. */
+const repeatFactor = 0.62;
+const minReadMs = 550;
 
-/** Real ms that one message worth seeing gets. */
+/** Real ms for which one interesting message is shown. */
 const holdMs = 160;
-/** Real ms for a vote on its way: a whole election is over in some simulated ms. */
+/** Real ms for which a vote is shown. A whole election takes only a few simulated ms. */
 const voteMs = 800;
 const voteSpeed = 0.0003;
 const electionMs = 50;
-/** After so many steps in one go, each gets half of that. */
-const patience = 20;
-/** Simulated ms per real ms while a message flies. */
+/** After this many events in a burst, each gets half of its time. */
+const burstHalfLength = 20;
+/** The range of explain speed, in simulated ms per real ms. */
 const slowest = 0.0008;
 const fastest = 12;
-/** While it is known for how long there is nothing to see. */
+/** The top speed during a wait with a known end. */
 const fastestWait = 25;
 const atRest = 1;
 /** The speed at which an allowance is played, whatever the pace. */
 const allowanceFactor = 100;
-/** Per real ms in silence. */
+/** The factor by which the speed grows per idle real ms. */
 const growth = 1.012;
-/** Real ms without news that end a storm. */
-const calmMs = 1_500;
+/** Real ms without an interesting event that end a burst. */
+const burstGapMs = 1_500;
 
-/** Real ms over which is measured what play comes to, and after which it was interrupted. */
+/** Real ms over which the actual speed is measured, and the gap that counts as a pause. */
 const measuredMs = 500;
 const pausedMs = 250;
 
@@ -43,44 +42,44 @@ export class Pacer {
   /** Simulated ms that may still be played. Only browser tests set a limit. */
   allowance = Infinity;
   private measure = { real: -Infinity, now: 0, last: -Infinity, pace: this.pace };
-  private kept: number | undefined;
-  private explained = 1;
+  private measuredFactor: number | undefined;
+  private explainFactor = 1;
   private heldUntil = 0;
-  /** Steps in this storm, and when the last one came. */
+  /** The number of events in this burst, and the real time of the last one. */
   private steps = 0;
   private lastStep = 0;
   /** The sentence that is being read, and until when. */
   private sentence = 0;
   private readUntil = 0;
-  /** Until when a wait lasts that the sentence speaks of, and now: simulated ms. */
+  /** The end of the current sentence's wait, and the current time, in simulated ms. */
   private waitsUntil = 0;
   private now = 0;
-  /** The sentence, if it tells of an election that is under way. */
+  /** The current sentence, if it is about an election in progress. */
   private election: Activity | undefined;
   /** How often each kind of sentence has been read. */
-  private readonly known = new Map<string, number>();
+  private readonly readCounts = new Map<string, number>();
 
   /** Simulated ms per real ms now. */
   get factor(): number {
     if (this.allowance < Infinity) return allowanceFactor;
-    return this.pace === 'explain' ? this.explained : this.pace;
+    return this.pace === 'explain' ? this.explainFactor : this.pace;
   }
 
-  /** What play really comes to: no computer keeps every pace. */
-  get shown(): number {
-    const { factor, kept, measure, pace } = this;
+  /** The speed to display: the measured one if the computer cannot keep up. */
+  get displayedFactor(): number {
+    const { factor, measuredFactor: kept, measure, pace } = this;
     const isBehind = pace !== 'explain' && measure.pace === pace && (kept ?? factor) < 0.8 * factor;
     return isBehind ? (kept ?? factor) : factor;
   }
 
-  /** Play has come to a moment. */
+  /** Records that playback has reached a time, to measure the actual speed. */
   reach(now: number, real: number): void {
     this.now = now;
     const { measure, pace } = this;
     const isAnother = pace !== measure.pace || real - measure.last > pausedMs || now < measure.now;
     measure.last = real;
     if (!isAnother && real - measure.real < measuredMs) return;
-    this.kept = isAnother ? undefined : (now - measure.now) / (real - measure.real);
+    this.measuredFactor = isAnother ? undefined : (now - measure.now) / (real - measure.real);
     this.measure = { real, now, last: real, pace };
   }
 
@@ -88,68 +87,69 @@ export class Pacer {
     return this.pace === 'explain' && this.allowance === Infinity;
   }
 
-  /** Whether the last sentence still needs its time. `real` is the real clock in ms. */
+  /** Whether the last sentence's reading time is still running. `real` is the real clock in ms. */
   isReading(real: number): boolean {
     return this.isExplaining && real < this.readUntil;
   }
 
-  /** This is the newest sentence now: when it is another one, its time begins. */
+  /** Starts the reading time of the newest sentence, if it is a new one. */
   read(newest: Activity | undefined, real: number): void {
     if (newest === undefined || newest.id === this.sentence) return;
     const { id, did, by, things, facts, dueAt = 0 } = newest;
-    // Each phase of kubeadm says something else.
+    // Each kubeadm phase has a different text.
     const kind = `${did} ${facts['step'] ?? things[0]?.kind}`;
-    const times = this.known.get(kind) ?? 0;
-    this.known.set(kind, times + 1);
+    const times = this.readCounts.get(kind) ?? 0;
+    this.readCounts.set(kind, times + 1);
     const whole = by === 'kubernetes-admin' ? ownMs : readMs;
     this.sentence = id;
     this.waitsUntil = dueAt;
-    this.readUntil = real + Math.max(glanceMs, whole * familiarity ** times);
+    this.readUntil = real + Math.max(minReadMs, whole * repeatFactor ** times);
     this.election = /^(pre-voting|campaigning|voted)$/.test(did) ? newest : undefined;
   }
 
-  /** Something worth seeing began: it lasts `lasts` simulated ms. */
-  notice(lasts: number, real: number): void {
+  /** Slows down for an interesting event that lasts `lasts` simulated ms. */
+  slowDown(lasts: number, real: number): void {
     if (this.election !== undefined && this.now < this.election.at + electionMs) {
       this.heldUntil = real + voteMs;
-      this.explained = voteSpeed;
+      this.explainFactor = voteSpeed;
       return;
     }
-    if (real - this.lastStep > calmMs) this.steps = 0;
+    if (real - this.lastStep > burstGapMs) this.steps = 0;
     this.lastStep = real;
     this.steps += 1;
-    const haste = this.steps / patience;
-    const hold = holdMs / (1 + haste ** 1.5);
+    const burstLevel = this.steps / burstHalfLength;
+    const hold = holdMs / (1 + burstLevel ** 1.5);
     this.heldUntil = Math.max(this.heldUntil, real + hold);
     const wanted = lasts > 0 ? lasts / hold : slowest * 2;
-    const least = slowest * (1 + haste ** 2);
-    this.explained = Math.max(least, Math.min(this.explained, wanted));
+    const least = slowest * (1 + burstLevel ** 2);
+    this.explainFactor = Math.max(least, Math.min(this.explainFactor, wanted));
   }
 
   /**
-   * Real time has passed.
-   * @param isConverging whether something is on its way: a cluster at rest is not hurried.
+   * Speeds up as idle real time passes.
+   * @param isConverging false if the cluster is at rest, which is played at real speed.
    */
-  pass(realMs: number, real: number, isConverging = true): void {
+  elapse(realMs: number, real: number, isConverging = true): void {
     if (real < this.heldUntil) return;
     const busy = this.now < this.waitsUntil ? fastestWait : fastest;
     const top = isConverging ? busy : atRest;
-    const faster = Math.max(this.explained, slowest) * growth ** realMs;
-    this.explained = faster <= top ? faster : Math.max(top, this.explained / growth ** realMs);
+    const faster = Math.max(this.explainFactor, slowest) * growth ** realMs;
+    this.explainFactor =
+      faster <= top ? faster : Math.max(top, this.explainFactor / growth ** realMs);
   }
 
-  /** After an input: a command starts as fast as in life, up to the first thing worth seeing. */
-  respond(newest: Activity | undefined): void {
-    this.settle(newest);
-    this.explained = atRest;
+  /** After an input, plays at real speed until the first interesting event. */
+  resetAfterInput(newest: Activity | undefined): void {
+    this.reset(newest);
+    this.explainFactor = atRest;
   }
 
   /**
-   * After a seek: at ease, not in a hurry.
-   * @param newest what has been read already.
+   * After a seek, resets to a slow speed.
+   * @param newest the sentence that counts as read.
    */
-  settle(newest: Activity | undefined): void {
-    this.explained = 0.05;
+  reset(newest: Activity | undefined): void {
+    this.explainFactor = 0.05;
     this.heldUntil = 0;
     this.readUntil = 0;
     this.election = undefined;

@@ -8,14 +8,14 @@ const view = (step: object, prediction?: PredictionView): LessonView => ({
   ...(prediction === undefined ? {} : { prediction }),
 });
 
-it('leaves time to read a question, and what has happened', () => {
+it('counts an open question and a solved step as reading time', () => {
   const open: PredictionView = { id: 'what', options: ['this', 'that'], isOpen: true };
   const begun = { begunAt: 100_000 };
   expect(isReading(undefined, 110_000)).toBe(false);
   expect(isReading(view(begun), 110_000)).toBe(false);
   expect(isReading(view(begun, open), 110_000)).toBe(true);
   expect(isReading(view(begun, { ...open, answer: 'this' }), 110_000)).toBe(false);
-  // It was skipped, or somebody has gone.
+  // The question was skipped, or the learner has left.
   expect(isReading(view(begun, open), 170_000)).toBe(false);
   expect(isReading(view({ ...begun, solvedAt: 120_000 }), 500_000)).toBe(true);
 });

@@ -1,17 +1,17 @@
-/** Whether a learner is reading: then silence is not hurried through, and nothing is missed. */
+/** Detects that a learner is reading. Idle time is then not sped up, so that nothing is missed. */
 import { type Ms, minute } from '../../kernel/index.ts';
 import type { LessonView } from '../../lesson/lesson.ts';
 
-/** Simulated, and at rest as long in real time: whoever skips a question need not wait for longer. */
+/** How long an unanswered question counts as being read, in simulated time. */
 const longestQuestion: Ms = minute;
 
-/** What happened is read when a step is solved; a question, before it is answered. */
+/** Whether the learner is reading a solved step's outcome or an unanswered question. */
 export function isReading(lesson: LessonView | undefined, now: Ms): boolean {
   const step = lesson?.steps.find(({ id }) => id === lesson.step);
   if (step?.begunAt === undefined) return false;
   if (step.solvedAt !== undefined) return true;
   const question = lesson?.prediction;
-  // Of what is only shown, nobody is asked.
+  // A demonstration asks no questions.
   const isAsked =
     lesson?.isShown !== true && question?.isOpen === true && question.answer === undefined;
   return isAsked && now - step.begunAt < longestQuestion;

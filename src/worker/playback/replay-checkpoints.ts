@@ -1,47 +1,47 @@
 /**
- * Engines that wait at useful moments of the history, so that a seek need not play it from the
- * start. They are made and moved on in idle time, in small pieces. They never change what is
- * seen: an engine that does not begin as the wanted history does is thrown away.
+ * Spare engines paused at useful times, so that a seek need not replay from the start. They are
+ * created and advanced in idle time, in small slices. They never change the result: an engine whose
+ * inputs do not match the wanted branch is discarded.
  */
 import type { Ms } from '../../kernel/index.ts';
 import { InlineEngine, type EngineOptions } from '../engine.ts';
-import type { Played } from './played.ts';
+import type { TimelineEntry } from './timeline-entry.ts';
 import type { Lesson } from '../protocol.ts';
 import { missingCode } from '../deferred/missing-code.ts';
 
-/** How many a world with such machines may have: memory bounds them. */
+/** Returns the number of checkpoints that memory allows for a world with these machines. */
 export const checkpointsFor = ({ length }: readonly unknown[]): number =>
   length <= 6 ? 6 : length <= 20 ? 3 : 1;
 
-/** A branch, as far as checkpoints care. */
-export interface BranchCourse {
-  readonly inputs: readonly Played[];
+/** The part of a branch that checkpoints need. */
+export interface CheckpointBranch {
+  readonly inputs: readonly TimelineEntry[];
   readonly openAt: Ms;
-  /** Its end so far. */
+  /** How far the branch has been played. */
   readonly until: Ms;
 }
 
-/** The last one stays this far behind the end. */
-const behind: Ms = 30_000;
-/** Closer together than this they are no use. */
-const least: Ms = 20_000;
-/** A spare is moved on when it is this far from where it would be best. */
-const lag: Ms = 5_000;
+/** The distance of the last checkpoint from the end. */
+const endMargin: Ms = 30_000;
+/** The minimum distance between checkpoints. */
+const minSpacing: Ms = 20_000;
+/** A checkpoint is advanced when it is this far behind its ideal time. */
+const maxLag: Ms = 5_000;
 
 export class ReplayCheckpoints {
-  private readonly past: (inputs: readonly Played[]) => EngineOptions;
+  private readonly engineOptions: (inputs: readonly TimelineEntry[]) => EngineOptions;
   private readonly most: number;
   private engines: InlineEngine[] = [];
-  /** Being made, from the boot on. */
-  private coming: { readonly engine: InlineEngine; readonly to: Ms } | undefined;
+  /** The checkpoint that is being built, by replaying from boot. */
+  private building: { readonly engine: InlineEngine; readonly to: Ms } | undefined;
 
-  /** @param most how many there may be: each takes some 15 MB for three nodes. */
-  constructor(most: number, past: (inputs: readonly Played[]) => EngineOptions) {
+  /** @param most the maximum number of checkpoints. Each takes about 15 MB for three nodes. */
+  constructor(most: number, engineOptions: (inputs: readonly TimelineEntry[]) => EngineOptions) {
     this.most = most;
-    this.past = past;
+    this.engineOptions = engineOptions;
   }
 
-  /** The earliest moment at which one waits. */
+  /** The time of the earliest checkpoint. */
   get earliest(): Ms | undefined {
     return this.engines.length === 0 ? undefined : Math.min(...this.engines.map(({ now }) => now));
   }
@@ -50,82 +50,85 @@ export class ReplayCheckpoints {
     return this.engines.length;
   }
 
-  /** The engine from which a moment is reached soonest: taken out of the pool, or made. */
-  take(at: Ms, inputs: readonly Played[]): InlineEngine {
-    const all = this.coming === undefined ? this.engines : [...this.engines, this.coming.engine];
+  /** Removes and returns the engine that can reach `at` soonest, or creates one. */
+  take(at: Ms, inputs: readonly TimelineEntry[]): InlineEngine {
+    const all =
+      this.building === undefined ? this.engines : [...this.engines, this.building.engine];
     let best: InlineEngine | undefined;
     for (const engine of all) {
       if (engine.now > at || !engine.isPrefixOf(inputs)) continue;
       if (best === undefined || engine.now > best.now) best = engine;
     }
-    if (best === undefined) return new InlineEngine(this.past(inputs));
+    if (best === undefined) return new InlineEngine(this.engineOptions(inputs));
     this.engines = this.engines.filter((engine) => engine !== best);
-    if (this.coming?.engine === best) this.coming = undefined;
+    if (this.building?.engine === best) this.building = undefined;
     best.setInputs(inputs);
     return best;
   }
 
-  /** Gives one back, wherever it stands. */
+  /** Returns an engine to the pool, at whatever time it is. */
   keep(engine: InlineEngine): void {
     engine.onEntry = undefined;
     if (!this.engines.includes(engine)) this.engines.push(engine);
   }
 
-  /** Another session of the same world begins: what nobody has touched serves it, too. */
-  beginAnew(lesson: Lesson | undefined): void {
+  /** Prepares for a new session of the same world. Keeps only the engines without inputs. */
+  resetForSession(lesson: Lesson | undefined): void {
     this.engines = this.engines.filter((engine) => engine.isUntouched);
     for (const engine of this.engines) engine.setLesson(lesson);
-    this.coming = undefined;
+    this.building = undefined;
   }
 
   clear(): void {
     this.engines = [];
-    this.coming = undefined;
+    this.building = undefined;
   }
 
-  /** Does what there is time for. A mistake in the world only costs the checkpoints: it is met in play. */
-  workOn(course: BranchCourse, isOver: () => boolean): void {
+  /**
+   * Works until `isOver`. A simulation error only clears the checkpoints; normal play reports it.
+   */
+  workOn(branch: CheckpointBranch, isOver: () => boolean): void {
     try {
-      while (!isOver() && this.work(course, isOver));
+      while (!isOver() && this.work(branch, isOver));
     } catch {
       missingCode.isMet = false;
       this.clear();
     }
   }
 
-  /** Does a piece of what is to be done; false when there is nothing. */
-  work(course: BranchCourse, isOver: () => boolean): boolean {
+  /** Does one slice of work. Returns false if there is nothing to do. */
+  work(branch: CheckpointBranch, isOver: () => boolean): boolean {
     const limits = { stopsAtInterest: false, isOver };
-    const { coming } = this;
-    if (coming !== undefined && !coming.engine.isPrefixOf(course.inputs)) this.coming = undefined;
+    const { building: coming } = this;
+    if (coming !== undefined && !coming.engine.isPrefixOf(branch.inputs)) this.building = undefined;
     else if (coming !== undefined) {
-      coming.engine.setInputs(course.inputs);
+      coming.engine.setInputs(branch.inputs);
       if (coming.engine.advance(coming.to, limits)) {
         this.engines.push(coming.engine);
-        this.coming = undefined;
+        this.building = undefined;
       }
       return true;
     }
-    const { move, missing } = this.plan(course);
+    const { move, missing } = this.plan(branch);
     if (move !== undefined) {
-      move.engine.setInputs(course.inputs);
+      move.engine.setInputs(branch.inputs);
       move.engine.advance(move.to, limits);
       return true;
     }
     if (missing === undefined) return false;
-    this.coming = { engine: new InlineEngine(this.past(course.inputs)), to: missing };
+    this.building = { engine: new InlineEngine(this.engineOptions(branch.inputs)), to: missing };
     return true;
   }
 
-  /** Who goes where: the earliest moment first, so that nobody runs past what he could serve. */
-  private plan(course: BranchCourse) {
+  /** Assigns engines to the ideal times, earliest first, because an engine cannot go back. */
+  private plan(branch: CheckpointBranch) {
     const free = this.engines
-      .filter((engine) => engine.isPrefixOf(course.inputs))
+      .filter((engine) => engine.isPrefixOf(branch.inputs))
       .toSorted((a, b) => a.now - b.now);
     const kept: InlineEngine[] = [];
     const moves: { engine: InlineEngine; to: Ms }[] = [];
     const missing: Ms[] = [];
-    for (const to of idealMoments(course, this.most)) {
+    for (const to of idealCheckpointTimes(branch, this.most)) {
       const at = free.findLastIndex(({ now }) => now <= to);
       if (at < 0) {
         missing.push(to);
@@ -133,25 +136,27 @@ export class ReplayCheckpoints {
       }
       const [engine] = free.splice(at, 1) as [InlineEngine];
       kept.push(engine);
-      if (to - engine.now > lag) moves.push({ engine, to });
+      if (to - engine.now > maxLag) moves.push({ engine, to });
     }
-    // One that stands between two good moments is as good; what is too many goes.
+    // Keep unassigned engines while there is room, and drop the rest.
     const room = this.most - kept.length - Math.sign(missing.length);
     this.engines = [...kept, ...free.slice(Math.max(0, free.length - room))];
-    // The opening first: everything can be reached from there. Then the newest past.
-    const next = missing[0] === course.openAt ? missing[0] : missing.at(-1);
+    // Build the opening first, because every time is reachable from it. Then the latest.
+    const next = missing[0] === branch.openAt ? missing[0] : missing.at(-1);
     return { move: moves[0], missing: next };
   }
 }
 
-/** The opening, even parts of what was played since, and shortly before the end. */
-export function idealMoments({ openAt, until }: BranchCourse, most: number): Ms[] {
-  const last = until - behind;
-  const parts = Math.max(1, Math.min(most - 1, Math.floor((last - openAt) / least)));
+/**
+ * Returns the ideal checkpoint times: the opening, then evenly spaced until just before the end.
+ */
+export function idealCheckpointTimes({ openAt, until }: CheckpointBranch, most: number): Ms[] {
+  const last = until - endMargin;
+  const parts = Math.max(1, Math.min(most - 1, Math.floor((last - openAt) / minSpacing)));
   const moments = [openAt];
   for (let i = 1; i <= parts; i++) {
     const moment = openAt + ((last - openAt) * i) / parts;
-    if (moment - (moments.at(-1) ?? 0) >= least) moments.push(moment);
+    if (moment - (moments.at(-1) ?? 0) >= minSpacing) moments.push(moment);
   }
   return moments;
 }

@@ -1,14 +1,14 @@
-/** When a session takes long to open, the silence at its end is left out. */
+/** Skips the idle time at the end of a session that is slow to open. */
 import type { Ms } from '../../kernel/index.ts';
-import type { Played } from './played.ts';
+import type { TimelineEntry } from './timeline-entry.ts';
 
-/** Real ms to wait for it, when nothing was done in it for so many simulated ms. */
-const patienceMs = 4_000;
+/** A replay may stop after `timeoutMs` of real time, if it is `idleMs` past the last input. */
+const timeoutMs = 4_000;
 const idleMs: Ms = 600_000;
 
-/** From now on: says whether a moment is far enough to stop there. */
-export function replayTimeLimit(clock: () => number, inputs: readonly Played[]) {
-  const end = clock() + patienceMs;
-  const silence = (inputs.at(-1)?.at ?? 0) + idleMs;
-  return (now: Ms) => clock() > end && now > silence;
+/** Starts the timer. Returns a function that checks whether the replay may stop at a given time. */
+export function replayTimeLimit(clock: () => number, inputs: readonly TimelineEntry[]) {
+  const end = clock() + timeoutMs;
+  const idleFrom = (inputs.at(-1)?.at ?? 0) + idleMs;
+  return (now: Ms) => clock() > end && now > idleFrom;
 }

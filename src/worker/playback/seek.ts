@@ -1,45 +1,45 @@
-/** Ways to other moments: they take a while, and whoever wants to go elsewhere ends the one before. */
+/** Tracks the running seek. Seeks take time, and a new one cancels the previous one. */
 import type { ReplayProgress } from '../protocol.ts';
 
 export class Seek {
-  /** Counts the ways: whatever waited at the old place gives up. */
-  private turn = 0;
-  private going: Promise<void> | undefined;
-  private way: ReplayProgress | undefined;
+  /** Increases with each seek, so that older work can detect that it is stale. */
+  private generation = 0;
+  private running: Promise<void> | undefined;
+  private lastProgress: ReplayProgress | undefined;
 
-  get isUnderWay(): boolean {
-    return this.going !== undefined;
+  get isRunning(): boolean {
+    return this.running !== undefined;
   }
 
-  /** How far the present way has come, when it takes long enough to be asked. */
+  /** The progress of the running seek, once it has reported any. */
   get progress(): ReplayProgress | undefined {
-    return this.isUnderWay ? this.way : undefined;
+    return this.isRunning ? this.lastProgress : undefined;
   }
 
-  /** Says how far the present way has come. */
-  pass(way: ReplayProgress): void {
-    this.way = way;
+  /** Reports the progress of the running seek. */
+  reportProgress(progress: ReplayProgress): void {
+    this.lastProgress = progress;
   }
 
-  /** Gives a check: whether nobody has set out for elsewhere since. */
-  here(): () => boolean {
-    const { turn } = this;
-    return () => this.turn === turn;
+  /** Returns a function that checks that no other seek has started since this call. */
+  currentCheck(): () => boolean {
+    const { generation: turn } = this;
+    return () => this.generation === turn;
   }
 
-  /** Sets out; `travel` asks now and then whether it is still wanted. */
-  async go(travel: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
-    this.turn += 1;
-    this.way = undefined;
-    const isCurrent = this.here();
-    const going = travel(isCurrent);
-    this.going = going;
-    await going;
-    if (isCurrent()) this.going = undefined;
+  /** Starts a seek. `task` should poll `isCurrent` and stop when it returns false. */
+  async run(task: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
+    this.generation += 1;
+    this.lastProgress = undefined;
+    const isCurrent = this.currentCheck();
+    const running = task(isCurrent);
+    this.running = running;
+    await running;
+    if (isCurrent()) this.running = undefined;
   }
 
-  /** When nothing is on its way elsewhere. */
-  async arrival(): Promise<void> {
-    while (this.going !== undefined) await this.going;
+  /** Resolves when no seek is running. */
+  async whenIdle(): Promise<void> {
+    while (this.running !== undefined) await this.running;
   }
 }

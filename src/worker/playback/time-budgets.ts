@@ -3,8 +3,10 @@
 /** Real ms between two updates, and how much of it the simulation may use. */
 export const frameMs = 16;
 export const budgetMs = 11;
-/** Real ms of work on checkpoints in a frame, and how little else there must be to do for it. */
+/**
+ * Real ms of checkpoint work per frame, done only if the rest of the frame took under `quietMs`.
+ */
 export const spareMs = 8;
 export const quietMs = 4;
-/** Real ms of a seek between two looks at what else is wanted. */
+/** Real ms that a seek runs before it yields to other events. */
 export const seekMs = 24;

@@ -1,43 +1,43 @@
-/** The branches of a session: every history that was played, none forgotten. */
+/** The branches of a session: every history that was played. */
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
 import { worldByName } from '../../world/bare.ts';
 import { openingOf } from '../../world/session-clock.ts';
-import { branchViews, isBeginningOf, partingOf, wordsOf } from './branches.ts';
+import { branchViews, isPrefixOf, divergenceTime, describeInput } from './branches.ts';
 import type { EngineOptions } from '../engine.ts';
 import {
-  type Played,
-  beginningOf,
+  type TimelineEntry,
+  entriesUntilStep,
   inputsOf,
   isMove,
-  endsShown,
-  merge,
-  momentAfter,
+  endsInDemonstration,
+  mergeEntries,
+  nextInputTime,
   movesOf,
-  scriptedAt,
-} from './played.ts';
+  scriptedTimes,
+} from './timeline-entry.ts';
 import type {
   Branch,
-  Crash,
+  CrashReport,
   Lesson,
   Playback,
   SessionFile,
   SessionRecord,
-  TakenBack,
+  UndoneInput,
 } from '../protocol.ts';
 
-/** The world's clock in a new session: a fixed moment, so that the same seed is the same world. */
+/** The start time of a new session. It is fixed so that the same seed gives the same world. */
 const defaultEpoch = Date.UTC(2026, 0, 5, 8, 0, 0);
 
 export interface BranchState {
   readonly id: string;
-  readonly inputs: Played[];
+  readonly inputs: TimelineEntry[];
   /** How far it has been played. */
   until: number;
-  /** What it was like when it was kept last. */
+  /** The record from when the branch was last saved. */
   record?: SessionRecord | undefined;
-  /** What another program chose that has begun it. */
+  /** The random choices of the release that created the branch. */
   book?: RecordedChoices | undefined;
-  /** It was saved, and this program has not played it yet. */
+  /** Whether it was loaded from a file and this release has not played it yet. */
   needsMigration?: boolean;
 }
 
@@ -45,13 +45,13 @@ export class Timeline {
   readonly world: string;
   readonly seed: number;
   readonly epoch: number;
-  /** The lesson that it is of: its data is kept apart from the session. */
+  /** The session's lesson. Its data is stored separately from the session. */
   lesson: Lesson | undefined;
   readonly branches = new Map<string, BranchState>();
   current: BranchState;
   private lessonId: string | undefined;
-  private made = 0;
-  private told: { readonly key: string; readonly views: readonly Branch[] } | undefined;
+  private createdCount = 0;
+  private cachedViews: { readonly key: string; readonly views: readonly Branch[] } | undefined;
 
   constructor(world: string, seed: number, epoch: number, openAt: number) {
     this.world = world;
@@ -60,36 +60,36 @@ export class Timeline {
     this.current = this.add([], openAt);
   }
 
-  /** A history that begins when its world opens. */
+  /** Creates an empty timeline that starts when its world opens. */
   static fresh(world: string, seed: number, openAt: number): Timeline {
     return new Timeline(world, seed, defaultEpoch - openAt, openAt);
   }
 
-  /** A saved session with all its branches. */
-  static of(session: SessionFile): Timeline {
+  /** Creates a timeline from a saved session, with all its branches. */
+  static fromSession(session: SessionFile): Timeline {
     const { world, seed, epoch, until, branches = [], lesson } = session;
-    const inputs = merge(session.inputs, lesson?.moves);
-    // A history goes on at least as far as what was done in it.
-    const end = (last: Played | undefined, least: number) => Math.max(last?.at ?? 0, least);
+    const inputs = mergeEntries(session.inputs, lesson?.moves);
+    // A branch extends at least to its last entry.
+    const end = (last: TimelineEntry | undefined, least: number) => Math.max(last?.at ?? 0, least);
     const timeline = new Timeline(world, seed, epoch, end(inputs.at(-1), until));
     timeline.lessonId = lesson?.id;
     timeline.current.inputs.push(...inputs);
     Object.assign(timeline.current, asSaved(session));
     for (const saved of branches) {
-      const others = merge(saved.inputs, saved.moves);
+      const others = mergeEntries(saved.inputs, saved.moves);
       Object.assign(timeline.add(others, end(others.at(-1), saved.until)), asSaved(saved));
     }
     return timeline;
   }
 
-  /** Whether both have the same world, from its first moment on. */
-  isAsWorldOf({ world, seed, epoch }: Timeline): boolean {
+  /** Whether both timelines have the same world, seed and epoch. */
+  hasSameWorld({ world, seed, epoch }: Timeline): boolean {
     return this.world === world && this.seed === seed && this.epoch === epoch;
   }
 
-  /** How an engine of this session begins, with these inputs. */
-  past(
-    inputs: readonly Played[],
+  /** Returns the options for an engine of this session with these inputs. */
+  engineOptions(
+    inputs: readonly TimelineEntry[],
     descriptions: NonNullable<EngineOptions['descriptions']>,
   ): EngineOptions {
     const { world, seed, epoch, lesson } = this;
@@ -99,23 +99,23 @@ export class Timeline {
     return { definition, seed, epoch, inputs, lesson, descriptions, book };
   }
 
-  /** Leaves the present branch at `now` with the inputs up to then. */
+  /** Starts a new branch at `now` with the inputs up to that time. */
   fork(now: number, inputs = this.current.inputs.filter(({ at }) => at <= now)): void {
     const { current: left } = this;
     this.current = this.add([...inputs], now);
     this.current.book = left.book;
-    // What only repeats the beginning of another one is no branch: taking back leaves many such.
+    // Drop the old branch if it is only a prefix of another. Undo creates many of those.
     const others = [...this.branches.values()].filter((branch) => branch !== left);
-    if (others.some((other) => isBeginningOf(left, other))) this.branches.delete(left.id);
+    if (others.some((other) => isPrefixOf(left, other))) this.branches.delete(left.id);
   }
 
   /**
-   * Writes down what is done now; gives its moment.
-   * @param reached how far the history has come that is shown: acting in the past forks.
+   * Appends a new entry and returns its time.
+   * @param reached the time that is shown. If it is in the past, this forks a branch.
    */
-  record(reached: number, played: (at: number) => Played): number {
-    const next = momentAfter(reached);
-    // An input that has not had its moment yet is no past.
+  record(reached: number, played: (at: number) => TimelineEntry): number {
+    const next = nextInputTime(reached);
+    // An input that is not due yet does not make the current time the past.
     if (next < this.current.until) this.fork(reached);
     const { current } = this;
     const at = Math.max(next, current.inputs.at(-1)?.at ?? 0);
@@ -124,73 +124,76 @@ export class Timeline {
     return at;
   }
 
-  /** The present branch has been played up to a moment. */
+  /** Records that the current branch has been played up to `now`. */
   reach(now: number): void {
     this.current.until = Math.max(this.current.until, now);
   }
 
-  /** What the page is told of the session, when it is shown a moment. */
+  /** Returns the timeline's part of the playback state at `now`. */
   playbackAt(now: number): Pick<Playback, 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo'> {
     const { until, id } = this.current;
     const openAt = worldByName(this.world)?.openAt ?? 0;
-    return { openAt, until, branch: id, branches: this.views, canUndo: this.canTakeBack(now) };
+    return { openAt, until, branch: id, branches: this.views, canUndo: this.canUndo(now) };
   }
 
-  /** How many inputs of the present branch have happened by a moment. */
-  seenBy(now: number): number {
+  /** Returns how many entries of the current branch have happened by `now`. */
+  entryCountAt(now: number): number {
     const { inputs, until } = this.current;
     return now >= until - timeResolution
       ? inputs.length
       : inputs.filter(({ at }) => at <= now).length;
   }
 
-  /** Whether something was done by a moment that can be taken back. */
-  canTakeBack(now: number): boolean {
-    return this.lastDone(now) >= 0;
+  /** Whether there is an input up to `now` that can be undone. */
+  canUndo(now: number): boolean {
+    return this.lastUndoableIndex(now) >= 0;
   }
 
-  /** Forks off before the last input that is seen at a moment; says which, if there was one. */
-  takeBack(now: number): TakenBack | undefined {
+  /** Forks just before the last input up to `now`. Returns that input, if there is one. */
+  undo(now: number): UndoneInput | undefined {
     const { current: left } = this;
-    const done = this.lastDone(now);
+    const done = this.lastUndoableIndex(now);
     const last = left.inputs[done];
     if (last === undefined || isMove(last)) return undefined;
     this.fork(last.at - timeResolution, left.inputs.slice(0, done));
-    // What was left may live on as the beginning of another one only.
+    // The old branch may have been dropped as a prefix of another one.
     const others = [...this.branches.values()].filter((branch) => branch !== this.current);
-    const home = others.find((other) => other === left || isBeginningOf(left, other));
-    return { what: wordsOf(last.input), at: last.at, branch: home?.id ?? this.current.id };
+    const home = others.find((other) => other === left || isPrefixOf(left, other));
+    return { what: describeInput(last.input), at: last.at, branch: home?.id ?? this.current.id };
   }
 
   /**
-   * Forks off right after a step of the lesson began; gives where.
-   * @param isShown whether the new branch is there to be watched: the one that is left stays as it is.
+   * Forks right after the start of a lesson step. Returns the time of the fork.
+   * @param isShown whether the new branch is a demonstration. The old branch is then always kept.
    */
-  beginAgain(step: string, now: number, isShown: boolean): number | undefined {
+  restartStep(step: string, now: number, isShown: boolean): number | undefined {
     const { current: left } = this;
-    const past = beginningOf(left.inputs, step, now);
+    const past = entriesUntilStep(left.inputs, step, now);
     const at = past?.at(-1)?.at;
     if (past === undefined || at === undefined) return undefined;
     if (isShown) {
       this.current = this.add([...past, { at, move: { do: 'show' } }], at);
       this.current.book = left.book;
     } else this.fork(at, past);
-    this.forgetShown(left);
+    this.dropDemonstration(left);
     return at;
   }
 
   switchTo(branch: BranchState): void {
     const { current: left } = this;
     this.current = branch;
-    this.forgetShown(left);
+    this.dropDemonstration(left);
   }
 
-  /** What was only shown is over when one leaves it. */
-  private forgetShown(left: BranchState): void {
-    if (left !== this.current && endsShown(left.inputs)) this.branches.delete(left.id);
+  /** Deletes a demonstration branch when the learner leaves it. */
+  private dropDemonstration(left: BranchState): void {
+    if (left !== this.current && endsInDemonstration(left.inputs)) this.branches.delete(left.id);
   }
 
-  /** @param at the moment that is shown, when it is not the end of the present branch. */
+  /**
+   * Returns the session file.
+   * @param at the shown time, if not the end of the current branch.
+   */
   session(at = this.current.until): SessionFile {
     const { world, seed, epoch, current } = this;
     const lesson = this.lesson?.id ?? this.lessonId;
@@ -205,16 +208,16 @@ export class Timeline {
       inputs: inputsOf(current.inputs),
       until: current.until,
       ...(at < current.until ? { at } : {}),
-      ...toldOf(current),
+      ...savedFieldsOf(current),
       ...(others.length === 0
         ? {}
         : {
             branches: others.map((branch) => ({
               id: branch.id,
-              forkedAt: partingOf(branch, current),
+              forkedAt: divergenceTime(branch, current),
               inputs: inputsOf(branch.inputs),
               until: branch.until,
-              ...toldOf(branch),
+              ...savedFieldsOf(branch),
               ...(lesson === undefined ? {} : { moves: movesOf(branch.inputs) }),
             })),
           }),
@@ -222,48 +225,48 @@ export class Timeline {
     };
   }
 
-  /** What is told when the world has thrown something. */
-  crash(error: unknown, lastGood: number): Crash {
+  /** Returns the crash report for an error that the simulation threw. */
+  crashReport(error: unknown, lastGood: number): CrashReport {
     const message =
       error instanceof Error ? `${error.message}\n${error.stack ?? ''}` : String(error);
     return { message, lastGood, session: this.session(lastGood) };
   }
 
-  /** As they are seen from the present one. */
+  /** The views of all branches, relative to the current one. */
   get views(): readonly Branch[] {
-    const { branches, current, made } = this;
+    const { branches, current, createdCount: made } = this;
     const key = `${made} ${branches.size} ${current.id} ${current.inputs.length}`;
-    if (this.told?.key !== key) {
-      this.told = { key, views: branchViews(branches.values(), current) };
+    if (this.cachedViews?.key !== key) {
+      this.cachedViews = { key, views: branchViews(branches.values(), current) };
     }
-    return this.told.views;
+    return this.cachedViews.views;
   }
 
   /**
-   * Index of the last input that is seen at a moment; -1: there is none. What a lesson has set up
-   * before its first step is not of the learner's doing, nor is the trouble that it makes later.
+   * Returns the index of the learner's last input up to `now`, or -1. A lesson's setup and its
+   * scripted faults are not the learner's inputs.
    */
-  private lastDone(now: number): number {
+  private lastUndoableIndex(now: number): number {
     const { inputs } = this.current;
     const begun = inputs.findIndex(isMove);
-    const scripted = scriptedAt(inputs);
+    const scripted = scriptedTimes(inputs);
     const done = inputs
-      .slice(0, this.seenBy(now))
+      .slice(0, this.entryCountAt(now))
       .findLastIndex((played) => !isMove(played) && !scripted.has(played.at));
     return done > begun ? done : -1;
   }
 
-  private add(inputs: Played[], until: number): BranchState {
-    this.made += 1;
-    const id = `b${this.made}`;
+  private add(inputs: TimelineEntry[], until: number): BranchState {
+    this.createdCount += 1;
+    const id = `b${this.createdCount}`;
     const branch = { id, inputs, until };
     this.branches.set(id, branch);
     return branch;
   }
 }
 
-/** What is kept beside a branch's inputs. */
-const toldOf = ({ record, book }: BranchState): Pick<SessionFile, 'record' | 'book'> => ({
+/** Returns the fields that are saved with a branch's inputs. */
+const savedFieldsOf = ({ record, book }: BranchState): Pick<SessionFile, 'record' | 'book'> => ({
   ...(record === undefined ? {} : { record }),
   ...(book === undefined ? {} : { book }),
 });

@@ -1,41 +1,41 @@
-/** Tells the page what has changed, one update at a time: a busy page gets fewer, larger ones. */
+/** Sends changes to the page, one update at a time, so a busy page gets fewer, larger updates. */
 import type { Engine } from '../engine.ts';
-import type { LessonView, Listener, Playback } from '../protocol.ts';
+import type { LessonView, UpdateListener, Playback } from '../protocol.ts';
 
 export class UpdatePublisher {
-  private listener: Listener | undefined;
+  private listener: UpdateListener | undefined;
   private isDirty = true;
   private isReset = true;
   private isSending = false;
-  private toldLesson: LessonView | undefined;
+  private sentLesson: LessonView | undefined;
 
-  /** From now on this one is told, and everything first. */
-  tellTo(listener: Listener): void {
+  /** Sets the listener. Its first update contains the whole state. */
+  setListener(listener: UpdateListener): void {
     this.listener = listener;
-    this.renew();
+    this.reset();
   }
 
-  /** There is something new. */
-  stir(): void {
+  /** Marks that there are changes to send. */
+  markDirty(): void {
     this.isDirty = true;
   }
 
-  /** All that was told is of another moment or world: the next update has everything. */
-  renew(): void {
+  /** Makes the next update contain the whole state, as needed after a seek or a new world. */
+  reset(): void {
     this.isReset = true;
     this.isDirty = true;
   }
 
-  /** Sends what is new, unless the page has not taken the last update yet. */
-  tell({ observer, now, lesson }: Engine, playbackNow: () => Playback): void {
+  /** Sends the changes, unless the page is still processing the last update. */
+  publish({ observer, now, lesson }: Engine, playbackNow: () => Playback): void {
     const { listener } = this;
     if (listener === undefined || !this.isDirty || this.isSending) return;
-    // Both may throw: then nothing has been sent, and the next try must not wait for an answer.
+    // Both calls may throw, so `isSending` is set only after them.
     const playback = playbackNow();
     const view = lesson?.view;
-    const isTold = view === undefined || (!this.isReset && view === this.toldLesson);
-    const update = { ...observer.update(now, this.isReset), ...(isTold ? {} : { lesson: view }) };
-    this.toldLesson = view;
+    const isSent = view === undefined || (!this.isReset && view === this.sentLesson);
+    const update = { ...observer.update(now, this.isReset), ...(isSent ? {} : { lesson: view }) };
+    this.sentLesson = view;
     this.isDirty = observer.hasMore;
     this.isReset = false;
     this.isSending = true;

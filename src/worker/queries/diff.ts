@@ -10,7 +10,7 @@ import { yamlText } from '../../lib/yaml/print.ts';
 import { worldByName } from '../../world/bare.ts';
 import type { SessionFile } from '../../world/session-file.ts';
 import { InlineEngine } from '../engine.ts';
-import { momentAfter, type Played } from '../playback/played.ts';
+import { nextInputTime, type TimelineEntry } from '../playback/timeline-entry.ts';
 import type { DiffView } from '../protocol.ts';
 
 /** No script of the session has this number. */
@@ -33,7 +33,7 @@ export function diffOf(session: SessionFile, now: number, manifest: string): Dif
 /** @param engine a standby: it is of no use for anything else afterwards. */
 export function diffIn(
   engine: InlineEngine,
-  inputs: readonly Played[],
+  inputs: readonly TimelineEntry[],
   manifest: string,
 ): DiffView {
   if (manifest.trim() === '') return { objects: [] };
@@ -45,7 +45,7 @@ export function diffIn(
   const script = 'kubectl apply --dry-run=server -o json -f -';
   const input = { type: 'script', run, script, stdin: manifest } as const;
   const past = inputs.filter(({ at }) => at <= engine.now);
-  engine.setInputs([...past, { at: momentAfter(engine.now), input }]);
+  engine.setInputs([...past, { at: nextInputTime(engine.now), input }]);
   engine.advance(engine.now + longest, { stopsAtInterest: false, isOver: () => false });
   return standby.view();
 }

@@ -13,7 +13,7 @@ import { podTables } from './inspect/tables.ts';
 import { why } from './inspect/why.ts';
 import type { MachineDetails, MachineQuery } from './machine-query.ts';
 import type { Observer } from '../observer/observer.ts';
-import type { EventLine, Inspection, Subject } from '../protocol.ts';
+import type { EventLine, Inspection, InspectorSubject } from '../protocol.ts';
 
 /** What is known without asking a machine. */
 interface Watched {
@@ -29,7 +29,10 @@ interface Question {
 }
 
 /** Undefined when there is no such thing (any more). */
-export async function inspect(engine: Engine, subject: Subject): Promise<Inspection | undefined> {
+export async function inspect(
+  engine: Engine,
+  subject: InspectorSubject,
+): Promise<Inspection | undefined> {
   const { observer, epoch, now } = engine;
   const question = questionOf(observer, subject);
   const looked = question && (await engine.queryMachine(question.machine, question.request));
@@ -45,7 +48,7 @@ export async function inspect(engine: Engine, subject: Subject): Promise<Inspect
 }
 
 /** What a machine must tell before a subject can be shown; undefined: nothing. */
-function questionOf(observer: Observer, subject: Subject): Question | undefined {
+function questionOf(observer: Observer, subject: InspectorSubject): Question | undefined {
   if (subject.type === 'machine') return { machine: subject.name, request: { type: 'machine' } };
   if (subject.type === 'component') {
     return { machine: subject.machine, request: { type: 'component', name: subject.name } };
@@ -65,7 +68,7 @@ const decisionOf = (observer: Observer, { metadata }: Pod) =>
 
 function ofObject(
   watched: Watched,
-  subject: Subject & { type: 'object' },
+  subject: InspectorSubject & { type: 'object' },
   looked: MachineDetails | undefined,
 ): Inspection | undefined {
   const { observer } = watched;
@@ -123,7 +126,7 @@ const momentOf = ({ series, lastTimestamp, eventTime, metadata }: Event): string
 
 function ofMachine(
   watched: Watched,
-  subject: Subject & { type: 'machine' },
+  subject: InspectorSubject & { type: 'machine' },
   looked: MachineDetails | undefined,
 ): Inspection | undefined {
   const { observer } = watched;
@@ -143,7 +146,7 @@ function ofMachine(
 
 function ofComponent(
   watched: Watched,
-  subject: Subject & { type: 'component' },
+  subject: InspectorSubject & { type: 'component' },
   looked: MachineDetails | undefined,
 ): Inspection | undefined {
   const { observer } = watched;

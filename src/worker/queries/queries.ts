@@ -2,7 +2,7 @@
 import { completeAt, filesAt, readFileAt } from './at-moment.ts';
 import { editorSchema } from './editor-schema.ts';
 import type { Engine } from '../engine.ts';
-import type { Completion, Inspection, Stuck, Subject } from '../protocol.ts';
+import type { Completion, Inspection, StuckObject, InspectorSubject } from '../protocol.ts';
 import { inspect } from './inspect.ts';
 import { stuckIn } from './stuck.ts';
 
@@ -10,12 +10,12 @@ export abstract class Queries {
   /** The world, when it has arrived and nothing of its program is still to come. */
   protected abstract loadedEngine(): Promise<Engine | undefined>;
 
-  async inspect(subject: Subject): Promise<Inspection | undefined> {
+  async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
     const engine = await this.loadedEngine();
     return engine && inspect(engine, subject);
   }
 
-  async stuck(): Promise<Stuck | undefined> {
+  async stuck(): Promise<StuckObject | undefined> {
     const engine = await this.loadedEngine();
     return engine && stuckIn(engine.observer.cluster, engine.epoch + engine.now);
   }

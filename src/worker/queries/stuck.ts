@@ -6,7 +6,7 @@ import type { ApiObject } from '../../api/object.ts';
 import { matchesPairs } from '../../api/selectors.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
 import type { ClusterState } from '../../world/cluster-state.ts';
-import type { Stuck } from '../protocol.ts';
+import type { StuckObject } from '../protocol.ts';
 
 /** Simulated: what lasts less long is on its way. */
 const lastingMs = 10_000;
@@ -52,7 +52,7 @@ interface Evidence {
   readonly events: ReadonlyMap<string, CoreEvent>;
 }
 
-type Problem = Pick<Stuck, 'reason' | 'message'> | undefined;
+type Problem = Pick<StuckObject, 'reason' | 'message'> | undefined;
 
 /** Conditions that say of others what those say better, and those that are neither good nor bad. */
 const silent = /Ready|Available|Initialized|Limited|Suspended|Disruption|Resiz/;
@@ -70,10 +70,10 @@ const ranks: Readonly<Record<string, number>> = {
 };
 
 /** @param clock ms since 1970, as the cluster's clocks show them. */
-export function stuckIn(cluster: ClusterState, clock: number): Stuck | undefined {
+export function stuckIn(cluster: ClusterState, clock: number): StuckObject | undefined {
   const since = (timestamp: string | undefined) => clock - Date.parse(timestamp ?? '');
   const evidence = { cluster, since, events: lastEvents(cluster) };
-  const found: Stuck[] = [];
+  const found: StuckObject[] = [];
   for (const object of cluster.objects.values()) {
     const { kind, metadata } = object;
     const { namespace = '', name, creationTimestamp } = metadata;

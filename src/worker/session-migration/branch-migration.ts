@@ -3,9 +3,9 @@ import type { RecordedChoices, Ms } from '../../kernel/index.ts';
 import type { AdvanceOptions } from '../playback/advance-in-slices.ts';
 import type { Seek } from '../playback/seek.ts';
 import type { DeferredCode } from '../deferred/deferred-code.ts';
-import type { Difference } from '../protocol.ts';
+import type { SessionDifference } from '../protocol.ts';
 import type { ReplayCheckpoints } from '../playback/replay-checkpoints.ts';
-import { inputsOf } from '../playback/played.ts';
+import { inputsOf } from '../playback/timeline-entry.ts';
 import type { Timeline } from '../playback/timeline.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
 
@@ -19,7 +19,7 @@ export interface MigrationContext {
 
 export class BranchMigration {
   /** Of the branch that was migrated last. */
-  differences: readonly Difference[] = [];
+  differences: readonly SessionDifference[] = [];
   private book: RecordedChoices | undefined;
 
   /**
@@ -41,9 +41,11 @@ export class BranchMigration {
       current.needsMigration = false;
       return until;
     }
-    const past = timeline.past(current.inputs, deferredCode.descriptions);
+    const past = timeline.engineOptions(current.inputs, deferredCode.descriptions);
     const { migrateBranch } = await import('./migrate-branch.ts');
-    const migrated = await migrateBranch(current, past, going, (way) => seeking.pass(way));
+    const migrated = await migrateBranch(current, past, going, (way) =>
+      seeking.reportProgress(way),
+    );
     if (migrated === undefined) return undefined;
     this.differences = migrated.differences;
     this.follow(current.book, checkpoints);

@@ -2,8 +2,8 @@
 import { type Ms, minute } from '../../kernel/index.ts';
 import type { InlineEngine, AdvanceLimits, EngineOptions } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from '../playback/advance-in-slices.ts';
-import { inputsOf, momentAfter } from '../playback/played.ts';
-import type { Difference, ReplayProgress } from '../protocol.ts';
+import { inputsOf, nextInputTime } from '../playback/timeline-entry.ts';
+import type { SessionDifference, ReplayProgress } from '../protocol.ts';
 import type { BranchState } from '../playback/timeline.ts';
 import { restoreInputs } from './restore-inputs.ts';
 import { replayHistory, type ReplayedHistory } from './replay-history.ts';
@@ -15,7 +15,7 @@ const longest: Ms = 2 * minute;
 export interface MigratedBranch {
   /** It has come to what was done last. */
   readonly engine: InlineEngine;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly SessionDifference[];
   /** At its end things were made once more. */
   readonly isRestored?: boolean;
 }
@@ -60,7 +60,7 @@ export async function migrateBranch(
   const differences = differencesFrom(record, engine, inputs);
   const again = record.end === undefined ? [] : restoreInputs(record.end, differences);
   if (again.length === 0) return { engine, differences };
-  const at = momentAfter(engine.now);
+  const at = nextInputTime(engine.now);
   inputs.push(...again.map((input) => ({ at, input })));
   engine.setInputs(inputs);
   const isRestored = await advanceInSlices(engine, at + longest, going);

@@ -2,7 +2,7 @@
 import { worldByName } from '../../world/bare.ts';
 import type { SessionFile } from '../../world/session-file.ts';
 import { type EngineOptions, unlimited } from '../engine.ts';
-import { inputsOf } from '../playback/played.ts';
+import { inputsOf } from '../playback/timeline-entry.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
 import { replayHistory } from './replay-history.ts';
 

@@ -5,7 +5,7 @@
  */
 import { type RecordedChoices, type Ms, timeResolution } from '../../kernel/index.ts';
 import { InlineEngine, type AdvanceLimits, type EngineOptions } from '../engine.ts';
-import { inputsOf, isMove, type Played } from '../playback/played.ts';
+import { inputsOf, isMove, type TimelineEntry } from '../playback/timeline-entry.ts';
 import type { Mark } from '../protocol.ts';
 import { InputAdapter } from './input-adapter.ts';
 import { NameAssignment } from './name-assignment.ts';
@@ -19,7 +19,7 @@ export interface ReplayedHistory {
   /** It has come to the end. */
   readonly engine: InlineEngine;
   /** As they are given in this world: what programs had read is other than it was. */
-  readonly inputs: readonly Played[];
+  readonly inputs: readonly TimelineEntry[];
   /** The choices of the other program; undefined: this one makes the same by itself. */
   readonly book: RecordedChoices | undefined;
   /** Names that were typed and that no object could get, although others did. */
@@ -34,7 +34,7 @@ interface Typed {
 
 interface Round {
   readonly engine: InlineEngine;
-  readonly inputs: readonly Played[];
+  readonly inputs: readonly TimelineEntry[];
   /** What the book must say, too; then the round has ended there. */
   readonly more: RecordedChoices | undefined;
   /** So many choices were those of the first time. */

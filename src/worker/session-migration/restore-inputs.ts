@@ -1,7 +1,7 @@
 /** What was there and is not there when another program plays the history: made once more. */
 import type { ApiObject } from '../../api/object.ts';
 import type { SessionRecord } from '../../world/session-file.ts';
-import type { Difference, Input } from '../protocol.ts';
+import type { SessionDifference, Input } from '../protocol.ts';
 import { nameOf } from './session-record.ts';
 
 /** No script of the command line or of a lesson has this number. */
@@ -15,9 +15,9 @@ const rank = ({ kind }: ApiObject): number => (first.indexOf(kind) + first.lengt
 /** Ordinary inputs, so that the history stays one that can be played. */
 export function restoreInputs(
   { objects, files }: NonNullable<SessionRecord['end']>,
-  differences: readonly Difference[],
+  differences: readonly SessionDifference[],
 ): Input[] {
-  const named = (what: Difference['what']) =>
+  const named = (what: SessionDifference['what']) =>
     new Set(differences.flatMap((one) => (one.what === what && 'object' in one ? one.object : [])));
   const [missing, changed, extra, lost] = (['missing', 'changed', 'extra', 'file'] as const).map(
     named,

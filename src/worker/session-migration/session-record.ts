@@ -4,9 +4,9 @@ import type { RecordedChoices } from '../../kernel/index.ts';
 import { homeOf } from '../../world/home.ts';
 import type { Mark, SessionRecord } from '../../world/session-file.ts';
 import type { Engine } from '../engine.ts';
-import type { Difference } from '../protocol.ts';
-import { inputsOf, type Played } from '../playback/played.ts';
-import { wordsOf } from '../playback/branches.ts';
+import type { SessionDifference } from '../protocol.ts';
+import { inputsOf, type TimelineEntry } from '../playback/timeline-entry.ts';
+import { describeInput } from '../playback/branches.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
 import { typedWords } from './typed-words.ts';
 
@@ -18,7 +18,7 @@ const mostText = 200_000;
 /** What an engine shows at its moment. */
 export function recordOf(
   engine: Pick<Engine, 'definition' | 'epoch' | 'observer' | 'machines' | 'outcomes'>,
-  inputs: readonly Played[],
+  inputs: readonly TimelineEntry[],
   mark: Mark,
 ): SessionRecord {
   return {
@@ -32,7 +32,7 @@ export function recordOf(
 /** Everything that was typed, and what else the user's own objects were given. */
 function bookOf(
   { machines }: Pick<Engine, 'machines'>,
-  inputs: readonly Played[],
+  inputs: readonly TimelineEntry[],
 ): RecordedChoices {
   const [machine] = machines.values();
   const made = [...(machine?.site.choices.made ?? [])];
@@ -46,7 +46,10 @@ function bookOf(
   return Object.fromEntries([...made.filter(([key, value]) => isTyped(key, value)), ...seen]);
 }
 
-function failedIn({ failed, failedRuns }: CommandOutcomes, inputs: readonly Played[]): number[] {
+function failedIn(
+  { failed, failedRuns }: CommandOutcomes,
+  inputs: readonly TimelineEntry[],
+): number[] {
   return inputsOf(inputs)
     .filter(({ at, input }) =>
       input.type === 'script' ? failedRuns.has(input.run) : failed.has(at),
@@ -110,14 +113,14 @@ function usersFiles({
 export function differencesFrom(
   kept: SessionRecord,
   engine: Parameters<typeof recordOf>[0],
-  inputs: readonly Played[],
-): Difference[] {
+  inputs: readonly TimelineEntry[],
+): SessionDifference[] {
   const now = recordOf(engine, inputs, kept.mark);
   const failedBefore = new Set(kept.failed);
   const failed = now.failed.filter((at) => !failedBefore.has(at));
   const fails = inputsOf(inputs)
     .filter(({ at }) => failed.includes(at))
-    .map(({ input }) => ({ what: 'fails', command: wordsOf(input) }) as const);
+    .map(({ input }) => ({ what: 'fails', command: describeInput(input) }) as const);
   if (kept.end === undefined || now.end === undefined) return fails;
   const summaries = (objects: readonly ApiObject[]) =>
     new Map(objects.map((object) => [nameOf(object), summaryOf(object)]));

@@ -12,7 +12,7 @@ import { interestOf } from '../playback/interest.ts';
 import type { Port, ShardHandle } from './lockstep-protocol.ts';
 import { type MachineQuery, type MachineDetails, lookAt } from '../queries/machine-query.ts';
 import type { Observer } from '../observer/observer.ts';
-import { type Played, isMove } from '../playback/played.ts';
+import { type TimelineEntry, isMove } from '../playback/timeline-entry.ts';
 import type { Mark, TimedMove } from '../protocol.ts';
 
 /** A shard that has taken its machines over. */
@@ -36,7 +36,7 @@ export class ParallelEngine implements Engine {
   private coming: (TraceEntry | TimedMove)[] = [];
   private isNoticed = false;
   private isClosed = false;
-  private inputs: readonly Played[];
+  private inputs: readonly TimelineEntry[];
   private given: number;
 
   /**
@@ -45,7 +45,7 @@ export class ParallelEngine implements Engine {
    */
   constructor(
     inline: InlineEngine,
-    inputs: readonly Played[],
+    inputs: readonly TimelineEntry[],
     shards: readonly Opened[],
     homes: readonly number[],
   ) {
@@ -137,7 +137,7 @@ export class ParallelEngine implements Engine {
     this.recorder.isHalted = true;
   }
 
-  setInputs(inputs: readonly Played[]): void {
+  setInputs(inputs: readonly TimelineEntry[]): void {
     this.inputs = inputs;
   }
 

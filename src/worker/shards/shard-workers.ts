@@ -5,7 +5,7 @@ import { type InlineEngine, unlimited } from '../engine.ts';
 import type { ShardHandle } from './lockstep-protocol.ts';
 import { ParallelEngine } from './parallel-engine.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
-import { type Played, inputsOf } from '../playback/played.ts';
+import { type TimelineEntry, inputsOf } from '../playback/timeline-entry.ts';
 
 /** Starts a worker for a shard. */
 export type StartShard = () => Promise<ShardHandle>;
@@ -18,7 +18,7 @@ export interface HandoverContext {
   hold(): void;
   /** Real ms. */
   now(): number;
-  readonly inputs: () => readonly Played[];
+  readonly inputs: () => readonly TimelineEntry[];
 }
 
 /** Shards that are this little behind, in real ms, can be waited for. */

@@ -1,4 +1,4 @@
-/** Building a cluster at explain speed, on a clock that is moved by hand. */
+/** Tests the pacing of cluster setup at explain speed, with a manual clock. */
 import { expect, it } from 'vitest';
 import type { ActivityType } from '../protocol.ts';
 import { Bench } from '../testing.ts';
@@ -7,7 +7,7 @@ async function opened(world: string) {
   const bench = new Bench();
   await bench.director.open({ world });
   const type = (text: string) => bench.director.act({ type: 'line', terminal: 'console', text });
-  /** Gives the real seconds until such a sentence is told. */
+  /** Plays until a sentence of this type is narrated. Returns the real seconds that it took. */
   const until = async (did: ActivityType) => {
     const from = bench.real;
     const seen = bench.updates.length;
@@ -19,7 +19,7 @@ async function opened(world: string) {
 }
 
 it(
-  'hurries through the five minutes that `join` waits for nobody',
+  'speeds through the five minutes that `join` waits for an absent API server',
   { timeout: 60_000 },
   async () => {
     const { bench, type, until } = await opened('prepared');
@@ -33,7 +33,7 @@ it(
 );
 
 it(
-  'gives each phase its time, rests without a Pod network, and forgets a cluster that is reset',
+  'slows down for each phase, idles without a Pod network, and clears a reset cluster',
   { timeout: 60_000 },
   async () => {
     const { bench, type, until } = await opened('prepared');
@@ -56,7 +56,7 @@ it(
 );
 
 it(
-  'is not held up by heartbeats, and shows each vote on its way',
+  'does not slow down for heartbeats, and shows each vote in flight',
   { timeout: 60_000 },
   async () => {
     const { bench, until } = await opened('ha');
