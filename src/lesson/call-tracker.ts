@@ -7,7 +7,7 @@ import {
   type WatchedRequest,
   type WatchedResponse,
   watchRecordOf,
-} from '../world/watch-records.ts';
+} from '../trace/watch-records.ts';
 
 /** A request without a response fails after this long. */
 const timeoutMs: Ms = 10 * second;

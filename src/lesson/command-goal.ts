@@ -1,5 +1,5 @@
 /** Checks the commands used in a step against the rule of a `history` goal. */
-import { type CommandMeaning, meaningOf } from '../world/command-meaning.ts';
+import { type CommandMeaning, meaningOf } from './command-meaning.ts';
 import type { CommandRule, Permissions, Shortfall } from './lesson.ts';
 import type { GoalContext } from './goal-context.ts';
 import { noValue } from './format-value.ts';

@@ -1,5 +1,5 @@
 /** Compiles a lesson's expressions. The result is cached and shared by all engines. */
-import type { Watch } from '../world/watch-records.ts';
+import type { Watch } from '../trace/watch-records.ts';
 import { type CompiledGoal, compileGoal } from './compiled-goal.ts';
 import { type CompiledScene, compileScene } from './compiled-scene.ts';
 import type { Hint, Lesson, Prediction, Quiz, Step } from './lesson.ts';

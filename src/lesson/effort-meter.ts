@@ -4,8 +4,8 @@
  */
 import type { ApiObject } from '../api/object.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
-import type { ClusterState } from '../world/cluster-state.ts';
-import type { WriteRecord } from '../world/records.ts';
+import type { ClusterState } from '../trace/cluster-state.ts';
+import type { WriteRecord } from '../trace/records.ts';
 import type { StepCost } from './lesson.ts';
 
 /** The user name of the learner's requests. */

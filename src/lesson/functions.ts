@@ -2,8 +2,8 @@
 import type { Environment } from '@marcbachmann/cel-js';
 import { decodeBase64, encodeBase64 } from '../lib/base64.ts';
 import { toCel } from '../api/cel/index.ts';
-import type { PermissionQuery } from '../world/permissions.ts';
-import { yamlDocuments } from '../world/yaml-documents.ts';
+import type { PermissionQuery } from './permissions.ts';
+import { yamlDocuments } from './yaml-documents.ts';
 
 export type PermissionCheck = (query: PermissionQuery) => boolean;
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ClusterState } from '../world/cluster-state.ts';
+import { ClusterState } from '../trace/cluster-state.ts';
 import { Player } from '../world/player.ts';
 import type { Goal, Lesson } from './lesson.ts';
 import { Progress } from './progress.ts';

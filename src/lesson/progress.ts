@@ -3,10 +3,10 @@
  * changes the world, so a lesson can be rewound, forked and replayed like any session.
  */
 import type { Ms, TraceEntry } from '../kernel/index.ts';
-import type { ClusterState } from '../world/cluster-state.ts';
-import type { MachineFacts } from '../world/machine-facts.ts';
-import { type HistoryRecord, recordOf } from '../world/records.ts';
-import { type Watch, watchRecordOf } from '../world/watch-records.ts';
+import type { ClusterState } from '../trace/cluster-state.ts';
+import type { MachineFacts } from '../trace/machine-facts.ts';
+import { type HistoryRecord, recordOf } from '../trace/records.ts';
+import { type Watch, watchRecordOf } from '../trace/watch-records.ts';
 import { findForbiddenCommand } from './command-goal.ts';
 import { type CompiledLesson, compileLesson } from './compiled.ts';
 import { EffortMeter } from './effort-meter.ts';

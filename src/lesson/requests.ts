@@ -1,8 +1,8 @@
 /** The requests that have ended since a step began, with the names of the objects that took part. */
 import type { Pod, Service } from '../api/types.gen.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
-import type { ClusterState } from '../world/cluster-state.ts';
-import { matchIngress } from '../world/ingress-match.ts';
+import type { ClusterState } from '../trace/cluster-state.ts';
+import { matchIngress } from './ingress-match.ts';
 import { type NetworkCall, CallTracker } from './call-tracker.ts';
 
 /** Expressions see at most this many, the newest. */

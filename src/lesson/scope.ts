@@ -1,6 +1,6 @@
 /** Compiles a lesson's expressions: declares their variables, and finds what each depends on. */
 import { CelScope } from '../api/cel/index.ts';
-import { rbacKinds } from '../world/permissions.ts';
+import { rbacKinds } from './permissions.ts';
 import { addLessonFunctions, type PermissionCheck } from './functions.ts';
 import type { Expression } from './lesson.ts';
 import { kindOfVariable, resourceTypes } from './resources.ts';

@@ -1,7 +1,7 @@
 /** Tracks one step of a lesson, from the time when the learner started it. */
 import type { Ms, TraceEntry } from '../kernel/index.ts';
-import { recordOf } from '../world/records.ts';
-import { watchRecordOf } from '../world/watch-records.ts';
+import { recordOf } from '../trace/records.ts';
+import { watchRecordOf } from '../trace/watch-records.ts';
 import type { CompiledStep } from './compiled.ts';
 import type { GoalView, StepCost, PredictionView, QuizView } from './lesson.ts';
 import { QuizProgress } from './quiz-progress.ts';

@@ -1,8 +1,8 @@
 /** The current values of the variables that a lesson's expressions can read. */
 import type { ApiObject } from '../api/object.ts';
-import type { ClusterState } from '../world/cluster-state.ts';
-import { isPermitted } from '../world/permissions.ts';
-import type { WatchedMachine } from '../world/watch-records.ts';
+import type { ClusterState } from '../trace/cluster-state.ts';
+import { isPermitted } from './permissions.ts';
+import type { WatchedMachine } from '../trace/watch-records.ts';
 import type { CompiledLesson } from './compiled.ts';
 import type { PermissionCheck } from './functions.ts';
 import { machineValue } from './machine-value.ts';

@@ -1,6 +1,6 @@
 /** The page's view of a machine: its Node, its setup state and its etcd member. */
-import type { RaftRecord } from '../world/records.ts';
-import type { Awaited } from '../world/setup-records.ts';
+import type { RaftRecord } from '../trace/records.ts';
+import type { Awaited } from '../trace/setup-records.ts';
 
 export type { Awaited };
 

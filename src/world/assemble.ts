@@ -39,7 +39,7 @@ import { entranceOf, isNode, isWaiting, type WorldDefinition } from './definitio
 import { diskOf, giveRights } from './disks.ts';
 import { InputHandler } from './input-handler.ts';
 import { internet, reachFrom } from './internet.ts';
-import { traceInventory } from './inventory.ts';
+import { traceInventory } from '../trace/inventory.ts';
 import { webPage } from './web.ts';
 import { addonsProgram } from './kubeadm/addons-program.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';

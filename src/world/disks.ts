@@ -11,7 +11,7 @@ import { finishedOf } from './finished-cluster.ts';
 import { loadBalancerFiles } from './load-balancer/disk.ts';
 import { containerdPackage, kubeadmPackage, kubeletPackage, sshPackage } from './node-packages.ts';
 import { rigFiles } from './rig/files.ts';
-import { homeOf } from './home.ts';
+import { homeOf } from '../host/home.ts';
 import { sampleManifests } from './sample-manifests.ts';
 
 /** The control plane's address, as kubeconfigs name it. */

@@ -12,9 +12,9 @@ import {
 import { runtimeOf } from '../host/runtime/index.ts';
 import { type Site, assert } from '../kernel/index.ts';
 import type { ApiPort } from './api-port.ts';
-import { EndedPrograms } from './ended-programs.ts';
+import { EndedPrograms } from '../trace/ended-programs.ts';
 import { Browser } from './browser/browser.ts';
-import { homeOf } from './home.ts';
+import { homeOf } from '../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
 import type { Fault, Input } from './input.ts';
 

@@ -13,10 +13,10 @@ import type { Answer } from './api-port.ts';
 import { assemble } from './assemble.ts';
 import { type WorldDefinition, entranceOf } from './definition.ts';
 import { inputAddress } from './input-handler.ts';
-import { MachineWatcher } from './machine-watcher.ts';
+import { MachineWatcher } from '../trace/machine-watcher.ts';
 import type { Input, TimedInput } from './input.ts';
-import type { Watch } from './watch-records.ts';
-import { Writes } from './writes.ts';
+import type { Watch } from '../trace/watch-records.ts';
+import { Writes } from '../trace/writes.ts';
 
 export interface WorldOptions {
   readonly definition: WorldDefinition;

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { usualEpoch } from '../../src/cli/open-world.ts';
 import { type TraceEntry, historyHash, runLockstep } from '../../src/kernel/index.ts';
 import { runChaos } from '../../src/world/chaos/chaos.ts';
-import { ClusterState } from '../../src/world/cluster-state.ts';
+import { ClusterState } from '../../src/trace/cluster-state.ts';
 import { World, worldByName } from '../../src/world/index.ts';
 import { Player } from '../../src/world/player.ts';
-import { recordOf } from '../../src/world/records.ts';
+import { recordOf } from '../../src/trace/records.ts';
 
 const epoch = 1_767_600_000_000;
 const definition = worldByName('ha')!;

@@ -7,7 +7,7 @@ import { descriptions } from '../../src/cli/descriptions.ts';
 import type { World } from '../../src/world/index.ts';
 import { replay } from '../../src/world/session-replay.ts';
 import type { SessionFile } from '../../src/world/session-file.ts';
-import { ClusterState } from '../../src/world/cluster-state.ts';
+import { ClusterState } from '../../src/trace/cluster-state.ts';
 import { CommandLog } from './command-log.ts';
 
 export interface Outcome {

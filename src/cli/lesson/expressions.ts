@@ -16,7 +16,7 @@ import {
 import { resourceTypes } from '../../lesson/resources.ts';
 import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../../lesson/scope.ts';
 import { suggestWorldNames, worldByName } from '../../world/index.ts';
-import { isWatchablePath } from '../../world/watch-records.ts';
+import { isWatchablePath } from '../../trace/watch-records.ts';
 import { Fields } from './fields.ts';
 import { partProblem } from './parts.ts';
 

@@ -4,7 +4,7 @@ import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { Lesson, LessonMove, LessonView } from '../../lesson/lesson.ts';
 import type { ToldObject, SessionFile } from '../../world/session-file.ts';
 import { type PlacedAction, namesIn, withNames, actionText } from '../../lesson/read/index.ts';
-import { ClusterState } from '../../world/cluster-state.ts';
+import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
 import { openingOf } from '../../world/session-clock.ts';
 import { Player, stillRunning } from '../../world/player.ts';

@@ -6,7 +6,7 @@ import { kindByGvk } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Files, Machine } from '../../host/index.ts';
-import type { MachineState } from '../../world/cluster-state.ts';
+import type { MachineState } from '../../trace/cluster-state.ts';
 import type { World } from '../../world/index.ts';
 import type { Learner } from './learner.ts';
 import { isHeartbeat } from './quiet.ts';

@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import type { Ms } from '../../kernel/index.ts';
-import type { ClusterState } from '../../world/cluster-state.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 
 /** So long nothing has to have changed before one can say that nothing will. */
 export const quietMs: Ms = 5_000;

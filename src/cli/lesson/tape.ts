@@ -5,8 +5,8 @@
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { Lesson, LessonMove } from '../../lesson/lesson.ts';
 import type { ApiObject } from '../../api/object.ts';
-import { ClusterState, type MachineState } from '../../world/cluster-state.ts';
-import type { MachineFacts } from '../../world/machine-facts.ts';
+import { ClusterState, type MachineState } from '../../trace/cluster-state.ts';
+import type { MachineFacts } from '../../trace/machine-facts.ts';
 import { type Look, Witness } from './witness.ts';
 
 export interface Tape {

@@ -5,7 +5,7 @@
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { StepCost, Lesson, LessonMove, LessonView } from '../../lesson/lesson.ts';
 import { Progress } from '../../lesson/progress.ts';
-import type { ClusterState } from '../../world/cluster-state.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 
 /** What there is to see at one moment. */
 export interface Look {

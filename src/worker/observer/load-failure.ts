@@ -3,7 +3,7 @@ import type { EndpointSlice, Ingress, Pod, Service } from '../../api/types.gen.t
 import { matchesPairs } from '../../api/selectors.ts';
 import { isIp } from '../../host/net/address.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
-import type { ClusterState } from '../../world/cluster-state.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { Why } from '../queries/browser-view.ts';
 import type { MachineFacts } from './machine-view.ts';
 import { isForCluster } from '../machine-views.ts';

@@ -8,7 +8,7 @@ import type { EndpointSlice, Node, Pod, Service } from '../../api/types.gen.ts';
 import type { DecisionTable } from '../../k8s/scheduler/index.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import { ClusterState } from '../../world/cluster-state.ts';
+import { ClusterState } from '../../trace/cluster-state.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import type { Cause, PodView, ViewUpdate, Tick } from '../protocol.ts';
 import { InFlightMessages } from './in-flight-messages.ts';

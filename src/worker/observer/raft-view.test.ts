@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { RaftRecord } from '../../world/records.ts';
+import type { RaftRecord } from '../../trace/records.ts';
 import type { RaftView } from '../protocol.ts';
 import { RaftLogs } from './raft-view.ts';
 

@@ -1,6 +1,6 @@
 /** Builds the views of etcd members: the Raft status of each, and the end of its log. */
 import type { Lease } from '../../api/types.gen.ts';
-import type { RaftRecord } from '../../world/records.ts';
+import type { RaftRecord } from '../../trace/records.ts';
 import type { RaftView } from '../protocol.ts';
 import type { MachineFacts, MachineFactsByName } from './machine-view.ts';
 

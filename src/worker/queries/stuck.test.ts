@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ClusterState } from '../../world/cluster-state.ts';
+import { ClusterState } from '../../trace/cluster-state.ts';
 import { Player } from '../../world/player.ts';
 import { stuckIn } from './stuck.ts';
 

@@ -5,7 +5,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import { matchesPairs } from '../../api/selectors.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
-import type { ClusterState } from '../../world/cluster-state.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { StuckObject } from '../protocol.ts';
 
 /** Simulated: what lasts less long is on its way. */

@@ -6,7 +6,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod, Service } from '../../api/types.gen.ts';
 import { isInCidr } from '../../host/net/address.ts';
 import type { RecordedChoices, Choices } from '../../kernel/index.ts';
-import type { ClusterState } from '../../world/cluster-state.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 import { isAddress, isContainerId, isNodePort, ownerOf, stemOf } from './typed-words.ts';
 
 /** kubeadm gives Services the addresses of a /12. */

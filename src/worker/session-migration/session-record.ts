@@ -1,7 +1,7 @@
 /** What a session keeps of its history, and how another replay of it differs from that. */
 import type { ApiObject } from '../../api/object.ts';
 import type { RecordedChoices } from '../../kernel/index.ts';
-import { homeOf } from '../../world/home.ts';
+import { homeOf } from '../../host/home.ts';
 import type { Mark, SessionRecord } from '../../world/session-file.ts';
 import type { Engine } from '../engine.ts';
 import type { SessionDifference } from '../protocol.ts';

@@ -3,7 +3,7 @@
  * Plain data: it crosses as structured clones.
  */
 import type { RecordedChoices, ShardMessage, TraceEntry } from '../../kernel/index.ts';
-import type { Watch } from '../../world/watch-records.ts';
+import type { Watch } from '../../trace/watch-records.ts';
 import type { MachineQuery, MachineDetails } from '../queries/machine-query.ts';
 import type { SessionFile, TimedInput } from '../protocol.ts';
 

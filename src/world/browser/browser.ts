@@ -1,7 +1,7 @@
 /** The web browser on the learner's machine: one page at a time, each loaded by a process. */
 import type { Machine, Process } from '../../host/index.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
-import { homeOf } from '../home.ts';
+import { homeOf } from '../../host/home.ts';
 import { pageLoad } from './page-load.ts';
 import type { VisitRecord } from './record.ts';
 

@@ -1,7 +1,7 @@
 /** What must hold in every world, whatever is done to it. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms } from '../../kernel/index.ts';
-import type { RaftRecord } from '../records.ts';
+import type { RaftRecord } from '../../trace/records.ts';
 import type { ClusterView } from './view.ts';
 
 /** Something that must never be so, not even for a moment: looked at with every change. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ApiObject } from '../../api/object.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { World, worldByName } from '../index.ts';
-import type { RaftRecord } from '../records.ts';
+import type { RaftRecord } from '../../trace/records.ts';
 import { type Breach, breachText, invariants, Watchdog } from './index.ts';
 
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);

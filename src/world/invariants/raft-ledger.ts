@@ -1,5 +1,5 @@
 /** What the members of etcd have said so far, to hold their next words against. */
-import type { RaftRecord } from '../records.ts';
+import type { RaftRecord } from '../../trace/records.ts';
 
 export class RaftLedger {
   /** The newest record of each machine. */

@@ -3,7 +3,7 @@
  * of it. A restore from a snapshot begins another history, of which these know nothing.
  */
 import type { Endpoints } from '../../api/types.gen.ts';
-import type { RaftRecord } from '../records.ts';
+import type { RaftRecord } from '../../trace/records.ts';
 import type { Liveness, Safety } from './invariant.ts';
 import type { RaftLedger } from './raft-ledger.ts';
 

@@ -3,8 +3,8 @@ import type { ApiObject } from '../../api/object.ts';
 import { type Machine, type Process } from '../../host/index.ts';
 import { stackOf } from '../../host/net/stack.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import { ClusterState } from '../cluster-state.ts';
-import { type WriteRecord, recordOf } from '../records.ts';
+import { ClusterState } from '../../trace/cluster-state.ts';
+import { type WriteRecord, recordOf } from '../../trace/records.ts';
 import type { Change } from './invariant.ts';
 import { RaftLedger } from './raft-ledger.ts';
 

@@ -8,7 +8,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { parseFlags } from '../../lib/flags.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
-import type { KubeadmEvent } from '../setup-records.ts';
+import type { KubeadmEvent } from '../../trace/setup-records.ts';
 import { Call, Refusal } from './commands/call.ts';
 import { randomCertificateKey } from './commands/certificates-secret.ts';
 import { findCommand, isGroup } from './commands/command-tree.ts';

@@ -1,6 +1,6 @@
 /** What has changed on machines between two moments, as goals of a draft. */
 import { machineValue } from '../../../lesson/machine-value.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 
 /** One goal for each machine of which something is true that was not. */
 export function machineGoals(before: ClusterState, after: ClusterState): unknown[] {

@@ -8,7 +8,7 @@ import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Fault, Input } from '../../../world/index.ts';
 import { replay } from '../../../world/session-replay.ts';
 import type { SessionFile } from '../../../world/session-file.ts';
-import { ClusterState } from '../../../world/cluster-state.ts';
+import { ClusterState } from '../../../trace/cluster-state.ts';
 import { namespace } from '../../../lesson/resources.ts';
 import { descriptions } from '../../descriptions.ts';
 import { machineGoals } from './machine-goals.ts';

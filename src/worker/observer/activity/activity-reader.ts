@@ -1,9 +1,9 @@
 /** Turns trace entries into drafts of narration sentences. Each comes from a trace record. */
 import type { Lease } from '../../../api/types.gen.ts';
 import type { TraceEntry } from '../../../kernel/index.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { visitOf } from '../../../world/browser/record.ts';
-import { type WriteRecord, recordOf } from '../../../world/records.ts';
+import { type WriteRecord, recordOf } from '../../../trace/records.ts';
 import { type ActivityDraft, learner } from './draft.ts';
 import type { Answerer } from '../../protocol.ts';
 import { visitActivity } from './visits.ts';

@@ -1,7 +1,7 @@
 /** Drafts: the activity of a single trace entry, before similar ones are merged. */
 import type { ApiObject, OwnerReference } from '../../../api/object.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
-import type { WriteRecord } from '../../../world/records.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
+import type { WriteRecord } from '../../../trace/records.ts';
 import type { Activity, ActivityType, NarratedObject } from '../../protocol.ts';
 
 /** The user name of the learner, who uses the laptop's console and injects faults. */

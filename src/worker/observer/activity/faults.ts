@@ -1,7 +1,7 @@
 /** Narrates the faults that the learner injects, and machines powering on and off. */
 import type { Pod } from '../../../api/types.gen.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
-import type { FaultRecord, PowerRecord } from '../../../world/records.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
+import type { FaultRecord, PowerRecord } from '../../../trace/records.ts';
 import type { ActivityType } from '../../protocol.ts';
 import { type ActivityDraft, draft, learner, narratedMachine, narratedObjectOf } from './draft.ts';
 import type { MachineFacts } from '../machine-view.ts';

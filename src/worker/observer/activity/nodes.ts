@@ -4,7 +4,7 @@ import type { ApiObject } from '../../../api/object.ts';
 import type { Node, Pod, Taint } from '../../../api/types.gen.ts';
 import { nodeMonitorGracePeriodMs } from '../../../k8s/controllers/node-lifecycle/grace-period.ts';
 import { toleratedSeconds } from '../../../k8s/controllers/node-lifecycle/taint-eviction.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { isSystemNamespace } from '../../machine-views.ts';
 import { notReadyOf } from '../machine-view.ts';
 import {

@@ -1,7 +1,7 @@
 /** Narrates writes to workloads, Services and all other kinds without their own file. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Deployment, ReplicaSet, Service } from '../../../api/types.gen.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { Activity } from '../../protocol.ts';
 import {
   type ActivityDraft,

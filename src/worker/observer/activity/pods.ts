@@ -1,7 +1,7 @@
 /** Narrates Pods: creation, scheduling, readiness, ownership and deletion. */
 import { isPodActive, isPodReady, podCondition } from '../../../api/kinds/pod/facts.ts';
 import type { Pod, ReplicaSet } from '../../../api/types.gen.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { Activity } from '../../protocol.ts';
 import {
   type ActivityDraft,

@@ -1,6 +1,6 @@
 /** Narrates etcd's elections, quorum and membership changes. */
 import type { Lease } from '../../../api/types.gen.ts';
-import type { DaemonRecord, RaftRecord } from '../../../world/records.ts';
+import type { DaemonRecord, RaftRecord } from '../../../trace/records.ts';
 import type { ActivityType, RaftView } from '../../protocol.ts';
 import type { MachineFactsByName } from '../machine-view.ts';
 import { leaseHolderOf } from '../raft-view.ts';

@@ -1,14 +1,14 @@
 /** Narrates what kubelets do through the container runtime: sandboxes, pulls and containers. */
 import { isPodTerminating, restartPolicyOf } from '../../../api/kinds/pod/facts.ts';
 import type { Pod } from '../../../api/types.gen.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type {
   BackOffRecord,
   ContainerRecord,
   HistoryRecord,
   PullRecord,
   SandboxRecord,
-} from '../../../world/records.ts';
+} from '../../../trace/records.ts';
 import { type ActivityDraft, draft, narratedMachine, narratedObjectOf } from './draft.ts';
 
 type RuntimeRecord = SandboxRecord | ContainerRecord | PullRecord | BackOffRecord;

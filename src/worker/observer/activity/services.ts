@@ -3,7 +3,7 @@ import { matchesPairs } from '../../../api/selectors.ts';
 import { isPodReady, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { EndpointSlice, Pod, Service } from '../../../api/types.gen.ts';
-import type { ClusterState } from '../../../world/cluster-state.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { type ActivityDraft, type ObservedWrite, draft, narratedObjectOf } from './draft.ts';
 
 export function sliceActivity(write: ObservedWrite): ActivityDraft | undefined {

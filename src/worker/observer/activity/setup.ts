@@ -1,12 +1,12 @@
 /** Narrates cluster setup: settings, packages, kubeadm's steps and the kubelet's certificate. */
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
-import type { DaemonRecord } from '../../../world/records.ts';
+import type { DaemonRecord } from '../../../trace/records.ts';
 import type {
   InventoryRecord,
   KubeadmRecord,
   SetupRecord,
   UnitRecord,
-} from '../../../world/setup-records.ts';
+} from '../../../trace/setup-records.ts';
 import type { Activity, ActivityType } from '../../protocol.ts';
 import type { MachineFacts, MachineFactsByName } from '../machine-view.ts';
 import { lastLogLineOf, nodePackageOf, settingsOf } from '../setup/inventory-view.ts';

@@ -1,5 +1,5 @@
 /** Narrates a page load in the laptop's browser, with the Pod that responded. */
-import type { ClusterState } from '../../../world/cluster-state.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { VisitRecord } from '../../../world/browser/record.ts';
 import type { Answerer } from '../../protocol.ts';
 import { type ActivityDraft, draft, learner, narratedObjectOf } from './draft.ts';

@@ -1,7 +1,7 @@
 /** Tracks the machine state that only some worlds have: setup progress and Raft. */
 import type { Lease } from '../../../api/types.gen.ts';
 import type { TraceEntry } from '../../../kernel/index.ts';
-import { type HistoryRecord, recordOf } from '../../../world/records.ts';
+import { type HistoryRecord, recordOf } from '../../../trace/records.ts';
 import type { MachineFacts, MachineFactsByName } from '../machine-view.ts';
 import { trackLease, RaftLogs } from '../raft-view.ts';
 import { trackSetup } from './track-setup.ts';

@@ -1,5 +1,5 @@
 /** Compares a machine's inventory with the requirements for a node. */
-import type { InventoryRecord, UnitRecord } from '../../../world/setup-records.ts';
+import type { InventoryRecord, UnitRecord } from '../../../trace/setup-records.ts';
 import type { InventoryView, PackageView, SettingView, Wait } from '../../protocol.ts';
 
 /** The observed state of a machine's operating system. */

@@ -2,7 +2,7 @@
  * Folds kubeadm's records into a list of steps. The steps are its phases; `join` gets extra ones,
  * because in `kubelet-start` kubeadm only waits while three separate things happen.
  */
-import type { KubeadmRecord } from '../../../world/setup-records.ts';
+import type { KubeadmRecord } from '../../../trace/setup-records.ts';
 import type { KubeadmRun, KubeadmStep } from '../../protocol.ts';
 
 type OutputKind = 'files' | 'objects' | 'images';

@@ -1,8 +1,8 @@
 /** Tracks machine setup: the operating system, kubeadm, and the kubelet's part in `join`. */
 import type { CertificateSigningRequest, Node } from '../../../api/types.gen.ts';
 import { subjectOf } from '../../../k8s/controllers/certificates/request.ts';
-import type { HistoryRecord, WriteRecord } from '../../../world/records.ts';
-import { isResetDone } from '../../../world/setup-records.ts';
+import type { HistoryRecord, WriteRecord } from '../../../trace/records.ts';
+import { isResetDone } from '../../../trace/setup-records.ts';
 import {
   type MachineFacts,
   type MachineFactsByName,

@@ -16,7 +16,7 @@ import {
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Parsed } from '../../../lib/flags.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
-import type { KubeadmEvent } from '../../setup-records.ts';
+import type { KubeadmEvent } from '../../../trace/setup-records.ts';
 import { defaultTimeouts, type NodeSettings } from './node-settings.ts';
 
 /** Ends the command; the real one says, too, how to see where it comes from. */

@@ -11,7 +11,7 @@ import { runtimeOf } from '../host/runtime/index.ts';
 import { fromTls } from '../k8s/client/tls-port.ts';
 import type { ClientMessage } from '../k8s/client/wire.ts';
 import type { TraceEntry, TraceSink } from '../kernel/index.ts';
-import { homeOf } from './home.ts';
+import { homeOf } from '../host/home.ts';
 import {
   isWatchablePath,
   type Watch,

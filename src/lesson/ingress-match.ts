@@ -2,7 +2,7 @@
 import type { Ingress, IngressClass, Pod } from '../api/types.gen.ts';
 import { usesRegex, type NginxLocation, getBackendServers } from '../k8s/ingress-nginx/routes.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
-import type { ClusterState } from './cluster-state.ts';
+import type { ClusterState } from '../trace/cluster-state.ts';
 
 /** Returns undefined if the receiver is no ingress-nginx controller, or if no rule of its class matches. */
 export function matchIngress(
