@@ -1,6 +1,6 @@
 /** Parses and validates the numbers in command arguments: counts, sizes and times. */
 import type { Process } from '../host/index.ts';
-import { isGnu, quoted } from './commands/gnu.ts';
+import { isGnu, quoteForError } from './commands/gnu.ts';
 
 /** An invalid argument. The command prints the message after its own name and exits. */
 export class UsageError extends Error {
@@ -68,7 +68,7 @@ export const invalidNumberError = (
 ): UsageError =>
   new UsageError(
     isGnu(process)
-      ? `${what}${what.endsWith(' ') ? '' : ': '}${quoted(process, text)}`
+      ? `${what}${what.endsWith(' ') ? '' : ': '}${quoteForError(process, text)}`
       : `invalid number '${text}'`,
     status,
   );

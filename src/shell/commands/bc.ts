@@ -1,28 +1,31 @@
-/** bc: numbers of any length. Follows POSIX.1-2017, bc. Simplified: no functions, no loops, base ten. */
+/**
+ * bc, the arbitrary-precision calculator. Follows POSIX.1-2017, bc. Simplified: bc has no functions
+ * or loops, and works only in base ten.
+ */
 import { type Program, normalizePath } from '../../host/index.ts';
 import { command, forEachInputLine, splitLines } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 
-/** `digits` with so many of them behind the point. */
+/** A fixed-point number: `scale` of its `digits` are after the decimal point. */
 interface Decimal {
   readonly digits: bigint;
   readonly scale: number;
 }
 
-/** Longer numbers would take for ever. */
-const lettersMost = 100_000;
+/** The maximum length of a result. Longer numbers take too long to compute. */
+const maxDigits = 100_000;
 
 const power = (scale: number): bigint => 10n ** BigInt(scale);
-const at = ({ digits, scale }: Decimal, wanted: number): bigint =>
+const rescale = ({ digits, scale }: Decimal, wanted: number): bigint =>
   wanted >= scale ? digits * power(wanted - scale) : digits / power(scale - wanted);
-const truth = (is: boolean): Decimal => ({ digits: is ? 1n : 0n, scale: 0 });
+const fromBoolean = (is: boolean): Decimal => ({ digits: is ? 1n : 0n, scale: 0 });
 
-function read(text: string): Decimal {
+function parseDecimal(text: string): Decimal {
   const [whole = '', part = ''] = text.split('.');
   return { digits: BigInt(whole + part || '0'), scale: part.length };
 }
 
-function shown({ digits, scale }: Decimal): string {
+function formatDecimal({ digits, scale }: Decimal): string {
   const sign = digits < 0n ? '-' : '';
   const text = String(digits < 0n ? -digits : digits).padStart(scale, '0');
   const whole = text.slice(0, text.length - scale);
@@ -33,35 +36,35 @@ function shown({ digits, scale }: Decimal): string {
 class Calculator {
   private readonly variables = new Map<string, Decimal>();
   private tokens: readonly string[] = [];
-  private place = 0;
+  private position = 0;
 
   constructor(scale: number) {
     this.variables.set('scale', { digits: BigInt(scale), scale: 0 });
   }
 
-  /** What a line prints. */
+  /** Evaluates a line and returns its output. */
   line(text: string): string {
     const plain = text.replaceAll(/\/\*.*?\*\/|#.*/g, '');
     this.tokens =
       plain.match(/\d*\.?\d+|\d+\.?|[a-z]\w*|"[^"]*"|[-+*/%^]=|\+\+|--|[<>=!]=|&&|\|\||\S/g) ?? [];
-    this.place = 0;
+    this.position = 0;
     let out = '';
-    while (this.place < this.tokens.length) {
-      const first = this.tokens[this.place] ?? '';
+    while (this.position < this.tokens.length) {
+      const first = this.tokens[this.position] ?? '';
       if (first === ';') {
-        this.place += 1;
+        this.position += 1;
         continue;
       }
-      if (first === 'quit' || first === 'halt') throw new Quit(out);
+      if (first === 'quit' || first === 'halt') throw new QuitError(out);
       if (first.startsWith('"')) {
         out += first.slice(1, -1);
-        this.place += 1;
+        this.position += 1;
         continue;
       }
       const isSilent =
-        /^[a-z]/.test(first) && /^([-+*/%^]?=)$/.test(this.tokens[this.place + 1] ?? '');
+        /^[a-z]/.test(first) && /^([-+*/%^]?=)$/.test(this.tokens[this.position + 1] ?? '');
       const value = this.assignment();
-      if (!isSilent) out += `${shown(value)}\n`;
+      if (!isSilent) out += `${formatDecimal(value)}\n`;
     }
     return out;
   }
@@ -71,19 +74,19 @@ class Calculator {
   }
 
   private take(...wanted: readonly string[]): string | undefined {
-    const token = this.tokens[this.place];
+    const token = this.tokens[this.position];
     if (token === undefined || !wanted.includes(token)) return undefined;
-    this.place += 1;
+    this.position += 1;
     return token;
   }
 
   private assignment(): Decimal {
-    const name = this.tokens[this.place] ?? '';
-    const operator = this.tokens[this.place + 1] ?? '';
+    const name = this.tokens[this.position] ?? '';
+    const operator = this.tokens[this.position + 1] ?? '';
     if (!/^[a-z]\w*$/.test(name) || !/^[-+*/%^]?=$/.test(operator)) return this.compared();
-    this.place += 2;
+    this.position += 2;
     const given = this.assignment();
-    const before = this.variables.get(name) ?? truth(false);
+    const before = this.variables.get(name) ?? fromBoolean(false);
     const value = operator === '=' ? given : this.apply(operator.slice(0, 1), before, given);
     if (name === 'scale' && (value.digits < 0n || value.digits > 1000n))
       throw new UsageError('scale out of range');
@@ -97,8 +100,8 @@ class Calculator {
     if (operator === undefined) return left;
     const right = this.sum();
     const scale = Math.max(left.scale, right.scale);
-    const [a, b] = [at(left, scale), at(right, scale)];
-    return truth(
+    const [a, b] = [rescale(left, scale), rescale(right, scale)];
+    return fromBoolean(
       { '<': a < b, '>': a > b, '<=': a <= b, '>=': a >= b, '==': a === b }[operator] ?? a !== b,
     );
   }
@@ -129,20 +132,21 @@ class Calculator {
   }
 
   private primary(): Decimal {
-    const token = this.tokens[this.place] ?? '';
-    this.place += 1;
-    if (/^[\d.]/.test(token) && token !== '.') return read(token);
+    const token = this.tokens[this.position] ?? '';
+    this.position += 1;
+    if (/^[\d.]/.test(token) && token !== '.') return parseDecimal(token);
     if (token === '(' || token === 'sqrt' || token === 'length') {
       if (token !== '(' && this.take('(') === undefined) throw new UsageError('syntax error');
       const inner = this.compared();
       if (this.take(')') === undefined) throw new UsageError('syntax error');
       if (token === '(') return inner;
-      if (token === 'length') return read(String(String(inner.digits).replace('-', '').length));
+      if (token === 'length')
+        return parseDecimal(String(String(inner.digits).replace('-', '').length));
       if (inner.digits < 0n) throw new UsageError('Square root of a negative number');
       const scale = Math.max(this.scale, inner.scale);
-      return { digits: root(at(inner, 2 * scale)), scale };
+      return { digits: root(rescale(inner, 2 * scale)), scale };
     }
-    if (/^[a-z]\w*$/.test(token)) return this.variables.get(token) ?? truth(false);
+    if (/^[a-z]\w*$/.test(token)) return this.variables.get(token) ?? fromBoolean(false);
     throw new UsageError('syntax error');
   }
 
@@ -150,44 +154,44 @@ class Calculator {
     const most = Math.max(a.scale, b.scale);
     switch (operator) {
       case '+':
-        return { digits: at(a, most) + at(b, most), scale: most };
+        return { digits: rescale(a, most) + rescale(b, most), scale: most };
       case '-':
-        return { digits: at(a, most) - at(b, most), scale: most };
+        return { digits: rescale(a, most) - rescale(b, most), scale: most };
       case '*': {
         const scale = Math.min(a.scale + b.scale, Math.max(this.scale, most));
         return {
-          digits: at({ digits: a.digits * b.digits, scale: a.scale + b.scale }, scale),
+          digits: rescale({ digits: a.digits * b.digits, scale: a.scale + b.scale }, scale),
           scale,
         };
       }
       case '^': {
         const times = b.digits / power(b.scale);
-        if (BigInt(String(a.digits).length) * (times < 0n ? -times : times) > lettersMost)
+        if (BigInt(String(a.digits).length) * (times < 0n ? -times : times) > maxDigits)
           throw new UsageError('exponent too large in raise');
         if (times < 0n)
-          return this.apply('/', truth(true), {
+          return this.apply('/', fromBoolean(true), {
             digits: a.digits ** -times,
             scale: a.scale * Number(-times),
           });
         const full = { digits: a.digits ** times, scale: a.scale * Number(times) };
         const scale = Math.min(full.scale, Math.max(this.scale, a.scale));
-        return { digits: at(full, scale), scale };
+        return { digits: rescale(full, scale), scale };
       }
       default: {
         if (b.digits === 0n) throw new UsageError('Divide by zero');
         const { scale } = this;
-        const quotient = { digits: at(a, scale + b.scale) / b.digits, scale };
+        const quotient = { digits: rescale(a, scale + b.scale) / b.digits, scale };
         if (operator === '/') return quotient;
-        // What is left of a division to as many digits as `scale` says.
+        // The remainder of a division to `scale` decimal places.
         const rest = Math.max(scale + b.scale, a.scale);
         const product = { digits: quotient.digits * b.digits, scale: scale + b.scale };
-        return { digits: at(a, rest) - at(product, rest), scale: rest };
+        return { digits: rescale(a, rest) - rescale(product, rest), scale: rest };
       }
     }
   }
 }
 
-/** The whole part of a square root, by Newton. */
+/** The integer square root, by Newton's method. */
 function root(value: bigint): bigint {
   if (value < 2n) return value;
   let guess = 1n << BigInt(Math.ceil(value.toString(2).length / 2));
@@ -198,7 +202,7 @@ function root(value: bigint): bigint {
   }
 }
 
-class Quit extends Error {}
+class QuitError extends Error {}
 
 export const bc: Program = command('bc', { long: { mathlib: 'l' } }, function* (process, words) {
   const calculator = new Calculator(words.has('l') ? 20 : 0);
@@ -207,7 +211,7 @@ export const bc: Program = command('bc', { long: { mathlib: 'l' } }, function* (
     try {
       process.print(calculator.line(line));
     } catch (problem) {
-      if (problem instanceof Quit) {
+      if (problem instanceof QuitError) {
         process.print(problem.message);
         isOver = true;
       } else if (problem instanceof UsageError)

@@ -18,7 +18,7 @@ const months = [
 ];
 const two = (n: number) => String(n).padStart(2, '0');
 
-/** strftime's usual part. */
+/** Formats a time with the common strftime conversions. */
 export function formatDate(epochMs: number, format: string, zone: Zone = utc): string {
   const t = civilTime(epochMs + zone.minutes * 60_000);
   const ahead = Math.abs(zone.minutes);

@@ -1,9 +1,9 @@
-/** `date`: what time it is, or how another time is written. Clocks of machines are not set here. */
+/** `date`: prints the current time or a given time. It never sets a machine's clock. */
 import { isCapable, normalizePath, type Process } from '../../host/index.ts';
 import { formatTime, parseTime } from '../../kernel/calendar.ts';
 import { checkOptions, command, failWith, parseArgs, type ParsedArgs } from '../command.ts';
 import { formatDate } from './date-format.ts';
-import { quoted, said } from './gnu.ts';
+import { quoteForError, gnuOrBusybox } from './gnu.ts';
 import { utc, zoneOf } from './time-zones.ts';
 
 const options = {
@@ -23,7 +23,7 @@ const options = {
 };
 
 export const date = command('date', {}, function* (process) {
-  // What follows `-I` is its value, if anything does.
+  // `-I` takes an optional value, attached to it.
   const words = parseArgs(
     process.args.map((word) => word.replace(/^-u?I/, '--iso-8601=')),
     options,
@@ -36,14 +36,15 @@ export const date = command('date', {}, function* (process) {
     return failWith(process, `${file}: No such file or directory`);
   const asked = words.value('s') ?? words.value('d');
   const base = file === undefined ? now : process.files.writtenAt(path);
-  const at = asked === undefined ? base : timeOf(asked, now);
-  if (at === undefined) return failWith(process, `invalid date ${quoted(process, asked ?? '')}`);
+  const at = asked === undefined ? base : parseDateString(asked, now);
+  if (at === undefined)
+    return failWith(process, `invalid date ${quoteForError(process, asked ?? '')}`);
   const [first] = words.operands;
   if (first !== undefined && !first.startsWith('+')) {
     const isTime = /^(\d{8}|\d{10}|\d{12})(\.\d\d)?$/.test(first);
     return isTime
       ? refuseToSet(process)
-      : failWith(process, `invalid date ${quoted(process, first)}`);
+      : failWith(process, `invalid date ${quoteForError(process, first)}`);
   }
   const status = words.has('s') ? refuseToSet(process) : 0;
   process.print(`${formatDate(at, formatOf(words), words.has('u') ? utc : zoneOf(process))}\n`);
@@ -64,11 +65,14 @@ function refuseToSet(process: Process): number {
     );
     return 0;
   }
-  return failWith(process, `${said(process, 'cannot', "can't")} set date: Operation not permitted`);
+  return failWith(
+    process,
+    `${gnuOrBusybox(process, 'cannot', "can't")} set date: Operation not permitted`,
+  );
 }
 
-/** `19 apr 2012` as `2012-04-19`. */
-function numbered(_: string, day: string, month: string, year: string): string {
+/** Rewrites `19 apr 2012` as `2012-04-19`. */
+function toIsoDate(_: string, day: string, month: string, year: string): string {
   const number = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ').indexOf(month) + 1;
   return `${year}-${String(number).padStart(2, '0')}-${day.padStart(2, '0')}`;
 }
@@ -89,21 +93,21 @@ const relatives: Readonly<Record<string, number>> = {
   tomorrow: 86_400_000,
 };
 
-/** A point in time as people write it; undefined where it is none. */
-export function timeOf(text: string, now: number): number | undefined {
+/** Parses a date string as `date -d` does. Returns undefined if it is invalid. */
+export function parseDateString(text: string, now: number): number | undefined {
   const word = text.trim().toLowerCase();
   if (/^@-?\d+$/.test(word)) return Number(word.slice(1)) * 1000;
   if (relatives[word] !== undefined) return now + relatives[word];
   const [, base = '', count, unit = '', ago] =
     /^(?:(.*?) +)??([-+]? *\d+) *([a-z]+?)s?( ago)?$/.exec(word) ?? [];
   if (count !== undefined) {
-    const [ms, from] = [unitMs[unit], timeOf(base || 'now', now)];
+    const [ms, from] = [unitMs[unit], parseDateString(base || 'now', now)];
     if (ms === undefined || from === undefined) return undefined;
     return from + Number(count.replaceAll(' ', '')) * ms * (ago === undefined ? 1 : -1);
   }
   const [, day = formatTime(now).slice(0, 10), clock = '00:00', seconds = ':00', zone = 'Z'] =
     /^(\d{4}-\d\d-\d\d)?(?:[t ]?(\d\d:\d\d)(:\d\d(?:\.\d+)?)?)?(?: *(z|utc|[-+]\d\d:\d\d))?$/.exec(
-      word.replace(/^(\d\d?) ([a-z]{3})[a-z]* (\d{4})/, numbered),
+      word.replace(/^(\d\d?) ([a-z]{3})[a-z]* (\d{4})/, toIsoDate),
     ) ?? [undefined, ''];
   return parseTime(`${day}T${clock}${seconds}${zone === 'utc' ? 'Z' : zone.toUpperCase()}`);
 }

@@ -1,17 +1,17 @@
 /**
- * `dd`: blocks from one file to another. Its words are those of coreutils and of busybox's
- * coreutils/dd.c. Simplified: what is random repeats itself after a while.
+ * `dd`, with the messages of coreutils and of BusyBox's coreutils/dd.c. Simplified: the random
+ * bytes that dd reads repeat after a while.
  */
 import { type Process, type Program, normalizePath, sleep } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput } from '../command.ts';
 import { errnoMessage, fileSink } from '../streams.ts';
-import { isGnu, quoted } from './gnu.ts';
+import { isGnu, quoteForError } from './gnu.ts';
 
-/** More than this has no room. */
-const bytesMost = 128 * 1024 * 1024;
-/** A disk writes so many bytes in a millisecond. */
+/** The largest copy. A larger one fails with "No space left on device". */
+const maxBytes = 128 * 1024 * 1024;
+/** The disk's write speed. */
 const bytesPerMs = 500_000;
 const known = new Set([
   'if',
@@ -35,7 +35,7 @@ function* copy(process: Process): Coroutine<number> {
   for (const word of process.args.slice(1)) {
     const [name = '', value] = word.split(/=(.*)/s);
     if (value === undefined || !known.has(name)) {
-      return failWith(process, `unrecognized operand ${quoted(process, word)}`);
+      return failWith(process, `unrecognized operand ${quoteForError(process, word)}`);
     }
     options.set(name, value);
   }
@@ -48,13 +48,13 @@ function* copy(process: Process): Coroutine<number> {
   const target = options.get('of');
   const sink = target === undefined ? process.stdout : fileSink(process, target, false);
   if (typeof sink === 'string') {
-    return failWith(process, `failed to open ${quoted(process, target ?? '')}: ${sink}`);
+    return failWith(process, `failed to open ${quoteForError(process, target ?? '')}: ${sink}`);
   }
   const length = Math.min(size * count, Math.max(0, source.length - skipped));
-  if (length > bytesMost) {
+  if (length > maxBytes) {
     return failWith(
       process,
-      `error writing ${quoted(process, target ?? 'standard output')}: No space left on device`,
+      `error writing ${quoteForError(process, target ?? 'standard output')}: No space left on device`,
     );
   }
   const ms = Math.ceil(length / bytesPerMs);
@@ -64,7 +64,7 @@ function* copy(process: Process): Coroutine<number> {
   return 0;
 }
 
-/** Something to read from: endless, or as long as it is. */
+/** An input to copy from. Its length is infinite for a device. */
 interface BlockSource {
   readonly length: number;
   text(from: number, length: number): string;
@@ -79,9 +79,9 @@ function* sourceOf(process: Process, path: string | undefined): Coroutine<BlockS
   else {
     const entry = process.files.stat(normalizePath(path, process.cwd));
     if (entry?.type === 'directory')
-      return `error reading ${quoted(process, path)}: Is a directory`;
+      return `error reading ${quoteForError(process, path)}: Is a directory`;
     if (entry?.type !== 'file')
-      return `failed to open ${quoted(process, path)}: ${errnoMessage('ENOENT')}`;
+      return `failed to open ${quoteForError(process, path)}: ${errnoMessage('ENOENT')}`;
     ({ text } = entry);
   }
   const bytes = bytesOf(text);
@@ -130,10 +130,10 @@ function report(process: Process, length: number, size: number, ms: number): voi
 }
 
 function gnuLine(length: number, seconds: number): string {
-  const rate = `${seconds} s, ${short(length / seconds, 1000, ' ', 'B')}/s`;
+  const rate = `${seconds} s, ${formatSize(length / seconds, 1000, ' ', 'B')}/s`;
   if (length < 1000) return `${length} bytes copied, ${rate}`;
-  const decimal = short(length, 1000, ' ', 'B');
-  const binary = length < 1024 ? '' : `, ${short(length, 1024, ' ', 'iB').replace('k', 'K')}`;
+  const decimal = formatSize(length, 1000, ' ', 'B');
+  const binary = length < 1024 ? '' : `, ${formatSize(length, 1024, ' ', 'iB').replace('k', 'K')}`;
   return `${length} bytes (${decimal}${binary}) copied, ${rate}`;
 }
 
@@ -141,10 +141,12 @@ const busyboxLine = (length: number, seconds: number): string =>
   `${length} bytes (${plain(length)}B) copied, ${seconds.toFixed(6)} seconds, ` +
   `${plain(length / seconds)}B/s`;
 
-const plain = (value: number): string => short(value, 1024, '', '').replace('k', 'K');
+const plain = (value: number): string => formatSize(value, 1024, '', '').replace('k', 'K');
 
-/** Two digits at least: `4.2 MB`, `42 MB`; busybox always has one after the point. */
-function short(value: number, base: number, gap: string, unit: string): string {
+/**
+ * Formats a size with at least two digits: `4.2 MB`, `42 MB`. BusyBox always prints one decimal.
+ */
+function formatSize(value: number, base: number, gap: string, unit: string): string {
   let rest = value;
   let step = 0;
   for (; rest >= base && step < 4; step++) rest /= base;

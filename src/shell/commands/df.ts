@@ -4,11 +4,11 @@ import { mountsOf } from '../../host/runtime/index.ts';
 import { command, failWith } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
-import { blocksOf } from './looking.ts';
+import { diskUsageKiB } from './viewers.ts';
 import { readable, shortened } from './readable.ts';
 
-/** What one line is about, in KiB. */
-interface Space {
+/** The usage of one file system, in KiB. */
+interface DiskUsage {
   readonly device: string;
   readonly at: string;
   readonly type: string;
@@ -16,16 +16,16 @@ interface Space {
   readonly used: number;
 }
 
-/** What is mounted and can hold something. In use on the disk is what files take; images are not counted. */
-function spacesOf(process: Process): readonly Space[] {
+/** Returns the mounts that can store data. Disk usage counts files, but not images. */
+function listDiskUsage(process: Process): readonly DiskUsage[] {
   const { machine } = process;
   const disk = {
     total: Math.floor(machine.description.diskBytes / 1024),
-    used: blocksOf(machine.files, '/'),
+    used: diskUsageKiB(machine.files, '/'),
   };
   return mountsOf(process).flatMap(({ device, at, type, memoryBytes, files, from }) => {
     if (memoryBytes !== undefined) {
-      const used = files === undefined ? 0 : blocksOf(files, from ?? '/') - 4;
+      const used = files === undefined ? 0 : diskUsageKiB(files, from ?? '/') - 4;
       return [{ device, at, type, total: Math.floor(memoryBytes / 1024), used: Math.max(0, used) }];
     }
     return type === 'ext4' || type === 'overlay' ? [{ device, at, type, ...disk }] : [];
@@ -33,7 +33,7 @@ function spacesOf(process: Process): readonly Space[] {
 }
 
 /** The mount that a path is on. */
-const spaceAt = (spaces: readonly Space[], path: string): Space | undefined =>
+const usageAt = (spaces: readonly DiskUsage[], path: string): DiskUsage | undefined =>
   spaces
     .filter(({ at }) => at === '/' || path === at || path.startsWith(`${at}/`))
     .toSorted((a, b) => b.at.length - a.at.length)[0];
@@ -44,33 +44,33 @@ export const df = command(
   function* (process, words) {
     const { operands, has } = words;
     const { files, cwd } = process;
-    const spaces = spacesOf(process);
-    const isNew = isGnu(process);
+    const spaces = listDiskUsage(process);
+    const isGnuDf = isGnu(process);
     let status = 0;
-    const asked: Space[] = [];
+    const asked: DiskUsage[] = [];
     for (const path of operands) {
       const at = files.follow(normalizePath(path, cwd));
-      const space = files.stat(at) === undefined ? undefined : spaceAt(spaces, at);
+      const space = files.stat(at) === undefined ? undefined : usageAt(spaces, at);
       if (space !== undefined) asked.push(space);
       else {
-        const problem = isNew ? errnoMessage('ENOENT') : "can't find mount point";
+        const problem = isGnuDf ? errnoMessage('ENOENT') : "can't find mount point";
         status = failWith(process, `${path}: ${problem}`);
       }
     }
     if (operands.length > 0 && asked.length === 0) return status;
     const type = words.value('t');
     const shown = (
-      operands.length > 0 ? asked : spaces.filter(isNew ? isNamed(spaces) : Boolean)
+      operands.length > 0 ? asked : spaces.filter(isGnuDf ? isListed(spaces) : Boolean)
     ).filter((one) => type === undefined || one.type === type);
-    process.print(isNew ? gnuTable(shown, has('h'), has('T')) : busyboxTable(shown, has('h')));
+    process.print(isGnuDf ? gnuTable(shown, has('h'), has('T')) : busyboxTable(shown, has('h')));
     return status;
   },
 );
 
-/** GNU's names a disk once, at its shortest place. */
-const isNamed =
-  (spaces: readonly Space[]) =>
-  (one: Space): boolean =>
+/** GNU df lists each device once, under its shortest mount point. */
+const isListed =
+  (spaces: readonly DiskUsage[]) =>
+  (one: DiskUsage): boolean =>
     one.device === 'tmpfs' ||
     !spaces.some(
       ({ device, at }) =>
@@ -78,9 +78,9 @@ const isNamed =
         (at.length < one.at.length || (at.length === one.at.length && at < one.at)),
     );
 
-const shareOf = ({ used, total }: Space): string => `${Math.ceil((used / total) * 100)}%`;
+const usePercent = ({ used, total }: DiskUsage): string => `${Math.ceil((used / total) * 100)}%`;
 
-function gnuTable(spaces: readonly Space[], isReadable: boolean, hasType: boolean): string {
+function gnuTable(spaces: readonly DiskUsage[], isReadable: boolean, hasType: boolean): string {
   const shown = (kibibytes: number) => (isReadable ? readable(kibibytes) : String(kibibytes));
   const head = isReadable ? ['Size', 'Used', 'Avail'] : ['1K-blocks', 'Used', 'Available'];
   const rows = [
@@ -89,7 +89,7 @@ function gnuTable(spaces: readonly Space[], isReadable: boolean, hasType: boolea
       one.device,
       one.type,
       ...[one.total, one.used, one.total - one.used].map(shown),
-      shareOf(one),
+      usePercent(one),
       one.at,
     ]),
   ];
@@ -107,13 +107,13 @@ function gnuTable(spaces: readonly Space[], isReadable: boolean, hasType: boolea
     .join('');
 }
 
-function busyboxTable(spaces: readonly Space[], isReadable: boolean): string {
+function busyboxTable(spaces: readonly DiskUsage[], isReadable: boolean): string {
   const shown = (kibibytes: number) =>
     (isReadable ? shortened(kibibytes) : String(kibibytes)).padStart(9);
   const size = isReadable ? '     Size' : '1K-blocks';
   const rows = spaces.map((one) => {
     const numbers = [one.total, one.used, one.total - one.used].map(shown).join(' ');
-    return `${one.device.padEnd(20)} ${numbers} ${shareOf(one).padStart(4)} ${one.at}\n`;
+    return `${one.device.padEnd(20)} ${numbers} ${usePercent(one).padStart(4)} ${one.at}\n`;
   });
   return `Filesystem           ${size}      Used Available Use% Mounted on\n${rows.join('')}`;
 }

@@ -1,6 +1,6 @@
 /**
- * `diff`: the changes between two files or directories, as GNU diffutils 3.8 writes them; busybox's
- * knows the unified form only. Files have no times here: the unified form's heads name the present.
+ * `diff` for files and directories, with the output of GNU diffutils 3.8. BusyBox's diff has only
+ * the unified format. Its headers show the current time instead of modification times.
  */
 import { type Process, normalizePath } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
@@ -9,7 +9,7 @@ import { command, failWith, readInput, type ParsedArgs } from '../command.ts';
 import { editScript, splitForDiff } from '../../lib/edit-script.ts';
 import { hunksOf, hunkText } from '../../lib/unified-diff.ts';
 import { errnoMessage } from '../streams.ts';
-import { contextForm, normalForm, sideBySide } from './diff-forms.ts';
+import { formatContext, formatNormal, formatSideBySide } from './diff-formats.ts';
 import { isGnu } from './gnu.ts';
 
 const options = {
@@ -46,16 +46,22 @@ export const diff = command('diff', options, function* (process, words) {
   }
   const typeOf = (path: string) => process.files.stat(normalizePath(path, process.cwd))?.type;
   const [left, right] = [typeOf(a), typeOf(b)];
-  if (left === 'directory' && right === 'directory') return yield* folders(process, words, a, b);
-  // A file and a directory: the file of that name in the directory.
-  if (left === 'directory') return yield* pair(process, words, `${a}/${nameOf(b)}`, b);
-  if (right === 'directory') return yield* pair(process, words, a, `${b}/${nameOf(a)}`);
-  return yield* pair(process, words, a, b);
+  if (left === 'directory' && right === 'directory')
+    return yield* diffDirectories(process, words, a, b);
+  // For a file and a directory, compare with the file of the same name in the directory.
+  if (left === 'directory') return yield* diffFiles(process, words, `${a}/${nameOf(b)}`, b);
+  if (right === 'directory') return yield* diffFiles(process, words, a, `${b}/${nameOf(a)}`);
+  return yield* diffFiles(process, words, a, b);
 });
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-function* folders(process: Process, words: ParsedArgs, a: string, b: string): Coroutine<number> {
+function* diffDirectories(
+  process: Process,
+  words: ParsedArgs,
+  a: string,
+  b: string,
+): Coroutine<number> {
   const list = (path: string) => process.files.list(normalizePath(path, process.cwd)) ?? [];
   const [left, right] = [list(a), list(b)];
   let status = 0;
@@ -71,20 +77,25 @@ function* folders(process: Process, words: ParsedArgs, a: string, b: string): Co
       process.print(`Common subdirectories: ${one} and ${other}\n`);
       continue;
     }
-    const work = isFolder ? folders : inFolder;
+    const work = isFolder ? diffDirectories : diffInDirectory;
     status = Math.max(status, yield* work(process, words, one, other));
   }
   return status;
 }
 
-/** What was typed stands above each pair of files that differ. */
-function* inFolder(process: Process, words: ParsedArgs, a: string, b: string): Coroutine<number> {
+/** Compares two files in directories. The command line is printed above each pair that differs. */
+function* diffInDirectory(
+  process: Process,
+  words: ParsedArgs,
+  a: string,
+  b: string,
+): Coroutine<number> {
   const typed = process.args.slice(1).filter((word) => word.startsWith('-'));
-  return yield* pair(process, words, a, b, `${['diff', ...typed, a, b].join(' ')}\n`);
+  return yield* diffFiles(process, words, a, b, `${['diff', ...typed, a, b].join(' ')}\n`);
 }
 
-// oxlint-disable-next-line max-params -- two files, how, and what stands above
-function* pair(
+// oxlint-disable-next-line max-params -- two files, the options and a header
+function* diffFiles(
   process: Process,
   words: ParsedArgs,
   a: string,
@@ -96,26 +107,26 @@ function* pair(
   if (before === undefined || after === undefined) return 2;
   const { has, value } = words;
   const edits = editScript(splitForDiff(before), splitForDiff(after), (line) =>
-    compared(line, words),
+    comparisonKey(line, words),
   );
   const isSame = edits.every(({ sign }) => sign === ' ');
   const hunks = () => hunksOf(edits, Number(value('U') ?? value('C') ?? (value('u') || 3)));
-  if (has('y')) process.print(sideBySide(edits, Number(value('W') ?? 130), !has('changes')));
+  if (has('y')) process.print(formatSideBySide(edits, Number(value('W') ?? 130), !has('changes')));
   else if (isSame) {
     if (has('s')) process.print(`Files ${a} and ${b} are identical\n`);
   } else if (has('q')) process.print(`Files ${a} and ${b} differ\n`);
   else if (has('c') || has('C')) {
-    process.print(`${head}*** ${a}${when(process)}\n--- ${b}${when(process)}\n`);
-    process.print(hunks().map(contextForm).join(''));
+    process.print(`${head}*** ${a}${headerTime(process)}\n--- ${b}${headerTime(process)}\n`);
+    process.print(hunks().map(formatContext).join(''));
   } else if (has('u') || has('U') || isBusybox(process)) {
-    process.print(`${head}--- ${a}${when(process)}\n+++ ${b}${when(process)}\n`);
+    process.print(`${head}--- ${a}${headerTime(process)}\n+++ ${b}${headerTime(process)}\n`);
     process.print(hunks().map(hunkText).join(''));
-  } else process.print(head + normalForm(edits));
+  } else process.print(head + formatNormal(edits));
   return isSame ? 0 : 1;
 }
 
-/** A line without what the options say to ignore. */
-function compared(line: string, { has }: ParsedArgs): string {
+/** Normalizes a line according to the options that ignore case and white space. */
+function comparisonKey(line: string, { has }: ParsedArgs): string {
   const text = has('i') ? line.toLowerCase() : line;
   if (has('w')) return text.replaceAll(/\s/g, '');
   if (has('b')) return text.trimEnd().replaceAll(/\s+/g, ' ');
@@ -132,7 +143,7 @@ function* textOf(process: Process, path: string): Coroutine<string | undefined> 
 
 const isBusybox = (process: Process): boolean => process.container !== undefined && !isGnu(process);
 
-function when(process: Process): string {
+function headerTime(process: Process): string {
   if (isBusybox(process)) return '';
   return `\t${formatTime(process.site.clock).replace('T', ' ').slice(0, 19)}.000000000 +0000`;
 }

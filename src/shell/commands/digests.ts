@@ -1,4 +1,4 @@
-/** cksum, md5sum, sha1sum, sha256sum: digests of files, and whether files still have them. */
+/** cksum, md5sum, sha1sum and sha256sum. */
 import type { Process, Program } from '../../host/index.ts';
 import { md5, sha1 } from '../../lib/digests.ts';
 import { hexDigest } from '../../lib/sha256.ts';
@@ -9,7 +9,7 @@ import { isGnu } from './gnu.ts';
 
 type Digest = (bytes: ArrayLike<number>) => string;
 
-/** Reads what the command printed, and says which files still are so. */
+/** `--check`: reads a list of checksums and reports whether each file matches. */
 function* check(
   process: Process,
   name: string,
@@ -38,7 +38,7 @@ function* check(
   return 1;
 }
 
-const summer = (name: string, digest: Digest): Program =>
+const checksumCommand = (name: string, digest: Digest): Program =>
   command(name, { long: { check: 'c' } }, function* (process, { operands, has }) {
     if (has('c')) return yield* check(process, name, digest, operands);
     let status = 0;
@@ -50,7 +50,7 @@ const summer = (name: string, digest: Digest): Program =>
     return status;
   });
 
-/** POSIX's CRC: of the bytes, and then of their number. */
+/** The POSIX CRC, computed over the bytes followed by their count. */
 function checksum(bytes: Uint8Array): number {
   let crc = 0;
   const add = (byte: number) => {
@@ -80,9 +80,9 @@ const cksum = command(
   },
 );
 
-export const digests: readonly Program[] = [
+export const digestCommands: readonly Program[] = [
   cksum,
-  summer('md5sum', md5),
-  summer('sha1sum', sha1),
-  summer('sha256sum', hexDigest),
+  checksumCommand('md5sum', md5),
+  checksumCommand('sha1sum', sha1),
+  checksumCommand('sha256sum', hexDigest),
 ];

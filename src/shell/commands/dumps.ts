@@ -1,4 +1,4 @@
-/** od, hexdump, xxd and strings: files byte by byte. */
+/** od, hexdump, xxd and strings. */
 import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -6,13 +6,13 @@ import { command, readOperand } from '../command.ts';
 import { endlessDevice } from '../devices.ts';
 import { parseCount } from '../numbers.ts';
 
-/** More is not looked at at once. */
-const bytesMost = 1_048_576;
+/** The maximum number of bytes read from an endless device. */
+const maxDeviceBytes = 1_048_576;
 
 function* bytesFrom(
   process: Process,
   paths: readonly string[],
-  most: number,
+  limit: number,
 ): Coroutine<Uint8Array | undefined> {
   let text = '';
   for (const path of paths.length === 0 ? ['-'] : paths) {
@@ -20,11 +20,11 @@ function* bytesFrom(
     const piece =
       endless === undefined
         ? yield* readOperand(process, path)
-        : endless(Math.min(most, bytesMost));
+        : endless(Math.min(limit, maxDeviceBytes));
     if (piece === undefined) return undefined;
     text += piece;
   }
-  return bytesOf(text).subarray(0, most);
+  return bytesOf(text).subarray(0, limit);
 }
 
 const hexOf = (value: number, width: number) => value.toString(16).padStart(width, '0');
@@ -45,27 +45,27 @@ const letterOf = (byte: number): string =>
     ? String.fromCharCode(byte)
     : (named[byte] ?? byte.toString(8).padStart(3, '0'));
 
-/** How od writes a unit: its letter, bytes, and width. */
+/** Parses an od type such as `x2` into its size in bytes and a formatter. */
 function unitOf(type: string): { size: number; show: (value: number) => string } {
   const [, letter = 'o', digits] = /^([acdoux])(\d*)/.exec(type) ?? [];
   if (letter === 'c' || letter === 'a')
     return { size: 1, show: (value) => letterOf(value).padStart(4) };
   const size = Math.min(4, Number(digits || 4) || 4);
   const radix = letter === 'x' ? 16 : letter === 'o' ? 8 : 10;
-  const most = 2 ** (8 * size) - 1;
-  const width = most.toString(radix).length;
+  const limit = 2 ** (8 * size) - 1;
+  const width = limit.toString(radix).length;
   const isPadded = radix !== 10;
   return {
     size,
     show: (value) => {
-      const signed = letter === 'd' && value > most / 2 ? value - most - 1 : value;
+      const signed = letter === 'd' && value > limit / 2 ? value - limit - 1 : value;
       return ` ${signed.toString(radix).padStart(isPadded ? width : width + 1, isPadded ? '0' : ' ')}`;
     },
   };
 }
 
-/** Lines of sixteen bytes; what repeats is a star. */
-function dumped(bytes: Uint8Array, row: (part: Uint8Array, at: number) => string): string {
+/** Formats lines of 16 bytes. Repeated lines are replaced by `*`. */
+function formatDump(bytes: Uint8Array, row: (part: Uint8Array, at: number) => string): string {
   let text = '';
   let last = '';
   let isStarred = false;
@@ -89,8 +89,9 @@ const od = command(
   { valued: 'AtNjw', long: { 'address-radix': 'A', format: 't', 'read-bytes': 'N' } },
   function* (process, words) {
     const given = words.value('N');
-    const most = given === undefined ? Infinity : parseCount(process, given, 'invalid -N argument');
-    const bytes = yield* bytesFrom(process, words.operands, most);
+    const limit =
+      given === undefined ? Infinity : parseCount(process, given, 'invalid -N argument');
+    const bytes = yield* bytesFrom(process, words.operands, limit);
     if (bytes === undefined) return 1;
     const short = ['c', 'x', 'd', 'b'].find((letter) => words.has(letter));
     const type = words.value('t') ?? { c: 'c', x: 'x2', d: 'u2', b: 'o1' }[short ?? ''] ?? 'o2';
@@ -98,7 +99,7 @@ const od = command(
     const radix = { x: 16, d: 10, n: 0 }[words.value('A') ?? ''] ?? 8;
     const place = (at: number) =>
       radix === 0 ? '' : at.toString(radix).padStart(radix === 16 ? 6 : 7, '0');
-    const text = dumped(bytes, (part, at) => {
+    const text = formatDump(bytes, (part, at) => {
       let line = place(at);
       for (let i = 0; i < part.length; i += size) {
         let value = 0;
@@ -116,11 +117,11 @@ const visible = (part: Uint8Array) =>
   [...part].map((byte) => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.')).join('');
 
 const hexdump = command('hexdump', { valued: 'n' }, function* (process, words) {
-  const most = words.value('n');
+  const limit = words.value('n');
   const bytes = yield* bytesFrom(
     process,
     words.operands,
-    most === undefined ? Infinity : parseCount(process, most, 'invalid length'),
+    limit === undefined ? Infinity : parseCount(process, limit, 'invalid length'),
   );
   if (bytes === undefined) return 1;
   const isCanonical = words.has('C');
@@ -139,17 +140,17 @@ const hexdump = command('hexdump', { valued: 'n' }, function* (process, words) {
     return `${hexOf(at, 8)}  ${halves}  |${visible(part)}|\n`;
   };
   process.print(
-    `${dumped(bytes, row)}${bytes.length > 0 ? `${hexOf(bytes.length, width)}\n` : ''}`,
+    `${formatDump(bytes, row)}${bytes.length > 0 ? `${hexOf(bytes.length, width)}\n` : ''}`,
   );
   return 0;
 });
 
 const xxd = command('xxd', { valued: 'lc' }, function* (process, words) {
-  const most = words.value('l');
+  const limit = words.value('l');
   const bytes = yield* bytesFrom(
     process,
     words.operands,
-    most === undefined ? Infinity : parseCount(process, most, 'invalid length'),
+    limit === undefined ? Infinity : parseCount(process, limit, 'invalid length'),
   );
   if (bytes === undefined) return 1;
   if (words.has('r')) {
@@ -182,4 +183,4 @@ const strings = command('strings', { valued: 'n', number: 'n' }, function* (proc
   return 0;
 });
 
-export const dumps: readonly Program[] = [od, hexdump, xxd, strings];
+export const dumpCommands: readonly Program[] = [od, hexdump, xxd, strings];

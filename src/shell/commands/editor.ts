@@ -1,7 +1,7 @@
 /**
- * `vi`, `vim`, `nano`, `editor`: the file is shown by whoever shows the world (the trace's entry
- * `editing` asks for it; the input `edited` answers). On the terminal itself a few lines of ex
- * work: `:wq`, `:q!`, and what `sed` can do, such as `:%s/a/b/`.
+ * `vi`, `vim`, `nano` and `editor`. The page shows the file: the trace entry `editing` requests
+ * that, and the input `edited` returns the result. In the terminal, a few ex commands work: `:wq`,
+ * `:q!`, and `sed` commands such as `:%s/a/b/`.
  */
 import {
   type EditResult,
@@ -26,7 +26,7 @@ function* edit(process: Process): Coroutine<number> {
   const done = new Inbox<EditResult>();
   const opened = openFiles(process.machine);
   opened.set(path, done);
-  const tell = (isOpen: boolean) => {
+  const traceEditing = (isOpen: boolean) => {
     const { name: machine } = process.machine;
     process.site.trace({ type: 'editing', machine, path, isOpen, file: { text } });
   };
@@ -34,10 +34,10 @@ function* edit(process: Process): Coroutine<number> {
     const error = process.files.write(path, whole);
     if (error !== undefined) process.printError(`"${name}" E212: Can't open file for writing\n`);
   };
-  tell(true);
+  traceEditing(true);
   process.onExit(() => {
     opened.delete(path);
-    tell(false);
+    traceEditing(false);
   });
   process.print(`"${name ?? ''}" ${text.split('\n').length - 1}L, ${text.length}B\n`);
   for (;;) {
@@ -56,12 +56,12 @@ function* edit(process: Process): Coroutine<number> {
       if (line.startsWith('w') && !line.includes('q')) continue;
       return 0;
     }
-    text = yield* command(process, line, text);
+    text = yield* runExCommand(process, line, text);
   }
 }
 
-/** One line of ex; without an address it means all lines, as `%` does. */
-function* command(process: Process, line: string, text: string): Coroutine<string> {
+/** Runs one ex command. Without an address it applies to all lines, like `%`. */
+function* runExCommand(process: Process, line: string, text: string): Coroutine<string> {
   if (line === '') return text;
   if (line === '%p' || line === 'p') {
     process.print(text);

@@ -1,15 +1,15 @@
-/** Commands that make and remove files and directories, and those about their names. */
+/** Commands that create and remove files and directories, and basename, dirname and base64. */
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { command, failWith, readOperand } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
-import { copying } from './copying.ts';
+import { copyCommands } from './copy.ts';
 import { find } from './find.ts';
-import { baseName, cannot, eachPath, within } from './file-words.ts';
-import { isGnu, quoted, said } from './gnu.ts';
+import { baseName, cannotMessage, forEachPath, joinPath } from './file-helpers.ts';
+import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { ls } from './ls.ts';
-import { changedMode, modes } from './modes.ts';
-import { timeOf } from './date.ts';
+import { applyMode, permissionCommands } from './permissions.ts';
+import { parseDateString } from './date.ts';
 
 const at = (process: Process, path: string) => normalizePath(path, process.cwd);
 
@@ -32,14 +32,14 @@ const mkdir = command(
       const made = files.stat(to);
       if (error !== undefined || made?.type !== 'directory') return error;
       if (has('v')) process.print(`mkdir: created directory '${path}'\n`);
-      const usual = (made.mode | 0o777) & ~process.umask;
+      const defaultMode = (made.mode | 0o777) & ~process.umask;
       return files.setAttributes(to, {
-        mode: mode === undefined ? usual : changedMode(process, mode, made),
+        mode: mode === undefined ? defaultMode : applyMode(process, mode, made),
       });
     };
-    return eachPath(process, operands, (path) => {
+    return forEachPath(process, operands, (path) => {
       const error = make(path, value('m'));
-      return error && cannot(process, `create directory '${path}'`, error);
+      return error && cannotMessage(process, `create directory '${path}'`, error);
     });
   },
 );
@@ -53,50 +53,50 @@ const rm = command(
   function* (process, { operands, has }) {
     const { files } = process;
     if (has('f') && operands.length === 0) return 0;
-    return eachPath(process, operands, (path) => {
+    return forEachPath(process, operands, (path) => {
       const from = at(process, path);
       const entry = path === '' ? undefined : files.entry(from);
-      const refused = (error: string) => cannot(process, `remove '${path}'`, error);
+      const refused = (error: string) => cannotMessage(process, `remove '${path}'`, error);
       if (entry === undefined) return has('f') ? undefined : refused('ENOENT');
       const isDirectory = entry.type === 'directory';
       if (isDirectory && !has('r') && !has('R')) {
-        if (!has('d')) return said(process, refused('EISDIR'), `'${path}' is a directory`);
+        if (!has('d')) return gnuOrBusybox(process, refused('EISDIR'), `'${path}' is a directory`);
         if (files.list(from)?.length !== 0) return refused('ENOTEMPTY');
       }
       if (/^\.\.?$/.test(baseName(path)))
-        return said(
+        return gnuOrBusybox(
           process,
           `refusing to remove '.' or '..' directory: skipping '${path}'`,
           "can't remove '.' or '..'",
         );
       if (from === '/' && isGnu(process) && !process.args.includes('--no-preserve-root'))
         return "it is dangerous to operate recursively on '/'\nrm: use --no-preserve-root to override this failsafe";
-      const told = has('v') ? removals(process, path) : '';
+      const output = has('v') ? verboseRemoveOutput(process, path) : '';
       const error = files.remove(from);
-      if (error === undefined) process.print(told);
+      if (error === undefined) process.print(output);
       return error && refused(error);
     });
   },
 );
 
-/** What `rm -v` says of a path: of a directory last. */
-function removals(process: Process, path: string): string {
+/** Returns the output of `rm -v` for a path. A directory comes after its contents. */
+function verboseRemoveOutput(process: Process, path: string): string {
   const from = at(process, path);
-  // What is mounted is somebody else's, and /proc has no end.
+  // Skip mount points: they are other file systems, and /proc is endless.
   if (process.files.isMountPoint(from)) return '';
   if (process.files.entry(from)?.type !== 'directory') return `removed '${path}'\n`;
   const inner = (process.files.list(from) ?? []).map((name) =>
-    removals(process, within(path, name)),
+    verboseRemoveOutput(process, joinPath(path, name)),
   );
   return `${inner.join('')}removed directory '${path}'\n`;
 }
 
 const unlink = command('unlink', { flags: '' }, function* (process, { operands }) {
-  return eachPath(process, operands, (path) => {
+  return forEachPath(process, operands, (path) => {
     const from = at(process, path);
     const error =
       process.files.entry(from)?.type === 'directory' ? 'EISDIR' : process.files.remove(from);
-    return error && cannot(process, `unlink '${path}'`, error);
+    return error && cannotMessage(process, `unlink '${path}'`, error);
   });
 });
 
@@ -113,10 +113,10 @@ const rmdir = command('rmdir', { long: { parents: 'p' } }, function* (process, {
           ? 'ENOTEMPTY'
           : files.remove(from);
     if (error !== undefined)
-      return `${said(process, 'failed to remove ', '')}'${path}': ${errnoMessage(error)}`;
+      return `${gnuOrBusybox(process, 'failed to remove ', '')}'${path}': ${errnoMessage(error)}`;
     return has('p') && !/^[./]$/.test(dirName(path)) ? remove(dirName(path)) : undefined;
   };
-  return eachPath(process, operands, remove);
+  return forEachPath(process, operands, remove);
 });
 
 const touch = command(
@@ -129,22 +129,26 @@ const touch = command(
       value('t')?.replace(/^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\.\d\d)?$/, '$1-$2-$3 $4:$5');
     const other = value('r');
     const time =
-      other === undefined ? timeOf(date ?? 'now', site.clock) : files.writtenAt(at(process, other));
+      other === undefined
+        ? parseDateString(date ?? 'now', site.clock)
+        : files.writtenAt(at(process, other));
     if (time === undefined)
-      return failWith(process, `invalid date format ${quoted(process, date ?? '')}`);
-    return eachPath(process, operands, (path) => {
+      return failWith(process, `invalid date format ${quoteForError(process, date ?? '')}`);
+    return forEachPath(process, operands, (path) => {
       const to = at(process, path);
       const entry = files.stat(to);
       if (entry === undefined ? has('c') : entry.type !== 'file') return undefined;
       const error =
         entry === undefined ? files.write(to, '', 0o666 & ~umask) : files.append(to, '');
       if (error === undefined) files.setWrittenAt(to, time);
-      return error && `${said(process, `cannot touch '${path}'`, path)}: ${errnoMessage(error)}`;
+      return (
+        error && `${gnuOrBusybox(process, `cannot touch '${path}'`, path)}: ${errnoMessage(error)}`
+      );
     });
   },
 );
 
-/** What is written is on the disk at once. */
+/** Does nothing: writes reach the disk immediately. */
 const sync = command('sync', {}, function* () {
   return 0;
 });
@@ -166,7 +170,7 @@ const base64 = command('base64', base64Options, function* (process, { operands, 
   return 0;
 });
 
-/** Lines of that many letters. */
+/** Wraps a text into lines of `width` characters. */
 function wrapped(text: string, width: number): string {
   let lines = '';
   for (let i = 0; i < text.length; i += width) lines += `${text.slice(i, i + width)}\n`;
@@ -179,7 +183,7 @@ const basename = command(
   function* (process, { operands, has, value }) {
     const isMany = has('a') || has('s');
     const suffix = (isMany ? value('s') : operands[1]) ?? '';
-    return eachPath(process, isMany ? operands : operands.slice(0, 1), (path) => {
+    return forEachPath(process, isMany ? operands : operands.slice(0, 1), (path) => {
       const name = baseName(path);
       const cut = name !== suffix && name.endsWith(suffix) ? suffix.length : 0;
       return void process.print(`${name.slice(0, name.length - cut)}\n`);
@@ -191,11 +195,11 @@ const dirname = command(
   'dirname',
   { flags: '', unsupported: 'z' },
   function* (process, { operands }) {
-    return eachPath(process, operands, (path) => void process.print(`${dirName(path)}\n`));
+    return forEachPath(process, operands, (path) => void process.print(`${dirName(path)}\n`));
   },
 );
 
-export const files: readonly Program[] = [
+export const fileCommands: readonly Program[] = [
   ls,
   mkdir,
   rm,
@@ -203,8 +207,8 @@ export const files: readonly Program[] = [
   rmdir,
   touch,
   sync,
-  ...copying,
-  ...modes,
+  ...copyCommands,
+  ...permissionCommands,
   find,
   base64,
   basename,

@@ -1,4 +1,7 @@
-/** `find`, as POSIX has it, with GNU's usual additions. Simplified: no `-ls`, and `-printf` knows no times; links are not followed. */
+/**
+ * POSIX `find` with the common GNU extensions. Simplified: find has no `-ls`, its `-printf` has no
+ * time formats, and it does not follow links.
+ */
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -8,14 +11,14 @@ import { UsageError } from '../numbers.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { errnoMessage } from '../streams.ts';
 import { accountId, accountName } from './accounts.ts';
-import { baseName, cannot, within } from './file-words.ts';
-import { quoted, said } from './gnu.ts';
+import { baseName, cannotMessage, joinPath } from './file-helpers.ts';
+import { quoteForError, gnuOrBusybox } from './gnu.ts';
 import { runCommand } from './running.ts';
 import { expandEscapes } from '../printf.ts';
 import { posixToRegExpSource } from '../posix-regexp.ts';
 
 interface Visit {
-  /** As it is printed. */
+  /** The path as it is printed. */
   readonly path: string;
   readonly at: string;
   readonly entry: FileEntry;
@@ -31,8 +34,8 @@ type Expression =
   | { readonly operator: 'not'; readonly of: Expression }
   | { readonly operator: 'exec'; readonly words: readonly string[] };
 
-/** An action, which is true of everything. */
-const doing =
+/** Wraps an action as a test that is always true. */
+const asAction =
   (act?: (visit: Visit) => unknown): Test =>
   (visit) => {
     act?.(visit);
@@ -43,7 +46,7 @@ class Search {
   private readonly process: Process;
   private readonly words: string[];
   private readonly expression: Expression;
-  /** The commands of `-exec … +`, which gather their paths. */
+  /** The commands of `-exec … +`, with the paths collected for each. */
   private readonly batches: { words: string[]; paths: string[] }[] = [];
   private readonly depths = { '-mindepth': 0, '-maxdepth': Infinity };
   private hasAction = false;
@@ -53,7 +56,7 @@ class Search {
   constructor(process: Process, words: string[]) {
     this.process = process;
     this.words = words;
-    const left = words.length === 0 ? doing() : this.either();
+    const left = words.length === 0 ? asAction() : this.parseOr();
     if (words.length > 0) throw new UsageError("you have too many ')'");
     this.expression = this.hasAction ? left : { operator: 'and', left, right: this.printing('\n') };
   }
@@ -74,53 +77,53 @@ class Search {
     if (entry === undefined) {
       this.status = failWith(
         process,
-        `${said(process, quoted(process, path), path)}: ${errnoMessage('ENOENT')}`,
+        `${gnuOrBusybox(process, quoteForError(process, path), path)}: ${errnoMessage('ENOENT')}`,
       );
       return;
     }
     const visit: Visit = { path, at, entry, depth };
-    const isMeant = depth >= depths['-mindepth'];
-    if (isMeant && !this.isDepthFirst) yield* this.holds(expression, visit);
+    const isDeepEnough = depth >= depths['-mindepth'];
+    if (isDeepEnough && !this.isDepthFirst) yield* this.evaluate(expression, visit);
     if (entry.type === 'directory' && visit.isPruned !== true && depth < depths['-maxdepth']) {
       for (const name of process.files.list(at) ?? [])
-        yield* this.walk(within(path, name), depth + 1);
+        yield* this.walk(joinPath(path, name), depth + 1);
     }
-    if (isMeant && this.isDepthFirst) yield* this.holds(expression, visit);
+    if (isDeepEnough && this.isDepthFirst) yield* this.evaluate(expression, visit);
   }
 
-  private *holds(one: Expression, visit: Visit): Coroutine<boolean> {
+  private *evaluate(one: Expression, visit: Visit): Coroutine<boolean> {
     if (typeof one === 'function') return one(visit);
-    if (one.operator === 'not') return !(yield* this.holds(one.of, visit));
+    if (one.operator === 'not') return !(yield* this.evaluate(one.of, visit));
     if (one.operator === 'exec') {
       const words = one.words.map((word) => word.replaceAll('{}', () => visit.path));
       return (yield* runCommand(this.process, words)) === 0;
     }
-    const left = yield* this.holds(one.left, visit);
-    return left === (one.operator === 'or') ? left : yield* this.holds(one.right, visit);
+    const left = yield* this.evaluate(one.left, visit);
+    return left === (one.operator === 'or') ? left : yield* this.evaluate(one.right, visit);
   }
 
   private take(...wanted: string[]): boolean {
     return wanted.includes(this.words[0] ?? '') && this.words.shift() !== undefined;
   }
 
-  private either(): Expression {
-    const left = this.both();
-    return this.take('-o', '-or') ? { operator: 'or', left, right: this.either() } : left;
+  private parseOr(): Expression {
+    const left = this.parseAnd();
+    return this.take('-o', '-or') ? { operator: 'or', left, right: this.parseOr() } : left;
   }
 
-  private both(): Expression {
-    const left = this.single();
+  private parseAnd(): Expression {
+    const left = this.parsePrimary();
     if (['-o', '-or', ')'].includes(this.words[0] ?? ')')) return left;
     this.take('-a', '-and');
-    return { operator: 'and', left, right: this.both() };
+    return { operator: 'and', left, right: this.parseAnd() };
   }
 
-  private single(): Expression {
-    if (this.take('!', '-not')) return { operator: 'not', of: this.single() };
+  private parsePrimary(): Expression {
+    if (this.take('!', '-not')) return { operator: 'not', of: this.parsePrimary() };
     const name = this.words.shift();
     if (name === undefined) throw new UsageError('invalid expression');
     if (name !== '(') return this.action(name) ?? this.test(name);
-    const inner = this.either();
+    const inner = this.parseOr();
     if (!this.take(')'))
       throw new UsageError(
         "invalid expression; I was expecting to find a ')' somewhere but did not see one.",
@@ -136,7 +139,7 @@ class Search {
   }
 
   private printing(end: string): Test {
-    return doing(({ path }) => this.process.print(path + end));
+    return asAction(({ path }) => this.process.print(path + end));
   }
 
   private action(name: string): Expression | undefined {
@@ -150,19 +153,19 @@ class Search {
         return this.printing('\0');
       case '-printf': {
         const format = expandEscapes(this.argument(name));
-        return doing((visit) => process.print(described(process, visit, format)));
+        return asAction((visit) => process.print(expandPrintf(process, visit, format)));
       }
       case '-prune':
-        return doing((visit) => (visit.isPruned = true));
+        return asAction((visit) => (visit.isPruned = true));
       case '-delete':
-        return doing(({ at, path, entry }) => {
+        return asAction(({ at, path, entry }) => {
           if (path === '.') return;
           const isFull = entry.type === 'directory' && process.files.list(at)?.length !== 0;
           const error = isFull ? 'ENOTEMPTY' : process.files.remove(at);
           if (error !== undefined)
             this.status = failWith(
               process,
-              cannot(process, `delete ${quoted(process, path)}`, error),
+              cannotMessage(process, `delete ${quoteForError(process, path)}`, error),
             );
         });
       case '-exec':
@@ -170,9 +173,9 @@ class Search {
       case '-mindepth':
       case '-maxdepth':
         this.depths[name] = Number(this.argument(name, /^\d+$/));
-        return doing();
+        return asAction();
       default:
-        return /^-(depth|xdev|true)$/.test(name) ? doing() : undefined;
+        return /^-(depth|xdev|true)$/.test(name) ? asAction() : undefined;
     }
   }
 
@@ -183,7 +186,7 @@ class Search {
       if (word === '{}' && this.take('+')) {
         const paths: string[] = [];
         this.batches.push({ words, paths });
-        return doing(({ path }) => paths.push(path));
+        return asAction(({ path }) => paths.push(path));
       }
       words.push(word);
     }
@@ -204,7 +207,8 @@ class Search {
         return ({ path }) => pattern.test(name.endsWith('name') ? baseName(path) : path);
       }
       case '-regex': {
-        // In Emacs' syntax `+` and `?` are special as they stand, and brackets with a backslash.
+        // In Emacs syntax, `+` and `?` are special unescaped, and parentheses only with a
+        // backslash.
         const source = posixToRegExpSource(
           this.argument(name).replaceAll(/[+?]/g, String.raw`\$&`),
           false,
@@ -223,13 +227,16 @@ class Search {
         const size = this.argument(name, /^[-+]?\d+[bckMG]?$/);
         const unit = { c: 1, k: 2 ** 10, M: 2 ** 20, G: 2 ** 30 }[size.slice(-1)] ?? 512;
         return ({ entry }) =>
-          isAsMany(size, Math.ceil((entry.type === 'file' ? byteLength(entry.text) : 4096) / unit));
+          matchesCount(
+            size,
+            Math.ceil((entry.type === 'file' ? byteLength(entry.text) : 4096) / unit),
+          );
       }
       case '-mmin':
       case '-mtime': {
         const age = this.argument(name, /^[-+]?\d+$/);
         const unit = name === '-mmin' ? 60_000 : 86_400_000;
-        return ({ at }) => isAsMany(age, Math.floor((site.clock - files.writtenAt(at)) / unit));
+        return ({ at }) => matchesCount(age, Math.floor((site.clock - files.writtenAt(at)) / unit));
       }
       case '-newer': {
         const since = files.writtenAt(normalizePath(this.argument(name), cwd));
@@ -253,10 +260,10 @@ class Search {
   }
 }
 
-/** What `-printf` makes of its format. */
-function described({ files }: Process, { path, entry, depth }: Visit, format: string): string {
+/** Expands the format of `-printf`. */
+function expandPrintf({ files }: Process, { path, entry, depth }: Visit, format: string): string {
   const { owner = 0, mode = 0o777 } = entry.type === 'link' ? {} : entry;
-  const facts: Readonly<Record<string, string | number>> = {
+  const directives: Readonly<Record<string, string | number>> = {
     '%': '%',
     p: path,
     P: depth === 0 ? '' : path.split('/').slice(-depth).join('/'),
@@ -272,20 +279,20 @@ function described({ files }: Process, { path, entry, depth }: Visit, format: st
   return format.replaceAll(
     /%(-?)(\d{0,3})(.)/g,
     (all, left: string, width: string, letter: string) => {
-      if (facts[letter] === undefined)
+      if (directives[letter] === undefined)
         throw new UsageError(`-printf ${all} is not simulated in Kubarium`);
-      return String(facts[letter])[left === '' ? 'padStart' : 'padEnd'](Number(width));
+      return String(directives[letter])[left === '' ? 'padStart' : 'padEnd'](Number(width));
     },
   );
 }
 
-/** `+5` is more than five, `-5` fewer. */
-function isAsMany(wanted: string, count: number): boolean {
+/** Compares with a numeric argument: `+5` means more than five, `-5` fewer than five. */
+function matchesCount(wanted: string, count: number): boolean {
   const number = Math.abs(Number.parseInt(wanted, 10));
   return wanted[0] === '+' ? count > number : wanted[0] === '-' ? count < number : count === number;
 }
 
-/** `-644` is all of these bits, `/644` any. */
+/** `-perm`: `-644` requires all of these bits, `/644` any of them. */
 function hasMode(wanted: string, mode: number): boolean {
   const bits = Number.parseInt(wanted.replace(/^\D/, ''), 8);
   return wanted[0] === '/'

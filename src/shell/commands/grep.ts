@@ -1,4 +1,6 @@
-/** grep, as GNU's 3.8 finds lines. Simplified: no colours, no binary files. */
+/**
+ * grep, following GNU grep 3.8. Simplified: grep has no colours and does not detect binary files.
+ */
 import type { Files, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
@@ -31,7 +33,7 @@ const long = {
   'no-messages': 's',
   file: 'f',
   'perl-regexp': 'P',
-  // These have no letters.
+  // These options have no letter, so they map to placeholders.
   include: '<',
   exclude: '>',
   color: '-',
@@ -41,7 +43,7 @@ const long = {
   'exclude-dir': '/',
 };
 
-/** Any line of the pattern will do. Throws a SyntaxError. */
+/** Compiles the pattern. Each of its lines is an alternative. Throws a SyntaxError. */
 function expressionOf(words: ParsedArgs, pattern: string): RegExp {
   const source = (text: string) => {
     if (words.has('F')) return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
@@ -58,17 +60,18 @@ function expressionOf(words: ParsedArgs, pattern: string): RegExp {
   return linearRegExp(whole, words.has('i') ? 'gi' : 'g');
 }
 
-/** The files below a directory, by name. */
-function below(
+/** Lists the files under a directory recursively, sorted by name. */
+function listRecursively(
   files: Files,
   path: string,
-  isMeant: (name: string, isDirectory?: boolean) => boolean,
+  isIncluded: (name: string, isDirectory?: boolean) => boolean,
 ): readonly string[] {
   return (files.list(path) ?? []).toSorted().flatMap((name) => {
     const inner = `${path.replace(/\/$/, '')}/${name}`;
     const type = files.entry(inner)?.type;
-    if (type === 'directory') return isMeant(name, true) ? below(files, inner, isMeant) : [];
-    return type === 'file' && isMeant(name) ? [inner] : [];
+    if (type === 'directory')
+      return isIncluded(name, true) ? listRecursively(files, inner, isIncluded) : [];
+    return type === 'file' && isIncluded(name) ? [inner] : [];
   });
 }
 
@@ -83,13 +86,13 @@ function pathsOf(
     const pattern = words.value(option);
     return pattern === undefined ? otherwise : patternToRegExp(pattern).test(name);
   };
-  const isMeant = (name: string, isDirectory = false) =>
+  const isIncluded = (name: string, isDirectory = false) =>
     isDirectory ? !isLike(name, '/', false) : isLike(name, '<', true) && !isLike(name, '>', false);
   return (operands.length === 0 ? ['.'] : operands).flatMap((path) => {
     const at = path.startsWith('/') ? path : `${cwd}/${path}`;
     if (files.stat(at)?.type !== 'directory') return [path];
     const root = at.replace(/\/$/, '');
-    return below(files, root, isMeant).map((inner) => {
+    return listRecursively(files, root, isIncluded).map((inner) => {
       const rest = inner.slice(root.length + 1);
       return path === '.' && operands.length === 0 ? rest : `${path.replace(/\/$/, '')}/${rest}`;
     });
@@ -110,7 +113,7 @@ export const grep: Program = command(
   function* (process, words) {
     const operands = [...words.operands];
     const { args } = process;
-    // `-e` may come more than once.
+    // `-e` may be repeated.
     const given = args.flatMap((arg, at) =>
       /^-[a-zA-Z]*e$/.test(arg) ? [args[at + 1] ?? ''] : [],
     );
@@ -124,7 +127,7 @@ export const grep: Program = command(
         : (words.value('e') ?? operands.shift());
     if (pattern === undefined)
       return failWith(process, 'usage: grep [OPTION]... PATTERN [FILE]...', 2);
-    // Lists of whole lines may be long: they are looked up.
+    // A list of fixed whole lines may be long, so use a set instead of a regular expression.
     const isList =
       file !== undefined &&
       (given.length === 0 || (words.has('F') && words.has('x') && !words.has('i')));
@@ -134,13 +137,17 @@ export const grep: Program = command(
     const isMany = paths.length > 1 || words.has('r') || words.has('R') || words.has('H');
     const isNamed = isMany && !words.has('h');
     const around = (option: string) => Number(words.value(option) ?? words.value('C') ?? 0);
-    const [after, before, most] = [around('A'), around('B'), Number(words.value('m') ?? Infinity)];
+    const [after, before, maxCount] = [
+      around('A'),
+      around('B'),
+      Number(words.value('m') ?? Infinity),
+    ];
     const isShown = !['c', 'q', 'l', 'L'].some((option) => words.has(option));
     let total = 0;
     let status = 0;
     let hasPrinted = false;
     for (const path of paths.length === 0 ? ['-'] : paths) {
-      let [found, owed, number, last] = [0, 0, 0, 0];
+      let [found, contextLeft, number, last] = [0, 0, 0, 0];
       const held: (readonly [number, string])[] = [];
       const shown = path === '-' ? '(standard input)' : path;
       const put = (at: number, text: string, mark: string) => {
@@ -156,21 +163,21 @@ export const grep: Program = command(
         matches.lastIndex = 0;
         if ((list?.has(line) ?? matches.test(line)) !== words.has('v')) {
           found += 1;
-          owed = after;
-          if (!isShown) return found < most && !words.has('q');
+          contextLeft = after;
+          if (!isShown) return found < maxCount && !words.has('q');
           for (const [at, text] of held.splice(0)) put(at, text, '-');
           if (!words.has('o')) put(number, line, ':');
           else
             for (const piece of line.match(matches) ?? [])
               if (piece !== '') put(number, piece, ':');
-        } else if (owed > 0 && isShown) {
-          owed -= 1;
+        } else if (contextLeft > 0 && isShown) {
+          contextLeft -= 1;
           put(number, line, '-');
         } else if (before > 0) {
           held.push([number, line]);
           if (held.length > before) held.shift();
         }
-        return found < most || owed > 0;
+        return found < maxCount || contextLeft > 0;
       });
       if (problem !== 0) status = 2;
       if (words.has('c')) process.print(`${isNamed ? `${shown}:` : ''}${found}\n`);
@@ -183,8 +190,8 @@ export const grep: Program = command(
   },
 );
 
-/** grep under another name, which stands for an option. */
-const named = (name: string, option: string): Program => ({
+/** Creates an alias of grep that implies an option. */
+const grepAlias = (name: string, option: string): Program => ({
   name,
   main(process) {
     (process as { args: readonly string[] }).args = [name, option, ...process.args.slice(1)];
@@ -192,5 +199,5 @@ const named = (name: string, option: string): Program => ({
   },
 });
 
-export const egrep = named('egrep', '-E');
-export const fgrep = named('fgrep', '-F');
+export const egrep = grepAlias('egrep', '-E');
+export const fgrep = grepAlias('fgrep', '-F');

@@ -1,6 +1,6 @@
 /**
- * gzip, gunzip, zcat: real gzip streams, by fflate. Files are replaced, as the real ones do it; the
- * words are busybox's, which GNU's differ from little.
+ * gzip, gunzip and zcat, producing real gzip streams with fflate. They replace files as the real
+ * commands do. The messages are BusyBox's, which are close to GNU's.
  */
 import { gunzipSync, gzipSync } from 'fflate';
 import { type Process, type Program, normalizePath } from '../../host/index.ts';
@@ -15,21 +15,21 @@ const options = {
   long: { stdout: 'c', 'to-stdout': 'c', decompress: 'd', uncompress: 'd', keep: 'k', force: 'f' },
 };
 
-function* run(process: Process, words: ParsedArgs, isPacking: boolean): Coroutine<number> {
+function* run(process: Process, words: ParsedArgs, isCompressing: boolean): Coroutine<number> {
   const { operands } = words;
   let status = 0;
   for (const name of operands.length === 0 ? ['-'] : operands) {
-    status = Math.max(status, yield* one(process, words, name, isPacking));
+    status = Math.max(status, yield* processFile(process, words, name, isCompressing));
   }
   return status;
 }
 
-// oxlint-disable-next-line max-params -- who, how, what, and in which direction
-function* one(
+// oxlint-disable-next-line max-params -- process, options, file and direction
+function* processFile(
   process: Process,
   words: ParsedArgs,
   name: string,
-  isPacking: boolean,
+  isCompressing: boolean,
 ): Coroutine<number> {
   const path = normalizePath(name, process.cwd);
   const isStdin = name === '-';
@@ -39,27 +39,27 @@ function* one(
     return failWith(process, `${name}: ${errnoMessage(problem)}`);
   }
   const isToOutput = isStdin || words.has('c');
-  if (!isToOutput && !isPacking && !name.endsWith(suffix)) {
+  if (!isToOutput && !isCompressing && !name.endsWith(suffix)) {
     return failWith(process, `${name}: unknown suffix - ignored`);
   }
-  const changed = isPacking ? packed(text) : unpacked(text);
+  const changed = isCompressing ? compress(text) : decompress(text);
   if (changed === undefined) return failWith(process, 'invalid magic');
   if (isToOutput) {
     process.print(changed);
     return 0;
   }
-  return replace(process, words, path, isPacking, changed);
+  return replace(process, words, path, isCompressing, changed);
 }
 
-// oxlint-disable-next-line max-params -- who, how, what, and what becomes of it
+// oxlint-disable-next-line max-params -- process, options, file and new content
 function replace(
   process: Process,
   words: ParsedArgs,
   path: string,
-  isPacking: boolean,
+  isCompressing: boolean,
   text: string,
 ): number {
-  const made = isPacking ? `${path}${suffix}` : path.slice(0, -suffix.length);
+  const made = isCompressing ? `${path}${suffix}` : path.slice(0, -suffix.length);
   if (process.files.stat(made) !== undefined && !words.has('f')) {
     return failWith(process, `can't open '${made}': File exists`);
   }
@@ -70,10 +70,10 @@ function replace(
   return 0;
 }
 
-/** No moment is written down: the same bytes give the same stream. */
-const packed = (text: string): string => textOf(gzipSync(bytesOf(text), { mtime: 0 }));
+/** Compresses without a timestamp, so that the same input gives the same stream. */
+const compress = (text: string): string => textOf(gzipSync(bytesOf(text), { mtime: 0 }));
 
-function unpacked(text: string): string | undefined {
+function decompress(text: string): string | undefined {
   try {
     return textOf(gunzipSync(bytesOf(text)));
   } catch {
@@ -81,16 +81,16 @@ function unpacked(text: string): string | undefined {
   }
 }
 
-const program = (name: string, isPacking: boolean, isToOutput: boolean): Program => ({
+const program = (name: string, isCompressing: boolean, isToOutput: boolean): Program => ({
   name,
   *main(process) {
     const given = parseArgs(process.args, options);
     const words = isToOutput ? { ...given, has: (o: string) => o === 'c' || given.has(o) } : given;
-    return yield* run(process, words, isPacking && !given.has('d'));
+    return yield* run(process, words, isCompressing && !given.has('d'));
   },
 });
 
-export const gzips: readonly Program[] = [
+export const gzipCommands: readonly Program[] = [
   program('gzip', true, false),
   program('gunzip', false, false),
   program('zcat', false, true),

@@ -1,17 +1,19 @@
-/** Every ordinary command of the console and of images; kubectl and the network's are their own. */
+/**
+ * The general commands of the console and of images. kubectl and the network commands are separate.
+ */
 import type { Program } from '../../host/index.ts';
 import { withErrorReporting } from '../command.ts';
 import { bc } from './bc.ts';
 import { dd } from './dd.ts';
 import { df } from './df.ts';
 import { diff } from './diff.ts';
-import { digests } from './digests.ts';
-import { dumps } from './dumps.ts';
+import { digestCommands } from './digests.ts';
+import { dumpCommands } from './dumps.ts';
 import { editors } from './editor.ts';
-import { files } from './files.ts';
-import { gzips } from './gzip.ts';
+import { fileCommands } from './files.ts';
+import { gzipCommands } from './gzip.ts';
 import { jq } from './jq/index.ts';
-import { looking } from './looking.ts';
+import { viewerCommands } from './viewers.ts';
 import { openssl } from './openssl.ts';
 import { aptPrograms } from './packages/apt.ts';
 import { processes } from './processes.ts';
@@ -27,12 +29,12 @@ import { top } from './top.ts';
 
 export const commands: readonly Program[] = [
   ...text,
-  ...files,
+  ...fileCommands,
   ...processes,
   ...system,
   ...running,
   ...editors,
-  ...gzips,
+  ...gzipCommands,
   tar,
   top,
   jq,
@@ -41,10 +43,10 @@ export const commands: readonly Program[] = [
   diff,
   openssl,
   bc,
-  ...digests,
-  ...dumps,
+  ...digestCommands,
+  ...dumpCommands,
   ...sizes,
-  ...looking,
+  ...viewerCommands,
   ...small,
   ...roots,
   ...terminal,

@@ -1,4 +1,4 @@
-/** `ls`, as GNU's and as busybox' print it. */
+/** `ls`, with GNU's or BusyBox's output. */
 import { type FileEntry, type Files, normalizePath, type Process } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { largest } from '../../kernel/lists.ts';
@@ -9,12 +9,12 @@ import { accountName } from './accounts.ts';
 import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
 
-/** `drwxr-xr-x` */
-export const modeOf = (entry: FileEntry): string => {
+/** Formats a mode like `drwxr-xr-x`. */
+export const formatMode = (entry: FileEntry): string => {
   if (entry.type === 'link') return 'lrwxrwxrwx';
   const bits = [6, 3, 0].map((shift, i) => {
     const three = entry.mode >> shift;
-    // The bits for setuid, setgid and "sticky" are shown in the place of an x.
+    // The setuid, setgid and sticky bits are shown in place of an x.
     const special = entry.mode & (0o4000 >> i) ? (i === 2 ? 't' : 's') : undefined;
     const last = three & 1 ? (special ?? 'x') : (special?.toUpperCase() ?? '-');
     return `${three & 4 ? 'r' : '-'}${three & 2 ? 'w' : '-'}${last}`;
@@ -22,7 +22,7 @@ export const modeOf = (entry: FileEntry): string => {
   return (entry.type === 'directory' ? 'd' : '-') + bits.join('');
 };
 
-/** What `-F` puts behind a name. */
+/** Returns the indicator that `-F` appends to a name. */
 const markOf = (entry: FileEntry): string =>
   entry.type === 'directory' ? '/' : entry.type === 'link' ? '@' : entry.mode & 0o111 ? '*' : '';
 
@@ -52,11 +52,11 @@ function rowOf(
   return { name, path, entry, bytes, writtenAt: files.writtenAt(path) };
 }
 
-/** Kibibytes on the disk. */
+/** Returns the size on disk in KiB. */
 const blocksOf = ({ entry, bytes }: Row): number =>
   entry.type === 'link' ? 0 : Math.ceil(bytes / 4096) * 4;
 
-/** A directory is named by itself, by its parent, and by each directory in it. */
+/** Returns the link count. A directory has one from itself, its parent and each subdirectory. */
 function linksOf(files: Files, { entry, path }: Row): number {
   if (entry.type !== 'directory') return 1;
   const inner = files.list(path) ?? [];
@@ -94,17 +94,17 @@ function longLines(process: Process, rows: readonly Row[], has: ParsedArgs['has'
     : [4, 8, 8, 9];
   return rows
     .map((row, i) => {
-      const [count = '', user = '', team = '', bytes = ''] = cells[i] ?? [];
+      const [count = '', user = '', groupName = '', bytes = ''] = cells[i] ?? [];
       const target = row.entry.type === 'link' ? ` -> ${row.entry.target}` : '';
       return (
-        `${modeOf(row.entry)} ${count.padStart(links)} ${user.padEnd(owner)} ${team.padEnd(group)} ` +
+        `${formatMode(row.entry)} ${count.padStart(links)} ${user.padEnd(owner)} ${groupName.padEnd(group)} ` +
         `${bytes.padStart(size)} ${dateOf(row, site.clock)} ${row.name}${target}\n`
       );
     })
     .join('');
 }
 
-/** Names in as many columns as a terminal has room for, read from top to bottom. */
+/** Lays out names down as many columns as fit in the terminal. */
 function columnLines(names: readonly string[], width: number, isEven: boolean): string {
   const widest = largest(
     names.map((name) => name.length),

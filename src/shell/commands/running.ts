@@ -25,7 +25,7 @@ import { invalidNumberError } from '../numbers.ts';
 import { ShellState } from '../state.ts';
 import { Collector, sharedSink } from '../streams.ts';
 import { lookupAccount, maySudo } from './accounts.ts';
-import { quoted } from './gnu.ts';
+import { quoteForError } from './gnu.ts';
 
 function printEnvironment(process: Process): number {
   for (const [name, value] of Object.entries(process.env)) process.print(`${name}=${value}\n`);
@@ -84,7 +84,7 @@ export function* runCommand(
   const found = findProgram(process, new ShellState(process.env, []), name);
   if (typeof found === 'string') {
     const isSudo = process.args[0] === 'sudo';
-    const problem = `failed to run command ${quoted(process, name)}: No such file or directory`;
+    const problem = `failed to run command ${quoteForError(process, name)}: No such file or directory`;
     failWith(process, isSudo ? `${name}: command not found` : problem);
     const advice = adviceForMissing(process, name);
     if (advice !== undefined) process.printError(`${advice}\n`);
@@ -137,7 +137,7 @@ const timeout: Program = {
     const { s: asked = 'TERM', k: patience, rest: words } = leadingOptions(process.args, 'sk');
     const signal = signalNamed(asked);
     if (signal === undefined)
-      return failWith(process, `${quoted(process, asked)}: invalid signal`, 125);
+      return failWith(process, `${quoteForError(process, asked)}: invalid signal`, 125);
     const [limit, ...args] = words;
     if (limit === undefined || args.length === 0) return failWith(process, 'missing operand', 125);
     const timeoutMs = parseDurationMs(limit);

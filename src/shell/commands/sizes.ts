@@ -7,8 +7,8 @@ import { command, failWith, splitLines, readOperand } from '../command.ts';
 import { parseCount } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
 import { accountName } from './accounts.ts';
-import { isGnu, quoted, said } from './gnu.ts';
-import { modeOf } from './ls.ts';
+import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
+import { formatMode } from './ls.ts';
 
 /** More has no room. */
 const bytesMost = 128 * 1024 * 1024;
@@ -57,7 +57,7 @@ const truncate = command(
       if (sizeFor(0) > bytesMost)
         return failWith(
           process,
-          `failed to truncate ${quoted(process, path)} at ${size} bytes: File too large`,
+          `failed to truncate ${quoteForError(process, path)} at ${size} bytes: File too large`,
         );
       status ||= resize(process, path, sizeFor);
     }
@@ -78,7 +78,7 @@ function resize(process: Process, path: string, sizeFor: (old: number) => number
   if (error === undefined) return 0;
   return failWith(
     process,
-    `cannot open ${quoted(process, path)} for writing: ${errnoMessage(error)}`,
+    `cannot open ${quoteForError(process, path)} for writing: ${errnoMessage(error)}`,
   );
 }
 
@@ -178,7 +178,7 @@ function factsOf(
     B: '512',
     o: '4096',
     a: (mode & 0o7777).toString(8),
-    A: modeOf(entry),
+    A: formatMode(entry),
     f: ({ file: 0o100000, directory: 0o040000, link: 0o120000 }[entry.type] | mode).toString(16),
     F: type,
     u: String(owner),
@@ -231,7 +231,7 @@ const stat = command(
       if (entry === undefined) {
         status = failWith(
           process,
-          `${said(process, 'cannot statx', "can't stat")} '${path}': ${errnoMessage('ENOENT')}`,
+          `${gnuOrBusybox(process, 'cannot statx', "can't stat")} '${path}': ${errnoMessage('ENOENT')}`,
         );
         continue;
       }

@@ -7,7 +7,7 @@ import { date } from './date.ts';
 import { command, failWith, parseDurationMs } from '../command.ts';
 import { formatPrintf, expandEscapes } from '../printf.ts';
 import { countSteps, throttle } from '../step-limits.ts';
-import { isGnu, quoted, said } from './gnu.ts';
+import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { UsageError, invalidNumberError } from '../numbers.ts';
 import { findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
@@ -83,7 +83,7 @@ const hostname: Program = {
         process,
         isRoot
           ? 'kubarium: give a machine its name with hostnamectl set-hostname'
-          : said(
+          : gnuOrBusybox(
               process,
               'you must be root to change the host name',
               'sethostname: Operation not permitted',
@@ -133,7 +133,7 @@ const id = command('id', {}, function* (process, { has, operands: [user] }) {
   const identity =
     user === undefined ? process.identity : lookupAccount(process.files, user)?.identity;
   if (identity === undefined)
-    return failWith(process, `${quoted(process, user ?? '')}: no such user`);
+    return failWith(process, `${quoteForError(process, user ?? '')}: no such user`);
   const { uid, gid, groups } = identity;
   const all = [...new Set([gid, ...groups])];
   const group = (one: number) => named(process, '/etc/group', one);
@@ -201,7 +201,7 @@ const seq = command('seq', seqOptions, function* (process, words) {
   const usage = "missing operand\nTry 'seq --help' for more information.";
   if (operands.length === 0) return failWith(process, usage);
   if (operands.length > 3)
-    return failWith(process, `extra operand ${quoted(process, operands[3] ?? '')}`);
+    return failWith(process, `extra operand ${quoteForError(process, operands[3] ?? '')}`);
   for (const word of operands) {
     if (!/^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(word))
       throw invalidNumberError(process, word, 'invalid floating point argument');

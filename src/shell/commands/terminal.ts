@@ -3,8 +3,8 @@ import type { Program } from '../../host/index.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import { command, failWith, readOperand } from '../command.ts';
 import { evaluateTest } from '../test-expression.ts';
-import { said } from './gnu.ts';
-import { isTerminal } from './looking.ts';
+import { gnuOrBusybox } from './gnu.ts';
+import { isStdinTerminal } from './viewers.ts';
 
 const test: Program = {
   name: 'test',
@@ -28,13 +28,15 @@ const cmp = command('cmp', {}, function* (process, { operands: [a = '-', b = '-'
   }
   const line = left.subarray(0, at).filter((byte) => byte === 10).length + 1;
   if (!has('s'))
-    process.print(`${a} ${b} differ: ${said(process, 'byte', 'char')} ${at + 1}, line ${line}\n`);
+    process.print(
+      `${a} ${b} differ: ${gnuOrBusybox(process, 'byte', 'char')} ${at + 1}, line ${line}\n`,
+    );
   return 1;
 });
 
 const tty = command('tty', {}, function* (process, { has }) {
-  if (!has('s')) process.print(isTerminal(process) ? '/dev/pts/0\n' : 'not a tty\n');
-  return Number(!isTerminal(process));
+  if (!has('s')) process.print(isStdinTerminal(process) ? '/dev/pts/0\n' : 'not a tty\n');
+  return Number(!isStdinTerminal(process));
 });
 
 /** Lines and columns of the terminal. */

@@ -12,7 +12,7 @@ import {
   comparisons,
   format,
   isTrue,
-  maths,
+  mathFunctions,
   numberOf,
   textOf,
 } from './values.ts';
@@ -336,7 +336,7 @@ export class AwkInterpreter {
       case 'systime':
         return Math.floor(this.process.site.clock / 1000);
       default: {
-        const apply = maths[name];
+        const apply = mathFunctions[name];
         if (apply === undefined) throw new SyntaxError(`function ${name} not defined`);
         return apply(number(first), number(second));
       }

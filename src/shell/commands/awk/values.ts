@@ -1,11 +1,11 @@
-/** awk's values: texts and numbers, and fields that are both. */
+/** awk's values: strings, numbers, and numeric strings, which are both. */
 
-/** A text that looks like a number and came from outside compares as one. */
-export interface Given {
+/** A string from input. It compares as a number if it looks like one. */
+export interface InputString {
   readonly given: string;
 }
 
-export type Value = string | number | Given | undefined;
+export type Value = string | number | InputString | undefined;
 
 const looksNumeric = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
 
@@ -16,11 +16,11 @@ export const numberOf = (value: Value): number => {
   return found === null ? 0 : Number(found[0]);
 };
 
-/** As `%.6g` writes it, whole numbers whole. */
+/** Converts a value to a string. Numbers use `%.6g`, except integers. */
 export function textOf(value: Value): string {
   if (typeof value === 'object') return value.given;
   if (typeof value !== 'number') return value ?? '';
-  return Number.isInteger(value) ? String(value) : general(value, 6, false);
+  return Number.isInteger(value) ? String(value) : formatGeneral(value, 6, false);
 }
 
 export const isTrue = (value: Value): boolean =>
@@ -41,7 +41,7 @@ export function compare(a: Value, b: Value): number {
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
-function general(value: number, precision: number, keepsZeros: boolean): string {
+function formatGeneral(value: number, precision: number, keepsZeros: boolean): string {
   const digits = precision === 0 ? 1 : precision;
   if (value === 0) return '0';
   const exponent = Number(value.toExponential(digits - 1).split('e')[1]);
@@ -55,8 +55,8 @@ function general(value: number, precision: number, keepsZeros: boolean): string 
 const exponential = (value: number, digits: number): string =>
   value.toExponential(digits).replace(/e([-+])(\d)$/, 'e$10$2');
 
-/** Nobody has a wider screen. */
-const widest = 1_000_000;
+/** The maximum field width. */
+const maxWidth = 1_000_000;
 
 /** C's printf. */
 export function format(template: string, args: readonly Value[]): string {
@@ -65,7 +65,7 @@ export function format(template: string, args: readonly Value[]): string {
     /%([-+ 0#]*)(\*|\d*)(?:\.(\*|\d*))?([%a-zA-Z])/g,
     (all, flags: string, wide: string, exact: string | undefined, kind: string) => {
       if (kind === '%') return '%';
-      const width = Math.min(wide === '*' ? numberOf(args[next++]) : Number(wide || 0), widest);
+      const width = Math.min(wide === '*' ? numberOf(args[next++]) : Number(wide || 0), maxWidth);
       const precision =
         exact === undefined
           ? undefined
@@ -73,7 +73,7 @@ export function format(template: string, args: readonly Value[]): string {
             ? numberOf(args[next++])
             : Number(exact || 0);
       const digits = precision === undefined || kind === 's' ? precision : Math.min(precision, 100);
-      const text = converted(kind, args[next++], digits, flags);
+      const text = convert(kind, args[next++], digits, flags);
       if (text === undefined) return all;
       if (flags.includes('-')) return text.padEnd(width);
       if (!flags.includes('0') || kind === 's' || kind === 'c') return text.padStart(width);
@@ -83,7 +83,7 @@ export function format(template: string, args: readonly Value[]): string {
   );
 }
 
-function converted(
+function convert(
   kind: string,
   value: Value,
   precision: number | undefined,
@@ -107,7 +107,7 @@ function converted(
     case 'e':
       return signed(exponential(number, precision ?? 6));
     case 'g':
-      return signed(general(number, precision ?? 6, flags.includes('#')));
+      return signed(formatGeneral(number, precision ?? 6, flags.includes('#')));
     case 'x':
       return Math.trunc(number).toString(16);
     case 'X':
@@ -119,7 +119,7 @@ function converted(
   }
 }
 
-/** What an order of two values says. */
+/** The comparison operators, as tests on the result of `compare`. */
 export const comparisons: Readonly<Record<string, (order: number) => boolean>> = {
   '==': (order) => order === 0,
   '!=': (order) => order !== 0,
@@ -139,8 +139,8 @@ export function calculate(operator: string, a: number, b: number): number {
   return operator === '/' ? a / b : a % b;
 }
 
-/** Functions of numbers. */
-export const maths: Readonly<Record<string, (a: number, b: number) => number>> = {
+/** The built-in arithmetic functions. */
+export const mathFunctions: Readonly<Record<string, (a: number, b: number) => number>> = {
   int: Math.trunc,
   sqrt: Math.sqrt,
   exp: Math.exp,

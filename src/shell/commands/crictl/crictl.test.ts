@@ -28,7 +28,7 @@ function rigWithNginx(): KubeletRig {
   return rig;
 }
 
-test('ps, pods, images', () => {
+test('ps, pods and images list what the runtime has', () => {
   const rig = rigWithNginx();
   expect(run(rig, 'crictl ps').text).toMatchInlineSnapshot(`
     "CONTAINER           IMAGE               CREATED                  STATE               NAME                ATTEMPT             POD ID              POD                 NAMESPACE
@@ -48,7 +48,7 @@ test('ps, pods, images', () => {
   `);
 });
 
-test('logs and exec', () => {
+test('logs prints the log, and exec runs a command', () => {
   const rig = rigWithNginx();
   const [id = ''] = rig.runtime.containers.keys();
   expect(run(rig, `crictl logs --tail 1 ${id.slice(0, 5)}`).text).toMatch(
@@ -58,7 +58,7 @@ test('logs and exec', () => {
   expect(run(rig, 'crictl logs fff').code).toBe(1);
 });
 
-test('lists are chosen by name, state and Pod', () => {
+test('lists can be filtered by name, state and Pod', () => {
   const rig = rigWithNginx();
   const [id = ''] = rig.runtime.containers.keys();
   const [pod = ''] = rig.runtime.sandboxes.keys();
@@ -73,7 +73,7 @@ test('lists are chosen by name, state and Pod', () => {
   });
 });
 
-test('a running container is inspected, and removed by force only; the kubelet makes another', () => {
+test('rm needs --force for a running container, and the kubelet replaces it', () => {
   const rig = rigWithNginx();
   const [[id = '', container] = []] = [...rig.runtime.containers];
   const { info } = JSON.parse(run(rig, `crictl inspect ${id}`).text) as { info: { pid: number } };
@@ -87,7 +87,7 @@ test('a running container is inspected, and removed by force only; the kubelet m
   expect([...rig.runtime.containers.values()].map(({ state }) => state)).toEqual(['running']);
 });
 
-test('an image that is gone is pulled again when a container needs it', () => {
+test('a removed image is pulled again when a container needs it', () => {
   const rig = rigWithNginx();
   expect(run(rig, 'crictl rmi nginx:1.25').text).toBe('Deleted: docker.io/library/nginx:1.25\n');
   expect(run(rig, 'crictl images').text).not.toContain('nginx');
@@ -105,7 +105,7 @@ test('a stopped sandbox is replaced by the kubelet', () => {
   expect(rig.pod('web')?.status).toMatchObject({ podIP: '10.244.1.3', phase: 'Running' });
 });
 
-test('nobody answers while containerd is down', () => {
+test('crictl gets connection refused while containerd is down', () => {
   const rig = rigWithNginx();
   for (const process of rig.machine.processes.values()) {
     if (process.program.name === 'containerd') process.kill('SIGKILL');

@@ -1,6 +1,6 @@
 /**
- * `crictl`: what the container runtime has, asked without Kubernetes. Layouts and words of
- * cri-tools 1.33. Templates and YAML are left to kubectl.
+ * `crictl`: talks to the container runtime without Kubernetes. Output follows cri-tools 1.33. It
+ * has no template or YAML output.
  */
 import type { Process, Program } from '../../../host/index.ts';
 import {
@@ -12,10 +12,10 @@ import {
 import type { Coroutine } from '../../../kernel/index.ts';
 import { parseArgs, type ParsedArgs } from '../../command.ts';
 import { configure } from './config.ts';
-import { exec, showLogs } from './inside.ts';
+import { exec, showLogs } from './logs-exec.ts';
 import { inspectContainers, inspectPods } from './inspect.ts';
 import { showContainers, showImages, showPods } from './lists.ts';
-import { Refusal } from './refusal.ts';
+import { CrictlError } from './errors.ts';
 import {
   pull,
   removeContainers,
@@ -23,7 +23,7 @@ import {
   removePods,
   stopContainers,
   stopPods,
-} from './removing.ts';
+} from './lifecycle.ts';
 
 type CrictlCommand = (
   process: Process,
@@ -31,8 +31,8 @@ type CrictlCommand = (
   words: ParsedArgs,
 ) => Coroutine<void>;
 
-/** Lists, and all that only prints. */
-const shown = (
+/** Creates a command that only prints text. */
+const printing = (
   text: (runtime: ContainerRuntime, words: ParsedArgs, now: number) => string,
 ): CrictlCommand =>
   function* (process, runtime, words) {
@@ -59,20 +59,20 @@ const long = {
 const valued = 'ILNSnops';
 
 const commands: Readonly<Record<string, CrictlCommand>> = {
-  ps: shown(showContainers),
-  pods: shown(showPods),
-  images: shown(showImages),
-  image: shown(showImages),
-  img: shown(showImages),
-  inspect: shown(inspectContainers),
-  inspectp: shown(inspectPods),
+  ps: printing(showContainers),
+  pods: printing(showPods),
+  images: printing(showImages),
+  image: printing(showImages),
+  img: printing(showImages),
+  inspect: printing(inspectContainers),
+  inspectp: printing(inspectPods),
   stop: stopContainers,
   stopp: stopPods,
   rm: removeContainers,
   rmp: removePods,
   rmi: removeImages,
   pull,
-  version: shown(
+  version: printing(
     ({ release }) =>
       `Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v${release}\nRuntimeApiVersion:  v1\n`,
   ),
@@ -90,21 +90,21 @@ export const crictl: Program = {
         const why = runtime?.isUp
           ? 'rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService'
           : rpcText(unavailable.error);
-        throw new Refusal(
+        throw new CrictlError(
           'validate service connection: validate CRI v1 runtime API for endpoint ' +
             `"unix:///run/containerd/containerd.sock": ${why}`,
         );
       }
       return yield* run(process, runtime);
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
+      if (!(error instanceof CrictlError)) throw error;
       process.printError(`FATA[0000] ${error.message}\n`);
       return 1;
     }
   },
 };
 
-/** There is one socket, which kubeadm's advice names before the verb. */
+/** Drops endpoint flags before the verb, as in kubeadm's advice. There is only one socket. */
 function withoutEndpoints(args: readonly string[]): readonly string[] {
   const [flag, value] = args[0]?.split('=') ?? [];
   if (!/^(-[ri]|--(runtime|image)-endpoint)$/.test(flag ?? '')) return args;
@@ -113,7 +113,7 @@ function withoutEndpoints(args: readonly string[]): readonly string[] {
 
 function* run(process: Process, runtime: ContainerRuntime): Coroutine<number> {
   const [verb = 'help', ...args] = withoutEndpoints(process.args.slice(1));
-  // Their options end where the container's own words begin.
+  // These parse their own options, which end where the container's command starts.
   if (verb === 'exec') return yield* exec(process, runtime, args);
   if (verb === 'logs') return yield* showLogs(process, runtime, args);
   const command = commands[verb];

@@ -1,4 +1,4 @@
-/** `crictl inspect` and `inspectp`: one container or sandbox with all that the runtime knows. */
+/** `crictl inspect` and `inspectp`: the full status of a container or sandbox. */
 import {
   type Container,
   type ContainerRuntime,
@@ -8,26 +8,26 @@ import {
 } from '../../../host/runtime/index.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { ParsedArgs } from '../../command.ts';
-import { chosenContainers } from './lists.ts';
-import { find, notFound, Refusal } from './refusal.ts';
+import { filterContainers } from './lists.ts';
+import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 
 const never = '0001-01-01T00:00:00Z';
 const time = (ms: number | undefined): string => (ms === undefined ? never : formatTime(ms));
 
-/** One by itself, several as a list: as crictl does. */
+/** Formats one result as an object and several as a list, as crictl does. */
 const asText = (all: readonly object[]): string =>
   all.length === 0 ? '' : `${JSON.stringify(all.length === 1 ? all[0] : all, undefined, 2)}\n`;
 
-/** By id, or by what `ps` understands. */
+/** Inspects containers, selected by id or by the filters of `ps`. */
 export function inspectContainers(runtime: ContainerRuntime, words: ParsedArgs): string {
   const named = words.operands.map((id) => {
-    const found = find(runtime.containers, id);
+    const found = findByIdPrefix(runtime.containers, id);
     if (found === undefined) {
-      throw new Refusal(`get container status: ${notFound('container', id)}`);
+      throw new CrictlError(`get container status: ${notFoundMessage('container', id)}`);
     }
     return found;
   });
-  return asText((named.length > 0 ? named : chosenContainers(runtime, words)).map(containerFacts));
+  return asText((named.length > 0 ? named : filterContainers(runtime, words)).map(containerStatus));
 }
 
 const states = {
@@ -36,7 +36,7 @@ const states = {
   exited: 'CONTAINER_EXITED',
 } as const;
 
-function containerFacts({
+function containerStatus({
   id,
   config,
   createdAt,
@@ -78,19 +78,19 @@ function containerFacts({
   };
 }
 
-/** By id. */
+/** Inspects sandboxes by id. */
 export function inspectPods(runtime: ContainerRuntime, { operands }: ParsedArgs): string {
   return asText(
     operands.map((id) => {
-      const found = find(runtime.sandboxes, id);
+      const found = findByIdPrefix(runtime.sandboxes, id);
       if (found === undefined)
-        throw new Refusal(`get pod sandbox status: ${notFound('sandbox', id)}`);
-      return podFacts(found);
+        throw new CrictlError(`get pod sandbox status: ${notFoundMessage('sandbox', id)}`);
+      return sandboxStatus(found);
     }),
   );
 }
 
-function podFacts({ id, config, createdAt, ip, isReady, pause }: Sandbox): object {
+function sandboxStatus({ id, config, createdAt, ip, isReady, pause }: Sandbox): object {
   const { attempt, labels, name, namespace, uid } = config;
   return {
     status: {

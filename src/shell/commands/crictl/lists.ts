@@ -1,4 +1,4 @@
-/** What there is: containers, sandboxes and images as tables. */
+/** `crictl ps`, `pods` and `images`. */
 import {
   type Container,
   type ContainerRuntime,
@@ -8,13 +8,13 @@ import {
 } from '../../../host/runtime/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import type { ParsedArgs } from '../../command.ts';
-import { Refusal } from './refusal.ts';
+import { CrictlError } from './errors.ts';
 
-/** `13 characters`, as crictl cuts ids. */
+/** Truncates an id to 13 characters, as crictl does. */
 const short = (id: string): string => id.slice(0, 13);
 
-/** `5 minutes ago`: Docker's units. */
-export function ago(ms: number): string {
+/** Formats an age as Docker does: `5 minutes ago`. */
+export function formatAge(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   if (seconds < 1) return 'Less than a second ago';
   if (seconds === 1) return '1 second ago';
@@ -28,7 +28,7 @@ export function ago(ms: number): string {
   return `${Math.floor(hours / 24)} days ago`;
 }
 
-/** Columns as Go's tabwriter lays them out: twenty characters at least, three apart. */
+/** Formats columns as Go's tabwriter does, with a minimum width of 20 and a padding of 3. */
 function table(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, i) =>
     Math.max(20, ...rows.map((row) => (row[i] ?? '').length + 3)),
@@ -45,12 +45,12 @@ function table(rows: readonly (readonly string[])[]): string {
 
 const stateTexts = { created: 'Created', running: 'Running', exited: 'Exited' } as const;
 
-/** Whether a text has what `--name` and its like ask for: Go's regular expressions, as far as ours. */
+/** Whether a text matches a filter such as `--name`, which is a regular expression. */
 function matches(pattern: string | undefined, text: string): boolean {
   try {
     return pattern === undefined || linearRegExp(pattern).test(text);
   } catch {
-    throw new Refusal(`invalid regex: ${pattern ?? ''}`);
+    throw new CrictlError(`invalid regex: ${pattern ?? ''}`);
   }
 }
 
@@ -59,20 +59,20 @@ function hasLabel(words: ParsedArgs, labels: Readonly<Record<string, string>>): 
   return key === '' || labels[key] === value;
 }
 
-/** Newest first, and no more than `--last` or `--latest` ask for. */
+/** Sorts newest first, and applies `--last` or `--latest`. */
 function newest<T>(all: readonly T[], words: ParsedArgs): readonly T[] {
   const most = words.has('l') ? 1 : Number(words.value('n') ?? 0);
   return all.toReversed().slice(0, most > 0 ? most : undefined);
 }
 
-/** The containers that a command's words choose. */
-export function chosenContainers(
+/** Returns the containers that match the filter options. */
+export function filterContainers(
   runtime: ContainerRuntime,
   words: ParsedArgs,
 ): readonly Container[] {
   const wanted = words.value('s')?.toLowerCase();
   if (wanted !== undefined && !['created', 'running', 'exited', 'unknown'].includes(wanted)) {
-    throw new Refusal('--state should be one of created, running, exited or unknown');
+    throw new CrictlError('--state should be one of created, running, exited or unknown');
   }
   const hasAll = words.has('a') || words.has('l') || words.has('n');
   const image = words.value('I');
@@ -90,14 +90,14 @@ export function chosenContainers(
 
 /** `crictl ps`. */
 export function showContainers(runtime: ContainerRuntime, words: ParsedArgs, now: number): string {
-  const shown = chosenContainers(runtime, words);
+  const shown = filterContainers(runtime, words);
   if (words.has('q')) return shown.map(({ id }) => `${id}\n`).join('');
   const cut = words.has('T') ? (id: string) => id : short;
   const head = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD'];
   const rows = shown.map(({ id, image, createdAt, state, config, sandbox }) => [
     cut(id),
     cut(image.digest.slice(7)),
-    ago(now - createdAt),
+    formatAge(now - createdAt),
     stateTexts[state],
     config.name,
     String(config.attempt),
@@ -112,7 +112,7 @@ export function showContainers(runtime: ContainerRuntime, words: ParsedArgs, now
 export function showPods(runtime: ContainerRuntime, words: ParsedArgs, now: number): string {
   const wanted = words.value('s')?.toLowerCase();
   if (wanted !== undefined && wanted !== 'ready' && wanted !== 'notready') {
-    throw new Refusal('--state should be ready or notready');
+    throw new CrictlError('--state should be ready or notready');
   }
   const found = [...runtime.sandboxes.values()].filter(
     ({ isReady, config }: Sandbox) =>
@@ -126,7 +126,7 @@ export function showPods(runtime: ContainerRuntime, words: ParsedArgs, now: numb
   const head = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'];
   const rows = shown.map(({ id, createdAt, isReady, config }) => [
     words.has('T') ? id : short(id),
-    ago(now - createdAt),
+    formatAge(now - createdAt),
     isReady ? 'Ready' : 'NotReady',
     config.name,
     config.namespace,
@@ -136,7 +136,7 @@ export function showPods(runtime: ContainerRuntime, words: ParsedArgs, now: numb
   return table([head, ...rows]);
 }
 
-/** `71MB`, `740kB`: three figures, as go-units' HumanSizeWithPrecision. */
+/** Formats a size with three digits (`71MB`, `740kB`), as go-units' HumanSizeWithPrecision. */
 function sizeText(bytes: number): string {
   const units = ['B', 'kB', 'MB', 'GB'];
   let value = bytes;

@@ -1,4 +1,4 @@
-/** jq's filters as trees. */
+/** The syntax tree of a jq filter. */
 import type { Json } from '../../../lib/json.ts';
 
 export type Filter =
@@ -33,7 +33,7 @@ export type Filter =
     }
   | { readonly type: 'def'; readonly definition: Definition; readonly body: Filter };
 
-/** What a value is taken apart into. */
+/** A destructuring pattern. */
 export type Pattern =
   | { readonly name: string }
   | { readonly items: readonly Pattern[] }
@@ -45,7 +45,7 @@ export interface Definition {
   readonly body: Filter;
 }
 
-/** Whether a filter is sure to give nothing of what comes into it. */
+/** Whether a filter's output certainly contains nothing from its input. */
 export function isIndependent(filter: Filter): boolean {
   switch (filter.type) {
     case 'literal':

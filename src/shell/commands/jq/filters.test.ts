@@ -1,8 +1,8 @@
-/** What people ask of Pods with it; jq.test.ts has the answers of the real one. */
+/** Typical jq queries on Pods. jq.test.ts compares with the real jq. */
 import { expect, test } from 'vitest';
 import type { Json } from '../../../lib/json.ts';
-import { Runner } from './run.ts';
-import { parseFilter } from './syntax.ts';
+import { JqInterpreter } from './run.ts';
+import { parseFilter } from './parser.ts';
 
 const pods: Json = {
   items: [
@@ -19,7 +19,7 @@ const pods: Json = {
     { metadata: { name: 'c' }, spec: { containers: [{ image: 'nginx' }] }, n: 2 },
   ],
 };
-const runner = new Runner({ env: {}, nowMs: 0, next: () => undefined });
+const runner = new JqInterpreter({ env: {}, nowMs: 0, next: () => undefined });
 const scope = { name: '$who', value: 'b', outer: undefined };
 const all = (program: string): readonly Json[] => [
   ...runner.results(parseFilter(program), pods, scope),
@@ -71,6 +71,6 @@ test.each([
   ['{} + 1', 'object ({}) and number (1) cannot be added'],
   ['.items[', 'syntax error'],
   ['nothing', 'nothing/0'],
-])('%s is refused', (program, message) => {
+])('%s throws an error', (program, message) => {
   expect(() => all(program)).toThrow(message);
 });

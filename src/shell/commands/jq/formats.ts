@@ -1,17 +1,17 @@
-/** `@base64`, `@csv` and their like: a value as a text for somewhere else. */
+/** jq's format strings: `@base64`, `@csv` and others. */
 import type { Json } from '../../../lib/json.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
-import { JqError, isList, shown } from './values.ts';
+import { JqError, isList, describeValue } from './values.ts';
 
 const plain = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 function row(value: Json, name: string, cell: (text: string) => string, separator: string): string {
   if (!isList(value))
-    throw new JqError(`${shown(value)} cannot be ${name}-formatted, only an array can be`);
+    throw new JqError(`${describeValue(value)} cannot be ${name}-formatted, only an array can be`);
   const one = (item: Json) => {
     if (item === null) return '';
     if (typeof item === 'object') {
-      throw new JqError(`${shown(item)} is not valid in a ${name} row`);
+      throw new JqError(`${describeValue(item)} is not valid in a ${name} row`);
     }
     return typeof item === 'string' ? cell(item) : String(item);
   };
@@ -44,7 +44,7 @@ const formats: Readonly<Record<string, (value: Json) => string>> = {
         .replaceAll(/[=\s]+$/g, '')
         .replace(/^(.*)$/s, (all) => all + '='.repeat((4 - (all.length % 4)) % 4)),
     );
-    if (text === undefined) throw new JqError(`${shown(value)} is not valid base64 data`);
+    if (text === undefined) throw new JqError(`${describeValue(value)} is not valid base64 data`);
     return text;
   },
   '@csv': (value) => row(value, 'csv', (text) => `"${text.replaceAll('"', '""')}"`, ','),
@@ -62,7 +62,7 @@ const formats: Readonly<Record<string, (value: Json) => string>> = {
       .join(' '),
 };
 
-export function formatted(name: string, value: Json): string {
+export function applyFormat(name: string, value: Json): string {
   const format = formats[name];
   if (format === undefined) throw new JqError(`${name.slice(1)} is not a valid format`);
   return format(value);

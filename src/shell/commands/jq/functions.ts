@@ -1,4 +1,4 @@
-/** jq's functions of values: `name/arity`, the input first. */
+/** jq's native functions, keyed by `name/arity`. The first parameter is the input. */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
@@ -15,7 +15,7 @@ import {
   isList,
   isObject,
   setPath,
-  shown,
+  describeValue,
   typeOf,
 } from './values.ts';
 
@@ -29,12 +29,12 @@ function textOf(value: Json, problem: (value: Json) => string): string {
 const keysOf = (value: Json): readonly Json[] => {
   if (isList(value)) return value.map((_, index) => index);
   if (isObject(value)) return Object.keys(value);
-  throw new JqError(`${shown(value)} has no keys`);
+  throw new JqError(`${describeValue(value)} has no keys`);
 };
 
 function length(value: Json): number {
   if (value === null) return 0;
-  if (typeof value === 'boolean') throw new JqError(`${shown(value)} has no length`);
+  if (typeof value === 'boolean') throw new JqError(`${describeValue(value)} has no length`);
   if (typeof value === 'number') return Math.abs(value);
   return typeof value === 'string' ? [...value].length : keysOf(value).length;
 }
@@ -46,27 +46,33 @@ function contains(a: Json, b: Json): boolean {
     return Object.keys(b).every((key) => key in a && contains(a[key] as Json, b[key] as Json));
   }
   if (typeOf(a) === typeOf(b)) return isDeepEqual(a, b);
-  throw new JqError(`${shown(a)} and ${shown(b)} cannot have their containment checked`);
+  throw new JqError(
+    `${describeValue(a)} and ${describeValue(b)} cannot have their containment checked`,
+  );
 }
 
 function toNumber(value: Json): Json {
   if (typeof value === 'number') return value;
-  if (typeof value !== 'string') throw new JqError(`${shown(value)} cannot be parsed as a number`);
+  if (typeof value !== 'string')
+    throw new JqError(`${describeValue(value)} cannot be parsed as a number`);
   if (!/^\s*[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?\s*$/.test(value)) {
-    throw new JqError(`${shown(value)} cannot be parsed as a number`);
+    throw new JqError(`${describeValue(value)} cannot be parsed as a number`);
   }
   return Number(value);
 }
 
 function flatten(value: Json, depth: Json): Json {
-  if (!isList(value)) throw new JqError(`Cannot iterate over ${shown(value)}`);
+  if (!isList(value)) throw new JqError(`Cannot iterate over ${describeValue(value)}`);
   return value.flatMap((one) =>
     isList(one) && (depth as number) > 0 ? (flatten(one, (depth as number) - 1) as Json[]) : [one],
   );
 }
 
-function found(value: Json, expression: Json, flags: Json): Json {
-  const text = textOf(value, (one) => `${shown(one)} cannot be matched, as it is not a string`);
+function findMatches(value: Json, expression: Json, flags: Json): Json {
+  const text = textOf(
+    value,
+    (one) => `${describeValue(one)} cannot be matched, as it is not a string`,
+  );
   const [source, given] = isList(expression)
     ? [expression[0], expression[1] ?? flags]
     : [expression, flags];
@@ -117,7 +123,7 @@ const trimmed =
 const maths =
   (apply: (n: number) => number): Function =>
   (value) => {
-    if (typeof value !== 'number') throw new JqError(`${shown(value)} number required`);
+    if (typeof value !== 'number') throw new JqError(`${describeValue(value)} number required`);
     return apply(value);
   };
 const edges =
@@ -127,10 +133,10 @@ const edges =
     throw new JqError(`${edge.toLowerCase()}() requires string inputs`);
   };
 
-/** All values together: each is copied once, not once for each that follows. */
+/** `add`. Copies each element once, rather than once for every element that follows. */
 function sum(value: Json): Json {
   const all = isObject(value) ? (Object.values(value) as readonly Json[]) : value;
-  if (!isList(all)) throw new JqError(`Cannot iterate over ${shown(value)}`);
+  if (!isList(all)) throw new JqError(`Cannot iterate over ${describeValue(value)}`);
   if (all.length > 1 && all.every(isList)) return (all as readonly (readonly Json[])[]).flat();
   if (all.length > 1 && all.every(isObject)) return Object.assign({}, ...all) as Json;
   return all.reduce<Json>((total, one) => calculate('+', total, one), null);
@@ -144,13 +150,13 @@ export const functions: Readonly<Record<string, Function>> = {
     const all = texts as readonly string[];
     if (all.length > 1 && typeof separator !== 'string')
       throw new JqError(
-        `${shown(all[0] ?? null)} and ${shown((separator ?? null) as Json)} cannot be added`,
+        `${describeValue(all[0] ?? null)} and ${describeValue((separator ?? null) as Json)} cannot be added`,
       );
     return all.join(String(separator ?? ''));
   },
   'length/0': length,
   'utf8bytelength/0': (value) =>
-    byteLength(textOf(value, (one) => `${shown(one)} only strings have UTF-8 byte length`)),
+    byteLength(textOf(value, (one) => `${describeValue(one)} only strings have UTF-8 byte length`)),
   'keys/0': (value) => keysOf(value).toSorted(compare),
   'keys_unsorted/0': (value) => keysOf(value),
   'has/1': (value, key) => {
@@ -180,12 +186,12 @@ export const functions: Readonly<Record<string, Function>> = {
       : ((value as readonly Json[] | null) ?? []).toReversed(),
   'sort/0': (value) => {
     if (!isList(value))
-      throw new JqError(`${shown(value)} cannot be sorted, as it is not an array`);
+      throw new JqError(`${describeValue(value)} cannot be sorted, as it is not an array`);
     return value.toSorted(compare);
   },
   '__sorted/0': (value) => sorted(value) as unknown as Json,
   '__grouped/0': grouped,
-  '__match/2': found,
+  '__match/2': findMatches,
   'floor/0': maths(Math.floor),
   'ceil/0': maths(Math.ceil),
   'round/0': maths(Math.round),

@@ -1,12 +1,12 @@
-/** jq 1.6: its command line. Simplified: no modules, no streaming, no colours. */
+/** The jq 1.6 command line. Simplified: jq has no modules, streaming or colours. */
 import type { Json } from '../../../lib/json.ts';
 import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import { splitLines, readInput, readOperand } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
-import { Runner, UnknownFunction } from './run.ts';
+import { JqInterpreter, UnknownFunctionError } from './run.ts';
 import type { Scope } from './scope.ts';
 import type { Filter } from './filter.ts';
-import { parseFilter } from './syntax.ts';
+import { parseFilter } from './parser.ts';
 import { JqError, compare, isList, isObject, isTrue } from './values.ts';
 import { FilterError } from './tokens.ts';
 
@@ -33,8 +33,8 @@ const long: Readonly<Record<string, string>> = {
   'from-file': 'f',
 };
 
-/** Throws a FilterError of an option that there is not. */
-function optionsOf({ args, files, cwd }: Process): Options {
+/** Parses the command line. Throws a FilterError for an unknown option. */
+function parseOptions({ args, files, cwd }: Process): Options {
   const flags = new Set<string>();
   const operands: string[] = [];
   let scope: Scope | undefined;
@@ -58,7 +58,7 @@ function optionsOf({ args, files, cwd }: Process): Options {
           ? text
           : arg === '--argjson'
             ? (JSON.parse(text) as Json)
-            : documents(text),
+            : parseDocuments(text),
       );
     } else if (name === 'args' || name === 'jsonargs') flags.add(name);
     else if (arg.startsWith('--') && long[name] !== undefined) flags.add(long[name]);
@@ -69,13 +69,13 @@ function optionsOf({ args, files, cwd }: Process): Options {
       );
   }
   const words = flags.has('args') || flags.has('jsonargs') ? operands.splice(1) : [];
-  const positional = flags.has('args') ? words : words.flatMap(documents);
+  const positional = flags.has('args') ? words : words.flatMap(parseDocuments);
   bind('ARGS', { positional, named: { ...named } });
   return { flags, operands, scope, indent: flags.has('t') ? -1 : flags.has('c') ? 0 : indent };
 }
 
-/** The JSON texts that stand behind each other in one. Throws a SyntaxError. */
-function documents(text: string): readonly Json[] {
+/** Parses a sequence of JSON documents. Throws a SyntaxError. */
+function parseDocuments(text: string): readonly Json[] {
   if (text.trim() === '') return [];
   try {
     return [JSON.parse(text) as Json];
@@ -116,7 +116,7 @@ const withSortedKeys = (value: Json): Json => {
   );
 };
 
-function written(value: Json, { flags, indent }: Options): string {
+function formatOutput(value: Json, { flags, indent }: Options): string {
   if (typeof value === 'string' && (flags.has('r') || flags.has('j'))) return value;
   const shown = flags.has('S') ? withSortedKeys(value) : value;
   return JSON.stringify(shown, undefined, indent < 0 ? '\t' : indent);
@@ -133,7 +133,7 @@ export const jq: Program = {
     let filter: Filter;
     let paths: readonly string[];
     try {
-      options = optionsOf(process);
+      options = parseOptions(process);
       const [given, ...files] = options.operands;
       if (given === undefined) {
         process.printError(
@@ -167,7 +167,11 @@ export const jq: Program = {
     }
     let inputs: Json[];
     try {
-      inputs = flags.has('R') ? (flags.has('s') ? [text] : splitLines(text)) : [...documents(text)];
+      inputs = flags.has('R')
+        ? flags.has('s')
+          ? [text]
+          : splitLines(text)
+        : [...parseDocuments(text)];
       if (flags.has('s') && !flags.has('R')) inputs = [inputs];
     } catch {
       const column = (/^\s*\S*/.exec(text)?.[0].length ?? 0) + 1;
@@ -176,14 +180,14 @@ export const jq: Program = {
     }
     let taken = 0;
     const next = () => inputs[taken++];
-    const runner = new Runner({ env: process.env, nowMs: process.site.clock, next });
+    const runner = new JqInterpreter({ env: process.env, nowMs: process.site.clock, next });
     let lines: number | undefined;
     let last: Json | undefined;
     const one = (input: Json) => {
       try {
         for (const value of runner.results(filter, input, scope)) {
           last = value;
-          process.print(written(value, options) + (flags.has('j') ? '' : '\n'));
+          process.print(formatOutput(value, options) + (flags.has('j') ? '' : '\n'));
         }
       } catch (problem) {
         if (!(problem instanceof JqError)) throw problem;
@@ -201,7 +205,7 @@ export const jq: Program = {
           one(input);
         }
     } catch (problem) {
-      if (!(problem instanceof UnknownFunction)) throw problem;
+      if (!(problem instanceof UnknownFunctionError)) throw problem;
       return fail(
         `error: ${problem.message} is not defined at <top-level>, line 1:\n${options.operands[0]}\njq: 1 compile error`,
         3,

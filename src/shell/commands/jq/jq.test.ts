@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Json } from '../../../lib/json.ts';
-import { Runner } from './run.ts';
-import { parseFilter } from './syntax.ts';
+import { JqInterpreter } from './run.ts';
+import { parseFilter } from './parser.ts';
 import { JqError } from './values.ts';
 
 const pods = {
@@ -20,7 +20,7 @@ const pods = {
 } as unknown as Json;
 
 function results(filter: string, input: Json): readonly Json[] {
-  const runner = new Runner({ env: {}, nowMs: 0, next: () => undefined });
+  const runner = new JqInterpreter({ env: {}, nowMs: 0, next: () => undefined });
   try {
     return [...runner.results(parseFilter(filter), input, undefined)];
   } catch (problem) {
@@ -29,7 +29,7 @@ function results(filter: string, input: Json): readonly Json[] {
   }
 }
 
-// The answers are jq 1.6's own.
+// The expected results are from the real jq 1.6.
 it.each<readonly [string, readonly unknown[]]>([
   ['.items[] | select(.status.phase == "Running").metadata.name', ['web']],
   [
@@ -61,6 +61,6 @@ it.each<readonly [string, readonly unknown[]]>([
   expect(results(filter, pods)).toEqual(expected);
 });
 
-it('says where a filter is none', () => {
+it('reports a syntax error in a filter', () => {
   expect(() => parseFilter('.items[')).toThrow('syntax error, unexpected $end');
 });

@@ -1,6 +1,6 @@
-/** jq's functions that are written in jq. */
+/** jq's builtins that are defined in jq itself. */
 import type { Definition } from './filter.ts';
-import { parseDefinitions } from './syntax.ts';
+import { parseDefinitions } from './parser.ts';
 
 const text = `
 def recurse(f): def r: ., (f | r); r;
@@ -88,7 +88,7 @@ def halt_error: error;
 
 let known: ReadonlyMap<string, Definition> | undefined;
 
-/** By name and number of parameters: `map/1`. Read when somebody first asks. */
+/** Returns the definitions by `name/arity`. They are parsed on first use. */
 export const prelude = (): ReadonlyMap<string, Definition> =>
   (known ??= new Map(
     parseDefinitions(text).map((one) => [`${one.name}/${one.params.length}`, one]),

@@ -1,7 +1,7 @@
-/** Runs a filter: for one value that comes in, any number go out. */
+/** The jq interpreter. A filter maps one input to any number of outputs. */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { StepBudget } from '../../step-limits.ts';
-import { formatted } from './formats.ts';
+import { applyFormat } from './formats.ts';
 import { functions } from './functions.ts';
 import { prelude } from './prelude.ts';
 import type { Inputs, Item, Scope } from './scope.ts';
@@ -19,30 +19,30 @@ import {
   isObject,
   isTrue,
   setPath,
-  shown,
+  describeValue,
   typeOf,
 } from './values.ts';
 
 type Items = Generator<Item, void, undefined>;
 
-/** A program that takes more filters for one input has no end. */
-const mostFilters = 20_000_000;
+/** The step limit for one input. A program that exceeds it is treated as an endless loop. */
+const maxSteps = 20_000_000;
 
-export class Runner {
+export class JqInterpreter {
   private readonly inputs: Inputs;
-  private effort = new StepBudget(mostFilters);
+  private effort = new StepBudget(maxSteps);
 
   constructor(inputs: Inputs) {
     this.inputs = inputs;
   }
 
-  /** All results; throws a JqError. */
+  /** Yields all outputs of a filter. Throws a JqError. */
   *results(
     filter: Filter,
     value: Json,
     scope: Scope | undefined,
   ): Generator<Json, void, undefined> {
-    if (this.effort.isHalfSpent) this.effort = new StepBudget(mostFilters);
+    if (this.effort.isHalfSpent) this.effort = new StepBudget(maxSteps);
     for (const item of this.run(filter, { value }, scope)) yield item.value;
   }
 
@@ -52,7 +52,7 @@ export class Runner {
     return run.call(this, filter, at, scope);
   }
 
-  private *plain(filter: Filter, value: Json, scope: Scope | undefined) {
+  private *values(filter: Filter, value: Json, scope: Scope | undefined) {
     for (const item of this.run(filter, { value }, scope)) yield item.value;
   }
 
@@ -65,7 +65,7 @@ export class Runner {
   }
 
   protected *format({ name }: Filter & { type: 'format' }, { value }: Item): Items {
-    yield { value: formatted(name, value) };
+    yield { value: applyFormat(name, value) };
   }
 
   protected *text(
@@ -78,7 +78,7 @@ export class Runner {
       const pieces =
         typeof part === 'string'
           ? [part]
-          : [...this.plain(part, value, scope)].map((one) => formatted(format, one));
+          : [...this.values(part, value, scope)].map((one) => applyFormat(format, one));
       texts = pieces.flatMap((piece) => texts.map((text) => text + piece));
     }
     for (const text of texts) yield { value: text };
@@ -86,17 +86,17 @@ export class Runner {
 
   protected *index({ of, key }: Filter & { type: 'index' }, at: Item, scope?: Scope): Items {
     for (const item of this.run(of, at, scope)) {
-      for (const step of this.plain(key, at.value, scope)) yield below(item, step as Step);
+      for (const step of this.values(key, at.value, scope)) yield indexItem(item, step as Step);
     }
   }
 
   protected *slice({ of, from, to }: Filter & { type: 'slice' }, at: Item, scope?: Scope): Items {
     const ends = (end: Filter | undefined) =>
-      end === undefined ? [null] : [...this.plain(end, at.value, scope)];
+      end === undefined ? [null] : [...this.values(end, at.value, scope)];
     for (const item of this.run(of, at, scope)) {
       for (const last of ends(to)) {
         for (const first of ends(from)) {
-          yield below(item, {
+          yield indexItem(item, {
             ...(typeof first === 'number' ? { from: Math.floor(first) } : {}),
             ...(typeof last === 'number' ? { to: Math.ceil(last) } : {}),
           });
@@ -108,9 +108,10 @@ export class Runner {
   protected *each({ of }: Filter & { type: 'each' }, at: Item, scope?: Scope): Items {
     for (const item of this.run(of, at, scope)) {
       const { value } = item;
-      if (isList(value)) for (let i = 0; i < value.length; i++) yield below(item, i);
-      else if (isObject(value)) for (const key of Object.keys(value)) yield below(item, key);
-      else throw new JqError(`Cannot iterate over ${value === null ? 'null' : shown(value)}`);
+      if (isList(value)) for (let i = 0; i < value.length; i++) yield indexItem(item, i);
+      else if (isObject(value)) for (const key of Object.keys(value)) yield indexItem(item, key);
+      else
+        throw new JqError(`Cannot iterate over ${value === null ? 'null' : describeValue(value)}`);
     }
   }
 
@@ -123,16 +124,16 @@ export class Runner {
   }
 
   protected *array({ of }: Filter & { type: 'array' }, at: Item, scope?: Scope): Items {
-    yield { value: of === undefined ? [] : [...this.plain(of, at.value, scope)] };
+    yield { value: of === undefined ? [] : [...this.values(of, at.value, scope)] };
   }
 
   protected *object({ entries }: Filter & { type: 'object' }, at: Item, scope?: Scope): Items {
     let objects: Readonly<Record<string, Json>>[] = [{}];
     for (const [key, value] of entries) {
       const pairs: (readonly [string, Json])[] = [];
-      for (const name of this.plain(key, at.value, scope)) {
+      for (const name of this.values(key, at.value, scope)) {
         if (typeof name !== 'string') throw new JqError(`Object keys must be strings`);
-        for (const one of this.plain(value, at.value, scope)) pairs.push([name, one]);
+        for (const one of this.values(value, at.value, scope)) pairs.push([name, one]);
       }
       objects = pairs.flatMap(([name, one]) =>
         objects.map((object) => ({ ...object, [name]: one })),
@@ -142,8 +143,8 @@ export class Runner {
   }
 
   protected *minus({ of }: Filter & { type: 'minus' }, at: Item, scope?: Scope): Items {
-    for (const value of this.plain(of, at.value, scope)) {
-      if (typeof value !== 'number') throw new JqError(`${shown(value)} cannot be negated`);
+    for (const value of this.values(of, at.value, scope)) {
+      if (typeof value !== 'number') throw new JqError(`${describeValue(value)} cannot be negated`);
       yield { value: -value };
     }
   }
@@ -158,7 +159,7 @@ export class Runner {
   }
 
   protected *if({ is, yes, no }: Filter & { type: 'if' }, at: Item, scope?: Scope): Items {
-    for (const value of this.plain(is, at.value, scope)) {
+    for (const value of this.values(is, at.value, scope)) {
       yield* this.run(isTrue(value) ? yes : no, at, scope);
     }
   }
@@ -172,15 +173,16 @@ export class Runner {
       yield* this.run(right, at, scope);
     } else if (operator === '//') yield* this.alternative(filter, at, scope);
     else if (operator === 'and' || operator === 'or') {
-      for (const value of this.plain(left, at.value, scope)) {
+      for (const value of this.values(left, at.value, scope)) {
         if (isTrue(value) === (operator === 'or')) yield { value: operator === 'or' };
-        else for (const other of this.plain(right, at.value, scope)) yield { value: isTrue(other) };
+        else
+          for (const other of this.values(right, at.value, scope)) yield { value: isTrue(other) };
       }
     } else if (operator.endsWith('=') && !['==', '!=', '<=', '>='].includes(operator)) {
       yield* this.assign(filter, at, scope);
     } else {
-      for (const b of this.plain(right, at.value, scope)) {
-        for (const a of this.plain(left, at.value, scope))
+      for (const b of this.values(right, at.value, scope)) {
+        for (const a of this.values(left, at.value, scope))
           yield { value: calculate(operator, a, b) };
       }
     }
@@ -216,16 +218,16 @@ export class Runner {
       let result = value;
       for (const path of paths()) {
         const old = getPath(result, path);
-        // What is read may come back inside of what is written.
+        // The old value may end up inside the new one, so it must no longer be changed in place.
         if (isOwned(old, own)) own = new WeakSet();
-        const next = this.plain(right, old, scope).next();
+        const next = this.values(right, old, scope).next();
         if (next.done) gone.push(path);
         else result = setPath(result, path, next.value, own);
       }
       return yield { value: deletePaths(result, gone) };
     }
     const symbol = operator.slice(0, -1);
-    for (const given of this.plain(right, value, scope)) {
+    for (const given of this.values(right, value, scope)) {
       let own: Owned = new WeakSet();
       let result = value;
       for (const path of paths()) {
@@ -253,7 +255,7 @@ export class Runner {
   }
 
   protected *as({ of, pattern, body }: Filter & { type: 'as' }, at: Item, scope?: Scope): Items {
-    for (const value of this.plain(of, at.value, scope)) {
+    for (const value of this.values(of, at.value, scope)) {
       yield* this.run(body, at, this.bind(pattern, value, scope));
     }
   }
@@ -264,7 +266,7 @@ export class Runner {
       return pattern.items.reduce((now, one, at) => this.bind(one, child(value, at), now), scope);
     }
     return pattern.fields.reduce((now, [key, one]) => {
-      const [name] = [...this.plain(key, value, now)];
+      const [name] = [...this.values(key, value, now)];
       return this.bind(one, child(value, name as string), now);
     }, scope);
   }
@@ -275,13 +277,13 @@ export class Runner {
     scope?: Scope,
   ): Items {
     const { of, pattern, start, update } = filter;
-    for (let state of this.plain(start, at.value, scope)) {
+    for (let state of this.values(start, at.value, scope)) {
       const own: Owned = new WeakSet();
-      for (const value of this.plain(of, at.value, scope)) {
+      for (const value of this.values(of, at.value, scope)) {
         const bound = this.bind(pattern, value, scope);
         state =
-          this.grown(update, state, bound, own) ??
-          [...this.plain(update, state, bound)].at(-1) ??
+          this.updateInPlace(update, state, bound, own) ??
+          [...this.values(update, state, bound)].at(-1) ??
           null;
       }
       yield { value: state };
@@ -289,10 +291,10 @@ export class Runner {
   }
 
   /**
-   * `.[KEY] = VALUE`, `+=` and `. + {…}` on a state that nobody else has, written in place: a copy at
-   * each step of a `reduce` would be a square. Undefined for any other filter.
+   * Applies `.[KEY] = VALUE`, `+=` or `. + {…}` in place to an unshared `reduce` state. Copying at
+   * each step would take quadratic time. Returns undefined for any other filter.
    */
-  private grown(
+  private updateInPlace(
     update: Filter,
     state: Json,
     scope: Scope | undefined,
@@ -303,7 +305,7 @@ export class Runner {
     const isMerge =
       operator === '+' && left.type === 'identity' && right.type === 'object' && isObject(state);
     if (!isMerge && operator !== '=' && operator !== '+=') return undefined;
-    const given = [...this.plain(right, null, scope)].at(-1);
+    const given = [...this.values(right, null, scope)].at(-1);
     if (given === undefined) return undefined;
     if (isMerge)
       return Object.entries(given as JsonObject).reduce<Json>(
@@ -328,10 +330,10 @@ export class Runner {
     scope?: Scope,
   ): Items {
     const { of, pattern, start, update, extract } = filter;
-    for (let state of this.plain(start, at.value, scope)) {
-      for (const value of this.plain(of, at.value, scope)) {
+    for (let state of this.values(start, at.value, scope)) {
+      for (const value of this.values(of, at.value, scope)) {
         const bound = this.bind(pattern, value, scope);
-        for (const next of this.plain(update, state, bound)) {
+        for (const next of this.values(update, state, bound)) {
           state = next;
           yield* this.run(extract, { value: next }, bound);
         }
@@ -350,15 +352,15 @@ export class Runner {
       if (one.closure !== undefined)
         return yield* this.run(one.closure.filter, at, one.closure.scope);
       if (one.definition !== undefined)
-        return yield* this.defined(one.definition, args, at, scope, one);
+        return yield* this.callDefinition(one.definition, args, at, scope, one);
     }
     const known = prelude().get(key);
-    if (known !== undefined) return yield* this.defined(known, args, at, scope, undefined);
+    if (known !== undefined) return yield* this.callDefinition(known, args, at, scope, undefined);
     yield* this.native(key, args, at, scope);
   }
 
-  // oxlint-disable-next-line max-params -- a call: what, with what, on what, and both scopes
-  private *defined(
+  // oxlint-disable-next-line max-params -- a function, its arguments, its input and both scopes
+  private *callDefinition(
     { params, body }: Definition,
     args: readonly Filter[],
     at: Item,
@@ -371,7 +373,7 @@ export class Runner {
       const closure = { filter, scope: scope as Scope };
       if (!name.startsWith('$'))
         return bind(index + 1, { name: `${name}/0`, closure, outer: inner });
-      return [...this.plain(filter, at.value, scope)].flatMap((value) => {
+      return [...this.values(filter, at.value, scope)].flatMap((value) => {
         const asFilter = { name: `${name.slice(1)}/0`, closure, outer: inner };
         return bind(index + 1, { name, value, outer: asFilter });
       });
@@ -388,7 +390,7 @@ export class Runner {
       case 'error/0':
         throw new JqError(value);
       case 'error/1':
-        for (const message of this.plain(first, value, scope)) throw new JqError(message);
+        for (const message of this.values(first, value, scope)) throw new JqError(message);
         return;
       case 'not/0':
         return yield { value: !isTrue(value) };
@@ -397,7 +399,7 @@ export class Runner {
           yield { value: path as unknown as Json };
         return;
       case 'getpath/1':
-        for (const path of this.plain(first, value, scope)) {
+        for (const path of this.values(first, value, scope)) {
           const steps = path as unknown as Path;
           yield {
             value: getPath(value, steps),
@@ -409,7 +411,7 @@ export class Runner {
         for (const item of this.run(first, at, scope)) return yield item;
         return;
       case 'limit/2':
-        for (const count of this.plain(first, value, scope)) {
+        for (const count of this.values(first, value, scope)) {
           let left = count as number;
           if (left > 0)
             for (const item of this.run(second, at, scope)) {
@@ -420,7 +422,7 @@ export class Runner {
         return;
       case '__range/3': {
         const [from = 0, to = 0, by = 1] = args.map(
-          (arg) => this.plain(arg, value, scope).next().value as number,
+          (arg) => this.values(arg, value, scope).next().value as number,
         );
         for (let at = from; by > 0 ? at < to : by < 0 && at > to; at += by) {
           this.effort.spend();
@@ -446,14 +448,14 @@ export class Runner {
     }
   }
 
-  /** A function of values: once for each combination of its arguments. */
+  /** Calls a native function once for each combination of its arguments' outputs. */
   private *function(key: string, args: readonly Filter[], value: Json, scope?: Scope): Items {
     const apply = functions[key];
-    if (apply === undefined) throw new UnknownFunction(key);
+    if (apply === undefined) throw new UnknownFunctionError(key);
     const combine = (rest: readonly Filter[]): readonly (readonly Json[])[] => {
       const last = rest.at(-1);
       if (last === undefined) return [[]];
-      return [...this.plain(last, value, scope)].flatMap((one) =>
+      return [...this.values(last, value, scope)].flatMap((one) =>
         combine(rest.slice(0, -1)).map((before) => [...before, one]),
       );
     };
@@ -461,15 +463,15 @@ export class Runner {
   }
 }
 
-/** `key/arity is not defined`: a mistake of the program, not of its data. */
-export class UnknownFunction extends Error {}
+/** `name/arity is not defined`: a compile error, which `try` does not catch. */
+export class UnknownFunctionError extends Error {}
 
 const isOwned = (value: Json, own: Owned): boolean =>
   typeof value === 'object' && value !== null && own.has(value);
 
 const keyOf = ({ name, params }: Definition): string => `${name}/${params.length}`;
 
-function below({ value, path }: Item, step: Step): Item {
+function indexItem({ value, path }: Item, step: Step): Item {
   if (typeof step !== 'string' && typeof step !== 'number' && !isObject(step as Json)) {
     throw new JqError(`Cannot index ${typeOf(value)} with ${typeOf(step as Json)}`);
   }

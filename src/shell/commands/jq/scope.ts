@@ -1,21 +1,21 @@
-/** What a running filter works with. */
+/** The runtime types of the jq interpreter. */
 import type { Json } from '../../../lib/json.ts';
 import type { Definition, Filter } from './filter.ts';
 import type { Path } from './values.ts';
 
-/** A value, and where it lies in the one that a path is wanted for. */
+/** A value, and its path from the root when a path expression is being evaluated. */
 export interface Item {
   readonly value: Json;
   readonly path?: Path;
 }
 
-/** An argument of a function: a filter with the names that it knows. */
+/** A function argument: a filter with the scope that it was written in. */
 interface Closure {
   readonly filter: Filter;
   readonly scope: Scope;
 }
 
-/** Names, the latest first. */
+/** A linked list of bindings, innermost first. */
 export interface Scope {
   readonly name: string;
   readonly value?: Json;
@@ -24,7 +24,7 @@ export interface Scope {
   readonly outer: Scope | undefined;
 }
 
-/** What a filter gets from outside. */
+/** The external inputs of a filter. */
 export interface Inputs {
   readonly env: Readonly<Record<string, string>>;
   readonly nowMs: number;

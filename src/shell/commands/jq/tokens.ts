@@ -1,16 +1,16 @@
-/** jq's words: fields with their dot, variables, formats, texts with filters in them. */
+/** The jq tokenizer: fields, variables, formats, and strings with interpolation. */
 
-/** A filter that is none. */
+/** A syntax error in a filter. */
 export class FilterError extends Error {}
 
 export interface Token {
   readonly type: 'number' | 'string' | 'variable' | 'format' | 'field' | 'word' | 'mark';
   readonly text: string;
-  /** Of a text: its pieces, and the filters between them. */
+  /** For a string: its literal pieces and interpolated filters. */
   readonly parts?: readonly (string | { readonly filter: string })[];
 }
 
-const shapes: readonly (readonly [Token['type'], RegExp])[] = [
+const tokenPatterns: readonly (readonly [Token['type'], RegExp])[] = [
   ['number', /(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y],
   ['field', /\.[A-Za-z_]\w*/y],
   ['variable', /\$(?:__loc__|[A-Za-z_]\w*(?:::\w+)*)/y],
@@ -21,7 +21,7 @@ const shapes: readonly (readonly [Token['type'], RegExp])[] = [
 const blank = /(?:\s|#[^\n]*)*/y;
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
-export function tokensOf(text: string): readonly Token[] {
+export function tokenize(text: string): readonly Token[] {
   const tokens: Token[] = [];
   let at = 0;
   const skip = () => {
@@ -30,12 +30,12 @@ export function tokensOf(text: string): readonly Token[] {
   };
   for (skip(); at < text.length; skip()) {
     if (text[at] === '"') {
-      const { token, end } = quoted(text, at + 1);
+      const { token, end } = scanString(text, at + 1);
       tokens.push(token);
       at = end;
       continue;
     }
-    const shape = shapes.find(([, pattern]) => {
+    const shape = tokenPatterns.find(([, pattern]) => {
       pattern.lastIndex = at;
       return pattern.test(text);
     });
@@ -52,7 +52,7 @@ export function tokensOf(text: string): readonly Token[] {
   return tokens;
 }
 
-function quoted(text: string, from: number): { readonly token: Token; readonly end: number } {
+function scanString(text: string, from: number): { readonly token: Token; readonly end: number } {
   const parts: (string | { readonly filter: string })[] = [];
   let piece = '';
   for (let at = from; at < text.length; at++) {
@@ -81,12 +81,12 @@ function quoted(text: string, from: number): { readonly token: Token; readonly e
   );
 }
 
-/** Where the bracket that opens at `from` closes, texts in between left out. */
+/** Finds the parenthesis that closes the one at `from`, skipping strings. */
 function closing(text: string, from: number): number {
   let depth = 0;
   for (let at = from; at < text.length; at++) {
     if (text[at] === '(') depth += 1;
-    else if (text[at] === '"') at = quoted(text, at + 1).end - 1;
+    else if (text[at] === '"') at = scanString(text, at + 1).end - 1;
     else if (text[at] === ')' && (depth -= 1) === 0) return at;
   }
   throw new FilterError('syntax error, unexpected end of file');

@@ -1,10 +1,10 @@
-/** What jq does with values: order, arithmetic, paths, and how it complains. */
+/** Operations on jq values: ordering, arithmetic, paths and errors. */
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** What `error` throws, and what `try` catches. */
+/** A runtime error, which `error` throws and `try` catches. */
 export class JqError extends Error {
   readonly value: Json;
   constructor(value: Json) {
@@ -24,8 +24,8 @@ export const isTrue = (value: Json): boolean => value !== null && value !== fals
 export const typeOf = (value: Json): string =>
   value === null ? 'null' : isList(value) ? 'array' : typeof value;
 
-/** A value as complaints show it. */
-export function shown(value: Json): string {
+/** Describes a value for an error message. */
+export function describeValue(value: Json): string {
   const text = JSON.stringify(value);
   return `${typeOf(value)} (${text.length > 11 ? `${text.slice(0, 10)}...` : text})`;
 }
@@ -67,7 +67,7 @@ export function add(a: Json, b: Json): Json {
   if (typeof a === 'string' && typeof b === 'string') return a + b;
   if (isList(a) && isList(b)) return [...a, ...b];
   if (isObject(a) && isObject(b)) return { ...a, ...b };
-  throw new JqError(`${shown(a)} and ${shown(b)} cannot be added`);
+  throw new JqError(`${describeValue(a)} and ${describeValue(b)} cannot be added`);
 }
 
 function merge(a: JsonObject, b: JsonObject): JsonObject {
@@ -98,7 +98,7 @@ const operations: Readonly<Record<string, (a: Json, b: Json) => Json | undefined
     if (typeof a !== 'number' || typeof b !== 'number') return undefined;
     if (b === 0)
       throw new JqError(
-        `${shown(a)} and ${shown(b)} cannot be divided because the divisor is zero`,
+        `${describeValue(a)} and ${describeValue(b)} cannot be divided because the divisor is zero`,
       );
     return a / b;
   },
@@ -106,7 +106,7 @@ const operations: Readonly<Record<string, (a: Json, b: Json) => Json | undefined
     if (typeof a !== 'number' || typeof b !== 'number') return undefined;
     if (Math.trunc(b) === 0)
       throw new JqError(
-        `${shown(a)} and ${shown(b)} cannot be divided because the divisor is zero`,
+        `${describeValue(a)} and ${describeValue(b)} cannot be divided because the divisor is zero`,
       );
     return Math.trunc(a) % Math.abs(Math.trunc(b));
   },
@@ -122,7 +122,9 @@ const participles: Readonly<Record<string, string>> = { '-': 'subtracted', '*': 
 export function calculate(operator: string, a: Json, b: Json): Json {
   const result = operations[operator]?.(a, b);
   if (result !== undefined) return result;
-  throw new JqError(`${shown(a)} and ${shown(b)} cannot be ${participles[operator] ?? 'divided'}`);
+  throw new JqError(
+    `${describeValue(a)} and ${describeValue(b)} cannot be ${participles[operator] ?? 'divided'}`,
+  );
 }
 
 const bounds = (length: number, { from = 0, to = length }: { from?: number; to?: number }) =>
@@ -152,10 +154,10 @@ export function child(value: Json, step: Step): Json {
 export const getPath = (value: Json, path: Path): Json =>
   path.reduce<Json>((now, step) => child(now, step), value);
 
-/** The value with another one at a path; what is missing on the way is made. */
-/** Lists and objects that one assignment has copied already: it may write into them. */
+/** The arrays and objects that an assignment has already copied, and so may change in place. */
 export type Owned = WeakSet<object>;
 
+/** Returns the value with `next` at a path. Missing parents are created. */
 export function setPath(value: Json, path: Path, next: Json, own: Owned = new WeakSet()): Json {
   const [step, ...rest] = path;
   if (step === undefined) return next;

@@ -1,4 +1,4 @@
-/** `apparmor_parser` and `aa-status`: profiles go into the kernel, and are listed. */
+/** `apparmor_parser` loads profiles into the kernel, and `aa-status` lists them. */
 import type { Program } from '../../../host/index.ts';
 import {
   loadedProfiles,

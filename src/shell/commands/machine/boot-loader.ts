@@ -1,4 +1,4 @@
-/** What the kernel is told at the next boot: Ubuntu's `update-grub`, Red Hat's `grubby`. */
+/** Commands that set the kernel's boot arguments: Ubuntu's `update-grub` and Red Hat's `grubby`. */
 import type { Process } from '../../../host/index.ts';
 import { bootEntryOf, bootFiles } from '../../../host/kernel-facts/index.ts';
 import { readEnvironmentFile } from '../../../host/unit-file.ts';
@@ -15,9 +15,11 @@ export const updateGrub = command('update-grub', {}, function* (process) {
     process.printError('grub-mkconfig: You must run this as root\n');
     return 1;
   }
-  const said = readEnvironmentFile(process.files.read('/etc/default/grub') ?? '');
+  const settings = readEnvironmentFile(process.files.read('/etc/default/grub') ?? '');
   const { release, args: words } = bootEntryOf(process.files);
-  const own = ['GRUB_CMDLINE_LINUX', 'GRUB_CMDLINE_LINUX_DEFAULT'].map((name) => said.get(name));
+  const own = ['GRUB_CMDLINE_LINUX', 'GRUB_CMDLINE_LINUX_DEFAULT'].map((name) =>
+    settings.get(name),
+  );
   writeEntry(process, [words[0], 'ro', ...own]);
   process.printError(
     "Sourcing file `/etc/default/grub'\nGenerating grub configuration file ...\n" +

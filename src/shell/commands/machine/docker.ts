@@ -1,6 +1,6 @@
 /**
- * Docker as far as it matters to a node: its service makes the machine forward packets and look at
- * bridged ones. Its client says that it runs nothing here.
+ * Docker's effects on a node: dockerd enables IP forwarding and filtering of bridged packets. The
+ * client only reports that Docker's containers are not simulated.
  */
 import type { Program } from '../../../host/index.ts';
 import { loadModule, setParameter, startParameters } from '../../../host/kernel-facts/index.ts';
@@ -16,7 +16,7 @@ const dockerd: Program = {
   },
 };
 
-/** It has its socket, so that a machine has two runtimes; nobody gets an answer there. */
+/** Creates its socket, so that the machine has two CRI runtimes, but serves no requests. */
 const criDockerd: Program = {
   name: 'cri-dockerd',
   start({ files }) {
@@ -46,5 +46,5 @@ const docker: Program = {
   },
 };
 
-/** Not on a machine until a package brings them. */
+/** These programs exist on a machine only after a package installs them. */
 export const dockerPrograms: readonly Program[] = [dockerd, criDockerd, docker];

@@ -1,12 +1,12 @@
-/** `firewall-cmd`: asks and changes firewalld, until its next reload or `--permanent`ly from then on. */
+/** `firewall-cmd`: queries and changes firewalld's runtime or `--permanent` configuration. */
 import type { Process, Program } from '../../../host/index.ts';
 import { isIp } from '../../../host/net/index.ts';
 import {
-  type Item,
+  type ZoneItem,
   readZones,
-  reload,
+  reloadFirewalld,
   runningZones,
-  services,
+  firewalldServices,
   settingsPath,
   type Zone,
   zoneOf,
@@ -15,13 +15,13 @@ import {
   zoneText,
 } from './firewalld.ts';
 
-/** What is said, and the exit code. */
-type Answer = readonly [text: string, code: number];
+/** The output text and the exit code. */
+type Result = readonly [text: string, code: number];
 
-const success: Answer = ['success', 0];
+const success: Result = ['success', 0];
 
-/** The zone that a command is about. */
-interface Subject {
+/** The zone that a command applies to. */
+interface ZoneTarget {
   readonly process: Process;
   readonly zones: Zones;
   readonly name: string;
@@ -29,9 +29,9 @@ interface Subject {
   readonly isPermanent: boolean;
 }
 
-function invalid(item: Item, value: string): Answer | undefined {
+function validateItem(item: ZoneItem, value: string): Result | undefined {
   const [first = '', second] = value.split('/');
-  if (item === 'service' && !services().has(value))
+  if (item === 'service' && !firewalldServices().has(value))
     return [`Error: INVALID_SERVICE: ${value}`, 101];
   if (item === 'source' && !(isIp(first) && Number(second ?? 32) <= 32)) {
     return [`Error: INVALID_ADDR: ${value}`, 105];
@@ -52,9 +52,9 @@ function invalid(item: Item, value: string): Answer | undefined {
 const save = ({ files }: Process, name: string, { target, items }: Zone) =>
   files.write(`${zonesFolder}/${name}.xml`, zoneText(target, items));
 
-function change(subject: Subject, verb: string, item: Item, value: string): Answer {
-  const { process, name, zone, isPermanent } = subject;
-  const problem = invalid(item, value);
+function change(target: ZoneTarget, verb: string, item: ZoneItem, value: string): Result {
+  const { process, name, zone, isPermanent } = target;
+  const problem = validateItem(item, value);
   if (problem !== undefined) return problem;
   const values = zone.items[item] ?? [];
   const isThere = values.includes(value);
@@ -70,8 +70,8 @@ function change(subject: Subject, verb: string, item: Item, value: string): Answ
   return success;
 }
 
-/** The machine's card is in the default zone without being named there. */
-function listOf(zones: Zones, zone: Zone, item: Item): string {
+/** Lists a zone's items. The machine's interface is implicitly in the default zone. */
+function listOf(zones: Zones, zone: Zone, item: ZoneItem): string {
   const card = item === 'interface' && zoneOf(zones, 'eth0') === zone ? ['eth0'] : [];
   return [...new Set([...card, ...(zone.items[item] ?? [])])].join(' ');
 }
@@ -81,7 +81,7 @@ const bindingsOf = (zones: Zones, zone: Zone): readonly string[] =>
     .filter((item) => listOf(zones, zone, item) !== '')
     .map((item) => `  ${item}s: ${listOf(zones, zone, item)}`);
 
-function described({ zones, zone, name }: Subject): string {
+function describeZone({ zones, zone, name }: ZoneTarget): string {
   const lists = (['interface', 'source', 'service', 'port'] as const).map(
     (item) => `  ${item}s: ${listOf(zones, zone, item)}\n`,
   );
@@ -93,23 +93,23 @@ function described({ zones, zone, name }: Subject): string {
   );
 }
 
-function answer(subject: Subject, option: string, value: string): Answer {
-  const { process, zones, zone } = subject;
+function runOption(target: ZoneTarget, option: string, value: string): Result {
+  const { process, zones, zone } = target;
   const [, verb, item] =
     /^(add|remove|query|list)-(interface|source|service|port|masquerade)s?$/.exec(option) ?? [];
-  if (verb === 'list') return [listOf(zones, zone, item as Item), 0];
-  if (verb !== undefined) return change(subject, verb, item as Item, value);
+  if (verb === 'list') return [listOf(zones, zone, item as ZoneItem), 0];
+  if (verb !== undefined) return change(target, verb, item as ZoneItem, value);
   switch (option) {
     case 'state':
       return ['running', 0];
     case 'list-all':
-      return [described(subject), 0];
+      return [describeZone(target), 0];
     case 'get-default-zone':
       return [zones.defaultZone, 0];
     case 'get-zones':
       return [[...zones.byName.keys()].sort().join(' '), 0];
     case 'get-services':
-      return [[...services().keys()].join(' '), 0];
+      return [[...firewalldServices().keys()].join(' '), 0];
     case 'get-active-zones': {
       const all = [...zones.byName].map(([name, one]) => [name, ...bindingsOf(zones, one)]);
       return [
@@ -132,14 +132,14 @@ function answer(subject: Subject, option: string, value: string): Answer {
       return success;
     case 'reload':
     case 'complete-reload':
-      reload(process.machine);
+      reloadFirewalld(process.machine);
       return success;
     default:
       return [`kubarium: firewall-cmd --${option} is not simulated`, 2];
   }
 }
 
-function run(process: Process): Answer {
+function run(process: Process): Result {
   const options = [...process.args.join(' ').matchAll(/ --([\w-]+)(?:[= ](?!--)(\S+))?/g)];
   const given = (name: string) => options.find(([, option]) => option === name);
   const runtime = runningZones(process.machine);
@@ -157,7 +157,7 @@ function run(process: Process): Answer {
   const answers = options
     .filter(([, option]) => option !== 'zone' && option !== 'permanent')
     .map(([, option = '', value = '']) =>
-      answer({ process, zones, name, zone, isPermanent }, option, value),
+      runOption({ process, zones, name, zone, isPermanent }, option, value),
     );
   return answers.find(([, code]) => code !== 0) ?? answers.at(-1) ?? ['No option specified.', 2];
 }

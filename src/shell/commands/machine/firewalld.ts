@@ -1,22 +1,24 @@
 /**
- * firewalld (1.3): a packet belongs to a zone by its source or its device, and what the zone does not
- * name is answered with "no route to host". Simplified: no rich rules, policies or forwarded ports;
- * masquerading is noted and changes no packet.
+ * firewalld (1.3). A packet's source or interface selects its zone. Traffic that the zone does not
+ * allow is rejected with "no route to host". Simplified: firewalld has no rich rules, policies or
+ * port forwarding. Masquerading is stored but does not change packets.
  */
 import { endOnSignal, type Files, type Machine, type Program } from '../../../host/index.ts';
 import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';
 
-/** What a zone can name. */
-export type Item = 'interface' | 'source' | 'service' | 'port' | 'masquerade';
-export type Items = Partial<Record<Item, readonly string[]>>;
+/** The kinds of item that a zone can list. */
+export type ZoneItem = 'interface' | 'source' | 'service' | 'port' | 'masquerade';
+export type ZoneItems = Partial<Record<ZoneItem, readonly string[]>>;
 
 export interface Zone {
-  /** What becomes of all that it does not name: `default`, `ACCEPT`, `DROP`, `%%REJECT%%`. */
+  /**
+   * The action for traffic that the zone does not list: `default`, `ACCEPT`, `DROP`, `%%REJECT%%`.
+   */
   readonly target: string;
-  readonly items: Items;
+  readonly items: ZoneItems;
 }
 
-/** All zones: those of the running daemon, or of its files. */
+/** All zones of the runtime or the permanent configuration. */
 export interface Zones {
   defaultZone: string;
   readonly byName: Map<string, Zone>;
@@ -25,8 +27,8 @@ export interface Zones {
 export const settingsPath = '/etc/firewalld/firewalld.conf';
 export const zonesFolder = '/etc/firewalld/zones';
 
-/** The ports of the services that it knows by name. */
-export const services = (): ReadonlyMap<string, string> =>
+/** The ports of the predefined services, by name. */
+export const firewalldServices = (): ReadonlyMap<string, string> =>
   new Map(
     Object.entries({
       cockpit: '9090/tcp',
@@ -47,8 +49,8 @@ export const services = (): ReadonlyMap<string, string> =>
     }),
   );
 
-/** A zone's file. */
-export function zoneText(target: string, items: Items): string {
+/** Formats a zone's XML file. */
+export function zoneText(target: string, items: ZoneItems): string {
   const element = (item: string, value: string) => {
     const [port, protocol] = value.split('/');
     if (item === 'port') return `port port="${port}" protocol="${protocol}"`;
@@ -64,21 +66,21 @@ export function zoneText(target: string, items: Items): string {
 }
 
 function readZone(text: string): Zone {
-  const items: Items = {};
+  const items: ZoneItems = {};
   for (const [, name, rest = ''] of text.matchAll(
     /<(interface|source|service|port|masquerade)\b([^>]*)>/g,
   )) {
-    // Digits come before letters: a port before its protocol, however they are written.
+    // Sorting puts the port before its protocol, whatever the order of the attributes.
     const value = [...rest.matchAll(/"([^"]*)"/g)]
       .map(([, one]) => one)
       .sort()
       .join('/');
-    items[name as Item] = [...(items[name as Item] ?? []), value];
+    items[name as ZoneItem] = [...(items[name as ZoneItem] ?? []), value];
   }
   return { target: /<zone target="([^"]*)"/.exec(text)?.[1] ?? 'default', items };
 }
 
-/** The permanent configuration. */
+/** Reads the permanent configuration. */
 export function readZones(files: Files): Zones {
   const zones = ['/usr/lib/firewalld/zones', zonesFolder].flatMap((folder) =>
     (files.list(folder) ?? [])
@@ -89,7 +91,7 @@ export function readZones(files: Files): Zones {
   return { defaultZone, byName: new Map(zones) };
 }
 
-/** Whether `6443/tcp`, `30000-32767/tcp` or `53` means this port. */
+/** Whether `6443/tcp`, `30000-32767/tcp` or `53` includes this port. */
 export function coversPort(ports: string, port: number, protocol: string): boolean {
   const [ranges = '', own = protocol] = ports.split('/');
   return ranges.split(',').some((range) => {
@@ -98,7 +100,7 @@ export function coversPort(ports: string, port: number, protocol: string): boole
   });
 }
 
-/** The zone of what comes by a device; a source counts before it. */
+/** Returns the zone of incoming traffic. A source binding takes precedence over an interface. */
 export function zoneOf({ byName, defaultZone }: Zones, device = '', ip?: string): Zone | undefined {
   const all = [...byName.values()];
   return (
@@ -111,10 +113,10 @@ export function zoneOf({ byName, defaultZone }: Zones, device = '', ip?: string)
 }
 
 function firewallOf(zones: Zones): Firewall {
-  const known = services();
+  const known = firewalldServices();
   return (hook, { src, dport, protocol }, { inDevice, outDevice, isTranslated }) => {
     const zone = zoneOf(zones, inDevice, src);
-    // What kube-proxy has readdressed is let through, so NodePorts answer for the node's own Pods.
+    // Packets that kube-proxy has translated pass, so NodePorts work for the node's own Pods.
     if (isTranslated || zone === undefined || zone.target === 'ACCEPT') return 'ACCEPT';
     const { port = [], service = [], interface: devices = [] } = zone.items;
     const ports = [...port, ...service.flatMap((name) => known.get(name)?.split(' ') ?? [])];
@@ -130,11 +132,11 @@ function firewallOf(zones: Zones): Firewall {
 
 const running = new WeakMap<Machine, Zones>();
 
-/** The runtime configuration; undefined while the daemon does not run. */
+/** Returns the runtime configuration, or undefined if the daemon is not running. */
 export const runningZones = (machine: Machine): Zones | undefined => running.get(machine);
 
-/** The permanent configuration becomes the one that counts. */
-export function reload(machine: Machine): void {
+/** Replaces the runtime configuration with the permanent one. */
+export function reloadFirewalld(machine: Machine): void {
   const zones = readZones(machine.files);
   running.set(machine, zones);
   stackOf({ machine }).filter.setFirewall(firewallOf(zones));
@@ -144,7 +146,7 @@ export const firewalld: Program = {
   name: 'firewalld',
   start(process) {
     const { machine } = process;
-    reload(machine);
+    reloadFirewalld(machine);
     return {
       signal: endOnSignal(process),
       ended: () => {

@@ -1,4 +1,4 @@
-/** Who and where a machine is: `hostnamectl` and `timedatectl` (systemd 255), `lsb_release`. */
+/** `hostnamectl` and `timedatectl` (systemd 255), and `lsb_release`. */
 import type { Process, Program } from '../../../host/index.ts';
 import { kernelRelease } from '../../../host/kernel-facts/index.ts';
 import { command, failWith } from '../../command.ts';
@@ -7,7 +7,8 @@ import { formatDate } from '../date-format.ts';
 const valueIn = ({ files }: Process, path: string, name: string): string | undefined =>
   new RegExp(`^${name}="?([^"\\n]*)`, 'm').exec(files.read(path) ?? '')?.[1];
 
-const ofRelease = (process: Process, name: string) => valueIn(process, '/etc/os-release', name);
+const osReleaseField = (process: Process, name: string) =>
+  valueIn(process, '/etc/os-release', name);
 
 const hostnamectl: Program = {
   name: 'hostnamectl',
@@ -21,7 +22,7 @@ const hostnamectl: Program = {
       process.print(
         ` Static hostname: ${current}\n       Icon name: computer-vm\n         Chassis: vm 🖴\n` +
           (id === undefined ? '' : `      Machine ID: ${id}\n`) +
-          `  Virtualization: oracle\nOperating System: ${ofRelease(process, 'PRETTY_NAME')}\n` +
+          `  Virtualization: oracle\nOperating System: ${osReleaseField(process, 'PRETTY_NAME')}\n` +
           `          Kernel: Linux ${kernelRelease(files)}\n    Architecture: x86-64\n` +
           ' Hardware Vendor: innotek GmbH\n  Hardware Model: VirtualBox\n',
       );
@@ -53,7 +54,7 @@ const timedatectl: Program = {
   name: 'timedatectl',
   *main(process) {
     const [verb = 'status'] = process.args.slice(1).filter((word) => !word.startsWith('-'));
-    // What guides ask for, and what is so already.
+    // Guides use these settings, which are already in effect.
     if (
       /^(set-ntp (true|yes|on|1)|set-local-rtc 0|set-timezone (Etc\/)?UTC)$/.test(
         process.args.slice(1).join(' '),
@@ -81,10 +82,10 @@ const lsbRelease = command(
   function* (process, { has, operands }) {
     if (operands.length > 0) return failWith(process, 'error: No arguments are permitted', 2);
     const rows = [
-      ['i', 'Distributor ID', ofRelease(process, 'NAME')],
-      ['d', 'Description', ofRelease(process, 'PRETTY_NAME')],
-      ['r', 'Release', ofRelease(process, 'VERSION_ID')],
-      ['c', 'Codename', ofRelease(process, 'VERSION_CODENAME')],
+      ['i', 'Distributor ID', osReleaseField(process, 'NAME')],
+      ['d', 'Description', osReleaseField(process, 'PRETTY_NAME')],
+      ['r', 'Release', osReleaseField(process, 'VERSION_ID')],
+      ['c', 'Codename', osReleaseField(process, 'VERSION_CODENAME')],
     ] as const;
     if (has('a') || !rows.some(([letter]) => has(letter))) {
       process.printError('No LSB modules are available.\n');

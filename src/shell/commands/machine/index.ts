@@ -1,4 +1,4 @@
-/** Commands about the machine itself, which containers do not have: its kernel, its name, its firewall. */
+/** Commands that machines have and containers do not: for the kernel, hostname and firewall. */
 import type { Files, Program } from '../../../host/index.ts';
 import { loadListedModules, setListedParameters } from '../../../host/kernel-facts/index.ts';
 import { appArmorCommands } from './apparmor.ts';
@@ -24,7 +24,7 @@ export const machineCommands: readonly Program[] = [
   updateGrub,
 ];
 
-/** Those that only Red Hat's family has. */
+/** The commands that only the Red Hat family has. */
 export const redHatCommands: readonly Program[] = [
   firewalld,
   firewallCmd,
@@ -32,8 +32,10 @@ export const redHatCommands: readonly Program[] = [
   ...selinuxCommands,
 ];
 
-/** Does again what a boot does, so that a file in /etc counts without one. */
-const again = (name: string, step: (files: Files) => void): Program => ({
+/**
+ * Creates a program that repeats a boot step, so that a change in /etc applies without a reboot.
+ */
+const bootStepProgram = (name: string, step: (files: Files) => void): Program => ({
   name,
   *main({ files }) {
     step(files);
@@ -41,9 +43,9 @@ const again = (name: string, step: (files: Files) => void): Program => ({
   },
 });
 
-/** What only units run. */
+/** The programs that only systemd units run. */
 export const unitPrograms: readonly Program[] = [
   ufwInit,
-  again('systemd-modules-load', loadListedModules),
-  again('systemd-sysctl', setListedParameters),
+  bootStepProgram('systemd-modules-load', loadListedModules),
+  bootStepProgram('systemd-sysctl', setListedParameters),
 ];

@@ -1,6 +1,6 @@
 /**
- * `getenforce`, `setenforce` and `sestatus`. Simplified: SELinux has its modes, and denies nothing;
- * containerd labels no container unless it is told to.
+ * `getenforce`, `setenforce` and `sestatus`. Simplified: SELinux has its modes but never denies
+ * anything. By default, containerd does not label containers anyway.
  */
 import type { Files, Program } from '../../../host/index.ts';
 import { configuredSelinux, enforcePath } from '../../../host/kernel-facts/index.ts';

@@ -1,4 +1,4 @@
-/** `swapon` and its kin, and `free`: util-linux 2.39 and procps 4. */
+/** `swapon`, `swapoff`, `mkswap`, `losetup` and `free`: util-linux 2.39 and procps 4. */
 import {
   addSwap,
   swapsInFstab,
@@ -72,13 +72,13 @@ const mkswap = command('mkswap', {}, function* (process, { operands: [path] }) {
   if (problem !== undefined)
     return failWith(process, `cannot open ${path}: ${errnoMessage(problem)}`);
   process.print(
-    `Setting up swapspace version 1, size = ${short(bytes).replace(/(\.0)?(\wi)$/, ' $2B')} (${bytes} bytes)\n` +
+    `Setting up swapspace version 1, size = ${formatSize(bytes).replace(/(\.0)?(\wi)$/, ' $2B')} (${bytes} bytes)\n` +
       `no label, UUID=${uuidFrom(hexIdFrom(process.machine.name + at))}\n`,
   );
   return 0;
 });
 
-/** kubeadm looks for it. There are no loop devices to list. */
+/** kubeadm checks that this command exists. There are no loop devices to list. */
 const losetup = command('losetup', {}, function* (process, { operands }) {
   return operands.length === 0 ? 0 : failWith(process, 'kubarium has no loop devices');
 });
@@ -89,7 +89,7 @@ function show(process: Process): number {
   const width = Math.max(4, ...swaps.map(({ path }) => path.length));
   process.print(`${'NAME'.padEnd(width)} TYPE      SIZE USED PRIO\n`);
   for (const { path, type, kibibytes, priority } of swaps) {
-    const size = short(kibibytes * 1024).replace(/(\.0)?(\w)i$/, '$2');
+    const size = formatSize(kibibytes * 1024).replace(/(\.0)?(\w)i$/, '$2');
     process.print(
       `${path.padEnd(width)} ${type.padEnd(9)} ${size.padStart(4)}   0B ${String(priority).padStart(4)}\n`,
     );
@@ -97,8 +97,8 @@ function show(process: Process): number {
   return 0;
 }
 
-/** As `free -h` writes it: three digits and a unit. */
-function short(bytes: number): string {
+/** Formats a size as `free -h` does: three digits and a unit. */
+function formatSize(bytes: number): string {
   const units = ['B', 'Ki', 'Mi', 'Gi', 'Ti'];
   let value = bytes;
   let unit = 0;
@@ -116,7 +116,7 @@ const free = command(
     const { total, used, free: unused, shared, cache, available, swap } = memoryOf(process.machine);
     const unit = has('b') ? 1 : has('m') ? 2 ** 20 : has('g') ? 2 ** 30 : 1024;
     const cell = (bytes: number) =>
-      (has('h') ? short(bytes) : String(Math.floor(bytes / unit))).padStart(12);
+      (has('h') ? formatSize(bytes) : String(Math.floor(bytes / unit))).padStart(12);
     const memory = [total, used, unused, shared, cache, available];
     process.print(
       '               total        used        free      shared  buff/cache   available\n' +

@@ -12,19 +12,19 @@ import {
   type Process,
   type Program,
 } from '../../../host/index.ts';
-import { said } from '../gnu.ts';
+import { gnuOrBusybox } from '../gnu.ts';
 
-const ofPods = new WeakMap<NetNamespace, Map<string, string>>();
+const podParameters = new WeakMap<NetNamespace, Map<string, string>>();
 
-/** A Pod's network has parameters of its own. They are kept, and change nothing. */
+/** Returns the parameters of a Pod's network namespace. They are stored but have no effect. */
 function parametersOfPod({ net, machine }: Process): Map<string, string> | undefined {
   if (net === machine.net) return undefined;
-  const own = ofPods.get(net) ?? new Map<string, string>();
-  ofPods.set(net, own);
+  const own = podParameters.get(net) ?? new Map<string, string>();
+  podParameters.set(net, own);
   return own;
 }
 
-/** Prints or sets one: `name`, `name=value`. */
+/** Prints a parameter (`name`) or sets it (`name=value`). */
 function apply(process: Process, word: string, isShort: boolean): number {
   const { files } = process.machine;
   const [, given = '', value] = /^-?([^=]*?)\s*(?:=\s*(.*))?$/s.exec(word) ?? [];
@@ -38,9 +38,9 @@ function apply(process: Process, word: string, isShort: boolean): number {
   if (entry.type === 'directory') return printAll(process, name, isShort);
   const own = name.startsWith('net.') ? parametersOfPod(process) : undefined;
   if (value !== undefined) {
-    // Only a privileged container has /proc/sys to write to.
+    // /proc/sys is writable only in a privileged container.
     if (process.identity.capabilities !== undefined) {
-      const words = said(process, `setting key "${name}"`, `error setting key '${name}'`);
+      const words = gnuOrBusybox(process, `setting key "${name}"`, `error setting key '${name}'`);
       process.printError(`sysctl: ${words}: Read-only file system\n`);
       return 1;
     }
@@ -69,7 +69,7 @@ function printAll(process: Process, below: string, isShort: boolean): number {
   return 0;
 }
 
-/** Sets what files say; the unknown ones are told, and the others set. */
+/** Applies the settings in files. Reports unknown parameters and still sets the others. */
 function load(process: Process, paths: readonly string[]): number {
   let code = 0;
   for (const path of paths) {

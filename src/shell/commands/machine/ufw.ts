@@ -1,10 +1,11 @@
 /**
- * `ufw` (0.36), which Ubuntu comes with and leaves off; when it is on, what it does not allow gets no
- * answer. Simplified: a rule names a port or a source of what comes in, and `iptables` does not list it.
+ * `ufw` (0.36), which Ubuntu installs disabled. When enabled, it drops traffic that it does not
+ * allow. Simplified: a ufw rule can only match the port or source of incoming traffic, and
+ * `iptables` does not list these rules.
  */
 import type { Files, Machine, Program } from '../../../host/index.ts';
 import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';
-import { coversPort, services } from './firewalld.ts';
+import { coversPort, firewalldServices } from './firewalld.ts';
 
 const settingsPath = '/etc/ufw/ufw.conf';
 const rulesPath = '/etc/ufw/user.rules';
@@ -12,14 +13,14 @@ const any = 'Anywhere';
 
 const isEnabled = (files: Files): boolean => /^ENABLED=yes/m.test(files.read(settingsPath) ?? '');
 
-/** Each as `status` shows it: `6443/tcp ALLOW Anywhere`. */
+/** Returns the rules as `status` shows them: `6443/tcp ALLOW Anywhere`. */
 const rulesOf = (files: Files): readonly string[] =>
   (files.read(rulesPath) ?? '').split('\n').filter(Boolean);
 
 const firewallOf =
   (rules: readonly string[]): Firewall =>
   (hook, { src, dport, protocol }) => {
-    // flannel's and kube-proxy's own rules let through what is forwarded.
+    // The rules of flannel and kube-proxy accept forwarded packets.
     if (hook === 'FORWARD' || protocol === 'icmp') return 'ACCEPT';
     const first = rules.find((rule) => {
       const [to = '', , from = any] = rule.split(' ');
@@ -30,23 +31,23 @@ const firewallOf =
     return first?.includes(' ALLOW ') ? 'ACCEPT' : 'DROP';
   };
 
-/** By the boot in which its rules were put in force. */
-const inForce = new WeakMap<Machine, number>();
-const isInForce = (machine: Machine): boolean => inForce.get(machine) === machine.bootedAt;
+/** For each machine, the boot time at which its rules were activated. */
+const activatedAt = new WeakMap<Machine, number>();
+const isActive = (machine: Machine): boolean => activatedAt.get(machine) === machine.bootedAt;
 
-/** Puts the rules in force where it is enabled: at each boot, too. */
+/** Activates the rules if ufw is enabled. Also runs at each boot. */
 export function startUfw(machine: Machine): void {
   if (!isEnabled(machine.files)) return;
   stackOf({ machine }).filter.setFirewall(firewallOf(rulesOf(machine.files)));
-  inForce.set(machine, machine.bootedAt);
+  activatedAt.set(machine, machine.bootedAt);
 }
 
 function stopUfw(machine: Machine): void {
   stackOf({ machine }).filter.setFirewall(undefined);
-  inForce.delete(machine);
+  activatedAt.delete(machine);
 }
 
-/** What its unit runs: `stop` takes the rules out of force, and leaves it enabled. */
+/** The program of ufw's unit. `stop` deactivates the rules but leaves ufw enabled. */
 export const ufwInit: Program = {
   name: 'ufw-init',
   *main({ machine, args }) {
@@ -56,38 +57,39 @@ export const ufwInit: Program = {
   },
 };
 
-/** `allow 6443/tcp`, `deny ssh`, `allow from 10.244.0.0/16 to any port 53`. */
-function ruleOf(line: string): string | undefined {
+/** Parses `allow 6443/tcp`, `deny ssh` or `allow from 10.244.0.0/16 to any port 53`. */
+function parseRule(line: string): string | undefined {
   const [, action, from = any, port, named] =
     /^(allow|deny) (?:from (\d+(?:\.\d+){3}(?:\/\d+)?)(?: to any port (\d+))?|(\S+))$/.exec(line) ??
     [];
-  const to = services().get(named?.replace('OpenSSH', 'ssh') ?? '') ?? named ?? port ?? any;
+  const to =
+    firewalldServices().get(named?.replace('OpenSSH', 'ssh') ?? '') ?? named ?? port ?? any;
   const isPort = to === any || /^\d+([:,-]\d+)*(\/(tcp|udp))?$/.test(to);
   return action !== undefined && isPort ? `${to} ${action.toUpperCase()} ${from}` : undefined;
 }
 
-/** A rule that names no address is kept for IPv6, too. */
-const isOfBoth = (rule: string): boolean => rule.endsWith(any);
+/** Whether a rule also applies to IPv6, which it does if it has no address. */
+const isDualStack = (rule: string): boolean => rule.endsWith(any);
 
 function status(machine: Machine): string {
   const rules = rulesOf(machine.files);
-  if (!isInForce(machine)) return 'Status: inactive';
+  if (!isActive(machine)) return 'Status: inactive';
   const row = (rule: string, mark = '') => {
     const [to = '', action = '', from] = rule.split(' ');
     return `${(to + mark).padEnd(26)} ${action.padEnd(12)}${from}${mark}`;
   };
   const rows = [
     ...['To Action From', '-- ------ ----', ...rules].map((rule) => row(rule)),
-    ...rules.filter(isOfBoth).map((rule) => row(rule, ' (v6)')),
+    ...rules.filter(isDualStack).map((rule) => row(rule, ' (v6)')),
   ];
   return `Status: active${rows.length > 2 ? `\n\n${rows.join('\n')}\n` : ''}`;
 }
 
-/** Does it, and gives what is said; undefined for what it cannot do. */
-function obey(machine: Machine, line: string): string | undefined {
+/** Runs a ufw command and returns its output, or undefined if the command is not supported. */
+function runUfw(machine: Machine, line: string): string | undefined {
   const { files } = machine;
   if (line.startsWith('status')) return status(machine);
-  // What guides ask for, and what is so already.
+  // Guides set these policies, which are already in effect.
   const [, policy, direction] =
     /^default (deny(?= in)|allow(?= out| rou)) (incoming|outgoing|routed)$/.exec(line) ?? [];
   if (policy)
@@ -101,16 +103,16 @@ function obey(machine: Machine, line: string): string | undefined {
     return `Firewall ${line === 'enable' ? 'is active' : 'stopped'} and ${line}d on system startup`;
   }
   const isDeleted = line.startsWith('delete ');
-  const rule = ruleOf(line.replace(/^delete /, ''));
+  const rule = parseRule(line.replace(/^delete /, ''));
   if (rule === undefined) return undefined;
-  const twice = (text: string) => (isOfBoth(rule) ? `${text}\n${text} (v6)` : text);
+  const twice = (text: string) => (isDualStack(rule) ? `${text}\n${text} (v6)` : text);
   const rules = rulesOf(files);
   if (rules.includes(rule) !== isDeleted) {
     return twice(
       isDeleted ? 'Could not delete non-existent rule' : 'Skipping adding existing rule',
     );
   }
-  // A rule takes the place of one that says the opposite.
+  // A rule replaces one that differs only in its action.
   const subject = (one: string) => one.replace(/ \w+ /, ' ');
   const others = rules.filter((one) => subject(one) !== subject(rule));
   files.write(rulesPath, `${[...others, ...(isDeleted ? [] : [rule])].join('\n')}\n`);
@@ -128,15 +130,15 @@ export const ufw: Program = {
       process.printError('ERROR: You need to be root to run this script\n');
       return 1;
     }
-    const said = obey(process.machine, line);
-    if (said === undefined) {
+    const output = runUfw(process.machine, line);
+    if (output === undefined) {
       process.printError(
         'kubarium: ufw knows status, enable, disable, reload, and [delete] allow|deny PORT or from RANGE\n',
       );
       return 1;
     }
-    if (isInForce(process.machine) || /^(enable|reload)$/.test(line)) startUfw(process.machine);
-    process.print(`${said}\n`);
+    if (isActive(process.machine) || /^(enable|reload)$/.test(line)) startUfw(process.machine);
+    process.print(`${output}\n`);
     return 0;
   },
 };

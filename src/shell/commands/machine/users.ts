@@ -1,6 +1,7 @@
 /**
- * `useradd` and its kin (shadow 4.13), which edit /etc/passwd and /etc/group. Simplified: nobody has a
- * password, every shell is bash, and whom sudo's files name may do everything.
+ * `useradd`, `usermod` and related commands (shadow 4.13), which edit /etc/passwd and /etc/group.
+ * Simplified: users have no passwords, every login shell is bash, and a user listed in sudoers may
+ * run any command.
  */
 import type { Files, Process, Program } from '../../../host/index.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';
@@ -8,8 +9,8 @@ import { lookupAccount, accountName, readAccountRows } from '../accounts.ts';
 
 type Row = string[];
 
-/** Each kind of refusal has an exit code of its own. */
-class Refusal extends Error {
+/** A failure of an account command, with its exit code. */
+class AccountError extends Error {
   readonly code: number;
   constructor(code: number, message: string) {
     super(message);
@@ -17,7 +18,7 @@ class Refusal extends Error {
   }
 }
 
-/** Both files, while a command changes them. */
+/** The rows of /etc/passwd and /etc/group while a command edits them. */
 interface Tables {
   readonly user: Row[];
   readonly group: Row[];
@@ -30,12 +31,15 @@ function find(tables: Tables, kind: keyof Tables, word: string): Row {
   const row = tables[kind].find(
     ([name, , id]) => name === word || (kind === 'group' && id === word),
   );
-  if (row === undefined) throw new Refusal(6, `${kind} '${word}' does not exist`);
+  if (row === undefined) throw new AccountError(6, `${kind} '${word}' does not exist`);
   return row;
 }
 
-/** The number that was asked for; or the next of people's, from 1000 up, or of the system's, from 999 down. */
-function numberFor(
+/**
+ * Returns the requested id, or the next free one: from 1000 up, or from 999 down for system
+ * accounts.
+ */
+function allocateId(
   tables: Tables,
   kind: keyof Tables,
   asked: string | undefined,
@@ -49,18 +53,18 @@ function numberFor(
         : Math.max(999, ...taken.filter((id) => id < 60_000)) + 1,
     );
   }
-  if (!/^\d+$/.test(asked)) throw new Refusal(3, `invalid ${kind} ID '${asked}'`);
+  if (!/^\d+$/.test(asked)) throw new AccountError(3, `invalid ${kind} ID '${asked}'`);
   if (!taken.includes(Number(asked))) return asked;
-  throw new Refusal(
+  throw new AccountError(
     4,
     kind === 'user' ? `UID ${asked} is not unique` : `GID '${asked}' already exists`,
   );
 }
 
 function checkNew(tables: Tables, kind: keyof Tables, name: string): void {
-  if (named(tables[kind], name)) throw new Refusal(9, `${kind} '${name}' already exists`);
+  if (named(tables[kind], name)) throw new AccountError(9, `${kind} '${name}' already exists`);
   if (/^\w[\w.-]{0,31}$/.test(name)) return;
-  throw new Refusal(
+  throw new AccountError(
     3,
     kind === 'user'
       ? `invalid user name '${name}': use --badname to ignore`
@@ -68,8 +72,8 @@ function checkNew(tables: Tables, kind: keyof Tables, name: string): void {
   );
 }
 
-/** Puts a user into groups, `a,b`; and out of all others, unless these are added. */
-function enrol(tables: Tables, user: string, groups: string, isAdded = false): void {
+/** Adds a user to the groups `a,b`. Unless `isAdded`, also removes the user from all others. */
+function setGroups(tables: Tables, user: string, groups: string, isAdded = false): void {
   const wanted = groups
     .split(',')
     .filter(Boolean)
@@ -84,10 +88,10 @@ type Edit = (tables: Tables, name: string, words: ParsedArgs, files: Files) => v
 
 const useradd: Edit = (tables, name, { has, value }, files) => {
   checkNew(tables, 'user', name);
-  const uid = numberFor(tables, 'user', value('u'), has('r'));
+  const uid = allocateId(tables, 'user', value('u'), has('r'));
   if (!has('g')) {
     if (named(tables.group, name))
-      throw new Refusal(
+      throw new AccountError(
         9,
         `group ${name} exists - if you want to add this user to that group, use -g.`,
       );
@@ -95,12 +99,12 @@ const useradd: Edit = (tables, name, { has, value }, files) => {
     tables.group.push([
       name,
       'x',
-      isFree ? uid : numberFor(tables, 'group', undefined, has('r')),
+      isFree ? uid : allocateId(tables, 'group', undefined, has('r')),
       '',
     ]);
   }
   const [, , gid = ''] = find(tables, 'group', value('g') ?? name);
-  enrol(tables, name, value('G') ?? '');
+  setGroups(tables, name, value('G') ?? '');
   const isRedHat = files.stat('/etc/redhat-release') !== undefined;
   const home = value('d') ?? `/home/${name}`;
   tables.user.push([
@@ -124,7 +128,7 @@ const useradd: Edit = (tables, name, { has, value }, files) => {
 const usermod: Edit = (tables, name, { has, value }) => {
   const row = find(tables, 'user', name);
   const [group, groups] = [value('g'), value('G')];
-  if (groups !== undefined) enrol(tables, name, groups, has('a'));
+  if (groups !== undefined) setGroups(tables, name, groups, has('a'));
   const fields = [group && find(tables, 'group', group)[2], value('c'), value('d'), value('s')];
   for (const [at, field] of fields.entries()) if (field !== undefined) row[3 + at] = field;
 };
@@ -133,7 +137,7 @@ const userdel: Edit = (tables, name, { has }, files) => {
   const row = find(tables, 'user', name);
   const [, , uid, gid, , home = ''] = row;
   tables.user.splice(tables.user.indexOf(row), 1);
-  enrol(tables, name, '');
+  setGroups(tables, name, '');
   const own = named(tables.group, name);
   if (own && own[2] === gid && !own[3]) tables.group.splice(tables.group.indexOf(own), 1);
   const entry = files.stat(home);
@@ -143,17 +147,17 @@ const userdel: Edit = (tables, name, { has }, files) => {
 const groupadd: Edit = (tables, name, { has, value }) => {
   if (has('f') && named(tables.group, name)) return;
   checkNew(tables, 'group', name);
-  tables.group.push([name, 'x', numberFor(tables, 'group', value('g'), has('r')), '']);
+  tables.group.push([name, 'x', allocateId(tables, 'group', value('g'), has('r')), '']);
 };
 
 const groupdel: Edit = (tables, name) => {
   const row = find(tables, 'group', name);
   const [user] = tables.user.find(([, , , gid]) => gid === row[2]) ?? [];
-  if (user) throw new Refusal(8, `cannot remove the primary group of user '${user}'`);
+  if (user) throw new AccountError(8, `cannot remove the primary group of user '${user}'`);
   tables.group.splice(tables.group.indexOf(row), 1);
 };
 
-/** Both files are written, or neither. */
+/** Runs an edit, and writes both files only if it succeeds. */
 function apply(process: Process, tool: string, edit: Edit, words: ParsedArgs): number {
   const { files, machine } = process;
   const [name, more] = words.operands;
@@ -182,7 +186,7 @@ function apply(process: Process, tool: string, edit: Edit, words: ParsedArgs): n
   try {
     edit(tables, name, words, files);
   } catch (problem) {
-    if (!(problem instanceof Refusal)) throw problem;
+    if (!(problem instanceof AccountError)) throw problem;
     return failWith(process, problem.message, problem.code);
   }
   const text = (rows: readonly Row[]) => rows.map((row) => `${row.join(':')}\n`).join('');
@@ -222,7 +226,7 @@ const groups = command('groups', {}, function* (process, { operands: [user] }) {
   return 0;
 });
 
-/** For every machine. */
+/** The account commands, which every machine has. */
 export const userCommands: readonly Program[] = [
   editor('useradd', 'mMrU', 'cdgGsu', useradd),
   editor('usermod', 'a', 'cdgGs', usermod),

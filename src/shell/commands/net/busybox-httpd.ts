@@ -1,4 +1,7 @@
-/** busybox's `httpd`, the smallest web server of any course: the files of a folder. Simplified: no CGI, no httpd.conf. */
+/**
+ * BusyBox's `httpd`, which serves the files of a directory. Simplified: BusyBox httpd has no CGI
+ * and no httpd.conf.
+ */
 import { normalizePath, type Process, type Program } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse, reasons } from '../../../host/net/http.ts';
 import { serveHttp } from '../../../host/net/serve-http.ts';
@@ -28,7 +31,7 @@ export const busyboxHttpd: Program = {
       return {};
     }
     const listener = serveHttp(process, port, ({ path }, { remote }) => {
-      const response = answer(process, home, normalizePath(path.replace(/\?.*/s, '')));
+      const response = respond(process, home, normalizePath(path.replace(/\?.*/s, '')));
       if (has('v'))
         process.printError(`[::ffff:${remote.ip}]:${remote.port}: response:${response.status}\n`);
       return response;
@@ -37,7 +40,7 @@ export const busyboxHttpd: Program = {
   },
 };
 
-function answer({ files }: Process, home: string, path: string): HttpResponse {
+function respond({ files }: Process, home: string, path: string): HttpResponse {
   const isFolder = files.stat(home + path)?.type === 'directory';
   const file = home + path + (isFolder ? '/index.html' : '');
   const text = files.read(file);

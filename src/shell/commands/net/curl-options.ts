@@ -4,7 +4,7 @@ import { parseSecondsToMs } from '../../numbers.ts';
 import { readInput } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 
-/** What curl was asked to do. */
+/** curl's parsed command line. */
 export interface CurlOptions {
   readonly urls: readonly string[];
   readonly method: string | undefined;
@@ -27,36 +27,37 @@ export interface CurlOptions {
   readonly output: string | undefined;
   readonly isRemoteName: boolean;
   readonly writeOut: string | undefined;
-  /** `--retry`: how often, after what pause (else a growing one), and whether a refusal counts. */
+  /**
+   * `--retry`: the count, the delay (by default it grows), and whether refused connections count.
+   */
   readonly retries: number;
   readonly retryDelayMs: number | undefined;
   readonly retriesRefusals: boolean;
   readonly retriesAll: boolean;
   readonly failsWithBody: boolean;
-  /** `-D`: where the answer's head goes. */
+  /** `-D`: the file for the response headers. */
   readonly headerFile: string | undefined;
-  /** `--resolve host:port:address`: by host and port. */
+  /** `--resolve host:port:address`: addresses by host and port. */
   readonly addresses: ReadonlyMap<string, string>;
 }
 
-/** `name:letter`, with `=` where a value follows. */
+/** The simulated options, as `name:letter`. `=` marks an option that takes a value. */
 const simulated =
   (): string => `cacert= cert=:E connect-timeout= cookie=:b data=:d data-binary= data-raw=
   data-urlencode= dump-header=:D fail:f fail-with-body get:G head:I header=:H include:i insecure:k json= key=
   location:L max-time=:m output=:o referer=:e remote-name:O request=:X resolve= retry= retry-all-errors
   retry-connrefused retry-delay= show-error:S silent:s url= user=:u user-agent=:A verbose:v write-out=:w`;
 
-/** These are read, and make no difference here. */
-const harmless =
-  (): string => `compressed globoff:g http1.0:0 http1.1 ipv4:4 max-redirs= no-buffer:N
+/** Options that are accepted and ignored. */
+const ignored = (): string => `compressed globoff:g http1.0:0 http1.1 ipv4:4 max-redirs= no-buffer:N
   no-keepalive no-progress-meter noproxy= progress-bar:# proto= retry-max-time= tlsv1.2 tlsv1.3`;
 
-/** curl has these, too. */
-const others =
+/** Options of the real curl that are not simulated. */
+const unsupported =
   (): string => `config:K connect-to continue-at:C cookie-jar:c create-dirs form:F http2 interface
   ipv6:6 limit-rate netrc:n parallel:Z proxy:x range:r trace trace-ascii unix-socket upload-file:T version:V`;
 
-/** By its long name with two dashes, or its letter with one. */
+/** Finds `--name` or `-x` in a list of options. */
 function optionIn(list: string, written: string): { name: string; isValued: boolean } | undefined {
   for (const one of list.split(/\s+/)) {
     const [, name = '', valued, letter] = /^([^=:]+)(=)?(?::(.))?$/.exec(one) ?? [];
@@ -66,8 +67,8 @@ function optionIn(list: string, written: string): { name: string; isValued: bool
   return undefined;
 }
 
-/** Reads the words; a text is what curl complains of. */
-export function* curlOptions(process: Process): Coroutine<CurlOptions | string> {
+/** Parses curl's arguments. Returns an error message if they are invalid. */
+export function* parseCurlOptions(process: Process): Coroutine<CurlOptions | string> {
   const values = new Map<string, string[]>();
   const add = (name: string, value: string) =>
     values.set(name, [...(values.get(name) ?? []), value]);
@@ -79,9 +80,9 @@ export function* curlOptions(process: Process): Coroutine<CurlOptions | string> 
     }
     const written = word.startsWith('--') ? word : word.slice(0, 2);
     const rest = word.slice(written.length);
-    const option = optionIn(`${simulated()} ${harmless()}`, written);
+    const option = optionIn(`${simulated()} ${ignored()}`, written);
     if (option === undefined)
-      return `option ${written}: ${optionIn(others(), written) ? 'is not simulated in Kubarium' : 'is unknown'}`;
+      return `option ${written}: ${optionIn(unsupported(), written) ? 'is not simulated in Kubarium' : 'is unknown'}`;
     if (!option.isValued && rest !== '') words.unshift(`-${rest}`);
     const value = option.isValued ? rest || words.shift() : '';
     if (value === undefined) return `option ${written}: requires parameter`;
@@ -101,7 +102,9 @@ export function* curlOptions(process: Process): Coroutine<CurlOptions | string> 
   return optionsOf(values);
 }
 
-/** What is sent for one of the options for data; `@` names a file. Undefined where that is not there. */
+/**
+ * Returns the body for a `--data*` option. `@` names a file; if it is missing, returns undefined.
+ */
 function* dataOf(process: Process, name: string, value: string): Coroutine<string | undefined> {
   if (name === 'data-urlencode')
     return value.replace(
@@ -113,7 +116,7 @@ function* dataOf(process: Process, name: string, value: string): Coroutine<strin
     value === '@-'
       ? yield* readInput(process)
       : process.files.read(normalizePath(value.slice(1), process.cwd));
-  // Why YAML has to be sent with --data-binary.
+  // `--data` strips newlines, which is why YAML must be sent with --data-binary.
   return name === 'data' ? text?.replaceAll(/[\r\n]/g, '') : text;
 }
 

@@ -1,22 +1,22 @@
-/** curl's certificates, and its words for a handshake that fails (lib/vtls/openssl.c). */
+/** curl's TLS settings, and its messages for a failed handshake (lib/vtls/openssl.c). */
 import { decodeCertificate, isKeyOf } from '../../../lib/x509/certificate.ts';
 import { publicCaVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { normalizePath, type Process } from '../../../host/index.ts';
 import type { CurlOptions } from './curl-options.ts';
 import type { Handshake } from './secure.ts';
 
-/** How curl ends when it has no answer to give. */
-export interface Failure {
+/** curl's exit code and error message. */
+export interface CurlFailure {
   readonly code: number;
   readonly message: string;
 }
 
-/** What it brings to a server; or why it cannot use the files that it was given. */
-export function handshakeOf(
+/** Returns the client certificate and trusted CAs, or a failure if their files are unusable. */
+export function curlHandshake(
   { files, cwd }: Process,
   host: string,
   options: CurlOptions,
-): Handshake | Failure {
+): Handshake | CurlFailure {
   const { authorityFile, certificateFile, keyFile = certificateFile, isInsecure } = options;
   const read = (path: string | undefined) => path && files.read(normalizePath(path, cwd));
   const certificate = decodeCertificate(read(certificateFile) ?? '');
@@ -44,8 +44,11 @@ export function handshakeOf(
   return { ...shown, trust: verifyOptionsFor(authority, host) ?? publicCaVerifyOptions(host) };
 }
 
-/** @param problem as Go would say it, in which the servers here are written. */
-export function handshakeFailure(problem: string, host: string): Failure {
+/**
+ * Translates a handshake error into curl's.
+ * @param problem the error in Go's wording.
+ */
+export function handshakeFailure(problem: string, host: string): CurlFailure {
   const alert = {
     'certificate required': '0A00045C:SSL routines::tlsv13 alert certificate required',
     'unknown certificate authority': '0A000418:SSL routines::tlsv1 alert unknown ca',

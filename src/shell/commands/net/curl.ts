@@ -9,10 +9,10 @@ import { type HttpResponse, isHttpResponse } from '../../../host/net/http.ts';
 import { isPublic } from '../../../host/net/address.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { Connections } from './connections.ts';
-import { type CurlOptions, curlOptions } from './curl-options.ts';
-import { progress } from './curl-progress.ts';
-import { type Failure, handshakeFailure, handshakeOf } from './curl-tls.ts';
+import { ConnectionPool } from './connection-pool.ts';
+import { type CurlOptions, parseCurlOptions } from './curl-options.ts';
+import { formatProgressMeter } from './curl-progress.ts';
+import { type CurlFailure, handshakeFailure, curlHandshake } from './curl-tls.ts';
 import { parseUrl, type WebAddress } from './url.ts';
 import { type Handshake, requestTo, responseOf } from './secure.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
@@ -29,7 +29,7 @@ interface Transfer {
 export const curl: Program = {
   name: 'curl',
   *main(process) {
-    const options = yield* curlOptions(process);
+    const options = yield* parseCurlOptions(process);
     const help = "curl: try 'curl --help' or 'curl --manual' for more information\n";
     if (typeof options === 'string') {
       process.printError(`curl: ${options}\n${help}`);
@@ -39,7 +39,7 @@ export const curl: Program = {
       process.printError(`curl: no URL specified!\n${help}`);
       return 2;
     }
-    const connections = new Connections(process);
+    const connections = new ConnectionPool(process);
     let status = 0;
     for (const url of options.urls) status = yield* transfer(connections, process, url, options);
     connections.close();
@@ -49,7 +49,7 @@ export const curl: Program = {
 
 // oxlint-disable-next-line max-params -- what a transfer is made of
 function* transfer(
-  connections: Connections,
+  connections: ConnectionPool,
   process: Process,
   url: string,
   options: CurlOptions,
@@ -71,13 +71,14 @@ function* transfer(
   );
   const ms = process.site.now - begun;
   if ('code' in done) {
-    if (isMetered && done.code !== 1) process.printError(progress(0, ms));
+    if (isMetered && done.code !== 1) process.printError(formatProgressMeter(0, ms));
     if (options.writeOut !== undefined) writeOut(process, options.writeOut, address, undefined, ms);
     return report(process, options, done);
   }
   const { response } = done;
   const isFailed = options.failsOnError && response.status >= 400;
-  if (isMetered) process.printError(progress(isFailed ? 0 : byteLength(response.body), ms));
+  if (isMetered)
+    process.printError(formatProgressMeter(isFailed ? 0 : byteLength(response.body), ms));
   if (!isFailed || options.failsWithBody) deliver(process, address, options, response);
   if (options.writeOut !== undefined) writeOut(process, options.writeOut, address, done, ms);
   if (!isFailed) return 0;
@@ -89,8 +90,8 @@ function* transfer(
 function* retried(
   process: Process,
   options: CurlOptions,
-  attempt: () => Coroutine<Transfer | Failure>,
-): Coroutine<Transfer | Failure> {
+  attempt: () => Coroutine<Transfer | CurlFailure>,
+): Coroutine<Transfer | CurlFailure> {
   const { retriesAll, retriesRefusals, retryDelayMs } = options;
   for (let [left, pauseMs] = [options.retries, 1_000]; ; left -= 1, pauseMs *= 2) {
     const done = yield* attempt();
@@ -104,18 +105,18 @@ function* retried(
   }
 }
 
-function report(process: Process, options: CurlOptions, { code, message }: Failure): number {
+function report(process: Process, options: CurlOptions, { code, message }: CurlFailure): number {
   if (options.showsErrors) process.printError(`curl: (${code}) ${message}\n`);
   return code;
 }
 
 // oxlint-disable-next-line max-params -- as above
 function* followed(
-  connections: Connections,
+  connections: ConnectionPool,
   process: Process,
   first: WebAddress,
   options: CurlOptions,
-): Coroutine<Transfer | Failure> {
+): Coroutine<Transfer | CurlFailure> {
   let address = first;
   for (let hops = 0; ; hops++) {
     const done = yield* fetch(connections, process, address, options);
@@ -133,24 +134,24 @@ function* followed(
 
 // oxlint-disable-next-line max-params -- as above
 function* fetch(
-  connections: Connections,
+  connections: ConnectionPool,
   process: Process,
   address: WebAddress,
   options: CurlOptions,
-): Coroutine<Transfer | Failure> {
+): Coroutine<Transfer | CurlFailure> {
   const { host, port, scheme } = address;
   if (scheme !== 'http' && scheme !== 'https') {
     return { code: 1, message: `Protocol "${scheme}" not supported or disabled in libcurl` };
   }
   const begun = process.site.now;
   const server = `${scheme}://${host}:${port}`;
-  const kept = connections.to(server);
+  const kept = connections.get(server);
   const ip =
     kept?.ip ??
     options.addresses.get(`${host}:${port}`) ??
     (host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host));
   if (ip === undefined) return { code: 6, message: `Could not resolve host: ${host}` };
-  const handshake = scheme === 'https' ? handshakeOf(process, host, options) : {};
+  const handshake = scheme === 'https' ? curlHandshake(process, host, options) : {};
   if ('code' in handshake) return handshake;
   const number = kept?.number ?? connections.next;
   say(
@@ -216,7 +217,7 @@ function failureOf(
   ip: string,
   { phase, reason, ms }: ExchangeResult & { type: 'failure' },
   number: number,
-): Failure {
+): CurlFailure {
   const whole = Math.floor(ms);
   const { host, port } = address;
   if (reason === 'late') {

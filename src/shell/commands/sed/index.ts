@@ -3,7 +3,7 @@ import { type Process, type Program, normalizePath } from '../../../host/index.t
 import type { Coroutine } from '../../../kernel/index.ts';
 import { checkOptions, failWith, parseArgs } from '../../command.ts';
 import { errnoMessage } from '../../streams.ts';
-import { isGnu, said } from '../gnu.ts';
+import { isGnu, gnuOrBusybox } from '../gnu.ts';
 import { Editor } from './editor.ts';
 import { Lines } from './lines.ts';
 import { type Command, ScriptError, parseScript } from './script.ts';
@@ -108,11 +108,12 @@ function replace(process: Process, path: string, text: string, suffix: string): 
   const { files, pid } = process;
   const at = normalizePath(path, process.cwd);
   const letters = (Math.imul(pid, 0x9e3779b1) >>> 0).toString(36).padEnd(6, 'X').slice(0, 6);
-  const temporary = said(process, `${path.replace(/[^/]*$/, '') || './'}sed`, path) + letters;
+  const temporary =
+    gnuOrBusybox(process, `${path.replace(/[^/]*$/, '') || './'}sed`, path) + letters;
   const refuse = (gnu: string, busybox: string, error: string) =>
     failWith(
       process,
-      `${said(process, gnu, busybox)}: ${errnoMessage(error)}`,
+      `${gnuOrBusybox(process, gnu, busybox)}: ${errnoMessage(error)}`,
       isGnu(process) ? 4 : 1,
     );
   const refusal = files.removalError(at);

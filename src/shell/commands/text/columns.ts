@@ -3,7 +3,7 @@ import type { Process } from '../../../host/index.ts';
 import { byteLength, bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { command, failWith, forEachLine, splitLines, readOperand } from '../../command.ts';
 import { UsageError, parseCount } from '../../numbers.ts';
-import { isGnu, quoted } from '../gnu.ts';
+import { isGnu, quoteForError } from '../gnu.ts';
 
 /** `1,3-5,7-` as spans that begin at 0; the complaint of cut when it is no list. */
 function spansOf(
@@ -20,7 +20,7 @@ function spansOf(
     const kind = isFields ? 'fields' : 'byte/character positions';
     const problem =
       from === '' && to === ''
-        ? `invalid ${isFields ? 'field' : 'byte or character'} value ${quoted(process, range)}`
+        ? `invalid ${isFields ? 'field' : 'byte or character'} value ${quoteForError(process, range)}`
         : first === 0
           ? `${kind} are numbered from 1`
           : last < first

@@ -13,7 +13,7 @@ import {
 } from '../../command.ts';
 import { endlessDevice } from '../../devices.ts';
 import { parseCount } from '../../numbers.ts';
-import { said } from '../gnu.ts';
+import { gnuOrBusybox } from '../gnu.ts';
 
 /** More bytes at once have no room. */
 const bytesMost = 128 * 1024 * 1024;
@@ -157,13 +157,13 @@ function* follow(
     const problem = 'No such file or directory';
     failWith(
       process,
-      said(
+      gnuOrBusybox(
         process,
         `cannot open '${path}' for reading: ${problem}`,
         `can't open '${path}': ${problem}`,
       ),
     );
-    if (!isNamed) return failWith(process, said(process, 'no files remaining', 'no files'));
+    if (!isNamed) return failWith(process, gnuOrBusybox(process, 'no files remaining', 'no files'));
   } else if (last > 0) {
     process.print(
       splitLines(seen)

@@ -4,7 +4,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, splitLines, readInput, readOperand } from '../../command.ts';
 import { UsageError, invalidNumberError, parseCount, parseSize } from '../../numbers.ts';
 import { errnoMessage } from '../../streams.ts';
-import { isGnu, quoted } from '../gnu.ts';
+import { isGnu, quoteForError } from '../gnu.ts';
 
 /** All lines of the operands, or of standard input; undefined when one could not be read. */
 function* allLines(process: Process, paths: readonly string[]): Coroutine<string[] | undefined> {
@@ -33,7 +33,7 @@ function keyOf(process: Process, text: string): Key {
   if (parts === null || Number(parts[1]) === 0) {
     throw new UsageError(
       isGnu(process)
-        ? `${parts === null ? 'invalid number at field start' : 'field number is zero'}: invalid count at start of ${quoted(process, text)}`
+        ? `${parts === null ? 'invalid number at field start' : 'field number is zero'}: invalid count at start of ${quoteForError(process, text)}`
         : `bad field specification`,
       2,
     );

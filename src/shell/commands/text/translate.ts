@@ -3,7 +3,7 @@ import { take } from '../../../host/index.ts';
 import { command, failWith } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
 import { UsageError } from '../../numbers.ts';
-import { quoted } from '../gnu.ts';
+import { quoteForError } from '../gnu.ts';
 
 const range = (from: number, to: number): string =>
   Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => String.fromCharCode(from + i)).join(
@@ -86,7 +86,7 @@ export const tr = command(
     const deletes = has('d');
     const squeezes = has('s');
     if (second === undefined && !deletes && !squeezes)
-      return failWith(process, `missing operand after ${quoted(process, first)}`);
+      return failWith(process, `missing operand after ${quoteForError(process, first)}`);
     const from = lettersOf(first);
     const to = second === undefined ? [] : lettersOf(second, from.length);
     if (second === '' && !deletes)

@@ -1,10 +1,13 @@
-/** `cp`, `mv` and `ln`. Simplified: `-i` does not ask; a hard link is a copy. */
+/**
+ * `cp`, `mv` and `ln`. Simplified: `cp -i` and `mv -i` do not prompt, and `ln` makes a copy instead
+ * of a hard link.
+ */
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { command, usageError, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
-import { baseName, cannot, eachPath, within } from './file-words.ts';
-import { said } from './gnu.ts';
+import { baseName, cannotMessage, forEachPath, joinPath } from './file-helpers.ts';
+import { gnuOrBusybox } from './gnu.ts';
 
 const long = {
   archive: 'a',
@@ -21,19 +24,21 @@ const long = {
   verbose: 'v',
 };
 
-/** A source and its destination: as they are told, and where they are. */
-interface Pair {
+/**
+ * A source and its destination: `from` and `to` as typed, `source` and `target` as absolute paths.
+ */
+interface CopyPaths {
   readonly from: string;
   readonly to: string;
   readonly source: string;
   readonly target: string;
 }
 
-/** Visits each source with its destination; `visit` gives the complaint. */
+/** Calls `visit` for each source and its destination. `visit` returns an error message, if any. */
 function eachPair(
   process: Process,
   { operands, has, value }: ParsedArgs,
-  visit: (pair: Pair) => string | undefined,
+  visit: (pair: CopyPaths) => string | undefined,
 ): number {
   const { files, cwd } = process;
   const sources = [...operands];
@@ -47,42 +52,51 @@ function eachPair(
     throw new UsageError(
       `target '${last}': ${errnoMessage(entry === undefined ? 'ENOENT' : 'ENOTDIR')}`,
     );
-  return eachPath(process, sources, (from) => {
-    const to = isInto ? within(last, baseName(from)) : last;
+  return forEachPath(process, sources, (from) => {
+    const to = isInto ? joinPath(last, baseName(from)) : last;
     return visit({ from, to, source: normalizePath(from, cwd), target: normalizePath(to, cwd) });
   });
 }
 
-interface Way {
+interface CopyOptions {
   readonly keepsLinks: boolean;
-  /** Mode and, as far as one may give files away, owner. */
+  /** Whether to preserve the mode and, where permitted, the owner. */
   readonly preserves: boolean;
 }
 
-/** Gives the first error. */
-function copyTree(process: Process, from: string, to: string, way: Way): string | undefined {
+/** Copies a file or directory tree. Returns the first error code. */
+function copyTree(
+  process: Process,
+  from: string,
+  to: string,
+  options: CopyOptions,
+): string | undefined {
   const { files } = process;
-  const entry = way.keepsLinks ? files.entry(from) : files.stat(from);
+  const entry = options.keepsLinks ? files.entry(from) : files.stat(from);
   if (entry === undefined || files.stat(parentOf(to)) === undefined) return 'ENOENT';
   if (entry.type === 'link') return files.link(to, entry.target);
   const { mode, owner = 0, group = 0 } = entry;
   const isNew = files.stat(to) === undefined;
   let error: string | undefined =
     entry.type === 'file'
-      ? files.write(to, entry.text, isNew || way.preserves ? mode : undefined)
+      ? files.write(to, entry.text, isNew || options.preserves ? mode : undefined)
       : files.makeDirectory(to);
   if (error !== undefined) return error;
   for (const name of files.list(from) ?? []) {
-    const inner = copyTree(process, `${from}/${name}`, `${to}/${name}`, way);
+    const inner = copyTree(process, `${from}/${name}`, `${to}/${name}`, options);
     error ??= inner;
   }
-  if (way.preserves && process.identity.uid === 0 && (owner !== 0 || entry.type === 'directory'))
+  if (
+    options.preserves &&
+    process.identity.uid === 0 &&
+    (owner !== 0 || entry.type === 'directory')
+  )
     files.setAttributes(to, { mode, owner, group });
   return error;
 }
 
-/** `cp file missing/`: a slash at the end asks for a directory. */
-const isMisnamed = ({ files }: Process, { to, source }: Pair): boolean =>
+/** Whether a file is copied to a path with a trailing slash, which must be a directory. */
+const isFileToDirectoryPath = ({ files }: Process, { to, source }: CopyPaths): boolean =>
   to.endsWith('/') && files.stat(source)?.type === 'file';
 
 const cp = command(
@@ -97,32 +111,37 @@ const cp = command(
       const { from, to, source, target } = pair;
       if (from === '/dev/null') {
         const error = files.write(target, '');
-        return error && cannot(process, `create '${to}'`, error);
+        return error && cannotMessage(process, `create '${to}'`, error);
       }
       const entry = files.stat(source);
-      if (entry === undefined) return cannot(process, `stat '${from}'`, 'ENOENT');
+      if (entry === undefined) return cannotMessage(process, `stat '${from}'`, 'ENOENT');
       if (entry.type === 'directory' && !isDeep)
-        return `${said(process, '-r not specified; ', '')}omitting directory '${from}'`;
+        return `${gnuOrBusybox(process, '-r not specified; ', '')}omitting directory '${from}'`;
       if (files.follow(source) === files.follow(target))
         return `'${from}' and '${to}' are the same file`;
-      if (target.startsWith(within(source, '')))
+      if (target.startsWith(joinPath(source, '')))
         return `cannot copy a directory, '${from}', into itself, '${to}'`;
       if (files.isUnreadable(source))
-        return cannot(process, `open '${from}'${said(process, ' for reading', '')}`, 'EACCES');
+        return cannotMessage(
+          process,
+          `open '${from}'${gnuOrBusybox(process, ' for reading', '')}`,
+          'EACCES',
+        );
       if (has('n') && files.stat(target)?.type === 'file') return undefined;
       const start = /\/\.?$/.test(from) ? files.follow(source) : source;
-      const error = isMisnamed(process, pair)
+      const error = isFileToDirectoryPath(process, pair)
         ? 'ENOTDIR'
         : copyTree(process, start, target, { keepsLinks, preserves: has('p') || has('a') });
       if (error === undefined && has('v')) process.print(`'${from}' -> '${to}'\n`);
-      const what = entry.type === 'directory' ? 'directory ' : said(process, 'regular file ', '');
-      return error && cannot(process, `create ${what}'${to}'`, error);
+      const what =
+        entry.type === 'directory' ? 'directory ' : gnuOrBusybox(process, 'regular file ', '');
+      return error && cannotMessage(process, `create ${what}'${to}'`, error);
     });
   },
 );
 
-/** As rename(2): where the source cannot go, nothing new stays behind. */
-function rename(process: Process, { source, target }: Pair): string | undefined {
+/** Like rename(2): if the source cannot be removed, nothing is created. */
+function rename(process: Process, { source, target }: CopyPaths): string | undefined {
   const { files } = process;
   if (files.isMountPoint(source) || files.isMountPoint(target)) return 'EBUSY';
   if (files.list(target)?.length) return 'ENOTEMPTY';
@@ -139,16 +158,24 @@ const mv = command('mv', { valued: 't', flags: 'finTuvZ', long }, function* (pro
   return eachPair(process, words, (pair) => {
     const { from, to, source, target } = pair;
     if (files.entry(source) === undefined)
-      return cannot(process, `${said(process, 'stat', 'rename')} '${from}'`, 'ENOENT');
+      return cannotMessage(
+        process,
+        `${gnuOrBusybox(process, 'stat', 'rename')} '${from}'`,
+        'ENOENT',
+      );
     if (source === target) return `'${from}' and '${to}' are the same file`;
-    if (target.startsWith(within(source, '')))
+    if (target.startsWith(joinPath(source, '')))
       return `cannot move '${from}' to a subdirectory of itself, '${to}'`;
     if (words.has('n') && files.entry(target) !== undefined) return undefined;
-    const error = isMisnamed(process, pair) ? 'ENOTDIR' : rename(process, pair);
+    const error = isFileToDirectoryPath(process, pair) ? 'ENOTDIR' : rename(process, pair);
     if (error === undefined && words.has('v')) process.print(`renamed '${from}' -> '${to}'\n`);
     return (
       error &&
-      cannot(process, said(process, `move '${from}' to '${to}'`, `rename '${from}'`), error)
+      cannotMessage(
+        process,
+        gnuOrBusybox(process, `move '${from}' to '${to}'`, `rename '${from}'`),
+        error,
+      )
     );
   });
 });
@@ -157,11 +184,11 @@ const ln = command('ln', { valued: 't', flags: 'finsTv', long }, function* (proc
   const { files, cwd } = process;
   const operands =
     words.operands.length === 1 && !words.has('t') ? [...words.operands, '.'] : words.operands;
-  // With -n a link to a directory is replaced, not entered.
+  // With -n, a link to a directory is replaced, not followed.
   const isReplaced =
     words.has('n') && files.entry(normalizePath(operands.at(-1) ?? '', cwd))?.type === 'link';
   const has = (option: string) => words.has(option) || (option === 'T' && isReplaced);
-  const link = ({ from, source, target }: Pair): string | undefined => {
+  const link = ({ from, source, target }: CopyPaths): string | undefined => {
     const old = files.entry(target);
     if (old !== undefined && (!has('f') || old.type === 'directory')) return 'EEXIST';
     if (files.stat(parentOf(target)) === undefined) return 'ENOENT';
@@ -172,12 +199,12 @@ const ln = command('ln', { valued: 't', flags: 'finsTv', long }, function* (proc
   return eachPair(process, { ...words, operands, has }, (pair) => {
     const { from, to, source } = pair;
     if (!has('s') && files.entry(source) === undefined)
-      return `${said(process, `failed to access '${from}'`, from)}: ${errnoMessage('ENOENT')}`;
+      return `${gnuOrBusybox(process, `failed to access '${from}'`, from)}: ${errnoMessage('ENOENT')}`;
     const error = link(pair);
     if (error === undefined && has('v')) process.print(`'${to}' -> '${from}'\n`);
     const what = `failed to create ${has('s') ? 'symbolic' : 'hard'} link '${to}'`;
-    return error && `${said(process, what, to)}: ${errnoMessage(error)}`;
+    return error && `${gnuOrBusybox(process, what, to)}: ${errnoMessage(error)}`;
   });
 });
 
-export const copying: readonly Program[] = [cp, mv, ln];
+export const copyCommands: readonly Program[] = [cp, mv, ln];

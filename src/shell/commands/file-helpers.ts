@@ -1,11 +1,11 @@
-/** What commands over files have in common: how they go through their operands, and how they complain. */
+/** Helpers for file commands: iterating over operands and formatting errors. */
 import type { Process } from '../../host/index.ts';
 import { failWith, usageError } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
-import { said } from './gnu.ts';
+import { gnuOrBusybox } from './gnu.ts';
 
-/** Does something with each path, whatever went wrong with the others; `visit` gives the complaint. */
-export function eachPath(
+/** Calls `visit` for each path, prints the error messages that it returns, and continues. */
+export function forEachPath(
   process: Process,
   paths: readonly string[],
   visit: (path: string) => string | undefined,
@@ -19,14 +19,14 @@ export function eachPath(
   return status;
 }
 
-/** `cannot remove 'x': Is a directory`. */
-export const cannot = (process: Process, what: string, error: string): string =>
-  `${said(process, 'cannot', "can't")} ${what}: ${errnoMessage(error)}`;
+/** Formats an error such as `cannot remove 'x': Is a directory`. */
+export const cannotMessage = (process: Process, what: string, error: string): string =>
+  `${gnuOrBusybox(process, 'cannot', "can't")} ${what}: ${errnoMessage(error)}`;
 
-/** The last name of a path. */
+/** Returns the last component of a path. */
 export const baseName = (path: string): string =>
   path.split('/').findLast((name) => name !== '') ?? path.slice(0, 1);
 
-/** A name in a directory, which is written as it was typed. */
-export const within = (directory: string, name: string): string =>
+/** Appends a name to a directory path without normalizing it. */
+export const joinPath = (directory: string, name: string): string =>
   `${directory.replace(/\/$/, '')}/${name}`;

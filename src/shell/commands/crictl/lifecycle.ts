@@ -1,4 +1,4 @@
-/** What ends something, or brings it: stop, rm, rmi and their like for Pods, and pull. */
+/** `crictl stop`, `stopp`, `rm`, `rmp`, `rmi` and `pull`. */
 import { Inbox, type Process, take } from '../../../host/index.ts';
 import {
   type Container,
@@ -10,44 +10,47 @@ import {
 } from '../../../host/runtime/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ParsedArgs } from '../../command.ts';
-import { find, notFound, Refusal } from './refusal.ts';
+import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 
-/** Waits for what the runtime was asked to do. */
-function* outcomeOf<T>(ask: (done: (outcome: Outcome<T>) => void) => void): Coroutine<Outcome<T>> {
+/** Calls a runtime method that takes a callback, and waits for its outcome. */
+function* callRuntime<T>(
+  ask: (done: (outcome: Outcome<T>) => void) => void,
+): Coroutine<Outcome<T>> {
   const answer = new Inbox<Outcome<T>>();
   ask((outcome) => answer.push(outcome));
   return (yield* take(answer)) as Outcome<T>;
 }
 
-/** Those that are named, or all of them with `--all`. */
-function chosen<T extends Container | Sandbox>(
+/** Returns the named containers or sandboxes, or all of them with `--all`. */
+function selectTargets<T extends Container | Sandbox>(
   all: ReadonlyMap<string, T>,
   { operands, has }: ParsedArgs,
   what: 'container' | 'sandbox',
 ): readonly (readonly [name: string, one: T])[] {
   if (has('a')) return [...all].map(([id, one]) => [id, one] as const);
-  if (operands.length === 0) throw new Refusal('ID cannot be empty');
+  if (operands.length === 0) throw new CrictlError('ID cannot be empty');
   return operands.map((id) => {
-    const one = find(all, id);
+    const one = findByIdPrefix(all, id);
     if (one === undefined)
-      throw new Refusal(`getting ${what} status "${id}": ${notFound(what, id)}`);
+      throw new CrictlError(`getting ${what} status "${id}": ${notFoundMessage(what, id)}`);
     return [id, one] as const;
   });
 }
 
 function* stop(runtime: ContainerRuntime, { id }: Container, graceMs: number): Coroutine<void> {
-  const outcome = yield* outcomeOf<undefined>((done) => runtime.stopContainer(id, graceMs, done));
-  if (!outcome.ok) throw new Refusal(`stopping the container "${id}": ${rpcText(outcome.error)}`);
+  const outcome = yield* callRuntime<undefined>((done) => runtime.stopContainer(id, graceMs, done));
+  if (!outcome.ok)
+    throw new CrictlError(`stopping the container "${id}": ${rpcText(outcome.error)}`);
 }
 
-/** `crictl stop [-t SECONDS] ID…`: without patience, unless asked for. */
+/** `crictl stop [-t SECONDS] ID…`. The default grace period is zero. */
 export function* stopContainers(
   process: Process,
   runtime: ContainerRuntime,
   words: ParsedArgs,
 ): Coroutine<void> {
   const graceMs = Number(words.value('t') ?? 0) * 1000;
-  for (const [name, container] of chosen(runtime.containers, words, 'container')) {
+  for (const [name, container] of selectTargets(runtime.containers, words, 'container')) {
     yield* stop(runtime, container, graceMs);
     process.print(`${name}\n`);
   }
@@ -59,10 +62,10 @@ export function* removeContainers(
   runtime: ContainerRuntime,
   words: ParsedArgs,
 ): Coroutine<void> {
-  for (const [name, container] of chosen(runtime.containers, words, 'container')) {
+  for (const [name, container] of selectTargets(runtime.containers, words, 'container')) {
     if (container.state === 'running') {
       if (!words.has('f')) {
-        throw new Refusal(`container "${name}" is running, please stop it first`);
+        throw new CrictlError(`container "${name}" is running, please stop it first`);
       }
       yield* stop(runtime, container, 0);
     }
@@ -77,20 +80,20 @@ function* stopPod(
   name: string,
   { id }: Sandbox,
 ): Coroutine {
-  const outcome = yield* outcomeOf<undefined>((done) => runtime.stopPodSandbox(id, done));
+  const outcome = yield* callRuntime<undefined>((done) => runtime.stopPodSandbox(id, done));
   if (!outcome.ok) {
-    throw new Refusal(`stopping the pod sandbox "${name}": ${rpcText(outcome.error)}`);
+    throw new CrictlError(`stopping the pod sandbox "${name}": ${rpcText(outcome.error)}`);
   }
   process.print(`Stopped sandbox ${name}\n`);
 }
 
-/** `crictl stopp ID…`: with the sandbox, its containers. */
+/** `crictl stopp ID…`: stops sandboxes and their containers. */
 export function* stopPods(
   process: Process,
   runtime: ContainerRuntime,
   words: ParsedArgs,
 ): Coroutine<void> {
-  for (const [name, sandbox] of chosen(runtime.sandboxes, words, 'sandbox')) {
+  for (const [name, sandbox] of selectTargets(runtime.sandboxes, words, 'sandbox')) {
     yield* stopPod(process, runtime, name, sandbox);
   }
 }
@@ -101,10 +104,10 @@ export function* removePods(
   runtime: ContainerRuntime,
   words: ParsedArgs,
 ): Coroutine<void> {
-  for (const [name, sandbox] of chosen(runtime.sandboxes, words, 'sandbox')) {
+  for (const [name, sandbox] of selectTargets(runtime.sandboxes, words, 'sandbox')) {
     if (sandbox.isReady) {
       if (!words.has('f')) {
-        throw new Refusal(`pod sandbox "${name}" is running, please stop it first`);
+        throw new CrictlError(`pod sandbox "${name}" is running, please stop it first`);
       }
       yield* stopPod(process, runtime, name, sandbox);
     }
@@ -113,7 +116,7 @@ export function* removePods(
   }
 }
 
-/** `crictl rmi NAME…`; `--prune` takes those that no container was made from. */
+/** `crictl rmi NAME…`. `--prune` removes the images that no container uses. */
 export function* removeImages(
   process: Process,
   runtime: ContainerRuntime,
@@ -123,7 +126,7 @@ export function* removeImages(
   const isPruning = words.has('P') || words.has('q');
   const named = words.operands.map((name) => {
     const image = runtime.findImage(name) ?? runtime.findImageByDigest(name);
-    if (image === undefined) throw new Refusal(`no such image ${name}`);
+    if (image === undefined) throw new CrictlError(`no such image ${name}`);
     return image;
   });
   const wanted = isPruning
@@ -146,9 +149,9 @@ export function* pull(
   words: ParsedArgs,
 ): Coroutine<void> {
   const [name = ''] = words.operands;
-  const outcome = yield* outcomeOf<{ readonly image: { readonly digest: string } }>((done) =>
+  const outcome = yield* callRuntime<{ readonly image: { readonly digest: string } }>((done) =>
     runtime.pullImage(name, done),
   );
-  if (!outcome.ok) throw new Refusal(`pulling image: ${rpcText(outcome.error)}`);
+  if (!outcome.ok) throw new CrictlError(`pulling image: ${rpcText(outcome.error)}`);
   process.print(`Image is up to date for ${outcome.value.image.digest}\n`);
 }

@@ -1,9 +1,9 @@
-/** From a text to a filter. Follows the grammar of jq 1.6's manual; without `label`, `?//`, modules. */
+/** The jq parser. Follows the jq 1.6 manual, without `label`, `?//` and modules. */
 import type { Definition, Filter, Pattern } from './filter.ts';
-import { type Token, tokensOf, FilterError } from './tokens.ts';
+import { type Token, tokenize, FilterError } from './tokens.ts';
 
 const identity: Filter = { type: 'identity' };
-/** From the loosest to the tightest; `right`: of two, the later binds first. */
+/** Binary operators by precedence, lowest first, with their associativity. */
 const levels: readonly (readonly [readonly string[], 'left' | 'right' | 'none'])[] = [
   [['//'], 'right'],
   [['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='], 'none'],
@@ -19,7 +19,7 @@ class Parser {
   private readonly tokens: readonly Token[];
 
   constructor(text: string) {
-    this.tokens = tokensOf(text);
+    this.tokens = tokenize(text);
   }
 
   get isAtEnd(): boolean {
@@ -46,7 +46,7 @@ class Parser {
     return true;
   }
 
-  private need(text: string): void {
+  private expect(text: string): void {
     if (!this.take(text)) throw this.fail();
   }
 
@@ -65,14 +65,14 @@ class Parser {
     const left = this.comma();
     if (this.take('as')) {
       const pattern = this.pattern();
-      this.need('|');
+      this.expect('|');
       return { type: 'as', of: left, pattern, body: this.pipe() };
     }
     return this.take('|') ? { type: 'binary', operator: '|', left, right: this.pipe() } : left;
   }
 
   definition(): Definition {
-    this.need('def');
+    this.expect('def');
     const name = this.word('word');
     const params: string[] = [];
     if (this.take('(')) {
@@ -81,11 +81,11 @@ class Parser {
           this.token?.type === 'variable' ? `$${this.word('variable')}` : this.word('word'),
         );
       while (this.take(';'));
-      this.need(')');
+      this.expect(')');
     }
-    this.need(':');
+    this.expect(':');
     const body = this.pipe();
-    this.need(';');
+    this.expect(';');
     return { name, params, body };
   }
 
@@ -127,9 +127,9 @@ class Parser {
 
   /** `term as $x | …` binds tighter than a comma before it. */
   private bound(of: Filter): Filter {
-    this.need('as');
+    this.expect('as');
     const pattern = this.pattern();
-    this.need('|');
+    this.expect('|');
     return { type: 'as', of, pattern, body: this.pipe() };
   }
 
@@ -137,16 +137,16 @@ class Parser {
     if (this.take(']')) return { type: 'each', of };
     if (this.take(':')) {
       const to = this.pipe();
-      this.need(']');
+      this.expect(']');
       return { type: 'slice', of, to };
     }
     const key = this.pipe();
     if (!this.take(':')) {
-      this.need(']');
+      this.expect(']');
       return { type: 'index', of, key };
     }
     const to = this.is(']') ? undefined : this.pipe();
-    this.need(']');
+    this.expect(']');
     return { type: 'slice', of, from: key, ...(to === undefined ? {} : { to }) };
   }
 
@@ -188,13 +188,13 @@ class Parser {
     }
     if (text === '(') {
       const inner = this.pipe();
-      this.need(')');
+      this.expect(')');
       return inner;
     }
     if (text === '[') {
       if (this.take(']')) return { type: 'array' };
       const of = this.pipe();
-      this.need(']');
+      this.expect(']');
       return { type: 'array', of };
     }
     if (text === '{') return this.object();
@@ -206,7 +206,7 @@ class Parser {
     const entries: (readonly [Filter, Filter])[] = [];
     while (!this.take('}')) {
       entries.push(this.entry());
-      if (!this.is('}')) this.need(',');
+      if (!this.is('}')) this.expect(',');
     }
     return { type: 'object', entries };
   }
@@ -226,7 +226,7 @@ class Parser {
     return [key, { type: 'index', of: identity, key }];
   }
 
-  /** Between the commas of an object: pipes may stand there, commas not. */
+  /** Parses an object's value, which may contain pipes but not commas. */
   private value(): Filter {
     const left = this.operation(0);
     return this.take('|') ? { type: 'binary', operator: '|', left, right: this.value() } : left;
@@ -257,7 +257,7 @@ class Parser {
         if (this.take('(')) {
           do args.push(this.pipe());
           while (this.take(';'));
-          this.need(')');
+          this.expect(')');
         }
         return { type: 'call', name, args };
       }
@@ -266,28 +266,28 @@ class Parser {
 
   private condition(): Filter {
     const is = this.pipe();
-    this.need('then');
+    this.expect('then');
     const yes = this.pipe();
     if (this.take('elif')) return { type: 'if', is, yes, no: this.condition() };
     const no = this.take('else') ? this.pipe() : identity;
-    this.need('end');
+    this.expect('end');
     return { type: 'if', is, yes, no };
   }
 
   private loop(type: 'reduce' | 'foreach'): Filter {
     const of = this.source();
-    this.need('as');
+    this.expect('as');
     const pattern = this.pattern();
-    this.need('(');
+    this.expect('(');
     const start = this.pipe();
-    this.need(';');
+    this.expect(';');
     const update = this.pipe();
     const extract = this.take(';') ? this.pipe() : identity;
-    this.need(')');
+    this.expect(')');
     return { type, of, pattern, start, update, extract };
   }
 
-  /** A term that `as` ends. */
+  /** Parses the term before `as` in `reduce` and `foreach`. */
   private source(): Filter {
     let of = this.term();
     for (;;) {
@@ -304,7 +304,7 @@ class Parser {
       const items: Pattern[] = [];
       do items.push(this.pattern());
       while (this.take(','));
-      this.need(']');
+      this.expect(']');
       return { items };
     }
     if (!this.take('{')) return { name: this.word('variable') };
@@ -316,16 +316,16 @@ class Parser {
       } else {
         const key: Filter =
           this.token?.type === 'word' ? { type: 'literal', value: this.word('word') } : this.term();
-        this.need(':');
+        this.expect(':');
         fields.push([key, this.pattern()]);
       }
     } while (this.take(','));
-    this.need('}');
+    this.expect('}');
     return { fields };
   }
 }
 
-/** Throws a FilterError. */
+/** Parses a filter. Throws a FilterError. */
 export function parseFilter(text: string): Filter {
   const parser = new Parser(text);
   if (parser.isAtEnd) return identity;
@@ -334,7 +334,7 @@ export function parseFilter(text: string): Filter {
   return filter;
 }
 
-/** A text of definitions alone. */
+/** Parses a text that contains only definitions. */
 export function parseDefinitions(text: string): readonly Definition[] {
   const parser = new Parser(text);
   const found: Definition[] = [];

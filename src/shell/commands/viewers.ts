@@ -1,6 +1,6 @@
 /**
- * Commands that show: less and more (a page is all there is: the terminal scrolls by itself), man
- * (there are no manual pages), and du (coreutils 9.1).
+ * less, more, man and du (coreutils 9.1). The pagers print everything, because the terminal
+ * scrolls. There are no manual pages.
  */
 import { type Files, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
@@ -13,7 +13,7 @@ const pager = (name: 'less' | 'more'): Program =>
   command(name, {}, function* (process, words) {
     const { operands } = words;
     if (operands.length === 0) {
-      if (process.stdin.isClosed || !isTerminal(process)) {
+      if (process.stdin.isClosed || !isStdinTerminal(process)) {
         process.print(yield* readInput(process));
         return 0;
       }
@@ -44,10 +44,10 @@ const pager = (name: 'less' | 'more'): Program =>
   });
 
 /** Whether a command's input is the terminal itself, not a pipe. */
-export const isTerminal = ({ tty, stdin }: Process): boolean =>
+export const isStdinTerminal = ({ tty, stdin }: Process): boolean =>
   tty !== undefined && 'input' in tty && tty.input === stdin;
 
-/** Debian's minimal systems have no manual pages; kubectl never had any. */
+/** Debian's minimal images have no manual pages, and neither has kubectl. */
 const man: Program = {
   name: 'man',
   *main(process) {
@@ -65,14 +65,14 @@ const man: Program = {
   },
 };
 
-/** KiB below a path, each file and directory in blocks of 4 KiB. */
-export function blocksOf(files: Files, path: string): number {
+/** Returns the disk usage of a path in KiB, counting each file and directory in 4 KiB blocks. */
+export function diskUsageKiB(files: Files, path: string): number {
   const entry = files.entry(path);
   if (entry === undefined) return 0;
   if (entry.type === 'file') return Math.ceil(byteLength(entry.text) / 4096) * 4;
   if (entry.type === 'link') return 0;
   let sum = 4;
-  for (const name of files.list(path) ?? []) sum += blocksOf(files, normalizePath(name, path));
+  for (const name of files.list(path) ?? []) sum += diskUsageKiB(files, normalizePath(name, path));
   return sum;
 }
 
@@ -92,14 +92,14 @@ const du = command(
   },
   function* (process, { operands, has, value }) {
     const { files } = process;
-    const most = has('s') ? 0 : Number(value('d') ?? Infinity);
+    const maxDepth = has('s') ? 0 : Number(value('d') ?? Infinity);
     const short = isGnu(process) ? readable : shortened;
     const shown = (kibibytes: number) =>
       has('h')
         ? short(kibibytes)
         : String(has('b') ? kibibytes * 1024 : Math.ceil(kibibytes / (has('m') ? 1024 : 1)));
     const sizeOf = (at: string) =>
-      has('b') ? byteLength(files.read(at) ?? '') / 1024 : blocksOf(files, at);
+      has('b') ? byteLength(files.read(at) ?? '') / 1024 : diskUsageKiB(files, at);
     const visit = (path: string, depth: number): number => {
       const at = normalizePath(path, process.cwd);
       const isFolder = files.entry(at)?.type === 'directory';
@@ -107,7 +107,7 @@ const du = command(
       const names = isFolder ? (files.list(at) ?? []) : [];
       for (const name of names)
         sum += visit(path === '/' ? `/${name}` : `${path}/${name}`, depth + 1);
-      if (depth <= most && (isFolder || has('a') || depth === 0))
+      if (depth <= maxDepth && (isFolder || has('a') || depth === 0))
         process.print(`${shown(sum)}\t${path}\n`);
       return sum;
     };
@@ -122,4 +122,4 @@ const du = command(
   },
 );
 
-export const looking: readonly Program[] = [pager('less'), pager('more'), man, du];
+export const viewerCommands: readonly Program[] = [pager('less'), pager('more'), man, du];

@@ -1,26 +1,28 @@
-/** Connections that a client keeps for what it asks next of the same server. */
+/** A client's keep-alive connections, reused for later requests to the same server. */
 import { type Process, Inbox, select } from '../../../host/index.ts';
 import { isInCidr } from '../../../host/net/address.ts';
 import type { ExchangeResult, ExchangeOptions } from '../../../host/net/exchange.ts';
 import type { CloseReason, Connection, Endpoint } from '../../../host/socket.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 
-type Happening =
+type ConnectionEvent =
   | { readonly type: 'opened' }
   | { readonly type: 'received'; readonly payload: unknown }
   | { readonly type: 'closed'; readonly reason: CloseReason };
 
-/** One of them, by the number that curl shows. */
-export interface Kept {
+/** An open connection, with the number that curl shows for it. */
+export interface PooledConnection {
   readonly number: number;
   readonly ip: string;
   readonly connection: Connection;
-  readonly inbox: Inbox<Happening>;
+  readonly inbox: Inbox<ConnectionEvent>;
 }
 
 const hintAfterMs = 5_000;
 
-/** Courses type on a node what people here type on the laptop, which has no way into the cluster's networks. */
+/**
+ * Returns a hint for cluster addresses, which courses use on a node and the laptop cannot reach.
+ */
 function hintFor({ machine }: Process, ip: string): string | undefined {
   if (
     machine.description.role !== 'workstation' ||
@@ -33,9 +35,9 @@ function hintFor({ machine }: Process, ip: string): string | undefined {
   );
 }
 
-export class Connections {
+export class ConnectionPool {
   private readonly process: Process;
-  private readonly kept = new Map<string, Kept>();
+  private readonly byServer = new Map<string, PooledConnection>();
   private opened = 0;
 
   constructor(process: Process) {
@@ -47,20 +49,20 @@ export class Connections {
     return this.opened;
   }
 
-  /** One that is open still to a server, by its name: `http://web:80`. */
-  to(server: string): Kept | undefined {
-    const kept = this.kept.get(server);
-    if (kept === undefined || (kept.connection.isOpen && !kept.inbox.isReady)) return kept;
+  /** Returns the open connection to a server such as `http://web:80`, if there is one. */
+  get(server: string): PooledConnection | undefined {
+    const pooled = this.byServer.get(server);
+    if (pooled === undefined || (pooled.connection.isOpen && !pooled.inbox.isReady)) return pooled;
     this.drop(server);
     return undefined;
   }
 
   drop(server: string): void {
-    this.kept.get(server)?.connection.close();
-    this.kept.delete(server);
+    this.byServer.get(server)?.connection.close();
+    this.byServer.delete(server);
   }
 
-  /** Sends a message and waits for what comes back: over the connection that is there, or a new one. */
+  /** Sends a request and waits for the response, over an existing connection or a new one. */
   *exchange(
     server: string,
     remote: Endpoint,
@@ -68,8 +70,8 @@ export class Connections {
     options: ExchangeOptions,
   ): Coroutine<ExchangeResult> {
     const { site } = this.process;
-    const begun = site.now;
-    const old = this.to(server);
+    const startedAt = site.now;
+    const old = this.get(server);
     const { connection, inbox } = old ?? this.open(server, remote);
     let phase: 'connect' | 'answer' = old === undefined ? 'connect' : 'answer';
     const send = () => {
@@ -80,52 +82,52 @@ export class Connections {
     for (;;) {
       const limits = [options.timeoutMs, phase === 'connect' ? options.connectTimeoutMs : undefined]
         .filter((ms) => ms !== undefined)
-        .map((ms) => begun + ms - site.now);
+        .map((ms) => startedAt + ms - site.now);
       const limit = limits.length > 0 ? Math.max(0, Math.min(...limits)) : undefined;
-      const happening = yield* this.awaited(
+      const event = yield* this.nextEvent(
         inbox,
         limit,
         phase === 'connect' ? hintFor(this.process, connection.remote.ip) : undefined,
       );
-      const ms = site.now - begun;
-      if (happening?.type === 'received') return { type: 'answer', payload: happening.payload, ms };
-      if (happening?.type !== 'opened') {
+      const ms = site.now - startedAt;
+      if (event?.type === 'received') return { type: 'answer', payload: event.payload, ms };
+      if (event?.type !== 'opened') {
         this.drop(server);
-        return { type: 'failure', phase, reason: happening?.reason ?? 'late', ms };
+        return { type: 'failure', phase, reason: event?.reason ?? 'late', ms };
       }
       phase = 'answer';
       send();
     }
   }
 
-  /** What happens next within `limit`; a hint is given where nothing does for a while. */
-  private *awaited(
-    inbox: Inbox<Happening>,
+  /** Waits up to `limit` for the next event. Prints the hint if nothing happens for a while. */
+  private *nextEvent(
+    inbox: Inbox<ConnectionEvent>,
     limit: number | undefined,
     hint: string | undefined,
-  ): Coroutine<Happening | undefined> {
+  ): Coroutine<ConnectionEvent | undefined> {
     const hints = hint !== undefined && (limit ?? Infinity) > hintAfterMs;
     const found = yield* select([inbox], hints ? hintAfterMs : limit);
-    if (found !== undefined || !hints) return found?.value as Happening | undefined;
+    if (found !== undefined || !hints) return found?.value as ConnectionEvent | undefined;
     this.process.printError(hint);
-    return yield* this.awaited(inbox, limit && limit - hintAfterMs, undefined);
+    return yield* this.nextEvent(inbox, limit && limit - hintAfterMs, undefined);
   }
 
-  /** Says goodbye to all servers. */
+  /** Closes all connections. */
   close(): void {
-    for (const server of [...this.kept.keys()]) this.drop(server);
+    for (const server of [...this.byServer.keys()]) this.drop(server);
   }
 
-  private open(server: string, remote: Endpoint): Kept {
-    const inbox = new Inbox<Happening>();
+  private open(server: string, remote: Endpoint): PooledConnection {
+    const inbox = new Inbox<ConnectionEvent>();
     const connection = this.process.net.connect(this.process, remote, {
       opened: () => inbox.push({ type: 'opened' }),
       received: (message) => inbox.push({ type: 'received', payload: message }),
       closed: (reason) => inbox.push({ type: 'closed', reason }),
     });
-    const kept = { number: this.opened, ip: remote.ip, connection, inbox };
+    const pooled = { number: this.opened, ip: remote.ip, connection, inbox };
     this.opened += 1;
-    this.kept.set(server, kept);
-    return kept;
+    this.byServer.set(server, pooled);
+    return pooled;
   }
 }

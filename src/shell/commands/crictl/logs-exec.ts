@@ -1,8 +1,8 @@
-/** A container's log, and commands in it. */
+/** `crictl logs` and `crictl exec`. */
 import { Inbox, type Process, select, take } from '../../../host/index.ts';
 import { type ContainerRuntime, LogTail, rpcText } from '../../../host/runtime/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { find, notFound, Refusal } from './refusal.ts';
+import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 
 /** `crictl logs [-f] [--tail N] ID`. */
 export function* showLogs(
@@ -13,16 +13,16 @@ export function* showLogs(
   const tailText = words.find((_, i) => words[i - 1] === '--tail');
   const tail = tailText === undefined ? undefined : Number(tailText);
   const id = words.find((word, i) => !word.startsWith('-') && words[i - 1] !== '--tail') ?? '';
-  const container = find(runtime.containers, id);
-  if (container === undefined) throw new Refusal(notFound('container', id));
+  const container = findByIdPrefix(runtime.containers, id);
+  if (container === undefined) throw new CrictlError(notFoundMessage('container', id));
   const reader = new LogTail(container.log, tail);
   process.print(reader.read());
   if (!words.includes('-f') && !words.includes('--follow')) return 0;
-  const news = new Inbox<true>();
-  const stop = container.log.follow(() => news.push(true));
+  const updates = new Inbox<true>();
+  const stop = container.log.follow(() => updates.push(true));
   try {
     while (!container.log.isEnded) {
-      yield* select([news]);
+      yield* select([updates]);
       process.print(reader.read());
     }
   } finally {
@@ -39,8 +39,8 @@ export function* exec(
 ): Coroutine<number> {
   const from = words.findIndex((word) => !word.startsWith('-'));
   const id = words[from] ?? '';
-  const container = find(runtime.containers, id);
-  if (container === undefined) throw new Refusal(notFound('container', id));
+  const container = findByIdPrefix(runtime.containers, id);
+  if (container === undefined) throw new CrictlError(notFoundMessage('container', id));
   const { stdout, stderr, stdin, tty } = process;
   const keep = (sink: typeof stdout) => ({
     write: (text: string) => sink.write(text),
@@ -54,6 +54,6 @@ export function* exec(
     ...(hasInput ? { stdin } : {}),
     ...(tty === undefined ? {} : { tty }),
   });
-  if (!started.ok) throw new Refusal(`execing command in container: ${rpcText(started.error)}`);
+  if (!started.ok) throw new CrictlError(`execing command in container: ${rpcText(started.error)}`);
   return (yield* take(started.value.exit)) ?? 0;
 }

@@ -10,15 +10,15 @@ import { command } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
 import { accountId } from './accounts.ts';
-import { eachPath, within } from './file-words.ts';
-import { quoted, said } from './gnu.ts';
+import { forEachPath, joinPath } from './file-helpers.ts';
+import { quoteForError, gnuOrBusybox } from './gnu.ts';
 
 type Owned = Exclude<FileEntry, { type: 'link' }>;
 
 const long = { recursive: 'R' };
 
-/** What `755` or `u+x,go-w` makes of an entry's bits. Throws a BadWord. */
-export function changedMode(process: Process, text: string, { mode, type }: Owned): number {
+/** Applies a mode such as `755` or `u+x,go-w` to an entry's bits. Throws a UsageError. */
+export function applyMode(process: Process, text: string, { mode, type }: Owned): number {
   if (/^0?[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
   const sum = (letters: string, table: Readonly<Record<string, number>>) =>
     [...letters].reduce((all, letter) => all | (table[letter] ?? 0), 0);
@@ -26,14 +26,16 @@ export function changedMode(process: Process, text: string, { mode, type }: Owne
   for (const clause of text.split(',')) {
     const [, who = '', changes] = /^([ugoa]*)((?:[-+=][rwxXstugo]*)+)$/.exec(clause) ?? [];
     if (changes === undefined)
-      throw new UsageError(`invalid mode${said(process, ': ', ' ')}${quoted(process, text)}`);
-    const whose =
+      throw new UsageError(
+        `invalid mode${gnuOrBusybox(process, ': ', ' ')}${quoteForError(process, text)}`,
+      );
+    const scope =
       sum(who, { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 }) || 0o7777 & ~process.umask;
     for (const [, sign, what = ''] of changes.matchAll(/([-+=])(\w*)/g)) {
       const like = (shift: number) => ((bits >> shift) & 7) * 0o111;
       const X = type === 'directory' || bits & 0o111 ? 0o111 : 0;
       const mask =
-        whose &
+        scope &
         sum(what, {
           r: 0o444,
           w: 0o222,
@@ -45,17 +47,17 @@ export function changedMode(process: Process, text: string, { mode, type }: Owne
           g: like(3),
           o: like(0),
         });
-      bits = sign === '-' ? bits & ~mask : (sign === '=' ? bits & ~whose : bits) | mask;
+      bits = sign === '-' ? bits & ~mask : (sign === '=' ? bits & ~scope : bits) | mask;
     }
   }
   return bits;
 }
 
-/** A path and all below it; links in it are left alone. */
+/** Lists a path and everything under it, skipping symbolic links. */
 function treeOf(process: Process, path: string): string[] {
   const { files, cwd } = process;
   const inner = (files.list(normalizePath(path, cwd)) ?? [])
-    .map((name) => within(path, name))
+    .map((name) => joinPath(path, name))
     .filter((one) => files.entry(normalizePath(one, cwd))?.type !== 'link');
   return [path, ...inner.flatMap((one) => treeOf(process, one))];
 }
@@ -66,14 +68,15 @@ function changeAll(
   what: string,
   change: (at: string, entry: Owned) => string | undefined,
 ): number {
-  return eachPath(process, paths, (path) => {
+  return forEachPath(process, paths, (path) => {
     const at = normalizePath(path, process.cwd);
     const entry = process.files.stat(at);
     if (entry === undefined || entry.type === 'link')
-      return `${said(process, `cannot access '${path}'`, path)}: ${errnoMessage('ENOENT')}`;
+      return `${gnuOrBusybox(process, `cannot access '${path}'`, path)}: ${errnoMessage('ENOENT')}`;
     const error = change(at, entry);
     return (
-      error && `${said(process, `changing ${what} of '${path}'`, path)}: ${errnoMessage(error)}`
+      error &&
+      `${gnuOrBusybox(process, `changing ${what} of '${path}'`, path)}: ${errnoMessage(error)}`
     );
   });
 }
@@ -86,19 +89,23 @@ const chmod = command('chmod', { long }, function* (process, { operands, has }) 
   ];
   const all = has('R') ? paths.flatMap((path) => treeOf(process, path)) : paths;
   return changeAll(process, all, 'permissions', (at, entry) =>
-    process.files.setAttributes(at, { mode: changedMode(process, mode, entry) }),
+    process.files.setAttributes(at, { mode: applyMode(process, mode, entry) }),
   );
 });
 
-const owning = (name: 'chown' | 'chgrp'): Program =>
-  command(name, { long }, function* (process, { operands: [whom = '', ...paths], has }) {
+const ownerCommand = (name: 'chown' | 'chgrp'): Program =>
+  command(name, { long }, function* (process, { operands: [ownerSpec = '', ...paths], has }) {
     const { files, identity, container } = process;
-    const [user = '', group = ''] = name === 'chgrp' ? ['', whom] : whom.split(':');
+    const [user = '', group = ''] = name === 'chgrp' ? ['', ownerSpec] : ownerSpec.split(':');
     const id = (kind: string, file: string, word: string): number => {
       const found = accountId(files, file, word);
       if (found !== undefined) return found;
       throw new UsageError(
-        said(process, `invalid ${kind}: ${quoted(process, whom)}`, `unknown ${kind} ${word}`),
+        gnuOrBusybox(
+          process,
+          `invalid ${kind}: ${quoteForError(process, ownerSpec)}`,
+          `unknown ${kind} ${word}`,
+        ),
       );
     };
     const to = {
@@ -112,4 +119,8 @@ const owning = (name: 'chown' | 'chgrp'): Program =>
     );
   });
 
-export const modes: readonly Program[] = [chmod, owning('chown'), owning('chgrp')];
+export const permissionCommands: readonly Program[] = [
+  chmod,
+  ownerCommand('chown'),
+  ownerCommand('chgrp'),
+];

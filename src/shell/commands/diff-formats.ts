@@ -1,7 +1,7 @@
-/** The forms of `diff` beside the unified one: normal, with context, side by side. */
+/** The output formats of `diff` other than unified: normal, context and side by side. */
 import type { Edit } from '../../lib/edit-script.ts';
 
-/** Lines that stay, or lines that change, one after the other. */
+/** Groups edits into runs of unchanged lines and runs of changed lines. */
 function runsOf(edits: readonly Edit[]): readonly (readonly Edit[])[] {
   const runs: Edit[][] = [];
   for (const edit of edits) {
@@ -19,25 +19,25 @@ const marked = (edits: readonly Edit[], mark: string) =>
 const range = (start: number, count: number) =>
   count <= 1 ? `${start + count}` : `${start + 1},${start + count}`;
 
-/** Without context: what to change, and where. */
-export const normalForm = (edits: readonly Edit[]): string =>
+/** The normal format, which has no context lines. */
+export const formatNormal = (edits: readonly Edit[]): string =>
   runsOf(edits).map(changeText).join('');
 
 function changeText(run: readonly Edit[]): string {
   const [first] = run;
   if (first === undefined || first.sign === ' ') return '';
-  const [gone, come] = [signed(run, '-'), signed(run, '+')];
-  const letter = gone.length === 0 ? 'a' : come.length === 0 ? 'd' : 'c';
+  const [removed, added] = [signed(run, '-'), signed(run, '+')];
+  const letter = removed.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c';
   return (
-    `${range(first.before, gone.length)}${letter}${range(first.after, come.length)}\n` +
-    marked(gone, '<') +
+    `${range(first.before, removed.length)}${letter}${range(first.after, added.length)}\n` +
+    marked(removed, '<') +
     (letter === 'c' ? '---\n' : '') +
-    marked(come, '>')
+    marked(added, '>')
   );
 }
 
-/** `-c`: a hunk as it was, and as it is. */
-export function contextForm(hunk: readonly Edit[]): string {
+/** `-c`: formats a hunk in the context format. */
+export function formatContext(hunk: readonly Edit[]): string {
   const side = (sign: '-' | '+', start: number, edge: string) => {
     const changes = signed(hunk, sign).length;
     const head = `${edge.repeat(3)} ${range(start, signed(hunk, ' ').length + changes)} ${edge.repeat(4)}\n`;
@@ -50,8 +50,12 @@ export function contextForm(hunk: readonly Edit[]): string {
   return `***************\n${side('-', hunk[0]?.before ?? 0, '*')}${side('+', hunk[0]?.after ?? 0, '-')}`;
 }
 
-/** `-y`: two columns, of which the second begins at a tab stop. */
-export function sideBySide(edits: readonly Edit[], width: number, showsCommon: boolean): string {
+/** `-y`: two columns, the second starting at a tab stop. */
+export function formatSideBySide(
+  edits: readonly Edit[],
+  width: number,
+  showsCommon: boolean,
+): string {
   const second = Math.floor((width + 11) / 16) * 8;
   const half = Math.max(0, Math.min(second - 3, width - second));
   const gutter = Math.floor((half + second - 1) / 2);
@@ -66,15 +70,19 @@ export function sideBySide(edits: readonly Edit[], width: number, showsCommon: b
     .flatMap((run) => {
       if (run[0]?.sign === ' ')
         return showsCommon ? run.map((edit) => row(cell(edit), '', cell(edit))) : [];
-      const [gone, come] = [signed(run, '-'), signed(run, '+')];
-      return (gone.length > come.length ? gone : come).map((_, i) =>
-        row(cell(gone[i]), gone[i] && come[i] ? '|' : gone[i] ? '<' : '>', cell(come[i])),
+      const [removed, added] = [signed(run, '-'), signed(run, '+')];
+      return (removed.length > added.length ? removed : added).map((_, i) =>
+        row(
+          cell(removed[i]),
+          removed[i] && added[i] ? '|' : removed[i] ? '<' : '>',
+          cell(added[i]),
+        ),
       );
     })
     .join('');
 }
 
-/** From one column to another, with tabs as far as they go. */
+/** Returns the padding between two columns, using tabs where possible. */
 function gap(from: number, to: number): string {
   const tabs = Math.floor(to / 8) - Math.floor(from / 8);
   return tabs > 0 ? '\t'.repeat(tabs) + ' '.repeat(to % 8) : ' '.repeat(Math.max(0, to - from));
