@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, Input, SessionFile } from './protocol.ts';
-import { Bench } from './testing.ts';
+import { DirectorHarness } from './testing.ts';
 
 const line = (text: string): Input => ({ type: 'line', terminal: 'console', text });
 const fault = (what: Fault): Input => ({ type: 'fault', fault: what });
 
-async function opened(pace: number, session?: SessionFile): Promise<Bench> {
-  const bench = new Bench();
+async function opened(pace: number, session?: SessionFile): Promise<DirectorHarness> {
+  const bench = new DirectorHarness();
   await bench.director.open(session === undefined ? {} : { session });
   await bench.director.setPace(pace);
   await bench.pass(16);
@@ -27,13 +27,13 @@ describe('the director', () => {
     expect(bench.now).toBe(now);
     await bench.director.act(line('kubectl apply -f nginx-deployment.yaml'));
     await bench.playTo(now + 10_000);
-    expect(podsOf(await bench.picture())).toHaveLength(3);
+    expect(podsOf(await bench.snapshot())).toHaveLength(3);
     expect(bench.playback.canUndo).toBe(true);
   }, 60_000);
 
   it('plays only as much simulated time as is allowed, and counts prompts', async () => {
     const bench = await opened(100);
-    const prompts = async () => (await bench.picture()).terminals[0]?.prompts ?? NaN;
+    const prompts = async () => (await bench.snapshot()).terminals[0]?.prompts ?? NaN;
     await bench.director.setPace(100, 0);
     const before = await prompts();
     const { now } = bench;
@@ -62,7 +62,7 @@ describe('the director', () => {
   }, 60_000);
 
   it('refuses what is no session, and a world that is not there', async () => {
-    const { director } = new Bench();
+    const { director } = new DirectorHarness();
     expect(await director.open({ world: 'none' })).toMatchObject({ error: 'unknown-world' });
     expect(await director.open({ world: 'ha@1.32.0' })).toMatchObject({
       available: ['ha@1.33.0', 'ha@1.33.1'],
@@ -81,7 +81,7 @@ describe('the director', () => {
     await bench.playTo(260_000);
     // Without its record it is played no further than it is to be seen.
     const { record: _, ...session } = await director.export();
-    const fresh = new Bench();
+    const fresh = new DirectorHarness();
     // Too busy to keep checkpoints: it plays each history from its start.
     fresh.costMs = 4;
     for (const at of [200_000, 130_000, 195_000.5, 260_000]) {
@@ -89,9 +89,9 @@ describe('the director', () => {
       await bench.pass(2_000);
       await fresh.director.open({ session: { ...session, until: at } });
       await fresh.director.pause();
-      const picture = await fresh.picture();
+      const picture = await fresh.snapshot();
       expect(picture.now).toBe(at);
-      expect(await bench.picture()).toEqual(picture);
+      expect(await bench.snapshot()).toEqual(picture);
     }
     expect((await director.figures())['checkpoints']).toBeGreaterThan(2);
   }, 120_000);
@@ -103,12 +103,12 @@ describe('the director', () => {
     await bench.playTo(130_000);
     await director.act(line('kubectl delete deployment nginx-deployment'));
     await bench.playTo(180_000);
-    expect(podsOf(await bench.picture())).toEqual([]);
+    expect(podsOf(await bench.snapshot())).toEqual([]);
     await director.seek(129_000);
     await director.act(line('kubectl scale deployment nginx-deployment --replicas=2'));
     await bench.playTo(180_000);
     // What was done later on the other branch does not happen here.
-    expect(podsOf(await bench.picture())).toHaveLength(2);
+    expect(podsOf(await bench.snapshot())).toHaveLength(2);
     expect(bench.playback.branches).toMatchObject([
       { id: 'b2', done: [{ what: 'kubectl scale deployment nginx-deployment --replicas=2' }] },
       { id: 'b1', done: [{ what: 'kubectl delete deployment nginx-deployment' }] },
@@ -117,11 +117,11 @@ describe('the director', () => {
     const fresh = await opened(50, session);
     await fresh.director.seek(bench.now);
     await director.seek(bench.now);
-    const { ticks: _, ...picture } = await fresh.picture();
-    expect(await bench.picture()).toMatchObject(picture);
+    const { ticks: _, ...picture } = await fresh.snapshot();
+    expect(await bench.snapshot()).toMatchObject(picture);
     await director.switchBranch('b1');
     await bench.pass(16);
-    expect(podsOf(await bench.picture())).toEqual([]);
+    expect(podsOf(await bench.snapshot())).toEqual([]);
   }, 120_000);
 
   it('takes back the last input', async () => {
@@ -129,12 +129,12 @@ describe('the director', () => {
     const { director } = bench;
     await director.act(line('kubectl apply -f nginx-deployment.yaml'));
     await bench.playTo(140_000);
-    const picture = await bench.picture();
+    const picture = await bench.snapshot();
     expect(podsOf(picture)).toHaveLength(3);
     const what = 'kubectl apply -f nginx-deployment.yaml';
     expect(await director.undo()).toMatchObject({ what, branch: 'b1' });
     await bench.pass(16);
-    expect(podsOf(await bench.picture())).toEqual([]);
+    expect(podsOf(await bench.snapshot())).toEqual([]);
     expect(bench.playback).toMatchObject({ isPlaying: false, canUndo: false, branch: 'b2' });
   }, 60_000);
 
@@ -191,12 +191,12 @@ describe('the director', () => {
     await bench.director.act(line('kubectl apply -f nginx-deployment.yaml'));
     await bench.playTo(150_000);
     const session = await bench.director.export();
-    const fresh = new Bench();
+    const fresh = new DirectorHarness();
     fresh.costMs = 20;
     await fresh.director.open({ session: { ...session, until: 1e11 } });
     fresh.costMs = 4;
     await fresh.pass(16);
-    expect(podsOf(await fresh.picture())).toHaveLength(3);
+    expect(podsOf(await fresh.snapshot())).toHaveLength(3);
     expect(fresh.now).toBeGreaterThan(700_000);
     expect(fresh.now).toBeLessThan(1e9);
     expect(fresh.playback.until).toBeLessThan(1e9);
@@ -248,7 +248,7 @@ describe('the director', () => {
     const told: string[] = [];
     const step = async (direction: 1 | -1): Promise<string> => {
       await director.step(direction);
-      const newest = (await bench.picture()).story?.at(-1);
+      const newest = (await bench.snapshot()).story?.at(-1);
       return `${newest?.did} ${newest?.things[0]?.kind}`;
     };
     for (let i = 0; i < 4; i++) told.push(await step(1));
@@ -265,7 +265,7 @@ describe('the director', () => {
     await bench.playTo(200_000);
     expect(bench.playback).toMatchObject({ isPlaying: false });
     expect(bench.playback.stoppedBy).toMatch(/^Pod nginx-deployment-/);
-    const ready = (await bench.picture()).pods.filter(
+    const ready = (await bench.snapshot()).pods.filter(
       ({ name, look }) => name.startsWith('nginx') && look === 'ready',
     );
     expect(ready).toHaveLength(1);
@@ -283,7 +283,7 @@ describe('the director', () => {
     const slow = bench.playback.factor;
     // All of it can be read, and still nobody waits for long.
     await bench.pass(30_000);
-    expect((await bench.picture()).story?.at(-1)).toMatchObject({ did: 'complete' });
+    expect((await bench.snapshot()).story?.at(-1)).toMatchObject({ did: 'complete' });
     await bench.pass(10_000);
     expect(slow).toBeLessThan(0.2);
     expect(bench.playback.factor).toBe(1);

@@ -12,7 +12,7 @@ import { diffIn } from './queries/diff.ts';
 import { type Engine, InlineEngine } from './engine.ts';
 import { previewAt } from './playback/preview-at.ts';
 import { type AdvanceOptions, advanceInSlices } from './playback/advance-in-slices.ts';
-import { Handover, isHaste, isSteadyPace } from './shards/handover.ts';
+import { Handover, isSingleThreadPace, isSteadyPace } from './shards/handover.ts';
 import { enterFaults } from './playback/scripted-faults.ts';
 import { Seek } from './playback/seek.ts';
 import { ConvergenceCheck } from './observer/convergence.ts';
@@ -102,7 +102,7 @@ export class SessionDirector extends Queries implements Director {
     this.timeline = checked ? Timeline.fromSession(checked) : Timeline.fresh(name, seed, openAt);
     this.timeline.lesson = lesson;
     this.leave();
-    this.shardWorkers.dismiss();
+    this.shardWorkers.terminate();
     this.shardWorkers = shardWorkersFor(environment);
     if (this.timeline.hasSameWorld(before) && !this.isCrashed)
       this.checkpoints.resetForSession(lesson);
@@ -159,7 +159,7 @@ export class SessionDirector extends Queries implements Director {
     this.pacer.pace = pace;
     this.publisher.markDirty();
     const { engine, isPlaying } = this;
-    if (!(engine instanceof ParallelEngine) || !isHaste(pace)) return;
+    if (!(engine instanceof ParallelEngine) || !isSingleThreadPace(pace)) return;
     await this.goTo(engine.now);
     if (isPlaying) this.play();
   }
@@ -485,7 +485,7 @@ export class SessionDirector extends Queries implements Director {
     if (this.isCrashed) return;
     this.isCrashed = true;
     void this.pause();
-    if (this.engine instanceof ParallelEngine) this.shardWorkers.dismiss();
+    if (this.engine instanceof ParallelEngine) this.shardWorkers.terminate();
     this.crashed?.(this.timeline.crashReport(error, this.lastGood));
   }
 }

@@ -11,7 +11,11 @@ import { type Answer, World, type WorldDefinition } from '../world/bare.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
 import { type TimelineEntry, isMove, isSameEntry } from './playback/timeline-entry.ts';
 import { interestOf } from './playback/interest.ts';
-import { type MachineDetails, type MachineQuery, lookAt } from './queries/machine-query.ts';
+import {
+  type MachineDetails,
+  type MachineQuery,
+  runMachineQuery,
+} from './queries/machine-query.ts';
 import { Observer } from './observer/observer.ts';
 import { CommandOutcomes } from './session-migration/command-outcomes.ts';
 import type { Mark, TimedMove } from './protocol.ts';
@@ -262,7 +266,7 @@ export class InlineEngine implements Engine {
 
   async queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
     const found = this.machines.get(machine);
-    return found === undefined ? undefined : lookAt(found, request);
+    return found === undefined ? undefined : runMachineQuery(found, request);
   }
 
   async mark(): Promise<Mark | undefined> {

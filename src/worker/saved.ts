@@ -1,3 +1,3 @@
-/** Readers of files that people bring to the page: they come with the first one. */
+/** Decoders for files that users import. The page loads them with the first such file. */
 export { savedJson } from '../api/saved-json.ts';
 export { savedText } from '../api/saved-text.ts';

@@ -1,4 +1,4 @@
-/** A director on a clock that tests move by hand. */
+/** A test harness: a director with a manual clock. */
 import './deferred/late.ts';
 import { SessionDirector } from './director.ts';
 import type { Port, ShardHandle } from './shards/lockstep-protocol.ts';
@@ -6,10 +6,10 @@ import type { CrashReport, UpdateListener, Playback, ViewUpdate } from './protoc
 import { ShardHost } from './shards/shard-host.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 
-export class Bench {
+export class DirectorHarness {
   /** Real ms. */
   real = 1_000;
-  /** What the clock moves on by with each look at it. */
+  /** The real ms that the clock advances each time it is read. */
   costMs = 0;
   readonly updates: ViewUpdate[] = [];
   readonly crashes: CrashReport[] = [];
@@ -27,7 +27,7 @@ export class Bench {
       yieldToEvents: () => Promise.resolve(),
       loadLate,
       cores: 2 + shards,
-      ...(shards === 0 ? {} : { startShard: async () => shardHere() }),
+      ...(shards === 0 ? {} : { startShard: async () => inlineShard() }),
     });
     const listener: UpdateListener = (update, playback) => {
       this.updates.push(update);
@@ -40,7 +40,7 @@ export class Bench {
     return this.updates.at(-1)?.now ?? 0;
   }
 
-  /** Lets real time pass, frame by frame. */
+  /** Advances real time, frame by frame. */
   async pass(ms: number): Promise<void> {
     for (let end = this.real + ms; this.real < end;) {
       this.real += 16;
@@ -49,14 +49,14 @@ export class Bench {
     }
   }
 
-  /** Plays, at a pace, until a moment or until something stops it. */
+  /** Plays until a simulated time, or until playback stops. */
   async playTo(at: number): Promise<void> {
     await this.pass(16);
     while (this.now < at && this.playback.isPlaying) await this.pass(16);
   }
 
-  /** Everything that the page would show if it were opened now. */
-  async picture(): Promise<ViewUpdate> {
+  /** Returns the whole state that a newly opened page would receive. */
+  async snapshot(): Promise<ViewUpdate> {
     const { director, updates } = this;
     const from = updates.length;
     await director.subscribe(
@@ -71,8 +71,8 @@ export class Bench {
   }
 }
 
-/** A shard that is in this thread, behind a door and a port through which only data passes. */
-export function shardHere(): ShardHandle {
+/** Returns a shard in this thread. All its calls and messages are cloned, as for a real worker. */
+export function inlineShard(): ShardHandle {
   const host = new ShardHost();
   return {
     failed: new Promise(() => undefined),
@@ -99,7 +99,7 @@ function pass(to: Port, message: unknown): void {
   queueMicrotask(() => to.onmessage?.({ data }));
 }
 
-/** Promises that wait for nothing else have been kept. */
+/** Resolves after all pending microtasks have run. */
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 function merged(updates: readonly ViewUpdate[]): ViewUpdate {

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
-import { Bench } from './testing.ts';
+import { DirectorHarness } from './testing.ts';
 
-test('a visit is part of the session: rewound, taken back, and kept with it', async () => {
-  const bench = new Bench();
+test('a browser visit can be rewound, undone and saved like any other input', async () => {
+  const bench = new DirectorHarness();
   const { director } = bench;
   await director.open({});
   await director.setPace(10);
-  const shown = async (): Promise<string | undefined> => (await bench.picture()).browser?.page?.url;
+  const shown = async (): Promise<string | undefined> =>
+    (await bench.snapshot()).browser?.page?.url;
   const visit = async (url: string): Promise<number> => {
     await director.act({ type: 'visit', url });
     await bench.playTo(bench.now + 2_000);
@@ -24,10 +25,10 @@ test('a visit is part of the session: rewound, taken back, and kept with it', as
   expect(await director.undo()).toMatchObject({ what: '192.168.56.12:30080' });
   expect(await shown()).toBe('192.168.56.11:30080');
 
-  const other = new Bench();
+  const other = new DirectorHarness();
   expect(await other.director.open({ session })).toBeUndefined();
   await other.pass(16);
-  const { browser } = await other.picture();
+  const { browser } = await other.snapshot();
   expect(browser?.page).toMatchObject({
     url: '192.168.56.12:30080',
     problem: 'ERR_CONNECTION_REFUSED',

@@ -59,7 +59,7 @@ describe('one history in Chromium', () => {
       now: () => 0,
       inputs: () => inputs,
     });
-    expect(shardWorkers.trouble).toBeUndefined();
+    expect(shardWorkers.startError).toBeUndefined();
     await parallel!.advance(until, unlimited);
     expect(await parallel!.hash()).toBe(written.trim());
   }, 240_000);

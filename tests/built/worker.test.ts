@@ -6,7 +6,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { threadsOf } from '../../src/cli/threads.ts';
 import { timeResolution } from '../../src/kernel/index.ts';
-import { LockstepCoordinator, RemoteMember } from '../../src/worker/shards/lockstep-coordinator.ts';
+import {
+  LockstepCoordinator,
+  RemoteShardRunner,
+} from '../../src/worker/shards/lockstep-coordinator.ts';
 import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
 import { playerOf, play } from '../transcripts/play.ts';
 
@@ -33,7 +36,7 @@ describe.skipIf(BUILT === undefined)('the built worker', () => {
     const { definition, plan, now, hash } = player.world;
     await shard.replay({ ...plan, world: definition.name, inputs: player.inputs }, now);
     const { port, nextAt } = await shard.narrow(plan.sites);
-    const member = new RemoteMember(port, nextAt, () => undefined);
+    const member = new RemoteShardRunner(port, nextAt, () => undefined);
     expect(await new LockstepCoordinator([member], [], plan.lookahead).hash()).toBe(hash);
   }
 

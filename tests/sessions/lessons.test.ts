@@ -14,7 +14,7 @@ import type { Lesson } from '../../src/lesson/lesson.ts';
 import { solvedStepsOf, type ResultFile } from '../../src/lesson/result.ts';
 import { InlineEngine, unlimited } from '../../src/worker/engine.ts';
 import { mergeEntries } from '../../src/worker/playback/timeline-entry.ts';
-import { Bench } from '../../src/worker/testing.ts';
+import { DirectorHarness } from '../../src/worker/testing.ts';
 import { worldByName } from '../../src/world/index.ts';
 import type { SessionFile } from '../../src/world/session-file.ts';
 
@@ -58,10 +58,10 @@ test('a certificate of cd656bc passes `lesson results --verify`', async () => {
 
 test('a lesson that was left midway with cd656bc opens at its step', async () => {
   const session = read<SessionFile>('your-first-pod.midway.json');
-  const bench = new Bench();
+  const bench = new DirectorHarness();
   expect(await bench.director.open({ session, lesson: lessonOf(session) })).toBeUndefined();
   expect(await bench.director.differences()).toEqual([]);
-  const { lesson: view } = await bench.picture();
+  const { lesson: view } = await bench.snapshot();
   expect(view?.step).toBe('kill-the-program');
   expect(solvedStepsOf(view!)).toEqual(['ask-for-one', 'kill-the-program']);
 });

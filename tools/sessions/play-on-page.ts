@@ -1,6 +1,6 @@
 /** Plays a scenario on the page's own director, and exports its session as the page does. */
 import type { SessionFile } from '../../src/world/session-file.ts';
-import { Bench } from '../../src/worker/testing.ts';
+import { DirectorHarness } from '../../src/worker/testing.ts';
 import { Person } from './person.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -8,7 +8,7 @@ import type { Scenario } from './scenario.ts';
 const pace = 5;
 
 export async function playOnPage({ world, seed, steps }: Scenario): Promise<SessionFile> {
-  const bench = new Bench();
+  const bench = new DirectorHarness();
   const { director } = bench;
   const person = new Person({ director, pass: (ms) => bench.pass(ms / pace) });
   await director.subscribe(

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** Who has answered: the Pod whose page it is, to be looked at on the stage. */
   import { onMount } from 'svelte';
-  import type { Answerer } from '../../worker/protocol.ts';
+  import type { RequestHop } from '../../worker/protocol.ts';
   import { world } from '../world.svelte.ts';
   import { said } from './words/index.ts';
 
-  let { by, at }: { by: readonly Answerer[]; at: number } = $props();
+  let { by, at }: { by: readonly RequestHop[]; at: number } = $props();
 
   /** Simulated ms, and real ones: for so long an answer is of now, and is shown on the stage. */
   const FRESH_MS = 3_000;

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A page that did not come: the browser's own words, and one sentence of why. */
   import type { Snippet } from 'svelte';
-  import type { Why as Reason } from '../../worker/protocol.ts';
+  import type { LoadFailureCause as Reason } from '../../worker/protocol.ts';
   import Why from './Why.svelte';
   import type { Said } from './words/en.ts';
 

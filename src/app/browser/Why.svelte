@@ -1,9 +1,9 @@
 <script lang="ts">
   /** One sentence of why an address does not answer, and where to go instead. */
-  import type { Why } from '../../worker/protocol.ts';
+  import type { LoadFailureCause } from '../../worker/protocol.ts';
   import { said } from './words/index.ts';
 
-  let { why, onvisit }: { why: Why; onvisit: (url: string) => void } = $props();
+  let { why, onvisit }: { why: LoadFailureCause; onvisit: (url: string) => void } = $props();
 
   const pieces = $derived(said.now.whys[why.because](why.names).split('`'));
 </script>

@@ -3,11 +3,11 @@
  * there is done to the one world, at its speed. The past is the page's own: it is played again
  * from the history so far, in a director that the page alone looks at.
  */
-import { stuckIn } from '../../worker/queries/stuck.ts';
+import { findStuckObject } from '../../worker/queries/stuck.ts';
 import { timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
 import { inspect } from '../../worker/queries/inspect.ts';
-import { completeAt, filesAt, readFileAt } from '../../worker/queries/at-moment.ts';
+import { completeAt, filesAt, readFileAt } from '../../worker/queries/console-queries.ts';
 import { diffOf } from '../../worker/queries/diff.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import { editorSchema } from '../../worker/queries/editor-schema.ts';
@@ -136,7 +136,7 @@ export class LiveDirector implements Director {
     const { past, present } = this;
     if (past !== undefined) return past.director.stuck();
     const { observer, epoch, now } = present.world.engine;
-    return stuckIn(observer.cluster, epoch + now);
+    return findStuckObject(observer.cluster, epoch + now);
   }
 
   async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {

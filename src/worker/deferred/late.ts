@@ -1,6 +1,6 @@
 /** kubectl with its texts, and what completes it: installed by being imported. */
 import '../../world/kubectl.ts';
 import { completeKubectl } from '../queries/complete-kubectl.ts';
-import { offerKubectl } from '../queries/complete.ts';
+import { registerKubectlCompleter } from '../queries/complete.ts';
 
-offerKubectl(completeKubectl);
+registerKubectlCompleter(completeKubectl);

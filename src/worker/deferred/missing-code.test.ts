@@ -4,7 +4,7 @@ import { installKubectl } from '../../shell/kubectl/late.ts';
 import { webPage } from '../../world/web.ts';
 import type { Input } from '../protocol.ts';
 import { meetMissingCode } from './missing-code.ts';
-import { Bench } from '../testing.ts';
+import { DirectorHarness } from '../testing.ts';
 
 const line = (text: string): Input => ({ type: 'line', terminal: 'console', text });
 const bringKubectl = (): void => installKubectl(kubectlWith(webPage));
@@ -16,7 +16,7 @@ it('plays a history again when a part of the program comes late: nobody can tell
   installKubectl({ name: 'kubectl', main: () => meetMissingCode() });
   let arrive = (): void => undefined;
   const isHere = new Promise<void>((resolve) => (arrive = resolve));
-  const bench = new Bench(0, async () => {
+  const bench = new DirectorHarness(0, async () => {
     await isHere;
     bringKubectl();
     return {};
@@ -35,11 +35,11 @@ it('plays a history again when a part of the program comes late: nobody can tell
   await waiting;
   await bench.playTo(140_000);
   await director.pause();
-  const picture = await bench.picture();
+  const picture = await bench.snapshot();
   expect(picture.terminals[0]?.text).toMatch(/first\n.* created\n.*NAME.*nginx-deployment/s);
-  const fresh = new Bench();
+  const fresh = new DirectorHarness();
   await fresh.director.open({ session: await director.export() });
   await fresh.director.pause();
-  expect(await fresh.picture()).toEqual(picture);
+  expect(await fresh.snapshot()).toEqual(picture);
   expect(bench.crashes).toEqual([]);
 }, 60_000);

@@ -1,14 +1,20 @@
 /** Derives the state of the laptop's web browser from the trace. */
 import type { TraceEntry } from '../../kernel/index.ts';
 import { visitOf, type VisitRecord } from '../../world/browser/record.ts';
-import type { Answerer, BrowserView, PageProblem, PageView, Why } from '../queries/browser-view.ts';
+import type {
+  RequestHop,
+  BrowserView,
+  PageProblem,
+  PageView,
+  LoadFailureCause,
+} from '../queries/browser-view.ts';
 import { contentOf, partViews } from './page-content.ts';
 import { type PodLookup, RequestRoute } from './request-route.ts';
 import { BrowserHistory } from './browser-history.ts';
 import { type ObservedCluster, explainLoadFailure } from './load-failure.ts';
 
 /** Causes for which a request gets neither a response nor a refusal, and so times out. */
-const timeoutCauses: ReadonlySet<Why['because']> = new Set([
+const timeoutCauses: ReadonlySet<LoadFailureCause['because']> = new Set([
   'cable-cut',
   'cluster-ip',
   'no-machine',
@@ -33,7 +39,7 @@ export class BrowserObserver {
   }
 
   /** The machines and Pods that the current request has reached so far. */
-  get requestHops(): readonly Answerer[] {
+  get requestHops(): readonly RequestHop[] {
     return this.route.hops;
   }
 
@@ -78,7 +84,7 @@ export class BrowserObserver {
     }
   }
 
-  private predictTimeout(url: string): { readonly doubt?: Why } {
+  private predictTimeout(url: string): { readonly doubt?: LoadFailureCause } {
     const doubt = explainLoadFailure(url, this.environment);
     return doubt !== undefined && timeoutCauses.has(doubt.because) ? { doubt } : {};
   }

@@ -4,7 +4,7 @@ import { matchesPairs } from '../../api/selectors.ts';
 import { isIp } from '../../host/net/address.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
-import type { Why } from '../queries/browser-view.ts';
+import type { LoadFailureCause } from '../queries/browser-view.ts';
 import type { MachineFacts } from './machine-view.ts';
 import { isForCluster } from '../machine-views.ts';
 
@@ -14,7 +14,10 @@ export interface ObservedCluster {
 }
 
 /** Returns the explanation, or undefined if no known cause applies. */
-export function explainLoadFailure(url: string, observed: ObservedCluster): Why | undefined {
+export function explainLoadFailure(
+  url: string,
+  observed: ObservedCluster,
+): LoadFailureCause | undefined {
   const { host = '', port = 80 } = parseUrl(url) ?? {};
   if (/(^|\.)localhost$/.test(host) || host.startsWith('127.')) {
     return { because: 'not-forwarded', names: { port: `${port}` } };
@@ -22,7 +25,11 @@ export function explainLoadFailure(url: string, observed: ObservedCluster): Why 
   return isIp(host) ? explainAddress(host, port, observed) : explainHostName(host, observed);
 }
 
-function explainAddress(ip: string, port: number, observed: ObservedCluster): Why | undefined {
+function explainAddress(
+  ip: string,
+  port: number,
+  observed: ObservedCluster,
+): LoadFailureCause | undefined {
   const { cluster, machines } = observed;
   const service = servicesOf(cluster).find(({ spec }) => spec?.clusterIP === ip);
   if (service !== undefined) {
@@ -40,7 +47,7 @@ function explainMachine(
   { description, isOn, isCableCut }: MachineFacts,
   port: number,
   observed: ObservedCluster,
-): Why | undefined {
+): LoadFailureCause | undefined {
   const names = { machine: description.name, port: `${port}` };
   if (!isOn) return { because: 'powered-off', names };
   if (isCableCut) return { because: 'cable-cut', names };
@@ -66,7 +73,7 @@ function explainService(
   { metadata, spec }: Service,
   targetPort: number | string | undefined,
   { cluster }: ObservedCluster,
-): Why | undefined {
+): LoadFailureCause | undefined {
   const { name, namespace } = metadata;
   const isOfService = (slice: EndpointSlice): boolean =>
     slice.metadata.namespace === namespace &&
@@ -89,7 +96,7 @@ function explainService(
   return { because: 'none-chosen', names: { name, labels: pairs.join(',') } };
 }
 
-function explainHostName(host: string, observed: ObservedCluster): Why {
+function explainHostName(host: string, observed: ObservedCluster): LoadFailureCause {
   const { cluster } = observed;
   const ingress = [...cluster.of<Ingress>('Ingress').values()].find(({ spec }) =>
     spec?.rules?.some((rule) => rule.host === host),
@@ -123,7 +130,7 @@ function alternativeAddress(
   { spec }: Service,
   observed: ObservedCluster,
   node = nodeIp(observed),
-): Pick<Why, 'instead'> {
+): Pick<LoadFailureCause, 'instead'> {
   const port = spec?.ports?.find(({ nodePort }) => nodePort !== undefined)?.nodePort;
   return port === undefined ? {} : { instead: `${node}:${port}` };
 }

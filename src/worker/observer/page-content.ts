@@ -2,12 +2,12 @@
 import { encodeBase64 } from '../../lib/base64.ts';
 import { byteLength, bytesOf } from '../../kernel/bytes.ts';
 import type { Part, Received } from '../../world/browser/record.ts';
-import type { Content, PartView } from '../queries/browser-view.ts';
+import type { PageContent, PartView } from '../queries/browser-view.ts';
 
 /** The size limit for a page, and for all its images and stylesheets together. */
 const maxBytes = 2 * 1024 * 1024;
 
-export function contentOf({ body, headers }: Received): Content {
+export function contentOf({ body, headers }: Received): PageContent {
   const bytes = byteLength(body);
   const given = headers['content-type'] ?? '';
   const type = (given === '' ? sniffType(body) : given).replace(/;.*/s, '').trim().toLowerCase();

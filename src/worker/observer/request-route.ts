@@ -4,7 +4,7 @@
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
-import type { Answerer } from '../queries/browser-view.ts';
+import type { RequestHop } from '../queries/browser-view.ts';
 
 /** A hop of a packet as src/host/net/path.ts traces it. */
 interface PacketHop {
@@ -30,13 +30,13 @@ export class RequestRoute {
   private request: { readonly from: string; readonly note: string } | undefined;
   private packet = 0;
   private holder: PacketHop | undefined;
-  private reached: Answerer[] = [];
+  private reached: RequestHop[] = [];
 
   constructor(podIn: PodLookup) {
     this.podIn = podIn;
   }
 
-  get hops(): readonly Answerer[] {
+  get hops(): readonly RequestHop[] {
     return this.reached;
   }
 

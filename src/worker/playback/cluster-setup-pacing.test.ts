@@ -1,10 +1,10 @@
 /** Tests the pacing of cluster setup at explain speed, with a manual clock. */
 import { expect, it } from 'vitest';
 import type { ActivityType } from '../protocol.ts';
-import { Bench } from '../testing.ts';
+import { DirectorHarness } from '../testing.ts';
 
 async function opened(world: string) {
-  const bench = new Bench();
+  const bench = new DirectorHarness();
   await bench.director.open({ world });
   const type = (text: string) => bench.director.act({ type: 'line', terminal: 'console', text });
   /** Plays until a sentence of this type is narrated. Returns the real seconds that it took. */
@@ -46,10 +46,10 @@ it(
     await type('ssh control-plane kubeadm reset phase preflight -f');
     await until('phase');
     await bench.pass(3_000);
-    expect((await bench.picture()).pods).not.toEqual([]);
+    expect((await bench.snapshot()).pods).not.toEqual([]);
     await type('ssh control-plane kubeadm reset -f');
     await until('kubeadm-done');
-    const { pods, machines } = await bench.picture();
+    const { pods, machines } = await bench.snapshot();
     expect(pods).toEqual([]);
     expect(machines.filter(({ nodeStatus }) => nodeStatus)).toEqual([]);
   },
@@ -64,7 +64,7 @@ it(
     const from = bench.now;
     await bench.pass(5_000);
     expect(bench.now - from).toBeCloseTo(5_000, -3);
-    const { machines } = await bench.picture();
+    const { machines } = await bench.snapshot();
     const machine = machines.find(({ raft }) => raft?.role === 'leader')?.name ?? '';
     await bench.director.act({ type: 'fault', fault: { do: 'power-off', machine } });
     expect(await until('elected')).toBeLessThan(20);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Input, Lesson, LessonView, SessionFile } from '../protocol.ts';
-import { Bench } from '../testing.ts';
+import { DirectorHarness } from '../testing.ts';
 import { hasStartedLesson } from './lesson-setup.ts';
 
 const text = `apiVersion: apps/v1
@@ -44,14 +44,14 @@ const lesson: Lesson = {
 };
 const line = (typed: string): Input => ({ type: 'line', terminal: 'console', text: typed });
 
-async function opened(session?: SessionFile, shards = 0): Promise<Bench> {
-  const bench = new Bench(shards);
+async function opened(session?: SessionFile, shards = 0): Promise<DirectorHarness> {
+  const bench = new DirectorHarness(shards);
   await bench.director.open(session === undefined ? { lesson } : { lesson, session });
   await bench.director.setPace(10);
   await bench.pass(32);
   return bench;
 }
-const viewOf = ({ updates }: Bench): LessonView =>
+const viewOf = ({ updates }: DirectorHarness): LessonView =>
   updates.findLast((update) => update.lesson !== undefined)?.lesson as LessonView;
 
 describe('a lesson in the director', () => {
@@ -148,7 +148,7 @@ describe('a lesson in the director', () => {
   });
 
   it('starts from an existing checkpoint with the same result as from scratch', async () => {
-    const bench = new Bench();
+    const bench = new DirectorHarness();
     const { director } = bench;
     await director.open({ world: 'three-nodes', seed: 3 });
     await bench.pass(500);
@@ -170,7 +170,7 @@ describe('a lesson in the director', () => {
     };
     const goals = [{ id: 'saved', cel: 'machines["worker-2"].files["/tmp/answer"] == "db\\n"' }];
     const longer = { ...lesson, steps: [...lesson.steps, { id: 'own', setup, goals, hints: [] }] };
-    const bench = new Bench(2);
+    const bench = new DirectorHarness(2);
     const { director } = bench;
     await director.open({ lesson: longer });
     await director.setPace(10);
@@ -191,7 +191,7 @@ describe('a lesson in the director', () => {
     expect(viewOf(bench).goals).toEqual([{ id: 'saved', isMet: true }]);
 
     const session = JSON.parse(JSON.stringify(await director.export())) as SessionFile;
-    const again = new Bench();
+    const again = new DirectorHarness();
     await again.director.open({ lesson: longer, session });
     await again.pass(32);
     expect(viewOf(again)).toEqual(viewOf(bench));
@@ -206,7 +206,7 @@ describe('a lesson in the director', () => {
     const goals = [{ id: 'held', cel: 'true', holdForMs: 2_000 }];
     const world = { name: 'bare', seed: 1 };
     const steps = [{ id: 'wait', goals, hints: [] }];
-    const bench = new Bench();
+    const bench = new DirectorHarness();
     await bench.director.open({ lesson: { ...lesson, world, setup: { apply: [] }, steps } });
     await bench.director.setPace(10);
     await bench.pass(32);

@@ -1,56 +1,56 @@
-/** What the page is told of the web browser on the learner's machine. */
+/** The page's view of the web browser on the laptop. */
 import type { PageProblem, Part } from '../../world/browser/record.ts';
 
 export type { PageProblem } from '../../world/browser/record.ts';
 
 export interface BrowserView {
-  /** What it is loading: the page before stays in sight until something comes. */
+  /** The page being loaded. The previous page stays visible until there is a result. */
   readonly loading?: {
     readonly url: string;
     readonly since: number;
-    /** What speaks against its ever coming. */
-    readonly doubt?: Why;
+    /** A reason why the request will probably time out. */
+    readonly doubt?: LoadFailureCause;
   };
   readonly page?: PageView;
-  /** Addresses seen before and after this one. */
+  /** The previous and the next address in the browser's history. */
   readonly back?: string;
   readonly forward?: string;
 }
 
-/** A page that came, or that did not. */
+/** A page that loaded or failed to load. */
 export interface PageView {
   readonly url: string;
   readonly at: number;
   readonly status?: number;
-  readonly content?: Content;
+  readonly content?: PageContent;
   readonly parts?: readonly PartView[];
   readonly problem?: PageProblem;
-  readonly why?: Why;
-  /** Who had the request, one after the other; the last one's answer it is. */
-  readonly by: readonly Answerer[];
+  readonly why?: LoadFailureCause;
+  /** The machines and Pods that received the request, in order. The last one responded. */
+  readonly by: readonly RequestHop[];
 }
 
-/** What was sent, and how it is shown. */
-export interface Content {
+/** A response body, and how it is displayed. */
+export interface PageContent {
   readonly form: 'html' | 'text' | 'image' | 'file' | 'too-large';
   /** Its media type. */
   readonly type: string;
   readonly bytes: number;
-  /** Of an image, a data URL; absent when it is not shown. */
+  /** The text, or a data URL for an image. Absent if it is not displayed. */
   readonly text?: string;
 }
 
 /** A stylesheet's text, or an image as a data URL. */
 export type PartView = Pick<Part, 'kind' | 'reference'> & { readonly text: string };
 
-/** A Pod, or a machine's own program. */
-export interface Answerer {
+/** A Pod, or a program on a machine, that received a request. */
+export interface RequestHop {
   readonly machine: string;
   readonly pod?: { readonly uid: string; readonly namespace: string; readonly name: string };
 }
 
-/** What the cluster's state says of an address that does not answer. */
-export interface Why {
+/** The reason, according to the cluster's state, why an address does not respond. */
+export interface LoadFailureCause {
   readonly because:
     | 'cable-cut'
     | 'closed-port'
@@ -67,8 +67,8 @@ export interface Why {
     | 'powered-off'
     | 'service-name'
     | 'unknown-name';
-  /** What the sentence names. */
+  /** The values that the explanation's text uses. */
   readonly names: Readonly<Record<string, string>>;
-  /** An address under which it can be had. */
+  /** Another address that does reach the target. */
   readonly instead?: string;
 }

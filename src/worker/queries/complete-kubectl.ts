@@ -1,4 +1,4 @@
-/** What can follow in a kubectl command line: as kubectl completes it, with the objects at hand. */
+/** Completes a kubectl command line as kubectl does, but from the observed objects. */
 import type { Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -11,27 +11,27 @@ import {
   containersOf,
 } from '../../shell/kubectl/completion-names.ts';
 
-/** Words after `kubectl`; the last one is being typed. `paths`: a file's name is wanted. */
+/** Completes the last of the words after `kubectl`. Returns `paths` if a file name is expected. */
 export function completeKubectl(
   shell: Process,
   objects: Iterable<ApiObject>,
   words: readonly string[],
 ): readonly string[] | 'paths' {
   const word = words.at(-1) ?? '';
-  const asked = candidates(
+  const coroutine = candidates(
     shell,
     words,
     () => undefined,
     (context) => namesAmong([...objects], () => context.namespace, word),
   );
-  // Whoever has all names at hand waits for nothing: it ends at once.
-  const { done, value } = asked.next();
+  // All names are available locally, so the coroutine finishes without yielding.
+  const { done, value } = coroutine.next();
   if (done !== true) throw new Error('completion must not ask the server');
   if (wantsFile(value)) return 'paths';
   const found = value.words.map((each) => each.split('\t')[0] ?? '');
-  // `--namespace=kube-system` is one word here; a shell takes the value for one.
+  // `--namespace=kube-system` is one word here, while a shell completes only the value.
   const [glued = ''] = /^--[\w-]+=/.exec(word) ?? [];
-  // Short flags are known by whoever types them.
+  // Short flags are not offered.
   return found.filter((each) => !/^-\w$/.test(each)).map((each) => glued + each);
 }
 
@@ -63,7 +63,7 @@ function namesAmong(
     },
     more({ path, args, flag }: Completing) {
       if (flag === 'container') return containers(args[0]?.replace(/^pods?\//, ''));
-      if (flag !== undefined) return values[flag];
+      if (flag !== undefined) return flagValues[flag];
       if (!/^(?:explain|wait|set )/.test(path)) return undefined;
       const [type] = args;
       if (type === undefined) return word.includes('/') ? pairs(word, namesOf) : typeNames(word);
@@ -72,8 +72,8 @@ function namesAmong(
   };
 }
 
-/** Of flags that a real kubectl leaves to whoever types. */
-const values: Readonly<Record<string, readonly string[]>> = {
+/** Values for flags that the real kubectl does not complete. */
+const flagValues: Readonly<Record<string, readonly string[]>> = {
   'dry-run': ['client', 'none', 'server'],
   output: outputFormats,
 };
@@ -83,7 +83,7 @@ function pairs(word: string, namesOf: (kind: Kind | undefined) => string[]): str
   return namesOf(kindOf(type)).map((name) => `${type}/${name}`);
 }
 
-/** Long names, and the short one that was typed. */
+/** Returns the plural resource names, and the typed word if it is a short name. */
 function typeNames(word: string): string[] {
   const served = kinds.filter(({ verbs }) => verbs.includes('get'));
   const short = word === '' ? [] : served.flatMap(({ shortNames }) => shortNames);

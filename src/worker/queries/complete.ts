@@ -1,6 +1,6 @@
 /**
- * What the Tab key offers: commands, paths, and what kubectl knows. It looks at the world and
- * changes nothing in it, as no process runs for it.
+ * Tab completion for commands, paths and kubectl. It only reads the world and runs no process, so
+ * it does not change the history.
  */
 import { type Machine, type Process, defaultPath, normalizePath } from '../../host/index.ts';
 import { builtins } from '../../shell/builtins.ts';
@@ -8,17 +8,17 @@ import type { ApiObject } from '../../api/object.ts';
 import type { completeKubectl } from './complete-kubectl.ts';
 import type { Completion } from '../protocol.ts';
 
-let forKubectl: typeof completeKubectl | undefined;
+let kubectlCompleter: typeof completeKubectl | undefined;
 
-/** What kubectl completes comes with kubectl, after the first picture. */
-export function offerKubectl(completer: typeof completeKubectl): void {
-  forKubectl = completer;
+/** Registers kubectl's completer, which is loaded with kubectl after the first render. */
+export function registerKubectlCompleter(completer: typeof completeKubectl): void {
+  kubectlCompleter = completer;
 }
 
-/** How many choices are worth showing. */
-const mostCandidates = 200;
+/** The maximum number of candidates returned. */
+const maxCandidates = 200;
 
-/** For the shell of a machine. `objects` are those that a command may name. */
+/** Completes a line for a machine's shell. `objects` are the objects that a command may name. */
 export function completeOn(
   machine: Machine,
   objects: Iterable<ApiObject>,
@@ -31,14 +31,14 @@ export function completeOn(
   const shell = shellOf(machine);
   const found = shell === undefined ? [] : choices(shell, objects, words);
   const candidates = [...new Set(found)].filter((each) => each.startsWith(word)).toSorted();
-  return { from: cursor - word.length, candidates: candidates.slice(0, mostCandidates) };
+  return { from: cursor - word.length, candidates: candidates.slice(0, maxCandidates) };
 }
 
-/** Whether a line can name objects: only then must they be at hand. */
+/** Whether a line can name API objects. Only then does the caller need to pass them. */
 export const namesObjects = (line: string): boolean => /\b(k|kubectl)\s/.test(line);
 
-/** `worker-1/1` is a terminal of that machine, any other one the workstation's. */
-export function machineOf(
+/** Returns a terminal's machine: `worker-1` for `worker-1/1`, otherwise the workstation. */
+export function machineOfTerminal(
   machines: readonly { readonly name: string; readonly role: string }[],
   terminal: string,
 ): string {
@@ -47,7 +47,7 @@ export function machineOf(
   return (found ?? machines.find(({ role }) => role === 'workstation'))?.name ?? '';
 }
 
-/** All that could stand for the last word. */
+/** Returns all candidates for the last word. */
 function choices(
   shell: Process,
   objects: Iterable<ApiObject>,
@@ -59,10 +59,10 @@ function choices(
     return word.includes('/') ? paths(shell, word) : [...commandNames(shell), ...aliases];
   }
   if (command === 'kubectl' || command === 'k') {
-    const offer = forKubectl?.(shell, objects, words.slice(1)) ?? [];
+    const offer = kubectlCompleter?.(shell, objects, words.slice(1)) ?? [];
     return offer === 'paths' ? paths(shell, word) : offer;
   }
-  // `if=FILE`, `--file=FILE`: what follows the sign is the path.
+  // In `if=FILE` and `--file=FILE`, the path follows the equals sign.
   const at = word.lastIndexOf('=') + 1;
   return paths(shell, word.slice(at)).map((path) => word.slice(0, at) + path);
 }
@@ -70,28 +70,28 @@ function choices(
 /** Aliases of the console's .bashrc. */
 const aliases = ['k', 'll'];
 
-/** Words that may stand before a command. */
+/** Words that may precede a command. */
 const prefixes = new Set(['sudo', 'time', 'watch', 'exec', 'then', 'do', 'else', '!', 'xargs']);
 
-/** The words of the simple command in which the line ends; the last one may be empty. */
+/** Returns the words of the line's last simple command. The last word may be empty. */
 export function simpleCommand(typed: string): readonly string[] {
   let words: string[] = [];
   let word = '';
   let quote = '';
-  for (const sign of typed) {
+  for (const character of typed) {
     if (quote !== '') {
-      if (sign === quote) quote = '';
-      else word += sign;
-    } else if (sign === '"' || sign === "'") quote = sign;
-    else if (/[\s<>]/.test(sign)) {
+      if (character === quote) quote = '';
+      else word += character;
+    } else if (character === '"' || character === "'") quote = character;
+    else if (/[\s<>]/.test(character)) {
       if (word !== '') words.push(word);
       word = '';
-      // What follows a redirection is a path: an operand like others.
-      if (/[<>]/.test(sign) && words.length === 0) words.push('');
-    } else if (/[|;&(]/.test(sign)) {
+      // A redirection is followed by a path, which is completed like any operand.
+      if (/[<>]/.test(character) && words.length === 0) words.push('');
+    } else if (/[|;&(]/.test(character)) {
       words = [];
       word = '';
-    } else word += sign;
+    } else word += character;
     if (words.length === 1 && (prefixes.has(words[0] ?? '') || isAssignment(words[0]))) words = [];
   }
   return [...words, word];
@@ -99,7 +99,7 @@ export function simpleCommand(typed: string): readonly string[] {
 
 const isAssignment = (word: string | undefined): boolean => /^\w+=/.test(word ?? '');
 
-/** The shell that reads a terminal. */
+/** Returns a machine's interactive shell, preferably one at a prompt. */
 function shellOf(machine: Machine): Process | undefined {
   if (!machine.isOn) return undefined;
   const shells = [...machine.processes.values()].filter(
@@ -114,7 +114,7 @@ function commandNames(shell: Process): string[] {
   return [...Object.keys(builtins), ...programs];
 }
 
-/** Paths that go on from what was typed; directories end with a slash. */
+/** Returns the paths that complete a word. Directories end with a slash. */
 function paths(shell: Process, word: string): string[] {
   const at = word.lastIndexOf('/') + 1;
   const typedDirectory = word.slice(0, at);

@@ -1,7 +1,6 @@
 /**
- * What applying a manifest would change. The API server is asked, on a standby: another
- * engine that has come to the same moment. kubectl runs there, and it is thrown away. So
- * the real world's history stays as it is.
+ * Computes what applying a manifest would change. It runs a server-side dry run in a spare engine
+ * at the same time and then discards that engine, so the real history is unchanged.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
@@ -13,12 +12,12 @@ import { InlineEngine } from '../engine.ts';
 import { nextInputTime, type TimelineEntry } from '../playback/timeline-entry.ts';
 import type { DiffView } from '../protocol.ts';
 
-/** No script of the session has this number. */
+/** A script number that no script of the session has. */
 const run = -1;
-/** How long kubectl may take, simulated. */
-const longest = minute;
+/** The timeout for kubectl, in simulated time. */
+const timeout = minute;
 
-/** Plays the session up to now once more for it. */
+/** Replays the session up to `now` in a new engine, and computes the diff there. */
 export function diffOf(session: SessionFile, now: number, manifest: string): DiffView {
   const definition = worldByName(session.world);
   if (definition === undefined) {
@@ -30,34 +29,34 @@ export function diffOf(session: SessionFile, now: number, manifest: string): Dif
   return diffIn(engine, inputs, manifest);
 }
 
-/** @param engine a standby: it is of no use for anything else afterwards. */
+/** @param engine a spare engine. It cannot be used afterwards. */
 export function diffIn(
   engine: InlineEngine,
   inputs: readonly TimelineEntry[],
   manifest: string,
 ): DiffView {
   if (manifest.trim() === '') return { objects: [] };
-  const standby = new Standby(engine.observer.objects.values());
+  const output = new DryRunOutput(engine.observer.objects.values());
   engine.sink = ({ record }) => {
-    standby.take(record);
-    if (standby.code !== undefined) engine.halt();
+    output.take(record);
+    if (output.code !== undefined) engine.halt();
   };
   const script = 'kubectl apply --dry-run=server -o json -f -';
   const input = { type: 'script', run, script, stdin: manifest } as const;
   const past = inputs.filter(({ at }) => at <= engine.now);
   engine.setInputs([...past, { at: nextInputTime(engine.now), input }]);
-  engine.advance(engine.now + longest, { stopsAtInterest: false, isOver: () => false });
-  return standby.view();
+  engine.advance(engine.now + timeout, { stopsAtInterest: false, isOver: () => false });
+  return output.view();
 }
 
-/** Listens to the standby: what kubectl prints. */
-class Standby {
+/** Collects kubectl's output from the spare engine's trace. */
+class DryRunOutput {
   code: number | undefined;
   private readonly objects = new Map<string, ApiObject>();
-  private printed = '';
-  private complaint = '';
+  private stdout = '';
+  private stderr = '';
 
-  /** @param before what etcd holds. */
+  /** @param before the objects in etcd before the dry run. */
   constructor(before: Iterable<ApiObject>) {
     for (const object of before) this.objects.set(keyOf(object), object);
   }
@@ -66,13 +65,13 @@ class Standby {
     if (record['run'] !== run) return;
     if (record['type'] === 'ran') this.code = Number(record['code']);
     else if (record['type'] === 'output') {
-      if (record['stream'] === 'stdout') this.printed += String(record['text']);
-      else this.complaint += String(record['text']);
+      if (record['stream'] === 'stdout') this.stdout += String(record['text']);
+      else this.stderr += String(record['text']);
     }
   }
 
   view(): DiffView {
-    const objects = this.afters().map((after) => {
+    const objects = this.resultObjects().map((after) => {
       const before = this.objects.get(keyOf(after));
       const { kind, metadata } = after;
       const place = metadata.namespace === undefined ? '' : `${metadata.namespace}/`;
@@ -88,26 +87,26 @@ class Standby {
 
   private error(): string | undefined {
     if (this.code === 0) return undefined;
-    const said = this.complaint.trim();
-    if (said !== '') return said;
+    const message = this.stderr.trim();
+    if (message !== '') return message;
     return this.code === undefined ? 'kubectl: no answer within a minute' : `exit ${this.code}`;
   }
 
   /** kubectl prints one object, or a List of them. */
-  private afters(): readonly ApiObject[] {
-    if (this.code !== 0 || this.printed.trim() === '') return [];
-    const printed = JSON.parse(this.printed) as JsonObject;
+  private resultObjects(): readonly ApiObject[] {
+    if (this.code !== 0 || this.stdout.trim() === '') return [];
+    const printed = JSON.parse(this.stdout) as JsonObject;
     return printed['kind'] === 'List'
       ? (printed['items'] as unknown as readonly ApiObject[])
       : [printed as unknown as ApiObject];
   }
 }
 
-/** One object, in whichever of its versions it is shown. */
+/** Returns a key for an object that does not depend on its API version. */
 const keyOf = ({ apiVersion, kind, metadata }: ApiObject): string =>
   `${apiVersion.replace(/\/?v[^/]*$/, '')} ${kind} ${metadata.namespace ?? ''}/${metadata.name}`;
 
-/** Books that the server and `apply` keep for themselves, and nobody edits. */
+/** Left out of the diff, like managedFields, because users do not edit it. */
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 
 function yaml(object: ApiObject): string {

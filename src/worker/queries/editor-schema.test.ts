@@ -4,7 +4,7 @@ import { editorSchema } from './editor-schema.ts';
 
 const schema = await editorSchema();
 
-/** The part of JSON Schema that the editor's schema uses: what is wrong with a value. */
+/** Validates a value against the subset of JSON Schema that the editor uses. Returns the errors. */
 function problems(value: Json, rule: JsonObject, at = ''): string[] {
   const { $ref, allOf, oneOf } = rule as {
     $ref?: string;
@@ -104,7 +104,7 @@ describe('the editor’s schema', () => {
       },
     ],
     ['a list', { apiVersion: 'v1', kind: 'List', items: [deployment] }],
-  ])('takes %s', (_, document) => {
+  ])('accepts %s', (_, document) => {
     expect(problems(document, schema)).toEqual([]);
   });
 
@@ -129,12 +129,12 @@ describe('the editor’s schema', () => {
       { ...deployment, apiVersion: 'v1' },
       '.apiVersion: not const',
     ],
-  ])('complains of %s', (_, kind, document, words) => {
+  ])('rejects %s', (_, kind, document, words) => {
     expect(problems(document, ofKind(kind)).join('\n')).toContain(words);
     expect(problems(document, schema)).not.toEqual([]);
   });
 
-  it('explains fields in Kubernetes’ own words', () => {
+  it("includes Kubernetes' field descriptions", () => {
     const { properties } = (schema['definitions'] as Record<string, JsonObject>)[
       'core.v1.Container'
     ]!;

@@ -1,7 +1,6 @@
 /**
- * The JSON Schema that the editor checks and completes manifests with. It derives from the kinds
- * and from Kubernetes' own OpenAPI; the prose (half a megabyte) comes in a chunk of its own, when
- * the editor is first opened.
+ * The JSON Schema that the editor uses to validate and complete manifests. It is derived from the
+ * kinds and Kubernetes' OpenAPI. The descriptions (0.5 MB) are loaded when the editor first opens.
  */
 import { apiVersionOf, type Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/kinds/index.ts';
@@ -9,19 +8,19 @@ import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Descriptions } from '../../api/open-api.ts';
 import { type Schema, schemaOf } from '../../api/schema.ts';
 
-/** Fields that the server writes and a manifest may carry along: not looked into. */
-const serversOwn = new Set(['status', 'managedFields']);
+/** Fields that the server writes. A manifest may contain them; they are not validated. */
+const serverFields = new Set(['status', 'managedFields']);
 
-/** Draft 7, as monaco-yaml reads it: exactly one of the kinds, nothing that a kind has not. */
+/** Returns a draft 7 schema for monaco-yaml: exactly one of the kinds, with no unknown fields. */
 export async function editorSchema(): Promise<JsonObject> {
   const { default: descriptions } = await import('../../api/schema/descriptions.json');
   return schemaOfKinds(kinds, descriptions);
 }
 
-/** The same, of these kinds and with this prose. */
+/** Returns the schema for the given kinds and descriptions. */
 export function schemaOfKinds(served: readonly Kind[], descriptions: Descriptions): JsonObject {
-  const writer = new Writer(descriptions);
-  const roots = served.filter(isWritten).map((kind) => writer.root(kind));
+  const writer = new SchemaWriter(descriptions);
+  const roots = served.filter(isStored).map((kind) => writer.root(kind));
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     oneOf: [...roots.map(reference), listOf(roots)],
@@ -29,8 +28,8 @@ export function schemaOfKinds(served: readonly Kind[], descriptions: Description
   };
 }
 
-/** Kinds that are kept, so that a manifest of them makes sense. Reviews are only asked. */
-const isWritten = ({ verbs }: Kind): boolean => verbs.includes('create') && verbs.includes('get');
+/** Whether objects of a kind are stored, so that a manifest makes sense. Reviews are not. */
+const isStored = ({ verbs }: Kind): boolean => verbs.includes('create') && verbs.includes('get');
 
 const reference = (name: string): JsonObject => ({ $ref: `#/definitions/${name}` });
 
@@ -62,7 +61,7 @@ const scalars: Readonly<Partial<Record<Schema['type'], JsonObject>>> = {
   any: {},
 };
 
-class Writer {
+class SchemaWriter {
   readonly definitions: Record<string, Json> = {};
   private readonly descriptions: Descriptions;
 
@@ -70,7 +69,7 @@ class Writer {
     this.descriptions = descriptions;
   }
 
-  /** A kind's own definition: of this version and kind and no other. Returns its name. */
+  /** Adds the definition for exactly this version and kind. Returns its name. */
   root(kind: Kind): string {
     const name = `${apiVersionOf(kind).replace('/', '.')}.${kind.kind}`;
     const body = this.body(schemaOf(kind.schema));
@@ -91,7 +90,7 @@ class Writer {
     const properties: Record<string, Json> = {};
     const required: string[] = [];
     for (const [key, field] of definition.fields) {
-      const type = serversOwn.has(key) ? {} : this.type(field);
+      const type = serverFields.has(key) ? {} : this.type(field);
       properties[key] = { ...type, ...extras(field), ...described(prose[key]) };
       if (field.required === true) required.push(key);
     }
@@ -124,7 +123,7 @@ class Writer {
       this.definitions[name] = {}; // Definitions may refer to themselves.
       this.definitions[name] = this.body(schema);
     }
-    // In draft 7 nothing beside a reference counts, hence the wrapping.
+    // Draft 7 ignores the siblings of `$ref`, so it is wrapped.
     return { allOf: [reference(name)] };
   }
 }

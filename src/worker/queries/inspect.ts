@@ -1,6 +1,6 @@
 /**
- * Everything that is known of one thing on the stage, put together when it is clicked: what the
- * watcher has of it, and what its machine tells (`machine-query.ts`), wherever that runs.
+ * Collects the inspector's data for the selected subject, from the observer and from the subject's
+ * machine (`machine-query.ts`), in whichever thread that runs.
  */
 import { since } from '../../api/kinds/columns.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -10,45 +10,45 @@ import { yamlText } from '../../lib/yaml/print.ts';
 import type { Engine } from '../engine.ts';
 import { objectTables } from './inspect/object-tables.ts';
 import { podTables } from './inspect/tables.ts';
-import { why } from './inspect/why.ts';
+import { causesOf } from './inspect/causes.ts';
 import type { MachineDetails, MachineQuery } from './machine-query.ts';
 import type { Observer } from '../observer/observer.ts';
 import type { EventLine, Inspection, InspectorSubject } from '../protocol.ts';
 
-/** What is known without asking a machine. */
-interface Watched {
+/** The state that is available without querying a machine. */
+interface InspectContext {
   readonly observer: Observer;
   /** Simulated ms since 1970-01-01 UTC. */
   readonly clock: number;
 }
 
-/** Which machine is to be asked, and what. */
-interface Question {
+/** A query and the machine to send it to. */
+interface AddressedQuery {
   readonly machine: string;
   readonly request: MachineQuery;
 }
 
-/** Undefined when there is no such thing (any more). */
+/** Returns the inspector's data, or undefined if the subject does not exist. */
 export async function inspect(
   engine: Engine,
   subject: InspectorSubject,
 ): Promise<Inspection | undefined> {
   const { observer, epoch, now } = engine;
-  const question = questionOf(observer, subject);
-  const looked = question && (await engine.queryMachine(question.machine, question.request));
-  const watched = { observer, clock: epoch + now };
+  const query = queryFor(observer, subject);
+  const details = query && (await engine.queryMachine(query.machine, query.request));
+  const context = { observer, clock: epoch + now };
   switch (subject.type) {
     case 'object':
-      return ofObject(watched, subject, looked);
+      return inspectObject(context, subject, details);
     case 'machine':
-      return ofMachine(watched, subject, looked);
+      return inspectMachine(context, subject, details);
     case 'component':
-      return ofComponent(watched, subject, looked);
+      return inspectComponent(context, subject, details);
   }
 }
 
-/** What a machine must tell before a subject can be shown; undefined: nothing. */
-function questionOf(observer: Observer, subject: InspectorSubject): Question | undefined {
+/** Returns the machine query that a subject needs, if any. */
+function queryFor(observer: Observer, subject: InspectorSubject): AddressedQuery | undefined {
   if (subject.type === 'machine') return { machine: subject.name, request: { type: 'machine' } };
   if (subject.type === 'component') {
     return { machine: subject.machine, request: { type: 'component', name: subject.name } };
@@ -66,30 +66,30 @@ function questionOf(observer: Observer, subject: InspectorSubject): Question | u
 const decisionOf = (observer: Observer, { metadata }: Pod) =>
   observer.decisions.get(`${metadata.namespace ?? ''}/${metadata.name}`);
 
-function ofObject(
-  watched: Watched,
+function inspectObject(
+  context: InspectContext,
   subject: InspectorSubject & { type: 'object' },
-  looked: MachineDetails | undefined,
+  details: MachineDetails | undefined,
 ): Inspection | undefined {
-  const { observer } = watched;
+  const { observer } = context;
   const object = observer.objects.get(subject.uid);
   if (object === undefined) return undefined;
   const { namespace, name } = object.metadata;
   const pod = object.kind === 'Pod' ? (object as Pod) : undefined;
-  // A Pod without a machine has tables all the same: its decision, its containers.
+  // An unscheduled Pod still has tables for its scheduling decision and its containers.
   const tables =
     pod === undefined
-      ? objectTables(object, observer.objects.values(), watched.clock)
+      ? objectTables(object, observer.objects.values(), context.clock)
       : podTables(pod, undefined, decisionOf(observer, pod));
   return {
     subject,
     title: namespace === undefined ? name : `${namespace}/${name}`,
     kind: object.kind,
     yaml: yamlOf(object),
-    events: eventsOf(watched, object),
-    charts: looked?.charts ?? [],
-    why: why(observer, object),
-    tables: looked?.tables ?? tables,
+    events: eventsOf(context, object),
+    charts: details?.charts ?? [],
+    why: causesOf(observer, object),
+    tables: details?.tables ?? tables,
   };
 }
 
@@ -100,36 +100,38 @@ function yamlOf(object: ApiObject): string {
 }
 
 /** Events about an object, the oldest first, as `kubectl describe` lists them. */
-function eventsOf({ observer, clock }: Watched, { kind, metadata }: ApiObject): EventLine[] {
+function eventsOf({ observer, clock }: InspectContext, { kind, metadata }: ApiObject): EventLine[] {
   const events: Event[] = [];
   for (const object of observer.objects.values()) {
     if (object.kind !== 'Event') continue;
     const { involvedObject: about } = object as Event;
-    // A kubelet gives its Node's name for its uid.
+    // A kubelet uses its Node's name as the uid.
     const isOfNode = kind === 'Node' && about.kind === 'Node' && about.name === metadata.name;
     if (about.uid === metadata.uid || isOfNode) events.push(object as Event);
   }
   return events
-    .toSorted((a, b) => (momentOf(a) < momentOf(b) ? -1 : momentOf(a) > momentOf(b) ? 1 : 0))
+    .toSorted((a, b) =>
+      timestampOf(a) < timestampOf(b) ? -1 : timestampOf(a) > timestampOf(b) ? 1 : 0,
+    )
     .map((event) => ({
       type: event.type ?? '',
       reason: event.reason ?? '',
-      age: since(momentOf(event), clock),
+      age: since(timestampOf(event), clock),
       from: event.source?.component || (event.reportingComponent ?? ''),
       message: (event.message ?? '').trim(),
       count: event.series?.count ?? event.count ?? 1,
     }));
 }
 
-const momentOf = ({ series, lastTimestamp, eventTime, metadata }: Event): string =>
+const timestampOf = ({ series, lastTimestamp, eventTime, metadata }: Event): string =>
   series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp ?? '';
 
-function ofMachine(
-  watched: Watched,
+function inspectMachine(
+  context: InspectContext,
   subject: InspectorSubject & { type: 'machine' },
-  looked: MachineDetails | undefined,
+  details: MachineDetails | undefined,
 ): Inspection | undefined {
-  const { observer } = watched;
+  const { observer } = context;
   if (!observer.machines.has(subject.name)) return undefined;
   const node = observer.nodeOn(subject.name);
   return {
@@ -137,19 +139,19 @@ function ofMachine(
     title: subject.name,
     kind: node === undefined ? 'Machine' : 'Node',
     yaml: node === undefined ? '' : yamlOf(node),
-    events: node === undefined ? [] : eventsOf(watched, node),
-    charts: looked?.charts ?? [],
-    why: node === undefined ? [] : why(observer, node),
-    tables: looked?.tables ?? [],
+    events: node === undefined ? [] : eventsOf(context, node),
+    charts: details?.charts ?? [],
+    why: node === undefined ? [] : causesOf(observer, node),
+    tables: details?.tables ?? [],
   };
 }
 
-function ofComponent(
-  watched: Watched,
+function inspectComponent(
+  context: InspectContext,
   subject: InspectorSubject & { type: 'component' },
-  looked: MachineDetails | undefined,
+  details: MachineDetails | undefined,
 ): Inspection | undefined {
-  const { observer } = watched;
+  const { observer } = context;
   const view = observer.machines.get(subject.machine)?.components.get(subject.name);
   if (view === undefined) return undefined;
   const pod = observer.find('Pod', `kube-system/${subject.name}-${subject.machine}`);
@@ -158,9 +160,9 @@ function ofComponent(
     title: `${subject.name} (${subject.machine})`,
     kind: pod === undefined ? 'Component' : 'Pod',
     yaml: pod === undefined ? '' : yamlOf(pod),
-    events: pod === undefined ? [] : eventsOf(watched, pod),
-    charts: looked?.charts ?? [],
-    why: pod === undefined ? [] : why(observer, pod),
-    tables: looked?.tables ?? [],
+    events: pod === undefined ? [] : eventsOf(context, pod),
+    charts: details?.charts ?? [],
+    why: pod === undefined ? [] : causesOf(observer, pod),
+    tables: details?.tables ?? [],
   };
 }

@@ -2,13 +2,13 @@ import '../deferred/late.ts';
 import { describe, expect, it, vi } from 'vitest';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
-import { completeAt } from './at-moment.ts';
+import { completeAt } from './console-queries.ts';
 import { simpleCommand } from './complete.ts';
 import { diffOf } from './diff.ts';
 import { inspect } from './inspect.ts';
 import type { SessionFile, TimedInput } from '../protocol.ts';
 
-// Replaying a world takes its time where others work, too.
+// Replaying a world is slow on a busy machine.
 vi.setConfig({ testTimeout: 60_000 });
 
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
@@ -45,7 +45,7 @@ const ofObject = async (kind: string, name: RegExp) =>
   (await inspect(engine, { type: 'object', uid: uidOf(kind, name) }))!;
 
 describe('inspecting', () => {
-  it('tells why a Pod is there, back to the command', async () => {
+  it("traces a Pod's causes back to the command", async () => {
     const { why } = await ofObject('Pod', /^nginx-deployment/);
     const moments = why.map(({ at }) => at);
     expect(moments).toEqual(moments.toSorted((a, b) => b - a));
@@ -117,13 +117,13 @@ describe('inspecting', () => {
     expect(found.tables[0]!.rows).toHaveLength(1);
   });
 
-  it('counts what is behind a Service, be it a Pod or not', () => {
+  it("lists a Service's endpoints that are not Pods", () => {
     const { services } = observer.update(world.now, true);
     const found = services.find(({ name }) => name === 'kubernetes');
     expect(found?.endpoints).toEqual(['192.168.56.10']);
   });
 
-  it('knows nothing of what is not there', async () => {
+  it('returns undefined for a subject that does not exist', async () => {
     expect(await inspect(engine, { type: 'object', uid: 'none' })).toBeUndefined();
     expect(await inspect(engine, { type: 'machine', name: 'none' })).toBeUndefined();
   });
@@ -155,13 +155,13 @@ describe('completing', () => {
     expect(candidates[0]!.startsWith(line.slice(found.from))).toBe(true);
   });
 
-  it('offers nothing where only the learner knows', async () => {
+  it('offers nothing for a free-form argument', async () => {
     const line = 'kubectl set image deploy/nginx-deployment ';
     const { candidates } = await completeAt(engine, 'console', line, line.length);
     expect(candidates).toEqual([]);
   });
 
-  it('changes nothing', async () => {
+  it('does not change the history hash', async () => {
     const { hash } = world;
     await completeAt(engine, 'console', 'kubectl get pods ', 17);
     await inspect(engine, { type: 'machine', name: 'worker-1' });
@@ -169,7 +169,7 @@ describe('completing', () => {
     expect(world.hash).toBe(hash);
   });
 
-  it('finds the command in which a line ends', () => {
+  it('finds the last simple command of a line', () => {
     expect(simpleCommand('a; b && cd x')).toEqual(['cd', 'x']);
     expect(simpleCommand('echo "a b" $(ls ')).toEqual(['ls', '']);
   });
@@ -193,7 +193,7 @@ describe('diff', () => {
     expect(after).not.toBe(before);
   });
 
-  it('shows a new object whole, and kubectl’s words for a wrong one', () => {
+  it("shows all of a new object, and kubectl's error for an invalid one", () => {
     const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c\ndata:\n  a: b\n';
     const [{ before, after } = { before: '?', after: '' }] = diffOf(
       session,

@@ -1,6 +1,6 @@
 /**
- * What only the machine itself can tell: live statecharts, processes, routes, files. It runs where
- * the machine is (the director's worker, or a shard's), and what it gives is plain data.
+ * Queries that need the machine itself: live statecharts, processes, routes, files. They run in the
+ * machine's thread (the director's or a shard's) and return plain data.
  */
 import type { Pod } from '../../api/types.gen.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -16,7 +16,7 @@ export type MachineQuery =
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
   | { readonly type: 'machine' }
   | { readonly type: 'component'; readonly name: string }
-  /** What Tab offers on the terminal; `objects` are those that its commands may name. */
+  /** Tab completion. `objects` are the objects that a command may name. */
   | {
       readonly type: 'complete';
       readonly line: string;
@@ -30,7 +30,7 @@ export interface MachineDetails {
   readonly completion?: Completion;
 }
 
-export function lookAt(machine: Machine, request: MachineQuery): MachineDetails {
+export function runMachineQuery(machine: Machine, request: MachineQuery): MachineDetails {
   switch (request.type) {
     case 'pod':
       return {
@@ -61,7 +61,7 @@ function component(machine: Machine, name: string): MachineDetails {
   };
 }
 
-/** Its worker, its sandboxes, containers and probes, and the pulls that they wait for. */
+/** Returns the charts of a Pod's worker, sandboxes, containers, probes and image pulls. */
 function podCharts({ metadata, spec }: Pod, node: Machine): ChartView[] {
   const key = `${metadata.namespace ?? ''}/${metadata.name}`;
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];

@@ -1,13 +1,13 @@
-/** What the page asks about the moment that is shown. Nothing of it changes history. */
-import { completeAt, filesAt, readFileAt } from './at-moment.ts';
+/** The page's read-only queries about the shown time. None of them changes the history. */
+import { completeAt, filesAt, readFileAt } from './console-queries.ts';
 import { editorSchema } from './editor-schema.ts';
 import type { Engine } from '../engine.ts';
 import type { Completion, Inspection, StuckObject, InspectorSubject } from '../protocol.ts';
 import { inspect } from './inspect.ts';
-import { stuckIn } from './stuck.ts';
+import { findStuckObject } from './stuck.ts';
 
 export abstract class Queries {
-  /** The world, when it has arrived and nothing of its program is still to come. */
+  /** Resolves to the engine once no seek is running and all its code has loaded. */
   protected abstract loadedEngine(): Promise<Engine | undefined>;
 
   async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
@@ -17,7 +17,7 @@ export abstract class Queries {
 
   async stuck(): Promise<StuckObject | undefined> {
     const engine = await this.loadedEngine();
-    return engine && stuckIn(engine.observer.cluster, engine.epoch + engine.now);
+    return engine && findStuckObject(engine.observer.cluster, engine.epoch + engine.now);
   }
 
   async complete(terminal: string, line: string, cursor: number): Promise<Completion> {

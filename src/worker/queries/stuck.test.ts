@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { Player } from '../../world/player.ts';
-import { stuckIn } from './stuck.ts';
+import { findStuckObject } from './stuck.ts';
 
 const epoch = Date.UTC(2026, 0, 5, 8);
 
-/** What is said after these commands and a simulated minute. */
+/** Runs the commands, waits a simulated minute, and describes the stuck object, if any. */
 function stuckAfter(...commands: string[]) {
   const cluster = new ClusterState();
   const sink = cluster.follow.bind(cluster);
   const player = new Player({ world: 'three-nodes', seed: 1, epoch, sink });
   for (const command of commands) player.command('console', command);
   player.advance(60_000);
-  const { kind, name, reason, message } = stuckIn(cluster, epoch + player.world.now) ?? {};
+  const { kind, name, reason, message } = findStuckObject(cluster, epoch + player.world.now) ?? {};
   return kind === undefined ? undefined : `${kind} ${name}: ${reason}: ${message}`;
 }
 
@@ -110,7 +110,7 @@ test.each([
     undefined,
   ],
 ] as const)('%s', (_, commands, expected) => {
-  const said = stuckAfter(...commands);
-  if (expected === undefined) expect(said).toBeUndefined();
-  else expect(said).toMatch(expected);
+  const found = stuckAfter(...commands);
+  if (expected === undefined) expect(found).toBeUndefined();
+  else expect(found).toMatch(expected);
 });

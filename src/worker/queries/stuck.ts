@@ -1,6 +1,6 @@
 /**
- * What of the user's does not get on, and why: read off conditions, off containers that wait, and off
- * events. The cause is told, not what suffers from it.
+ * Finds a user's object that is stuck, and why, from conditions, waiting containers and events. It
+ * reports the root cause, not the objects that depend on it.
  */
 import type { ApiObject } from '../../api/object.ts';
 import { matchesPairs } from '../../api/selectors.ts';
@@ -8,9 +8,9 @@ import type { Pod, Service } from '../../api/types.gen.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { StuckObject } from '../protocol.ts';
 
-/** Simulated: what lasts less long is on its way. */
-const lastingMs = 10_000;
-/** Controllers of Ingresses write addresses once a minute. */
+/** A problem counts only after it has lasted this many simulated ms. */
+const minStuckMs = 10_000;
+/** Ingress controllers write addresses once a minute. */
 const addressMs = 75_000;
 const system = /^kube-/;
 
@@ -22,8 +22,8 @@ interface Condition {
   readonly lastTransitionTime?: string;
 }
 
-/** What kinds have in common where they say how far they are. */
-interface Reporting extends ApiObject {
+/** The fields that various kinds use to report their progress. */
+interface ObjectWithStatus extends ApiObject {
   readonly spec?: { readonly replicas?: number; readonly type?: string };
   readonly status?: {
     readonly phase?: string;
@@ -46,7 +46,7 @@ interface CoreEvent extends ApiObject {
 
 interface Evidence {
   readonly cluster: ClusterState;
-  /** Simulated ms since a timestamp; not a number without one. */
+  /** Returns the simulated ms since a timestamp, or NaN if there is none. */
   readonly since: (timestamp: string | undefined) => number;
   /** The last event of each object, by its uid. */
   readonly events: ReadonlyMap<string, CoreEvent>;
@@ -54,13 +54,16 @@ interface Evidence {
 
 type Problem = Pick<StuckObject, 'reason' | 'message'> | undefined;
 
-/** Conditions that say of others what those say better, and those that are neither good nor bad. */
-const silent = /Ready|Available|Initialized|Limited|Suspended|Disruption|Resiz/;
-/** Conditions that name a trouble; all others name what should be. */
-const troubles = /Fail|Error|Remaining/;
-/** Reasons of containers that wait as they should. */
-const usual = new Set(['ContainerCreating', 'PodInitializing']);
-/** A claim is what its Pod waits for, a Pod what its owner waits for; who leads to them comes last. */
+/** Conditions to ignore: those that summarize other objects, and neutral ones. */
+const ignoredConditions = /Ready|Available|Initialized|Limited|Suspended|Disruption|Resiz/;
+/** Conditions that are bad when True. All others are bad when False. */
+const negativeConditions = /Fail|Error|Remaining/;
+/** Normal reasons for a container to be waiting. */
+const normalWaitReasons = new Set(['ContainerCreating', 'PodInitializing']);
+/**
+ * Root causes rank first: a claim before its Pod, a Pod before its owner, Services and Ingresses
+ * last.
+ */
 const ranks: Readonly<Record<string, number>> = {
   PersistentVolumeClaim: -2,
   Pod: -1,
@@ -69,8 +72,11 @@ const ranks: Readonly<Record<string, number>> = {
   Ingress: 3,
 };
 
-/** @param clock ms since 1970, as the cluster's clocks show them. */
-export function stuckIn(cluster: ClusterState, clock: number): StuckObject | undefined {
+/**
+ * Returns the stuck object, if any.
+ * @param clock the cluster's time in ms since 1970.
+ */
+export function findStuckObject(cluster: ClusterState, clock: number): StuckObject | undefined {
   const since = (timestamp: string | undefined) => clock - Date.parse(timestamp ?? '');
   const evidence = { cluster, since, events: lastEvents(cluster) };
   const found: StuckObject[] = [];
@@ -78,8 +84,8 @@ export function stuckIn(cluster: ClusterState, clock: number): StuckObject | und
     const { kind, metadata } = object;
     const { namespace = '', name, creationTimestamp } = metadata;
     const home = kind === 'Namespace' ? name : namespace;
-    if (home === '' || system.test(home) || since(creationTimestamp) < lastingMs) continue;
-    const problem = problemOf(object as Reporting, evidence);
+    if (home === '' || system.test(home) || since(creationTimestamp) < minStuckMs) continue;
+    const problem = problemOf(object as ObjectWithStatus, evidence);
     if (problem !== undefined) found.push({ kind, namespace, name, ...problem });
   }
   return found.toSorted((a, b) => (ranks[a.kind] ?? 0) - (ranks[b.kind] ?? 0))[0];
@@ -92,67 +98,69 @@ function lastEvents(cluster: ClusterState): ReadonlyMap<string, CoreEvent> {
   return new Map(inOrder.map((event) => [event.involvedObject.uid ?? '', event]));
 }
 
-function problemOf(object: Reporting, evidence: Evidence): Problem {
-  if (object.metadata.deletionTimestamp !== undefined) return heldBack(object, evidence);
+function problemOf(object: ObjectWithStatus, evidence: Evidence): Problem {
+  if (object.metadata.deletionTimestamp !== undefined) return deletionProblem(object, evidence);
   return (
-    waitingIn(object as Pod) ??
-    failedIn(object, evidence) ??
-    warnedOf(object, evidence) ??
-    unmatched(object as Service, evidence) ??
-    withoutAddress(object, evidence)
+    containerProblem(object as Pod) ??
+    conditionProblem(object, evidence) ??
+    eventProblem(object, evidence) ??
+    selectorProblem(object as Service, evidence) ??
+    addressProblem(object, evidence)
   );
 }
 
-function heldBack(object: Reporting, evidence: Evidence): Problem {
+function deletionProblem(object: ObjectWithStatus, evidence: Evidence): Problem {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
-  // What belongs to it may have its half minute of grace.
-  if (evidence.since(deletionTimestamp) < 30_000 + lastingMs) return undefined;
-  if (finalizers.length === 0) return failedIn(object, evidence);
+  // Allow for the 30-second grace period of its dependents.
+  if (evidence.since(deletionTimestamp) < 30_000 + minStuckMs) return undefined;
+  if (finalizers.length === 0) return conditionProblem(object, evidence);
   return { reason: 'Finalizers', message: finalizers.join(', ') };
 }
 
-function waitingIn({ kind, status }: Pod): Problem {
+function containerProblem({ kind, status }: Pod): Problem {
   if (kind !== 'Pod' || status?.phase === 'Succeeded') return undefined;
   const all = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   for (const { state, restartCount, ready } of all) {
     const { reason, message = '' } = state?.waiting ?? {};
-    if (reason !== undefined && !usual.has(reason)) return { reason, message };
-    // Between two back-offs it is no better.
+    if (reason !== undefined && !normalWaitReasons.has(reason)) return { reason, message };
+    // A container between two back-offs is still crash looping.
     if (state?.terminated && restartCount > 0 && !ready)
       return { reason: 'CrashLoopBackOff', message };
   }
   return undefined;
 }
 
-function failedIn(object: Reporting, { since }: Evidence): Problem {
+function conditionProblem(object: ObjectWithStatus, { since }: Evidence): Problem {
   const failed = conditionsOf(object).find(
     ({ type, status, reason, lastTransitionTime }) =>
-      status === (troubles.test(type) ? 'True' : 'False') &&
-      !silent.test(type) &&
+      status === (negativeConditions.test(type) ? 'True' : 'False') &&
+      !ignoredConditions.test(type) &&
       reason !== undefined &&
-      since(lastTransitionTime) >= lastingMs,
+      since(lastTransitionTime) >= minStuckMs,
   );
   return failed && { reason: failed.reason ?? '', message: failed.message ?? '' };
 }
 
-/** A custom resource may have anything there. */
-const conditionsOf = ({ status }: Reporting): readonly Condition[] =>
+/** Returns the conditions. A custom resource may have any value in that field. */
+const conditionsOf = ({ status }: ObjectWithStatus): readonly Condition[] =>
   Array.isArray(status?.conditions) ? status.conditions.filter(Boolean) : [];
 
-/** It is not what it should be, and the last that anybody has said of it is a complaint. */
-function warnedOf(object: Reporting, evidence: Evidence): Problem {
+/**
+ * Returns the object's last event if it is a warning and the object is not in its desired state.
+ */
+function eventProblem(object: ObjectWithStatus, evidence: Evidence): Problem {
   const { type, reason = '', message = '' } = evidence.events.get(object.metadata.uid) ?? {};
-  // That no volume comes is no warning to Kubernetes.
-  const isComplaint = type === 'Warning' || /^Failed|^ExternalProvisioning/.test(reason);
-  return isComplaint && isUnfinished(object, evidence) ? { reason, message } : undefined;
+  // Kubernetes reports an unprovisioned volume as a Normal event.
+  const isWarning = type === 'Warning' || /^Failed|^ExternalProvisioning/.test(reason);
+  return isWarning && isUnfinished(object, evidence) ? { reason, message } : undefined;
 }
 
-function isUnfinished(object: Reporting, { since }: Evidence): boolean {
+function isUnfinished(object: ObjectWithStatus, { since }: Evidence): boolean {
   const { kind, spec, status } = object;
   const conditions = conditionsOf(object);
   if (status?.phase === 'Running') {
     const ready = conditions.find(({ type }) => type === 'ContainersReady');
-    return ready?.status === 'False' && since(ready.lastTransitionTime) >= lastingMs;
+    return ready?.status === 'False' && since(ready.lastTransitionTime) >= minStuckMs;
   }
   if (kind === 'Job') return !status?.active && conditions.length === 0;
   const wanted = spec?.replicas ?? status?.desiredNumberScheduled ?? 0;
@@ -160,8 +168,8 @@ function isUnfinished(object: Reporting, { since }: Evidence): boolean {
   return status?.phase === 'Pending' || made < wanted;
 }
 
-/** A Service has no condition for it: nobody has the labels that it looks for. */
-function unmatched({ kind, metadata, spec }: Service, { cluster }: Evidence): Problem {
+/** Detects a Service whose selector matches no Pod. Services have no condition for that. */
+function selectorProblem({ kind, metadata, spec }: Service, { cluster }: Evidence): Problem {
   if (kind !== 'Service' || spec?.type === 'ExternalName') return undefined;
   const selector = spec?.selector ?? {};
   const pairs = Object.entries(selector);
@@ -175,8 +183,11 @@ function unmatched({ kind, metadata, spec }: Service, { cluster }: Evidence): Pr
   return isMatched ? undefined : { reason: 'NoPods', message };
 }
 
-/** Where no controller feels meant, nobody complains either. */
-function withoutAddress({ kind, metadata, spec, status }: Reporting, evidence: Evidence): Problem {
+/** Detects an Ingress or LoadBalancer without an address. With no controller, there is no event. */
+function addressProblem(
+  { kind, metadata, spec, status }: ObjectWithStatus,
+  evidence: Evidence,
+): Problem {
   const wantsOne = kind === 'Ingress' || (kind === 'Service' && spec?.type === 'LoadBalancer');
   if (!wantsOne || status?.loadBalancer?.ingress?.length) return undefined;
   const mayCome = kind === 'Ingress' && evidence.cluster.of('IngressClass').size > 0;

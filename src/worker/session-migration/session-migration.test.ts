@@ -2,7 +2,7 @@ import '../deferred/late.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../kernel/index.ts';
 import type { SessionFile, SessionRecord } from '../protocol.ts';
-import { Bench } from '../testing.ts';
+import { DirectorHarness } from '../testing.ts';
 import { migrateSession } from './migrate-session.ts';
 
 /** Another program: it draws one number more for each object. */
@@ -17,7 +17,7 @@ afterEach(() => vi.restoreAllMocks());
 
 /** A session of somebody who has typed these. */
 async function saved(...lines: string[]): Promise<{ session: SessionFile; seen: string[] }> {
-  const bench = new Bench();
+  const bench = new DirectorHarness();
   await bench.director.open({ world: 'three-nodes', seed: 5 });
   await bench.director.setPace(10);
   for (const text of lines) {
@@ -27,15 +27,15 @@ async function saved(...lines: string[]): Promise<{ session: SessionFile; seen: 
   return { session: await bench.director.export(), seen: await thingsIn(bench) };
 }
 
-async function opened(session: SessionFile): Promise<Bench> {
-  const bench = new Bench();
+async function opened(session: SessionFile): Promise<DirectorHarness> {
+  const bench = new DirectorHarness();
   expect(await bench.director.open({ session })).toBeUndefined();
   return bench;
 }
 
 /** What one could read on the screen and type again. */
-async function thingsIn(bench: Bench): Promise<string[]> {
-  const { pods, services } = await bench.picture();
+async function thingsIn(bench: DirectorHarness): Promise<string[]> {
+  const { pods, services } = await bench.snapshot();
   return [
     ...pods
       .filter(({ namespace }) => namespace === 'default')

@@ -1,24 +1,28 @@
-/** When play is steady and not fast, the nodes go to other workers. */
+/** Hands the nodes over to shard workers once playback is steady and not fast. */
 import type { ShardWorkers, HandoverContext } from './shard-workers.ts';
 import type { InlineEngine } from '../engine.ts';
 import type { ParallelEngine } from './parallel-engine.ts';
 import type { Pace } from '../protocol.ts';
 
-/** Real ms of steady play, no faster than the pace, before it is worth it. */
+/** Real ms of steady playback, at `maxSteadyPace` or slower, before a handover is worthwhile. */
 const steadyMs = 1_000;
-const fastest = 10;
+const maxSteadyPace = 10;
 
-export const isSteadyPace = (pace: Pace): boolean => pace === 'explain' || pace <= fastest;
-/** One thread is the better place for all: there is more to pass on than to do. */
-export const isHaste = (pace: Pace): boolean => pace !== 'explain' && pace > 5 * fastest;
+export const isSteadyPace = (pace: Pace): boolean => pace === 'explain' || pace <= maxSteadyPace;
+/** Whether a pace is so fast that messaging between threads costs more than it saves. */
+export const isSingleThreadPace = (pace: Pace): boolean =>
+  pace !== 'explain' && pace > 5 * maxSteadyPace;
 
 export class Handover {
-  /** The world stands still for the last steps. */
+  /** Whether playback is paused for the last steps of a handover. */
   isHolding = false;
-  private isOnItsWay = false;
+  private isInProgress = false;
   private steady = 0;
 
-  /** @param engine what is being played steadily; undefined: it is not. */
+  /**
+   * Starts a handover if it is due.
+   * @param engine the playing engine; undefined if not steady.
+   */
   async consider(
     passedMs: number,
     shardWorkers: ShardWorkers,
@@ -26,16 +30,16 @@ export class Handover {
     context: Omit<HandoverContext, 'hold'>,
   ): Promise<ParallelEngine | undefined> {
     this.steady = engine === undefined ? 0 : this.steady + passedMs;
-    if (engine === undefined || this.isOnItsWay || this.steady < steadyMs) return undefined;
+    if (engine === undefined || this.isInProgress || this.steady < steadyMs) return undefined;
     this.steady = 0;
     const workers = engine.definition.machines.filter(({ role }) => role === 'worker');
     if (shardWorkers.sizeFor(workers.length) === 0) return undefined;
-    this.isOnItsWay = true;
+    this.isInProgress = true;
     const hold = () => {
       this.isHolding = true;
     };
     const taken = await shardWorkers.takeOver(engine, { ...context, hold });
-    this.isOnItsWay = false;
+    this.isInProgress = false;
     this.isHolding = false;
     return taken;
   }

@@ -1,6 +1,6 @@
 /**
- * Runs a world whose shards are in workers: windows in lock-step, messages handed over between
- * them. The history is the one that a single shard would have.
+ * Runs a world whose shards are in workers. The shards run time windows in lockstep and exchange
+ * messages between windows. The history is the same as with a single shard.
  */
 import {
   type ShardMessage,
@@ -15,13 +15,13 @@ import {
 import type { FromShard, Port, ToShard } from './lockstep-protocol.ts';
 import type { TimedInput } from '../protocol.ts';
 
-/** A shard as the coordinator sees it, wherever it runs. */
-export interface Member {
+/** The coordinator's interface to a shard, in this thread or another. */
+export interface ShardRunner {
   /** When its next event is due. */
   readonly nextAt: Ms;
-  /** The moment of its last event. */
+  /** The time of its last event. */
   readonly now: Ms;
-  /** Whether its last window ended early, for what is worth seeing. */
+  /** Whether its last window ended early because of an interesting event. */
   readonly isStopped: boolean;
   window(
     limit: Ms,
@@ -30,22 +30,22 @@ export interface Member {
   ): Promise<readonly ShardMessage[]>;
   enter(input: TimedInput): Promise<void>;
   hashes(): Promise<Readonly<Record<string, string>>>;
-  /** Nothing more is wanted of it: what is still asked fails. */
+  /** Closes the shard. Pending requests are rejected. */
   close(): void;
 }
 
-/** A shard of this thread. */
-export class LocalMember implements Member {
+/** A shard in this thread. */
+export class LocalShardRunner implements ShardRunner {
   isStopped = false;
   private readonly shard: Shard;
   private readonly take: (input: TimedInput) => void;
-  private readonly isNoticed: () => boolean;
+  private readonly hasInterest: () => boolean;
 
-  /** @param isNoticed whether something worth seeing has happened since it was last asked. */
-  constructor(shard: Shard, take: (input: TimedInput) => void, isNoticed: () => boolean) {
+  /** @param hasInterest returns whether an interesting event happened since the last call. */
+  constructor(shard: Shard, take: (input: TimedInput) => void, hasInterest: () => boolean) {
     this.shard = shard;
     this.take = take;
-    this.isNoticed = isNoticed;
+    this.hasInterest = hasInterest;
   }
 
   get nextAt(): Ms {
@@ -63,8 +63,8 @@ export class LocalMember implements Member {
   ): Promise<readonly ShardMessage[]> {
     this.shard.accept(inbox);
     this.isStopped = false;
-    const stop = () => (this.isStopped ||= this.isNoticed());
-    this.isNoticed();
+    const stop = () => (this.isStopped ||= this.hasInterest());
+    this.hasInterest();
     return this.shard.run(limit, stops ? stop : undefined);
   }
 
@@ -80,7 +80,7 @@ export class LocalMember implements Member {
 }
 
 /** A shard in a worker, at the other end of a port. */
-export class RemoteMember implements Member {
+export class RemoteShardRunner implements ShardRunner {
   nextAt: Ms;
   now: Ms = 0;
   isStopped = false;
@@ -91,7 +91,7 @@ export class RemoteMember implements Member {
     readonly reject: (error: Error) => void;
   }[] = [];
 
-  /** @param nextAt when its first event is due: what opening it gave. */
+  /** @param nextAt when its first event is due, as returned by `narrow`. */
   constructor(port: Port, nextAt: Ms, sink: TraceSink) {
     this.port = port;
     this.nextAt = nextAt;
@@ -109,7 +109,7 @@ export class RemoteMember implements Member {
     inbox: readonly ShardMessage[],
     stops: boolean,
   ): Promise<readonly ShardMessage[]> {
-    const answer = await this.ask({ type: 'window', limit, inbox, stops });
+    const answer = await this.request({ type: 'window', limit, inbox, stops });
     assert(answer.type === 'window', 'a shard answers in order: a window, not', answer.type);
     this.nextAt = answer.nextAt;
     this.now = answer.now;
@@ -119,13 +119,13 @@ export class RemoteMember implements Member {
   }
 
   async enter(input: TimedInput): Promise<void> {
-    const answer = await this.ask({ type: 'input', input });
+    const answer = await this.request({ type: 'input', input });
     assert(answer.type === 'input', 'a shard answers in order: an input, not', answer.type);
     this.nextAt = answer.nextAt;
   }
 
   async hashes(): Promise<Readonly<Record<string, string>>> {
-    const answer = await this.ask({ type: 'hashes' });
+    const answer = await this.request({ type: 'hashes' });
     assert(answer.type === 'hashes', 'a shard answers in order: hashes, not', answer.type);
     return answer.hashes;
   }
@@ -135,7 +135,7 @@ export class RemoteMember implements Member {
     for (const { reject } of this.waiting.splice(0)) reject(reason);
   }
 
-  private ask(message: ToShard): Promise<FromShard> {
+  private request(message: ToShard): Promise<FromShard> {
     return new Promise((resolve, reject) => {
       this.waiting.push({ resolve, reject });
       this.port.postMessage(message);
@@ -143,51 +143,51 @@ export class RemoteMember implements Member {
   }
 }
 
-/** How far a coordinator goes: to the end, unless one of these holds before. */
-export interface Stops {
-  /** Right after what is worth seeing. */
+/** Conditions that stop the coordinator before the target time. */
+export interface StopConditions {
+  /** Stop right after an interesting event. */
   readonly stopsAtInterest: boolean;
   isOver(): boolean;
 }
 
-const never: Stops = { stopsAtInterest: false, isOver: () => false };
+const neverStop: StopConditions = { stopsAtInterest: false, isOver: () => false };
 
 export class LockstepCoordinator {
-  private readonly members: readonly Member[];
+  private readonly members: readonly ShardRunner[];
   private readonly lookahead: Ms;
-  /** Site → index of the member that runs it. */
-  private readonly homes: readonly number[];
+  /** For each site, the index of the shard that runs it. */
+  private readonly shardOfSite: readonly number[];
   private readonly inboxes: ShardMessage[][];
 
-  constructor(members: readonly Member[], homes: readonly number[], lookahead: Ms) {
+  constructor(members: readonly ShardRunner[], shardOfSite: readonly number[], lookahead: Ms) {
     this.members = members;
-    this.homes = homes;
+    this.shardOfSite = shardOfSite;
     this.lookahead = lookahead;
     this.inboxes = members.map(() => []);
   }
 
-  /** When the next event of all is due: everything before has happened. */
+  /** The time of the next event in any shard. All earlier events have run. */
   get nextAt(): Ms {
     return Math.min(...this.members.map((member, i) => this.nextOf(member, i)));
   }
 
-  /** The moment of the latest event that any shard took. */
+  /** The time of the latest event that any shard has run. */
   get reached(): Ms {
     return Math.max(...this.members.map(({ now }) => now));
   }
 
-  /** Lets an input happen at a moment that no shard has reached yet. */
+  /** Enters an input at a time that no shard has reached yet. */
   async enter(input: TimedInput): Promise<void> {
     await Promise.all(this.members.map((member) => member.enter(input)));
   }
 
-  /** Runs up to and including a moment. */
+  /** Runs all events up to and including `until`. */
   async runUntil(until: Ms): Promise<void> {
-    await this.runBefore(until + timeResolution, never);
+    await this.runBefore(until + timeResolution, neverStop);
   }
 
-  /** Runs all events before a moment, unless something stops it. */
-  async runBefore(end: Ms, { stopsAtInterest, isOver }: Stops): Promise<void> {
+  /** Runs all events before `end`, unless a stop condition holds. */
+  async runBefore(end: Ms, { stopsAtInterest, isOver }: StopConditions): Promise<void> {
     for (;;) {
       const nextAt = this.members.map((member, i) => this.nextOf(member, i));
       if (Math.min(...nextAt) >= end || isOver()) return;
@@ -202,7 +202,7 @@ export class LockstepCoordinator {
         }),
       );
       for (const message of sent.flat()) {
-        const inbox = this.inboxes[this.homes[message.site] ?? -1];
+        const inbox = this.inboxes[this.shardOfSite[message.site] ?? -1];
         assert(inbox, 'a message is for a site that some shard runs, not', message.site);
         inbox.push(message);
       }
@@ -219,13 +219,15 @@ export class LockstepCoordinator {
     return historyHash(Object.assign({}, ...hashes) as Record<string, string>);
   }
 
-  private nextOf(member: Member, i: number): Ms {
+  private nextOf(member: ShardRunner, i: number): Ms {
     return (this.inboxes[i] ?? []).reduce((least, { at }) => Math.min(least, at), member.nextAt);
   }
 }
 
-/** Who runs which machine: the control plane and the laptop in the first shard, nodes in the rest. */
-export function placement(
+/**
+ * Returns each machine's shard: the first for the control plane and laptop, the rest for workers.
+ */
+export function assignShards(
   machines: readonly { readonly name: string; readonly role: string }[],
   shards: number,
 ): number[] {

@@ -1,6 +1,6 @@
 /**
- * What passes between the coordinator and a shard's worker, window by window, over a MessagePort.
- * Plain data: it crosses as structured clones.
+ * The messages between the coordinator and a shard's worker, sent over a MessagePort for each time
+ * window. They are plain data, copied as structured clones.
  */
 import type { RecordedChoices, ShardMessage, TraceEntry } from '../../kernel/index.ts';
 import type { Watch } from '../../trace/watch-records.ts';
@@ -9,8 +9,8 @@ import type { SessionFile, TimedInput } from '../protocol.ts';
 
 export type ToShard =
   /**
-   * Run all events before `limit`; these messages have come for you. `stops`: but stop right after
-   * what is worth seeing.
+   * Delivers `inbox` and runs all events before `limit`. With `stops`, the shard stops right after
+   * an interesting event.
    */
   | {
       readonly type: 'window';
@@ -18,7 +18,7 @@ export type ToShard =
       readonly inbox: readonly ShardMessage[];
       readonly stops: boolean;
     }
-  /** An input of the learner: every shard is told each, in order. */
+  /** An input. Every shard receives all inputs, in order. */
   | { readonly type: 'input'; readonly input: TimedInput }
   | { readonly type: 'hashes' };
 
@@ -26,9 +26,9 @@ export type FromShard =
   | {
       readonly type: 'window';
       readonly nextAt: number;
-      /** The moment of the last event that it took. */
+      /** The time of the last event that it ran. */
       readonly now: number;
-      /** It stopped for what is worth seeing. */
+      /** Whether it stopped for an interesting event. */
       readonly isStopped: boolean;
       readonly sent: readonly ShardMessage[];
       readonly trace: readonly TraceEntry[];
@@ -37,34 +37,34 @@ export type FromShard =
   | { readonly type: 'hashes'; readonly hashes: Readonly<Record<string, string>> }
   | { readonly type: 'crash'; readonly message: string };
 
-/** A MessagePort, a worker, or Node's equivalents, as far as this needs them. */
+/** The part of a MessagePort, a worker or their Node equivalents that is used here. */
 export interface Port {
   postMessage(message: unknown): void;
   onmessage: ((event: { readonly data: unknown }) => void) | null;
 }
 
-/** What must have happened before a shard takes its machines over. */
-export type ShardPast = Pick<SessionFile, 'world' | 'seed' | 'epoch' | 'inputs'> & {
+/** The session that a shard replays before it takes over its machines. */
+export type ShardSession = Pick<SessionFile, 'world' | 'seed' | 'epoch' | 'inputs'> & {
   readonly book?: RecordedChoices | undefined;
   readonly watch?: Watch | undefined;
 };
 
-/** A shard's door for control calls (through Comlink in the browser). */
+/** A shard's control API (through Comlink in the browser). */
 export interface ShardApi {
-  /** Plays a whole history up to a moment, or goes on with the one that it has. */
-  replay(past: ShardPast, until: number): Promise<void>;
-  /** Keeps these machines only and answers windows on `port`; gives when its next event is due. */
+  /** Replays a whole session up to `until`, continuing its current world if possible. */
+  replay(session: ShardSession, until: number): Promise<void>;
+  /** Keeps only these machines and serves windows on `port`. Returns the time of its next event. */
   narrow(machines: readonly string[], port: Port): Promise<number>;
   lookAt(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
-  /** Forgets its world. */
+  /** Discards its world. */
   close(): Promise<void>;
 }
 
-/** A shard's worker as the director holds it: the door, and how a port gets through it. */
+/** The director's handle to a shard's worker. Its `narrow` creates and transfers the port. */
 export interface ShardHandle extends Pick<ShardApi, 'replay' | 'lookAt' | 'close'> {
   narrow(machines: readonly string[]): Promise<{ readonly port: Port; readonly nextAt: number }>;
-  /** Gives the mistake, if the worker itself fails: then it answers nothing any more. */
+  /** Resolves to the error if the worker itself fails. It then responds to nothing. */
   readonly failed: Promise<Error>;
-  /** Ends the worker. */
+  /** Terminates the worker. */
   stop(): void;
 }

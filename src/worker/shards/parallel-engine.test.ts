@@ -1,4 +1,4 @@
-/** Nodes handed over to shards in the middle of a history: it stays the history that it was. */
+/** Handing nodes over to shards in mid-session must not change the history. */
 import { describe, expect, it } from 'vitest';
 import { worldByName } from '../../world/index.ts';
 import { replay } from '../../world/session-replay.ts';
@@ -7,7 +7,7 @@ import { ShardWorkers } from './shard-workers.ts';
 import { InlineEngine } from '../engine.ts';
 import type { ParallelEngine } from './parallel-engine.ts';
 import type { Input, SessionFile } from '../protocol.ts';
-import { Bench, shardHere } from '../testing.ts';
+import { DirectorHarness, inlineShard } from '../testing.ts';
 
 const unlimited = { stopsAtInterest: false, isOver: () => false };
 const explained = { stopsAtInterest: true, isOver: () => false };
@@ -17,7 +17,7 @@ const definition = worldByName(session.world)!;
 async function handedOver(at: number, shards: number): Promise<ParallelEngine> {
   const engine = new InlineEngine({ definition, seed, epoch, inputs });
   engine.advance(at, unlimited);
-  const shardWorkers = new ShardWorkers(shards, async () => shardHere());
+  const shardWorkers = new ShardWorkers(shards, async () => inlineShard());
   const parallel = await shardWorkers.takeOver(engine, {
     isWanted: () => true,
     hold: () => undefined,
@@ -52,7 +52,7 @@ describe('a handover', () => {
     60_000,
   );
 
-  it('stops at what is worth seeing, and shows nothing before its time', async () => {
+  it('stops at interesting events and shows no entry before its time', async () => {
     const until = 131_000;
     const engine = await handedOver(120_100, 2);
     const shown: number[] = [];
@@ -80,13 +80,13 @@ describe('a handover', () => {
     expect(await engine.hash()).toBe(hashAt(until));
   }, 60_000);
 
-  it('can look at machines that are elsewhere', async () => {
+  it('can query machines in other shards', async () => {
     const engine = await handedOver(150_000, 2);
     const alone = new InlineEngine({ definition, seed, epoch, inputs });
     alone.advance(150_000, unlimited);
     for (const { name } of definition.machines) {
-      const looked = await engine.queryMachine(name, { type: 'machine' });
-      expect(looked).toEqual(await alone.queryMachine(name, { type: 'machine' }));
+      const details = await engine.queryMachine(name, { type: 'machine' });
+      expect(details).toEqual(await alone.queryMachine(name, { type: 'machine' }));
     }
     engine.close();
     expect(await engine.queryMachine('worker-1', { type: 'machine' })).toBeUndefined();
@@ -96,8 +96,8 @@ describe('a handover', () => {
 describe('the director with shards', () => {
   const line = (text: string, terminal = 'console'): Input => ({ type: 'line', terminal, text });
 
-  it('hands nodes over, acts, looks, takes back, and the history stays one', async () => {
-    const bench = new Bench(2);
+  it('keeps the same history through handover, inputs, queries and undo', async () => {
+    const bench = new DirectorHarness(2);
     const { director } = bench;
     await director.open({});
     await director.setPace(5);
@@ -121,7 +121,7 @@ describe('the director with shards', () => {
     expect(machine!.tables.map(({ title }) => title)).toContain('Processes');
     expect(await director.files()).toContain('nginx-deployment.yaml');
 
-    const picture = await bench.picture();
+    const picture = await bench.snapshot();
     const terminal = picture.terminals.find((each) => each.terminal === 'worker-1/1')!;
     expect(terminal.text).toContain('kubelet');
     const session = await director.export();
@@ -138,8 +138,8 @@ describe('the director with shards', () => {
     expect(bench.crashes).toEqual([]);
   }, 120_000);
 
-  it('says so when a shard breaks, and goes on without what broke it', async () => {
-    const bench = new Bench(1);
+  it("reports a shard's crash and continues without the input that caused it", async () => {
+    const bench = new DirectorHarness(1);
     const { director } = bench;
     await director.open({});
     await director.setPace(5);
@@ -162,20 +162,20 @@ describe('the director with shards', () => {
 });
 
 async function pictureAlone(session: SessionFile, at: number) {
-  const bench = new Bench();
+  const bench = new DirectorHarness();
   await bench.director.open({ session: { ...session, until: at } });
   await bench.director.pause();
-  return bench.picture();
+  return bench.snapshot();
 }
 
-/** Machines' events have no order among each other: only what one sees in the end is compared. */
+/** Sorts an update for comparison, since events on different machines have no fixed order. */
 function pictureOf({
   pods,
   owners,
   services,
   terminals,
   machines,
-}: Awaited<ReturnType<Bench['picture']>>) {
+}: Awaited<ReturnType<DirectorHarness['snapshot']>>) {
   const byName = (a: { name: string }, b: { name: string }) => (a.name < b.name ? -1 : 1);
   return {
     pods: pods.toSorted(byName),

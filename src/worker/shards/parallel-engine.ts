@@ -1,22 +1,29 @@
 /**
- * A world whose nodes run in other workers: the control plane and the laptop are here, the others
- * in shards, window by window. It begins where a whole world in one thread has come to, and its
- * history is the one that that world would have had.
+ * An engine whose nodes run in shard workers, while the control plane and the laptop stay in this
+ * thread. It continues from an inline engine's state and produces the same history.
  */
 import type { Machine } from '../../host/index.ts';
 import { type Ms, type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import type { WorldDefinition } from '../../world/bare.ts';
-import { LockstepCoordinator, LocalMember, RemoteMember } from './lockstep-coordinator.ts';
+import {
+  LockstepCoordinator,
+  LocalShardRunner,
+  RemoteShardRunner,
+} from './lockstep-coordinator.ts';
 import type { HistoryRecorder, Engine, InlineEngine, AdvanceLimits } from '../engine.ts';
 import { interestOf } from '../playback/interest.ts';
 import type { Port, ShardHandle } from './lockstep-protocol.ts';
-import { type MachineQuery, type MachineDetails, lookAt } from '../queries/machine-query.ts';
+import {
+  type MachineQuery,
+  type MachineDetails,
+  runMachineQuery,
+} from '../queries/machine-query.ts';
 import type { Observer } from '../observer/observer.ts';
 import { type TimelineEntry, isMove } from '../playback/timeline-entry.ts';
 import type { Mark, TimedMove } from '../protocol.ts';
 
-/** A shard that has taken its machines over. */
-export interface Opened {
+/** A shard that has taken over its machines. */
+export interface ActiveShard {
   readonly handle: ShardHandle;
   readonly port: Port;
   readonly nextAt: Ms;
@@ -29,29 +36,30 @@ export class ParallelEngine implements Engine {
   readonly machines: ReadonlyMap<string, Machine>;
   private readonly recorder: HistoryRecorder;
   private readonly coordinator: LockstepCoordinator;
-  private readonly shards: readonly Opened[];
-  private readonly homes: readonly number[];
+  private readonly shards: readonly ActiveShard[];
+  private readonly shardOfSite: readonly number[];
   private readonly inline: InlineEngine;
-  /** What has happened and is not shown yet, earliest first. */
-  private coming: (TraceEntry | TimedMove)[] = [];
-  private isNoticed = false;
+  /** Entries that have happened but are not shown yet, earliest first. */
+  private pending: (TraceEntry | TimedMove)[] = [];
+  private hasInterest = false;
   private isClosed = false;
   private inputs: readonly TimelineEntry[];
-  private given: number;
+  private enteredCount: number;
 
   /**
-   * @param inline the whole world, which is narrowed here: it must not be used any more.
-   * @param homes site → who runs it: 0 is this thread, 1 the first of the shards.
+   * @param inline the whole world. It is narrowed to this thread's machines and must not be used
+   * again.
+   * @param shardOfSite each site's shard: 0 is this thread, 1 the first of `shards`.
    */
   constructor(
     inline: InlineEngine,
     inputs: readonly TimelineEntry[],
-    shards: readonly Opened[],
-    homes: readonly number[],
+    shards: readonly ActiveShard[],
+    shardOfSite: readonly number[],
   ) {
     const { world, definition } = inline;
     const names = definition.machines.map(({ name }) => name);
-    world.narrow((name) => homes[names.indexOf(name)] === 0);
+    world.narrow((name) => shardOfSite[names.indexOf(name)] === 0);
     this.inline = inline;
     this.now = inline.now;
     this.definition = definition;
@@ -59,28 +67,28 @@ export class ParallelEngine implements Engine {
     this.machines = world.machines;
     this.recorder = inline.recorder;
     this.shards = shards;
-    this.homes = homes;
+    this.shardOfSite = shardOfSite;
     this.inputs = inputs;
-    this.given = inline.enteredCount;
-    const take = (entry: TraceEntry) => this.coming.push(entry);
+    this.enteredCount = inline.enteredCount;
+    const take = (entry: TraceEntry) => this.pending.push(entry);
     inline.sink = (entry) => {
       take(entry);
-      this.isNoticed ||= interestOf(entry) !== undefined;
+      this.hasInterest ||= interestOf(entry) !== undefined;
     };
-    const isNoticed = () => {
-      const was = this.isNoticed;
-      this.isNoticed = false;
+    const takeInterest = () => {
+      const was = this.hasInterest;
+      this.hasInterest = false;
       return was;
     };
     const members = [
-      new LocalMember(world.shard, (input) => world.enter(input), isNoticed),
+      new LocalShardRunner(world.shard, (input) => world.enter(input), takeInterest),
       ...shards.map(({ port, nextAt, handle }) => {
-        const member = new RemoteMember(port, nextAt, take);
+        const member = new RemoteShardRunner(port, nextAt, take);
         void handle.failed.then((error) => member.close(error));
         return member;
       }),
     ];
-    this.coordinator = new LockstepCoordinator(members, homes, definition.latencyMs);
+    this.coordinator = new LockstepCoordinator(members, shardOfSite, definition.latencyMs);
   }
 
   get observer(): Observer {
@@ -111,16 +119,16 @@ export class ParallelEngine implements Engine {
     this.recorder.onEntry = take;
   }
 
-  /** Everything that is earlier has happened, on all machines. */
+  /** The time before which all events have run, on all machines. */
   private get before(): Ms {
-    return Math.min(this.coordinator.nextAt, this.inputs[this.given]?.at ?? Infinity);
+    return Math.min(this.coordinator.nextAt, this.inputs[this.enteredCount]?.at ?? Infinity);
   }
 
   async advance(until: Ms, limits: AdvanceLimits): Promise<boolean> {
     this.recorder.startAdvance(limits.stopsAtInterest);
     while (!this.isClosed) {
       if (this.show(until, limits)) return false;
-      // What is to come, if it is earlier, is not known yet.
+      // Do not pass the earliest event that has yet to run.
       this.now = Math.max(this.now, Math.min(until, this.before - timeResolution));
       if (this.before > until) {
         this.now = Math.max(this.now, until);
@@ -143,13 +151,16 @@ export class ParallelEngine implements Engine {
 
   async queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
     const here = this.machines.get(machine);
-    if (here !== undefined) return lookAt(here, request);
+    if (here !== undefined) return runMachineQuery(here, request);
     const site = this.definition.machines.findIndex(({ name }) => name === machine);
-    const shard = this.shards[(this.homes[site] ?? 0) - 1];
+    const shard = this.shards[(this.shardOfSite[site] ?? 0) - 1];
     return this.isClosed ? undefined : shard?.handle.lookAt(machine, request);
   }
 
-  /** All shards come to the moment that one of them has reached: nothing may run meanwhile. */
+  /**
+   * Runs all shards to the furthest time reached, and returns the hash. Nothing else may run
+   * meanwhile.
+   */
   async mark(): Promise<Mark | undefined> {
     if (this.isClosed) return undefined;
     const at = this.reached;
@@ -161,7 +172,7 @@ export class ParallelEngine implements Engine {
     return this.coordinator.hash();
   }
 
-  /** Nothing more is wanted: the shards forget their worlds. */
+  /** Closes the engine. The shards discard their worlds. */
   close(): void {
     this.isClosed = true;
     this.onEntry = undefined;
@@ -169,27 +180,27 @@ export class ParallelEngine implements Engine {
     for (const { handle } of this.shards) void handle.close().catch(() => undefined);
   }
 
-  /** One piece of the way: up to the next input, or to the end, or until something stops it. */
+  /** Runs up to the next input, to `until`, or until a limit stops it. */
   private async run(until: Ms, limits: AdvanceLimits): Promise<void> {
     const { coordinator } = this;
-    const next = this.inputs[this.given];
+    const next = this.inputs[this.enteredCount];
     const isDue = next !== undefined && next.at <= until;
     try {
       if (isDue && coordinator.nextAt >= next.at) {
-        this.given += 1;
-        if (isMove(next)) this.coming.push(next);
+        this.enteredCount += 1;
+        if (isMove(next)) this.pending.push(next);
         else await coordinator.enter(next);
       } else await coordinator.runBefore(isDue ? next.at : until + timeResolution, limits);
     } catch (error) {
       if (!this.isClosed) throw error;
     }
-    // Of one machine they are in order already, and stay so.
-    this.coming.sort((a, b) => a.at - b.at || siteOf(a) - siteOf(b));
+    // The sort is stable, so each machine's entries keep their order.
+    this.pending.sort((a, b) => a.at - b.at || siteOf(a) - siteOf(b));
   }
 
-  /** Shows what all machines have come past; true when something stops it. */
+  /** Shows the entries that all machines have passed. Returns true if a limit stopped it. */
   private show(until: Ms, { stopsAtInterest }: AdvanceLimits): boolean {
-    const { coming, recorder, before } = this;
+    const { pending: coming, recorder, before } = this;
     let shown = 0;
     let isStopped = recorder.isStopped(stopsAtInterest);
     for (const entry of coming) {
@@ -200,10 +211,10 @@ export class ParallelEngine implements Engine {
       else recorder.take(entry);
       isStopped = recorder.isStopped(stopsAtInterest);
     }
-    if (shown > 0) this.coming = coming.slice(shown);
+    if (shown > 0) this.pending = coming.slice(shown);
     return isStopped;
   }
 }
 
-/** A move in the lesson comes before what machines do at that moment. */
+/** At equal times, a lesson move sorts before the machines' entries. */
 const siteOf = (entry: TraceEntry | TimedMove): number => ('site' in entry ? entry.site : -1);

@@ -1,11 +1,11 @@
 /** Plays a session with its shards in several workers. */
 import type { TraceSink } from '../../kernel/index.ts';
 import { worldByName } from '../../world/bare.ts';
-import { LockstepCoordinator, RemoteMember, placement } from './lockstep-coordinator.ts';
+import { LockstepCoordinator, RemoteShardRunner, assignShards } from './lockstep-coordinator.ts';
 import type { SessionFile } from '../protocol.ts';
 import type { StartShard } from './shard-workers.ts';
 
-/** Runs a session up to a moment, with one worker a shard; gives the history's hash. */
+/** Runs a session up to `until` with one worker per shard. Returns the history's hash. */
 export async function playParallel(
   session: SessionFile,
   until: number,
@@ -16,24 +16,24 @@ export async function playParallel(
   const definition = worldByName(session.world);
   if (definition === undefined) throw new Error(`there is no world named ${session.world}`);
   const { machines, latencyMs } = definition;
-  const homes = placement(machines, shards);
+  const shardOfSite = assignShards(machines, shards);
   const handles = await Promise.all(Array.from({ length: shards }, () => start()));
   const play = async (): Promise<string> => {
     const members = await Promise.all(
       handles.map(async (handle, shard) => {
-        // Each begins with the whole world at its first moment, and keeps its own machines.
+        // Each shard starts with the whole world at time 0 and keeps only its own machines.
         await handle.replay({ ...session, inputs: [] }, 0);
-        const mine = machines.filter((_, site) => homes[site] === shard);
+        const mine = machines.filter((_, site) => shardOfSite[site] === shard);
         const { port, nextAt } = await handle.narrow(mine.map(({ name }) => name));
-        return new RemoteMember(port, nextAt, sink);
+        return new RemoteShardRunner(port, nextAt, sink);
       }),
     );
-    const coordinator = new LockstepCoordinator(members, homes, latencyMs);
+    const coordinator = new LockstepCoordinator(members, shardOfSite, latencyMs);
     for (const input of session.inputs) if (input.at <= until) await coordinator.enter(input);
     await coordinator.runUntil(until);
     return coordinator.hash();
   };
-  // Half a world has no history.
+  // The run fails if any worker fails.
   const broken = handles.map(({ failed }) => failed.then((problem) => Promise.reject(problem)));
   try {
     return await Promise.race([play(), ...broken]);

@@ -1,13 +1,17 @@
-/** One shard of a world in a worker: it runs windows as the coordinator says. */
+/** One shard of a world in a worker. It runs the time windows that the coordinator requests. */
 import type { Descriptions } from '../../api/open-api.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import { type World, worldByName } from '../../world/bare.ts';
 import { InlineEngine } from '../engine.ts';
 import { interestOf } from '../playback/interest.ts';
-import type { FromShard, Port, ShardApi, ShardPast, ToShard } from './lockstep-protocol.ts';
-import { type MachineQuery, type MachineDetails, lookAt } from '../queries/machine-query.ts';
+import type { FromShard, Port, ShardApi, ShardSession, ToShard } from './lockstep-protocol.ts';
+import {
+  type MachineQuery,
+  type MachineDetails,
+  runMachineQuery,
+} from '../queries/machine-query.ts';
 
-/** Nothing stops it. */
+/** Limits that never stop an advance. */
 const unlimited = { stopsAtInterest: false, isOver: () => false };
 
 export class ShardHost implements ShardApi {
@@ -16,21 +20,24 @@ export class ShardHost implements ShardApi {
   private engine: InlineEngine | undefined;
   private world: World | undefined;
 
-  /** @param loadLate fetches kubectl and its prose: a history may have commands. */
+  /**
+   * @param loadLate loads kubectl and its field descriptions, which a session's commands may need.
+   */
   constructor(loadLate: () => Promise<Descriptions | undefined> = async () => undefined) {
     this.loadLate = loadLate;
   }
 
-  async replay(past: ShardPast, until: number): Promise<void> {
-    const { inputs } = past;
+  async replay(session: ShardSession, until: number): Promise<void> {
+    const { inputs } = session;
     const descriptions = await this.loadLate();
     const { engine } = this;
-    const isSame = engine !== undefined && isOf(engine, past) && engine.now <= until;
-    const chosen = isSame && engine.isPrefixOf(inputs) ? engine : begin(past, descriptions);
+    const isSame = engine !== undefined && isSameWorld(engine, session) && engine.now <= until;
+    const chosen =
+      isSame && engine.isPrefixOf(inputs) ? engine : createEngine(session, descriptions);
     chosen.setInputs(inputs);
     this.engine = chosen;
     chosen.advance(until, unlimited);
-    chosen.world.watch(past.watch);
+    chosen.world.watch(session.watch);
   }
 
   async narrow(machines: readonly string[], port: Port): Promise<number> {
@@ -40,14 +47,14 @@ export class ShardHost implements ShardApi {
     const { world } = engine;
     this.world = world;
     world.narrow((name) => machines.includes(name));
-    return answerOn(port, world, (sink) => {
+    return serveWindows(port, world, (sink) => {
       engine.sink = sink;
     });
   }
 
   async lookAt(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
     const found = this.world?.machines.get(machine);
-    return found === undefined ? undefined : lookAt(found, request);
+    return found === undefined ? undefined : runMachineQuery(found, request);
   }
 
   async close(): Promise<void> {
@@ -56,28 +63,31 @@ export class ShardHost implements ShardApi {
   }
 }
 
-/** @param redirect is told where the trace shall go. */
-function answerOn(
+/**
+ * Serves the coordinator's requests on a port.
+ * @param redirect called with the new trace sink.
+ */
+function serveWindows(
   port: Port,
   world: World,
   redirect: (sink: (entry: TraceEntry) => void) => void,
 ): number {
   const { shard } = world;
   let trace: TraceEntry[] = [];
-  let isNoticed = false;
+  let hasInterest = false;
   redirect((entry) => {
     trace.push(entry);
-    isNoticed ||= interestOf(entry) !== undefined;
+    hasInterest ||= interestOf(entry) !== undefined;
   });
   const window = ({ inbox, limit, stops }: ToShard & { type: 'window' }): FromShard => {
     shard.accept(inbox);
-    isNoticed = false;
-    const sent = shard.run(limit, stops ? () => isNoticed : undefined);
-    const told = trace;
+    hasInterest = false;
+    const sent = shard.run(limit, stops ? () => hasInterest : undefined);
+    const entries = trace;
     trace = [];
     const { now, queue } = shard;
-    const isStopped = stops && isNoticed;
-    return { type: 'window', nextAt: queue.nextAt, now, isStopped, sent, trace: told };
+    const isStopped = stops && hasInterest;
+    return { type: 'window', nextAt: queue.nextAt, now, isStopped, sent, trace: entries };
   };
   const answer = (message: ToShard): FromShard => {
     switch (message.type) {
@@ -107,7 +117,10 @@ function definitionOf(name: string) {
   return definition;
 }
 
-function begin({ world, seed, epoch, inputs, book }: ShardPast, prose: Descriptions | undefined) {
+function createEngine(
+  { world, seed, epoch, inputs, book }: ShardSession,
+  prose: Descriptions | undefined,
+) {
   const definition = definitionOf(world);
   const engine = new InlineEngine({
     definition,
@@ -117,13 +130,16 @@ function begin({ world, seed, epoch, inputs, book }: ShardPast, prose: Descripti
     book,
     descriptions: () => prose,
   });
-  // Nobody watches while the past is played again.
+  // The trace is not needed during the replay.
   engine.sink = () => undefined;
   return engine;
 }
 
-const isOf = ({ definition, epoch, seed, world }: InlineEngine, past: ShardPast): boolean =>
-  definition.name === past.world &&
-  epoch === past.epoch &&
-  seed === past.seed &&
-  JSON.stringify(world.plan.book) === JSON.stringify(past.book);
+const isSameWorld = (
+  { definition, epoch, seed, world }: InlineEngine,
+  session: ShardSession,
+): boolean =>
+  definition.name === session.world &&
+  epoch === session.epoch &&
+  seed === session.seed &&
+  JSON.stringify(world.plan.book) === JSON.stringify(session.book);

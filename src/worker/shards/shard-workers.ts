@@ -1,6 +1,6 @@
-/** The workers that can take nodes over, and how a running world is handed to them. */
+/** The pool of shard workers, and the handover of a running world's nodes to them. */
 import { type Ms, assert } from '../../kernel/index.ts';
-import { placement } from './lockstep-coordinator.ts';
+import { assignShards } from './lockstep-coordinator.ts';
 import { type InlineEngine, unlimited } from '../engine.ts';
 import type { ShardHandle } from './lockstep-protocol.ts';
 import { ParallelEngine } from './parallel-engine.ts';
@@ -10,25 +10,25 @@ import { type TimelineEntry, inputsOf } from '../playback/timeline-entry.ts';
 /** Starts a worker for a shard. */
 export type StartShard = () => Promise<ShardHandle>;
 
-/** What a handover asks of whoever plays meanwhile. */
+/** The director's callbacks for a handover. */
 export interface HandoverContext {
-  /** Whether it is still wanted: the same engine is played. */
+  /** Whether the handover is still wanted, because the same engine is still playing. */
   isWanted(): boolean;
-  /** The world stands still from now on, until the handover is over. */
+  /** Pauses the world until the handover is over. */
   hold(): void;
   /** Real ms. */
   now(): number;
   readonly inputs: () => readonly TimelineEntry[];
 }
 
-/** Shards that are this little behind, in real ms, can be waited for. */
+/** The world can be paused for shards that catch up within this many real ms. */
 const shortMs = 80;
-/** How often they try to come that close. */
-const mostTries = 6;
+/** The maximum number of attempts to catch up that closely. */
+const maxTries = 6;
 
 /**
- * One core is left to the director and one to the page. Where there are no more, a world in one
- * thread plays faster, and the page's frames come in time.
+ * Leaves one core to the director and one to the page. Without further cores, a single thread is
+ * faster and the page's frames stay on time.
  */
 const shardsFor = (cores: number): number => Math.min(3, Math.max(0, cores - 2));
 
@@ -36,29 +36,29 @@ export class ShardWorkers {
   private readonly start: StartShard | undefined;
   private readonly most: number;
   private handles: ShardHandle[] = [];
-  /** Why workers cannot be had here: then everything stays in one thread. */
-  trouble: unknown;
+  /** The error from starting workers, if any. Everything then stays in one thread. */
+  startError: unknown;
 
-  /** @param most shards. */
+  /** @param most the maximum number of shards. */
   constructor(most: number, start: StartShard | undefined) {
     this.start = start;
     this.most = start === undefined ? 0 : most;
   }
 
-  /** How many shards a world with so many workers gets; 0: it stays in one thread. */
+  /** Returns the number of shards for a world with this many worker nodes; 0 means one thread. */
   sizeFor(workers: number): number {
-    return this.trouble !== undefined ? 0 : Math.min(this.most, workers);
+    return this.startError !== undefined ? 0 : Math.min(this.most, workers);
   }
 
-  /** Ends all workers: what one has thrown may have left them in any state. */
-  dismiss(): void {
+  /** Terminates all workers. After an error their state is unknown. */
+  terminate(): void {
     for (const handle of this.handles.splice(0)) handle.stop();
   }
 
   /**
-   * Lets the shards play the past, which goes on meanwhile, until they have come as far as the
-   * engine; then each keeps its machines. Undefined when it is not wanted any more, or when
-   * workers cannot be had here: then they are not asked again.
+   * Has the shards replay the session, while it keeps playing, until they catch up with the engine;
+   * then each keeps only its own machines. Returns undefined if cancelled, or if workers are
+   * unavailable, in which case it is not tried again.
    */
   async takeOver(
     engine: InlineEngine,
@@ -72,22 +72,24 @@ export class ShardWorkers {
       }
       const handles = this.handles.slice(0, size);
       const catchUp = (until: Ms) =>
-        Promise.all(handles.map((handle) => handle.replay(pastOf(engine, context, until), until)));
-      for (let i = 0; i < mostTries; i++) {
+        Promise.all(
+          handles.map((handle) => handle.replay(sessionOf(engine, context, until), until)),
+        );
+      for (let i = 0; i < maxTries; i++) {
         const began = context.now();
         await catchUp(engine.now);
         if (!context.isWanted()) return undefined;
         if (context.now() - began < shortMs) break;
       }
       context.hold();
-      // All of this moment, or none of it.
+      // Finish all events at the current time.
       while (!engine.advance(engine.now, unlimited));
       await catchUp(engine.now);
       if (!context.isWanted()) return undefined;
-      const homes = placement(machines, size + 1);
+      const shardOfSite = assignShards(machines, size + 1);
       const opened = await Promise.all(
         handles.map(async (handle, i) => {
-          const mine = machines.filter((_, site) => homes[site] === i + 1);
+          const mine = machines.filter((_, site) => shardOfSite[site] === i + 1);
           return { handle, ...(await handle.narrow(mine.map(({ name }) => name))) };
         }),
       );
@@ -95,16 +97,16 @@ export class ShardWorkers {
       for (const { nextAt } of opened) {
         assert(nextAt > engine.now, 'a shard has come as far as the world, not to', nextAt);
       }
-      return new ParallelEngine(engine, context.inputs(), opened, homes);
+      return new ParallelEngine(engine, context.inputs(), opened, shardOfSite);
     } catch (error) {
-      this.trouble = error;
-      this.dismiss();
+      this.startError = error;
+      this.terminate();
       return undefined;
     }
   }
 }
 
-function pastOf(
+function sessionOf(
   { definition, epoch, seed, world }: InlineEngine,
   { inputs }: HandoverContext,
   until: Ms,
@@ -120,6 +122,6 @@ function pastOf(
   };
 }
 
-/** For one world: workers may be had for the next one, whatever became of these. */
+/** Creates a new pool for each world, so that an earlier failure does not disable workers. */
 export const shardWorkersFor = ({ cores, startShard }: DirectorEnvironment): ShardWorkers =>
   new ShardWorkers(shardsFor(cores), startShard);

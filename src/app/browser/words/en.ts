@@ -1,5 +1,5 @@
 /** The strings of the laptop's browser in English, loaded with it. Error pages use Chromium's wording. */
-import type { PageProblem, Why } from '../../../worker/protocol.ts';
+import type { PageProblem, LoadFailureCause } from '../../../worker/protocol.ts';
 
 const unreachable = 'This site can’t be reached';
 const broken = 'This page isn’t working';
@@ -32,7 +32,9 @@ const problems: Readonly<Record<PageProblem, Said>> = {
 };
 
 /** Explains why a page did not load. Text in backticks is shown as code. */
-const whys: Readonly<Record<Why['because'], (names: Why['names']) => string>> = {
+const whys: Readonly<
+  Record<LoadFailureCause['because'], (names: LoadFailureCause['names']) => string>
+> = {
   'cable-cut': ({ machine }) => `The network cable of \`${machine}\` is cut.`,
   'closed-port': ({ machine, port }) =>
     `No program is listening on port ${port} of \`${machine}\`.`,

@@ -5,7 +5,7 @@ import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { visitOf } from '../../../world/browser/record.ts';
 import { type WriteRecord, recordOf } from '../../../trace/records.ts';
 import { type ActivityDraft, learner } from './draft.ts';
-import type { Answerer } from '../../protocol.ts';
+import type { RequestHop } from '../../protocol.ts';
 import { visitActivity } from './visits.ts';
 import { faultActivity, powerActivity } from './faults.ts';
 import { Heartbeats, nodeActivity } from './nodes.ts';
@@ -28,7 +28,7 @@ export class ActivityReader {
   private readonly cluster: ClusterState;
   private readonly machines: ReadonlyMap<string, MachineFacts>;
   /** Returns the machines and Pods that the browser's request has reached so far. */
-  private readonly requestHops: () => readonly Answerer[];
+  private readonly requestHops: () => readonly RequestHop[];
   private readonly heartbeats = new Heartbeats();
   private readonly runtimes: RuntimeActivities;
   /**
@@ -39,7 +39,7 @@ export class ActivityReader {
   constructor(
     cluster: ClusterState,
     machines: ReadonlyMap<string, MachineFacts>,
-    requestHops: () => readonly Answerer[],
+    requestHops: () => readonly RequestHop[],
   ) {
     this.requestHops = requestHops;
     this.cluster = cluster;

@@ -1,13 +1,13 @@
 /** Narrates a page load in the laptop's browser, with the Pod that responded. */
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { VisitRecord } from '../../../world/browser/record.ts';
-import type { Answerer } from '../../protocol.ts';
+import type { RequestHop } from '../../protocol.ts';
 import { type ActivityDraft, draft, learner, narratedObjectOf } from './draft.ts';
 
 export function visitActivity(
   at: number,
   record: VisitRecord,
-  by: readonly Answerer[],
+  by: readonly RequestHop[],
   { objects }: ClusterState,
 ): ActivityDraft | undefined {
   if (record.state !== 'loaded' && record.state !== 'failed') return undefined;

@@ -1,4 +1,4 @@
-/** Live statecharts as data: states and arrows out of the one definition, timers out of the kernel. */
+/** Live statecharts as data: states and arrows from the definition, timers from the kernel. */
 import type { AnyStateMachine } from 'xstate';
 import { Actor, type Site } from '../../../kernel/index.ts';
 import type { ChartView } from '../../protocol.ts';
@@ -20,16 +20,16 @@ interface Definition {
   readonly target: readonly Node[] | undefined;
 }
 
-/** What does not change from one live chart to the next. */
+/** The part of a view that is the same for all instances of a chart. */
 interface Shape {
   readonly states: ChartView['states'];
-  /** `timer` is the id under which the kernel knows it. */
+  /** `timer` is the id of the arrow's timer in the kernel. */
   readonly arrows: readonly (Arrow & { readonly timer: string })[];
 }
 
 const shapes = new WeakMap<AnyStateMachine, Shape>();
 
-/** The charts that live on a site and whose subject is one of those wanted, oldest first. */
+/** Returns the live charts on a site whose subject is wanted, oldest first. */
 export function chartsOf(site: Site, isWanted: (subject: string) => boolean): ChartView[] {
   const views: ChartView[] = [];
   for (const receiver of site.activeReceivers) {
@@ -59,7 +59,7 @@ export function chartView({ chart, subject, value, due }: AnyActor): ChartView {
 const isIn = (value: string, path: string): boolean =>
   value === path || value.startsWith(`${path}.`);
 
-/** A chart is only ever in a leaf: those are the states, and arrows go from leaf to leaf. */
+/** Flattens a chart to its leaf states, since it is always in a leaf. Arrows connect leaves. */
 function shapeOf(machine: AnyStateMachine): Shape {
   const root = machine.root as unknown as Node;
   const first = firstLeaf(root);
@@ -88,7 +88,7 @@ function arrowsBelow(node: Node): (Arrow & { timer: string })[] {
   return [...own, ...always, ...Object.values(node.states).flatMap(arrowsBelow)];
 }
 
-/** An arrow without a target acts and stays: it is shown where a timer of it may be running. */
+/** Returns a transition's arrows, one per source leaf. One without a target becomes a self-loop. */
 function arrowsOf(
   node: Node,
   event: string,

@@ -9,7 +9,7 @@ import type { Table } from './tables.ts';
 function ownSubjects(machine: string, daemon: string): readonly string[] {
   return [
     `${daemon} ${machine}`, // etcd, flanneld, kube-proxy
-    daemon, // Leader election goes by the Lease's name.
+    daemon, // A leader election's subject is the Lease's name.
     ...(daemon === 'kube-apiserver' ? [`${machine} apiserver`] : []),
     ...(daemon === 'kubelet' ? [`lease ${machine}`] : []),
   ];
@@ -20,7 +20,7 @@ const isCacheOf = (daemon: string) => (subject: string) =>
     ? subject.startsWith('watch-cache ')
     : subject.startsWith(`${daemon} `);
 
-/** Its own charts, and one of its caches: the others are in the table. */
+/** Returns a daemon's own charts and a sample of its caches' charts. A table lists the rest. */
 export function componentCharts(machine: Machine, daemon: string): ChartView[] {
   const own = ownSubjects(machine.name, daemon);
   const charts = chartsOf(machine.site, (subject) => own.includes(subject));
@@ -32,10 +32,10 @@ export function componentCharts(machine: Machine, daemon: string): ChartView[] {
   return [...charts, ...caches];
 }
 
-/** One cache stands for all: they have the same chart. */
+/** Whether a cache is one of the samples. All caches have the same chart. */
 const isFirstCache = (subject: string): boolean => / (pods|nodes|services)$/.test(subject);
 
-/** Every cache, and where it stands. */
+/** Returns a table of the daemon's caches and their states. */
 export function reflectorTable(machine: Machine, daemon: string): Table {
   const own = ownSubjects(machine.name, daemon);
   const isCache = isCacheOf(daemon);

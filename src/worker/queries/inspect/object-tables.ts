@@ -1,22 +1,22 @@
-/** Facts of an object that no machine runs: its row as `kubectl get` has it, and what it holds. */
+/** Tables for an object other than a Pod: its `kubectl get` row, and its contents. */
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { kindByGvk } from '../../../api/kinds/index.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { ConfigMap, Ingress, IngressBackend, Secret } from '../../../api/types.gen.ts';
 import type { Table } from './tables.ts';
 
-/** @param objects of the whole cluster: a Namespace tells what is in it. */
+/** @param objects all objects of the cluster, for listing a Namespace's contents. */
 export function objectTables(
   object: ApiObject,
   objects: Iterable<ApiObject>,
   clock: number,
 ): readonly Table[] {
-  const held = holdings[object.kind]?.(object as never, objects);
+  const held = contentTables[object.kind]?.(object as never, objects);
   const tables = [rowOf(object, clock), ...(held === undefined ? [] : [held])];
   return tables.filter(({ rows }) => rows.length > 0);
 }
 
-/** The name is said above. */
+/** Returns the `kubectl get` row without the name, which the inspector's title shows. */
 function rowOf(object: ApiObject, nowMs: number): Table {
   const known = kindByGvk(object.apiVersion, object.kind)?.columns ?? [];
   const columns = known.filter(({ name, priority }) => priority === 0 && name !== 'Name');
@@ -30,7 +30,7 @@ const data = (rows: readonly (readonly string[])[]): Table => ({
   rows,
 });
 
-const holdings: Readonly<
+const contentTables: Readonly<
   Record<string, (object: never, objects: Iterable<ApiObject>) => Table | undefined>
 > = {
   ConfigMap: ({ data: texts = {}, binaryData = {} }: ConfigMap) =>
@@ -59,7 +59,7 @@ const textOf = ({ service, resource }: IngressBackend): string =>
     ? `${resource?.kind ?? ''}/${resource?.name ?? ''}`
     : `${service.name}:${service.port?.name ?? service.port?.number ?? ''}`;
 
-/** Events come and go, and say nothing of what the room is for. */
+/** Counts a namespace's objects by kind, except Events. */
 function contentsOf(namespace: string, objects: Iterable<ApiObject>): string[][] {
   const counts = new Map<string, number>();
   for (const { kind, metadata } of objects) {

@@ -1,4 +1,4 @@
-/** Facts in tables: of a Pod, of a machine, of a component. Plain text, as the commands print it. */
+/** Tables for Pods, machines and components, in plain text as the commands print it. */
 import { humanDuration } from '../../../api/duration.ts';
 import type { ContainerStatus, Pod, Probe } from '../../../api/types.gen.ts';
 import type { Machine, Process } from '../../../host/index.ts';
@@ -11,21 +11,22 @@ import type { Inspection } from '../../protocol.ts';
 
 export type Table = Inspection['tables'][number];
 
-/** A table with more rows than this is cut. */
-const mostRows = 200;
+/** Longer tables are truncated. */
+const maxRows = 200;
 
 const table = (title: string, columns: readonly string[], rows: readonly string[][]): Table => ({
   title,
   columns,
-  rows: rows.slice(0, mostRows),
+  rows: rows.slice(0, maxRows),
 });
 
-const filled = (tables: readonly Table[]): Table[] => tables.filter(({ rows }) => rows.length > 0);
+const nonEmpty = (tables: readonly Table[]): Table[] =>
+  tables.filter(({ rows }) => rows.length > 0);
 
 // ── A Pod ─────────────────────────────────────────────────────────────────────────────────────
 
 export function podTables(pod: Pod, node: Machine | undefined, decision?: DecisionFacts): Table[] {
-  return filled([
+  return nonEmpty([
     containerTable(pod, node),
     probeTable(pod),
     ...(decision === undefined ? [] : [decisionTable(decision)]),
@@ -110,7 +111,9 @@ function probeCells(probe: Probe): string[] {
   ];
 }
 
-/** Filter and score: the best node first, then those that were ruled out, and by what. */
+/**
+ * Returns the filter and score results: the best node first, then the rejected nodes with reasons.
+ */
 function decisionTable({ node, table: { nodes, rejected } }: DecisionFacts): Table {
   const plugins = [...new Set(nodes.flatMap(({ scores }) => Object.keys(scores)))];
   const best = nodes
@@ -143,7 +146,7 @@ function processesOf({ metadata }: Pod, node: Machine): Process[] {
 
 export function machineTables(machine: Machine): Table[] {
   const { net } = machine;
-  return filled([
+  return nonEmpty([
     unitTable(machine),
     processTable([...machine.processes.values()]),
     ...(net instanceof Namespace ? [...networkTables(net), ruleTable(machine)] : []),
@@ -202,7 +205,7 @@ function networkTables(net: Namespace): Table[] {
   ];
 }
 
-/** What kube-proxy and flannel have written into the nat table. */
+/** Returns the rules that kube-proxy and flannel wrote into the nat table. */
 function ruleTable(machine: Machine): Table {
   const chains = stackOf({ machine }).filter.tables.table('nat');
   const rows = [...chains].flatMap(([name, { rules }]) =>

@@ -1,5 +1,7 @@
-/** What the console and the editor ask of the moment that is shown, wherever the machines run. */
-import { machineOf, namesObjects } from './complete.ts';
+/**
+ * Queries from the console and the editor about the shown time, in whichever thread machines run.
+ */
+import { machineOfTerminal, namesObjects } from './complete.ts';
 import type { Engine } from '../engine.ts';
 import type { Completion } from '../protocol.ts';
 
@@ -10,14 +12,14 @@ export async function completeAt(
   cursor: number,
 ): Promise<Completion> {
   if (engine === undefined) return { from: cursor, candidates: [] };
-  const machine = machineOf(engine.definition.machines, terminal);
+  const machine = machineOfTerminal(engine.definition.machines, terminal);
   const objects = namesObjects(line) ? [...engine.observer.objects.values()] : [];
   const request = { type: 'complete', line, cursor, objects } as const;
-  const looked = await engine.queryMachine(machine, request);
-  return looked?.completion ?? { from: cursor, candidates: [] };
+  const details = await engine.queryMachine(machine, request);
+  return details?.completion ?? { from: cursor, candidates: [] };
 }
 
-/** Manifests and scripts in the learner's home directory. */
+/** Returns the manifests and scripts in the learner's home directory. */
 export function filesAt(engine: Engine | undefined): readonly string[] {
   const names = laptop(engine)?.files.list('/home/learner') ?? [];
   return names.filter((name) => /\.(ya?ml|json|sh|txt)$/.test(name));

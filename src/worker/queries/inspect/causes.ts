@@ -1,24 +1,24 @@
-/** "Why did this happen?": who wrote an object, and who wrote what made them do it. */
+/** Answers "Why did this happen?" with the writes to an object and to its owners. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Observer } from '../../observer/observer.ts';
 import type { Cause } from '../../protocol.ts';
 
-/** How far up the owners, and how many writes of each owner. */
-const longestChain = 6;
-const mostOfOwner = 5;
+/** The maximum depth of owners, and the maximum number of writes listed for each. */
+const maxDepth = 6;
+const maxCausesPerOwner = 5;
 
 /**
- * The causes of an object, newest first: its own, and then those of its owner that were there when
- * the object was made, and so on up to somebody's command.
+ * Returns an object's causes, newest first: its own writes, then its owner's writes from before it
+ * was created, and so on up to the user's command.
  */
-export function why(observer: Observer, object: ApiObject): Cause[] {
+export function causesOf(observer: Observer, object: ApiObject): Cause[] {
   const chain: Cause[] = [];
   let at: { readonly uid: string; readonly name: string } | undefined = {
     uid: object.metadata.uid,
     name: `${object.kind} ${object.metadata.name}`,
   };
   let before = Infinity;
-  for (let depth = 0; at !== undefined && depth < longestChain; depth++) {
+  for (let depth = 0; at !== undefined && depth < maxDepth; depth++) {
     const { uid, name } = at;
     const causes: readonly Cause[] = observer.causes.get(uid) ?? [];
     const earlier = causes.filter(({ at: moment }) => moment <= before).toReversed();
@@ -30,11 +30,11 @@ export function why(observer: Observer, object: ApiObject): Cause[] {
   return chain;
 }
 
-/** The last few, and the first one, which made it. */
+/** Keeps the newest few writes and the oldest one, which created the object. */
 const shortened = (causes: readonly Cause[]): readonly Cause[] =>
-  causes.length <= mostOfOwner
+  causes.length <= maxCausesPerOwner
     ? causes
-    : [...causes.slice(0, mostOfOwner - 1), ...causes.slice(-1)];
+    : [...causes.slice(0, maxCausesPerOwner - 1), ...causes.slice(-1)];
 
 function ownerOf(object: ApiObject | undefined): { uid: string; name: string } | undefined {
   const owners = object?.metadata.ownerReferences ?? [];
