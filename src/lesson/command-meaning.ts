@@ -4,9 +4,9 @@
  */
 import { kinds } from '../api/kinds/index.ts';
 import { CommandError } from '../lib/command-error.ts';
-import { findCommand } from '../shell/kubectl/find-command.ts';
+import { findCommand } from '../programs/kubectl/find-command.ts';
 import { parseFlags } from '../lib/flags.ts';
-import { globalFlags } from '../shell/kubectl/help/flags.gen.ts';
+import { globalFlags } from '../programs/kubectl/help/flags.gen.ts';
 
 export interface CommandMeaning {
   /** `kubectl`, `scale`, `deployments`, `web`: the program, what it does, and to what. */

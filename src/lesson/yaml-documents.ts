@@ -1,7 +1,7 @@
 /** Parses a file of manifests as kubectl splits it. */
 import type { Json } from '../lib/json.ts';
 import { readYaml, YamlError } from '../lib/yaml/index.ts';
-import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
+import { documentsOf } from '../programs/kubectl/manifest/documents.ts';
 
 /** Returns the documents that are not empty; none if the text is not valid YAML. */
 export function yamlDocuments(text: string): Json[] {

@@ -4,7 +4,7 @@
  */
 import { type Document, YAMLParseError } from 'yaml';
 import { readYaml, YamlError } from '../lib/yaml/index.ts';
-import { documentsOf } from '../shell/kubectl/manifest/documents.ts';
+import { documentsOf } from '../programs/kubectl/manifest/documents.ts';
 
 /** Replaces the documents' parse errors with kubectl's error for the text, if any. */
 export function useKubectlErrors(text: string, documents: readonly Document[]): void {

@@ -1,6 +1,6 @@
 import { Composer, Parser } from 'yaml';
 import { describe, expect, it } from 'vitest';
-import { decodeYaml } from '../shell/kubectl/manifest/decode.ts';
+import { decodeYaml } from '../programs/kubectl/manifest/decode.ts';
 import './editor-yaml.ts';
 
 /** Parses a text the way the language server does. */

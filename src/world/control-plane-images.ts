@@ -19,7 +19,7 @@ import { metricsServer } from '../k8s/metrics-server/index.ts';
 import { networkPolicies } from '../k8s/network-policies/index.ts';
 import { kubeScheduler } from '../k8s/scheduler/kube-scheduler.ts';
 import { ingressNginxVersions } from './ingress-nginx-manifest.ts';
-import { versions } from './kubeadm/versions.ts';
+import { versions } from '../k8s/client/component-versions.ts';
 import { logLinks } from '../images/nginx/log-files.ts';
 
 const MB = 1_000_000;

@@ -13,7 +13,7 @@ import { runtimeOf } from '../host/runtime/index.ts';
 import { type Site, assert } from '../kernel/index.ts';
 import type { ApiPort } from './api-port.ts';
 import { EndedPrograms } from '../trace/ended-programs.ts';
-import { Browser } from './browser/browser.ts';
+import { Browser } from '../programs/browser/browser.ts';
 import { homeOf } from '../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
 import type { Fault, Input } from './input.ts';

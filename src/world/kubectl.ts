@@ -1,6 +1,6 @@
 /** Installs kubectl, with the documentation's manifests at their URLs. */
-import { kubectlWith } from '../shell/kubectl/kubectl.ts';
-import { installKubectl } from '../shell/kubectl/late.ts';
+import { kubectlWith } from '../programs/kubectl/kubectl.ts';
+import { installKubectl } from '../programs/kubectl/late.ts';
 import { webPage } from './web.ts';
 
 installKubectl(kubectlWith(webPage));

@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { Inbox } from '../../src/host/index.ts';
 import { writeKubeconfig } from '../../src/k8s/client/index.ts';
 import { type Rig, startRig } from '../../src/k8s/apiserver/testing.ts';
-import { kubectl } from '../../src/shell/kubectl/kubectl.ts';
+import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
 import { isRewriting } from '../rewriting.ts';
 
 const here = new URL('transcripts/', import.meta.url).pathname;

@@ -23,7 +23,7 @@ import { PacedWorld } from '../../src/cli/paced-world.ts';
 import { Scripts } from '../../src/cli/scripts.ts';
 import type { ServerMessage } from '../../src/k8s/client/wire.ts';
 import { timeResolution, type TraceEntry } from '../../src/kernel/index.ts';
-import { kubectl } from '../../src/shell/kubectl/late.ts';
+import { kubectl } from '../../src/programs/kubectl/late.ts';
 import { type Answer, type Input, World, worldByName } from '../../src/world/index.ts';
 
 export interface Printed {

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { kubectlWith } from '../../shell/kubectl/kubectl.ts';
-import { installKubectl } from '../../shell/kubectl/late.ts';
+import { kubectlWith } from '../../programs/kubectl/kubectl.ts';
+import { installKubectl } from '../../programs/kubectl/late.ts';
 import { webPage } from '../../world/web.ts';
 import type { Input } from '../protocol.ts';
 import { meetMissingCode } from './missing-code.ts';

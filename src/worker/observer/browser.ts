@@ -1,6 +1,6 @@
 /** Derives the state of the laptop's web browser from the trace. */
 import type { TraceEntry } from '../../kernel/index.ts';
-import { visitOf, type VisitRecord } from '../../world/browser/record.ts';
+import { visitOf, type VisitRecord } from '../../programs/browser/record.ts';
 import type {
   RequestHop,
   BrowserView,

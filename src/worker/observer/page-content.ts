@@ -1,7 +1,7 @@
 /** Decodes HTTP responses for display: text as text, images as data URLs. */
 import { encodeBase64 } from '../../lib/base64.ts';
 import { byteLength, bytesOf } from '../../kernel/bytes.ts';
-import type { Part, Received } from '../../world/browser/record.ts';
+import type { Part, Received } from '../../programs/browser/record.ts';
 import type { PageContent, PartView } from '../queries/browser-view.ts';
 
 /** The size limit for a page, and for all its images and stylesheets together. */

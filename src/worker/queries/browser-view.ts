@@ -1,7 +1,7 @@
 /** The page's view of the web browser on the laptop. */
-import type { PageProblem, Part } from '../../world/browser/record.ts';
+import type { PageProblem, Part } from '../../programs/browser/record.ts';
 
-export type { PageProblem } from '../../world/browser/record.ts';
+export type { PageProblem } from '../../programs/browser/record.ts';
 
 export interface BrowserView {
   /** The page being loaded. The previous page stays visible until there is a result. */

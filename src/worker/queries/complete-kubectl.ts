@@ -4,12 +4,12 @@ import { kinds } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import type { Process } from '../../host/index.ts';
-import { candidates, outputFormats, wantsFile } from '../../shell/kubectl/complete.ts';
+import { candidates, outputFormats, wantsFile } from '../../programs/kubectl/complete.ts';
 import {
   type Completing,
   type NameSource,
   containersOf,
-} from '../../shell/kubectl/completion-names.ts';
+} from '../../programs/kubectl/completion-names.ts';
 
 /** Completes the last of the words after `kubectl`. Returns `paths` if a file name is expected. */
 export function completeKubectl(

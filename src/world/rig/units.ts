@@ -6,7 +6,7 @@
 import type { Program } from '../../host/index.ts';
 import type { Unit } from '../../host/systemd.ts';
 import { kubeControllerManager } from '../../k8s/controllers/kube-controller-manager.ts';
-import { creatorProgram } from '../kubeadm/addons-program.ts';
+import { creatorProgram } from '../../programs/kubeadm/addons-program.ts';
 import { rigPaths } from './files.ts';
 
 /** The admission plugins that upstream's rig does without. */

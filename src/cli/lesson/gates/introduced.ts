@@ -10,7 +10,7 @@ import {
 import { splitArguments } from '../../../lesson/used-commands.ts';
 import type { Block, LessonWords, StepWords } from '../../../lesson/words.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { findCommand } from '../../../shell/kubectl/find-command.ts';
+import { findCommand } from '../../../programs/kubectl/find-command.ts';
 import type { Findings } from '../findings.ts';
 import { firstSolution } from '../ways.ts';
 

@@ -2,7 +2,7 @@
 import type { Lease } from '../../../api/types.gen.ts';
 import type { TraceEntry } from '../../../kernel/index.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
-import { visitOf } from '../../../world/browser/record.ts';
+import { visitOf } from '../../../programs/browser/record.ts';
 import { type WriteRecord, recordOf } from '../../../trace/records.ts';
 import { type ActivityDraft, learner } from './draft.ts';
 import type { RequestHop } from '../../protocol.ts';

@@ -1,6 +1,6 @@
 /** Narrates a page load in the laptop's browser, with the Pod that responded. */
 import type { ClusterState } from '../../../trace/cluster-state.ts';
-import type { VisitRecord } from '../../../world/browser/record.ts';
+import type { VisitRecord } from '../../../programs/browser/record.ts';
 import type { RequestHop } from '../../protocol.ts';
 import { type ActivityDraft, draft, learner, narratedObjectOf } from './draft.ts';
 

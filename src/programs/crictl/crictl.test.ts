@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { KubeletRig } from '../../../k8s/kubelet/testing.ts';
+import { KubeletRig } from '../../k8s/kubelet/testing.ts';
 import { crictl } from './index.ts';
 
 function run(rig: KubeletRig, line: string, ms = 100) {

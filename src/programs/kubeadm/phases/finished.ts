@@ -13,7 +13,7 @@ import {
   placeholderKey,
 } from '../../../k8s/client/index.ts';
 import { joinedMemberFiles } from '../../../k8s/etcd/index.ts';
-import { flannelObjects } from '../../flannel-manifest.ts';
+import { flannelObjects } from '../../../k8s/flannel/manifest.ts';
 import {
   type ClusterConfiguration,
   type ControlPlaneMachine,

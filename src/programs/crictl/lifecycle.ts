@@ -1,5 +1,5 @@
 /** `crictl stop`, `stopp`, `rm`, `rmp`, `rmi` and `pull`. */
-import { Inbox, type Process, take } from '../../../host/index.ts';
+import { Inbox, type Process, take } from '../../host/index.ts';
 import {
   type Container,
   type ContainerRuntime,
@@ -7,9 +7,9 @@ import {
   referenceOf,
   rpcText,
   type Sandbox,
-} from '../../../host/runtime/index.ts';
-import type { Coroutine } from '../../../kernel/index.ts';
-import type { ParsedArgs } from '../../command.ts';
+} from '../../host/runtime/index.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import type { ParsedArgs } from '../../shell/command.ts';
 import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 
 /** Calls a runtime method that takes a callback, and waits for its outcome. */

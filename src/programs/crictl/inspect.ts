@@ -5,9 +5,9 @@ import {
   imageIdOf,
   referenceOf,
   type Sandbox,
-} from '../../../host/runtime/index.ts';
-import { formatTime } from '../../../kernel/calendar.ts';
-import type { ParsedArgs } from '../../command.ts';
+} from '../../host/runtime/index.ts';
+import { formatTime } from '../../kernel/calendar.ts';
+import type { ParsedArgs } from '../../shell/command.ts';
 import { filterContainers } from './lists.ts';
 import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 

@@ -2,7 +2,7 @@
  * `crictl config`. Simplified: crictl stores and shows its settings, but ignores them, because
  * there is only one runtime socket.
  */
-import type { Process } from '../../../host/index.ts';
+import type { Process } from '../../host/index.ts';
 import { CrictlError } from './errors.ts';
 
 const path = '/etc/crictl.yaml';

@@ -2,15 +2,15 @@
  * `crictl`: talks to the container runtime without Kubernetes. Output follows cri-tools 1.33. It
  * has no template or YAML output.
  */
-import type { Process, Program } from '../../../host/index.ts';
+import type { Process, Program } from '../../host/index.ts';
 import {
   type ContainerRuntime,
   rpcText,
   runtimeOf,
   unavailable,
-} from '../../../host/runtime/index.ts';
-import type { Coroutine } from '../../../kernel/index.ts';
-import { parseArgs, type ParsedArgs } from '../../command.ts';
+} from '../../host/runtime/index.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { parseArgs, type ParsedArgs } from '../../shell/command.ts';
 import { configure } from './config.ts';
 import { exec, showLogs } from './logs-exec.ts';
 import { inspectContainers, inspectPods } from './inspect.ts';

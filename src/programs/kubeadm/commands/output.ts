@@ -1,8 +1,8 @@
 /** Tables, and `--output`. Follows cmd/kubeadm/app/util/output. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
-import { goTemplate } from '../../../shell/kubectl/printers/go-template.ts';
-import { jsonPath, jsonPathAsJson } from '../../../shell/kubectl/printers/json-path.ts';
+import { goTemplate } from '../../kubectl/printers/go-template.ts';
+import { jsonPath, jsonPathAsJson } from '../../kubectl/printers/json-path.ts';
 import { TabWriter } from '../../../lib/go/tab-writer.ts';
 import { type Call, Refusal } from './call.ts';
 

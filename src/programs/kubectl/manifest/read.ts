@@ -11,7 +11,7 @@ import type { FetchUrl } from '../context.ts';
 import { failed } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { decodeDocuments } from './decode.ts';
-import { patternToRegExp } from '../../pattern.ts';
+import { patternToRegExp } from '../../../shell/pattern.ts';
 
 /** One object of a manifest. */
 export interface Document {

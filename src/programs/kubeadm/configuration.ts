@@ -4,7 +4,7 @@
  */
 import type { JsonObject } from '../../lib/json.ts';
 import { writeSortedYaml } from '../../lib/yaml/write.ts';
-import { versions } from './versions.ts';
+import { versions } from '../../k8s/client/component-versions.ts';
 
 /** One argument of a component, as v1beta4 lists them. */
 export interface Argument {

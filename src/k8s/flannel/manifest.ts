@@ -2,15 +2,15 @@
  * flannel's manifest: the network add-on, which a cluster's user applies. Follows the one that
  * flannel's releases bring.
  */
-import type { JsonObject } from '../lib/json.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import {
   account,
   clusterBinding,
   configMap,
   hostPath,
   serviceAccount,
-} from '../api/object-builders.ts';
-import { versions } from './kubeadm/versions.ts';
+} from '../../api/object-builders.ts';
+import { versions } from '../client/component-versions.ts';
 
 const flannelMeta = { 'k8s-app': 'flannel' };
 const flannelLabels = { tier: 'node', app: 'flannel' };

@@ -1,7 +1,7 @@
 /** Releases: kubeadm's own, and the one that a cluster shall have. Follows cmd/kubeadm/app/util/version.go. */
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { buildOf, klog, releaseOf } from '../../../k8s/client/index.ts';
-import { versions } from '../versions.ts';
+import { versions } from '../../../k8s/client/component-versions.ts';
 import { type Call, Refusal } from './call.ts';
 
 /** `v1.33.1` → 33. */

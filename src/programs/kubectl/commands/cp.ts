@@ -6,7 +6,7 @@ import type { Pod } from '../../../api/types.gen.ts';
 import { Inbox, type Process, normalizePath, parentOf } from '../../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { inboxOf } from '../../streams.ts';
+import { inboxOf } from '../../../shell/streams.ts';
 import { type TarEntry, readTar, writeTar } from '../../../lib/tar-archive.ts';
 import { command } from '../command.ts';
 import { defaultContainer } from '../containers.ts';

@@ -1,7 +1,7 @@
 /** `crictl logs` and `crictl exec`. */
-import { Inbox, type Process, select, take } from '../../../host/index.ts';
-import { type ContainerRuntime, LogTail, rpcText } from '../../../host/runtime/index.ts';
-import type { Coroutine } from '../../../kernel/index.ts';
+import { Inbox, type Process, select, take } from '../../host/index.ts';
+import { type ContainerRuntime, LogTail, rpcText } from '../../host/runtime/index.ts';
+import type { Coroutine } from '../../kernel/index.ts';
 import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 
 /** `crictl logs [-f] [--tail N] ID`. */

@@ -1,4 +1,4 @@
-import type { Container, Sandbox } from '../../../host/runtime/index.ts';
+import type { Container, Sandbox } from '../../host/runtime/index.ts';
 
 /** A fatal crictl error. The message is printed after `FATA[0000]`. */
 export class CrictlError extends Error {}

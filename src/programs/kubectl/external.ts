@@ -1,8 +1,8 @@
 /** Programs that kubectl starts: editors, plugins. They get its own streams and terminal. */
 import { type Process, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { argvFor, findProgram } from '../find-program.ts';
-import { ShellState } from '../state.ts';
+import { argvFor, findProgram } from '../../shell/find-program.ts';
+import { ShellState } from '../../shell/state.ts';
 
 /**
  * Runs a program and waits for it.

@@ -5,9 +5,9 @@ import {
   type Image,
   referenceOf,
   type Sandbox,
-} from '../../../host/runtime/index.ts';
-import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import type { ParsedArgs } from '../../command.ts';
+} from '../../host/runtime/index.ts';
+import { linearRegExp } from '../../kernel/regexp/linear.ts';
+import type { ParsedArgs } from '../../shell/command.ts';
 import { CrictlError } from './errors.ts';
 
 /** Truncates an id to 13 characters, as crictl does. */
