@@ -3,6 +3,7 @@
  * machines, and what came from outside. Who writes them is free to add fields.
  */
 import type { ApiObject } from '../api/object.ts';
+import type { Reason } from '../k8s/client/reason.ts';
 import type { TraceEntry } from '../kernel/index.ts';
 import type { SetupRecord } from './setup-records.ts';
 
@@ -14,8 +15,8 @@ export interface WriteRecord {
   readonly verb: string;
   /** The user's name: `system:kube-scheduler`, `kubernetes-admin`. */
   readonly user: string;
-  /** In English, as the one who wrote it said it; may be empty. */
-  readonly because: string;
+  /** The reason that the client gave, if any. */
+  readonly because: Reason | undefined;
   /** Number of the request. */
   readonly request: unknown;
   /** As it is now; of a deletion that has come to its end, as it was. */

@@ -49,7 +49,7 @@ export class Writes {
   private restored({ at, site, record }: TraceEntry): void {
     const found = new Map((record['kvs'] as readonly KeyValue[]).map((kv) => [kv.key, kv]));
     const tell = (verb: string, key: string, object: ApiObject, revision: number) => {
-      const note = { site, key, verb, object, user: 'etcd', because: '', request: 0 };
+      const note = { site, key, verb, object, user: 'etcd', because: undefined, request: 0 };
       this.sink({ at, site, record: writeRecord(note, revision) });
     };
     for (const [key, known] of this.objects) {

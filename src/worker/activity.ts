@@ -1,4 +1,5 @@
 /** The narration as language-independent data: one Activity for each sentence. */
+import type { Reason } from '../k8s/client/reason.ts';
 
 /** The kind of event that a sentence describes. The page's dictionaries have a text for each. */
 export type ActivityType =
@@ -117,8 +118,8 @@ export interface Activity {
   readonly count: number;
   /** Values from the trace that the sentence's text uses. */
   readonly facts: Readonly<Record<string, string | number>>;
-  /** The reason that the writer gave, in English. */
-  readonly because: string;
+  /** The reason that the client gave for its write, if any. */
+  readonly because?: Reason | undefined;
   /** When the wait that this activity starts will end, in simulated ms. */
   readonly dueAt?: number;
 }

@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { Reason } from '../k8s/client/reason.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
 import type { Refusal, SessionFile } from '../world/session-file.ts';
 import type { Input } from '../world/input.ts';
@@ -24,6 +25,7 @@ export type {
 } from '../lesson/course.ts';
 export type * from './queries/browser-view.ts';
 export type * from './activity.ts';
+export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export * from './machine-views.ts';
 export type * from '../lesson/lesson.ts';
 export { solvedStepsOf, resultOf, type ResultFile } from '../lesson/result.ts';
@@ -164,7 +166,6 @@ export interface Flight {
   readonly kind: 'read' | 'write' | 'watch' | 'answer' | 'packet' | 'etcd' | 'heartbeat' | 'vote';
   /** `PATCH deployments/web`, `GET / HTTP/1.1`. */
   readonly what: string;
-  readonly because?: string;
   /** A packet inside VXLAN: the inner and the outer addresses. */
   readonly inner?: string;
   readonly outer?: string;
@@ -329,7 +330,7 @@ export interface Cause {
   /** The writer: `deployment-controller`, `kubelet worker-1`, `kubectl`. */
   readonly by: string;
   readonly what: string;
-  readonly because: string;
+  readonly because?: Reason | undefined;
 }
 
 export interface Inspection {

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { clock } from '../../src/app/clock.ts';
 import { reasonInEnglish } from '../../src/app/words/reasons.en.ts';
-import { reasonInChinese } from '../../src/app/words/reasons.ts';
+import { reasonInChinese } from '../../src/app/words/reasons.zh.ts';
 import { storyIn as english } from '../../src/app/words/story.en.ts';
 import { type Sentence, plain } from '../../src/app/words/story.ts';
 import { storyIn as chinese } from '../../src/app/words/story.zh.ts';

@@ -32,7 +32,7 @@
             <div>
               <b>{speaker(step.by)}</b>
               {did(step.verb)}{step.times > 1 ? ` ×${step.times}` : ''}
-              <p>{reasonText(step.because)}</p>
+              <p>{step.because && reasonText(step.because)}</p>
             </div>
           </li>
         {/each}

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Cause } from '../../worker/protocol.ts';
+import type { Cause, Reason } from '../../worker/protocol.ts';
 import { chainOf } from './chain.ts';
 
-const cause = (at: number, by: string, what: string, because = ''): Cause => ({
+const cause = (at: number, by: string, what: string, because: Reason): Cause => ({
   at,
   by,
   what,
@@ -11,10 +11,10 @@ const cause = (at: number, by: string, what: string, because = ''): Cause => ({
 
 it('tells causes thing by thing, and what was repeated once', () => {
   const chain = chainOf([
-    cause(9, 'kubelet', 'update Pod web-1', 'the kubelet synced the Pod'),
-    cause(8, 'kubelet', 'update Pod web-1', 'the kubelet synced the Pod'),
-    cause(7, 'replicaset-controller', 'create Pod web-1', 'web wants 1 replicas'),
-    cause(6, 'you', 'create Deployment web', 'kubectl create deployment web'),
+    cause(9, 'kubelet', 'update Pod web-1', ['the kubelet synced the Pod']),
+    cause(8, 'kubelet', 'update Pod web-1', ['the kubelet synced the Pod']),
+    cause(7, 'replicaset-controller', 'create Pod web-1', ['{} wants {} replicas', 'web', 1]),
+    cause(6, 'you', 'create Deployment web', ['{}', 'kubectl create deployment web']),
   ]);
   expect(chain.map(({ what, steps }) => [what, ...steps.map((step) => step.times)])).toEqual([
     ['Pod web-1', 2, 1],

@@ -1,5 +1,6 @@
 /** The narration in English: one sentence for each type of activity. */
 import type { Activity } from '../../worker/protocol.ts';
+import type { ReasonTranslator } from './reasons.ts';
 import { setupStory } from './setup-story.en.ts';
 import {
   CHANCE,
@@ -84,10 +85,10 @@ function evictionOutlook({ facts }: Activity): string {
   return staying === 0 ? eviction : `${eviction}; ${exception}`;
 }
 
-/** @param reason rewords the simulation's `because` text for display. */
-export const storyIn = (reason: (because: string) => string): StoryWords => {
+/** @param reason translates the reason for a write. */
+export const storyIn = (reason: ReasonTranslator): StoryWords => {
   const because = (activity: Activity) =>
-    activity.because === '' || isYou(activity) ? {} : { why: [reason(activity.because)] };
+    activity.because === undefined || isYou(activity) ? {} : { why: [reason(activity.because)] };
   /** Compares a ReplicaSet's desired and actual number of Pods. */
   const counted = ({ facts }: Activity) => ({
     why: say`${code(shortName(facts['owner']))} needs ${facts['wanted'] ?? 0} and had ${none(facts['had'])}`,

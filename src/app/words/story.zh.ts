@@ -1,5 +1,6 @@
 /** 中文讲解：每种活动对应一句话。 */
 import type { Activity } from '../../worker/protocol.ts';
+import type { ReasonTranslator } from './reasons.ts';
 import { setupStory } from './setup-story.zh.ts';
 import {
   CHANCE,
@@ -71,9 +72,9 @@ function evictionOutlook({ facts }: Activity): string {
 }
 
 /** @param reason 把原因译成中文。 */
-export const storyIn = (reason: (because: string) => string): StoryWords => {
+export const storyIn = (reason: ReasonTranslator): StoryWords => {
   const because = (activity: Activity) =>
-    activity.because === '' || isYou(activity) ? {} : { why: [reason(activity.because)] };
+    activity.because === undefined || isYou(activity) ? {} : { why: [reason(activity.because)] };
   const counted = ({ facts }: Activity) => {
     const [had, wanted] = [Number(facts['had']), Number(facts['wanted'])];
     const has = had === 0 ? '一个都没有' : `${had < wanted ? '只' : '却'}有 ${had} 个`;

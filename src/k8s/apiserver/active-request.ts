@@ -3,6 +3,7 @@
  */
 import { StatusError, serviceUnavailable, timeout } from '../../api/status.ts';
 import { CoroutineRunner, assert, blocked } from '../../kernel/index.ts';
+import { formatReason } from '../client/reason.ts';
 import type { ApiRequest, ApiResponse, ServerMessage, WatchEvent } from '../client/wire.ts';
 import { anonymous, authenticate } from './authentication.ts';
 import { handle } from './dispatch.ts';
@@ -200,7 +201,7 @@ export class ActiveRequest implements StreamPort {
       verb: route.verb,
       path: request.path,
       user: user.name,
-      because: request.because ?? '',
+      because: formatReason(request.because),
     });
     this.server.audit?.note(this.context, 'RequestReceived', this.startedAt);
   }

@@ -93,7 +93,7 @@ export class AddressRepair {
   private *setRight(resource: Resource, ip: string): Coroutine {
     const { server } = this;
     const object = resource.cache.get(resource.key('', ip))?.object as IPAddress | undefined;
-    const context = ownContext(server, resource, { name: ip }, `${ip} does not fit its Service`);
+    const context = ownContext(server, resource, { name: ip }, ['{} does not fit its Service', ip]);
     const service = this.serviceOf(ip);
     if (service === undefined) {
       if (object === undefined || !isManaged(object)) return;

@@ -338,7 +338,7 @@ export class Bootstrap {
         method: 'POST',
         path: '',
         headers: { 'user-agent': 'kube-apiserver/v1.33.1' },
-        because: 'the API server keeps what every cluster has',
+        because: ['the API server keeps what every cluster has'],
       },
       route: {
         verb: 'create',

@@ -7,6 +7,7 @@ import type { JsonObject } from '../../lib/json.ts';
 import { StatusError } from '../../api/status.ts';
 import type { ServiceCIDR } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import type { Reason } from '../client/reason.ts';
 import { ownContext, ownOptions } from './crd/own-context.ts';
 import { createObject } from './creation.ts';
 import { deleteObject } from './deletion.ts';
@@ -57,7 +58,7 @@ export function* recordAddress(
 ): Coroutine<boolean> {
   const resource = addressResource(context.server);
   if (resource === undefined) return true;
-  const because = `${owner.namespace}/${owner.name} takes ${ip}`;
+  const because: Reason = ['{}/{} takes {}', owner.namespace as string, owner.name, ip];
   const own = ownContext(context.server, resource, { name: ip }, because);
   try {
     const body = decodeObject(own, resource, addressObject(owner, ip), ownOptions);
@@ -73,7 +74,7 @@ export function* recordAddress(
 export function* dropAddress(context: RequestContext, ip: string): Coroutine {
   const resource = addressResource(context.server);
   if (resource === undefined) return;
-  const own = ownContext(context.server, resource, { name: ip }, `nobody has ${ip} any more`);
+  const own = ownContext(context.server, resource, { name: ip }, ['nobody has {} any more', ip]);
   const key = resource.key('', ip);
   try {
     yield* deleteObject(own, resource, { key, name: ip }, plainDeletion);

@@ -4,6 +4,7 @@
  */
 import { StatusError } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import type { Reason } from '../client/reason.ts';
 import { autoProvision } from './admission/index.ts';
 import { ownContext, ownOptions } from './crd/own-context.ts';
 import { createObject } from './creation.ts';
@@ -20,7 +21,7 @@ export function* provideNamespace(
   const namespaces = server.registry.named('namespaces');
   if (!server.options.enabledPlugins.has(autoProvision) || !kind.namespaced) return;
   if (namespaces === undefined || namespaces.cache.get(namespaces.key('', namespace))) return;
-  const because = `${kind.kind} is created in ${namespace}`;
+  const because: Reason = ['{} is created in {}', kind.kind, namespace];
   const own = ownContext(server, namespaces, { name: namespace }, because);
   const object = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
   try {

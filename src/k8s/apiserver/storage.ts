@@ -6,6 +6,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Service } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine, TraceRecord } from '../../kernel/index.ts';
+import { type Reason, formatReason } from '../client/reason.ts';
 import type { Operation } from '../etcd/index.ts';
 import { nodePortGuard } from './node-port-guard.ts';
 import { type RequestContext, readRange, transact } from './request-context.ts';
@@ -104,14 +105,14 @@ export interface WriteNote {
   readonly key: string;
   readonly verb: string;
   readonly user: string;
-  readonly because: string;
+  readonly because: Reason | undefined;
   readonly request: number;
   readonly object: ApiObject;
 }
 
 function noteOf(context: RequestContext, verb: string, key: string, object: ApiObject): WriteNote {
   const { server, user, request, id } = context;
-  const because = request.because ?? '';
+  const { because } = request;
   return { site: server.site.index, key, verb, user: user.name, because, request: id, object };
 }
 
@@ -119,7 +120,9 @@ function noteOf(context: RequestContext, verb: string, key: string, object: ApiO
 export function writeRecord(note: WriteNote, revision: number): TraceRecord {
   const { key, verb, user, because, request } = note;
   const object = verb === 'delete' ? note.object : atRevision(note.object, revision);
-  return { type: 'write', key, verb, revision, user, because, request, object };
+  // Only scalar fields are hashed, so the reason is also there as text.
+  const text = formatReason(because);
+  return { type: 'write', key, verb, revision, user, text, because, request, object };
 }
 
 /** A write, as far as managedFields care. */

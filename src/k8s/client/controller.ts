@@ -5,6 +5,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { EventDraft } from './event-recorder.ts';
+import type { Reason } from './reason.ts';
 import type { KindName, ObjectsByKind, Resource } from './resources.ts';
 import type { IndexFunction } from './store.ts';
 import type { View } from './view.ts';
@@ -30,7 +31,7 @@ export interface ApiWrite {
   readonly patch?: 'strategic' | 'merge' | 'json';
   readonly subresource?: string;
   /** Why, in a few words: for the trace and "why?". */
-  readonly because: string;
+  readonly because: Reason;
   /** Creates in slow-start batches (1, 2, 4…), deletes all at once; otherwise one by one. */
   readonly isBatched?: boolean;
   /** Status codes that count as success, such as `[404]` for a delete. */

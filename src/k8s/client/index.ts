@@ -12,6 +12,7 @@ export * from './kubelet-credentials.ts';
 export { readYaml } from './read-yaml.ts';
 export { klog } from './klog.ts';
 export * from './label-selector.ts';
+export * from './reason.ts';
 export * from './reflector.ts';
 export * from './release.ts';
 export * from './service-account-token.ts';

@@ -12,6 +12,7 @@ import { isOk } from './network-failure.ts';
 import { leaderChart, type leaderMachine } from './leader-chart.ts';
 import { collectionPath, objectPath, resources } from './resources.ts';
 import type { ApiResponse } from './wire.ts';
+import type { Reason } from './reason.ts';
 
 const leaseDurationSeconds = 15;
 const retryPeriodMs = 2_000;
@@ -131,7 +132,7 @@ export class LeaderElection {
     request: { method: 'GET' | 'PUT' | 'POST'; path: string; body?: Json },
     onResponse: (response: ApiResponse) => void,
   ): void {
-    const because = `leader election of ${this.name}`;
+    const because: Reason = ['leader election of {}', this.name];
     // Upstream's timeout for these requests is half the renew deadline.
     this.client.request({ ...request, because }, onResponse, 5_000);
   }

@@ -5,6 +5,7 @@
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { VerifyOptions } from '../../lib/x509/verify.ts';
+import type { Reason } from './reason.ts';
 
 /** Who a client says it is: what a TLS client certificate or a bearer token would carry. */
 export type Credential =
@@ -39,7 +40,7 @@ export interface ApiRequest {
   /** Decoded JSON, or text when the content type is none that the client decodes (YAML). */
   readonly body?: Json;
   /** Why the client asks: for the trace and "why?"; the server never acts on it. */
-  readonly because?: string;
+  readonly because?: Reason;
 }
 
 export interface ApiResponse {

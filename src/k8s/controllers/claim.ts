@@ -54,7 +54,7 @@ const adopt = (owner: ApiObject, kind: KindName, object: ApiObject): ApiWrite =>
   body: {
     metadata: { ownerReferences: [controllerReference(owner)], uid: object.metadata.uid },
   },
-  because: `${owner.metadata.name} adopts ${object.metadata.name}: its selector matches`,
+  because: ['{} adopts {}: its selector matches', owner.metadata.name, object.metadata.name],
 });
 
 /** Gone already, or somebody else's by now: either way it is no longer ours. */
@@ -69,5 +69,9 @@ const release = (owner: ApiObject, kind: KindName, object: ApiObject): ApiWrite 
     },
   },
   accepts: [404, 422],
-  because: `${owner.metadata.name} releases ${object.metadata.name}: its labels no longer match`,
+  because: [
+    '{} releases {}: its labels no longer match',
+    owner.metadata.name,
+    object.metadata.name,
+  ],
 });

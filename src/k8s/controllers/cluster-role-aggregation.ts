@@ -53,7 +53,7 @@ function reconcile(view: View, name: string): ReconcileResult {
         kind: 'ClusterRole',
         key: name,
         body: { ...sum, rules },
-        because: `the roles that ${name} is the sum of have changed`,
+        because: ['the roles that {} is the sum of have changed', name],
       },
     ],
   };

@@ -53,7 +53,7 @@ function reconcile(view: View, key: string): ReconcileResult {
         },
         spec,
       },
-      because: `${name} has an ephemeral volume ${volume.name}`,
+      because: ['{} has an ephemeral volume {}', name, volume.name],
     });
   }
   return { writes: missing };

@@ -90,7 +90,7 @@ export function forget(
     kind: 'ControllerRevision',
     key: keyOf(revision),
     accepts: [404],
-    because: `${owner.metadata.name} keeps ${limit} old revisions`,
+    because: ['{} keeps {} old revisions', owner.metadata.name, limit],
   }));
 }
 
@@ -142,7 +142,7 @@ function create(owner: Revisable, { name, labels, data, number }: Draft): ApiWri
       revision: number,
     },
     accepts: [409],
-    because: `${owner.metadata.name} has a template that its history does not know`,
+    because: ['{} has a template that its history does not know', owner.metadata.name],
   };
 }
 
@@ -151,5 +151,5 @@ const renumber = (revision: ControllerRevision, number: number): ApiWrite => ({
   kind: 'ControllerRevision',
   key: keyOf(revision),
   body: { revision: number },
-  because: `${revision.metadata.name} is used again`,
+  because: ['{} is used again', revision.metadata.name],
 });

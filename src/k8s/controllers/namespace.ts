@@ -9,17 +9,18 @@ import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Namespace, NamespaceCondition } from '../../api/types.gen.ts';
 import {
   type ApiClient,
-  collectionPath,
   type ControllerContext,
-  discoveryAccept,
   type Informer,
   type InformerFactory,
+  type Reason,
+  type ServedResource,
+  WorkQueue,
+  collectionPath,
+  discoveryAccept,
   isOk,
   objectPath,
   resources,
-  type ServedResource,
   staleVersions,
-  WorkQueue,
 } from '../client/index.ts';
 import { isDefinition, isSameResource, servedBy } from './custom-resources.ts';
 import { conditionsOf, type Look, type Remains } from './namespace-conditions.ts';
@@ -106,7 +107,7 @@ class NamespaceController {
     if (left === 0) return then(failures);
     for (const resource of this.contents) {
       const path = collectionPath(resource, name);
-      const because = `the namespace ${name} is being deleted`;
+      const because: Reason = ['the namespace {} is being deleted', name];
       this.client.request({ method: 'DELETE', path, because }, (response) => {
         if (!isOk(response) && response.status !== 404 && response.status !== 405) {
           failures.push(`${resource.plural}: ${String(response.status)}`);
@@ -165,7 +166,7 @@ class NamespaceController {
         method: 'PUT',
         path: objectPath(resources.Namespace, namespace.metadata.name, 'status'),
         body: { ...namespace, status: { ...namespace.status, conditions } } as unknown as Json,
-        because: `what is left of ${namespace.metadata.name}`,
+        because: ['what is left of {}', namespace.metadata.name],
       },
       then,
     );
@@ -182,7 +183,7 @@ class NamespaceController {
           method: 'PUT',
           path: `${path}/finalize`,
           body: { ...namespace, spec: { ...namespace.spec, finalizers } } as unknown as Json,
-          because: `nothing is left in ${name}`,
+          because: ['nothing is left in {}', name],
         },
         (answer) => this.over(name, isOk(answer) || answer.status === 404),
       );

@@ -63,7 +63,7 @@ const assign = (node: Node, podCIDR: string): ApiWrite => ({
   kind: 'Node',
   key: keyOf(node),
   body: { spec: { podCIDR, podCIDRs: [podCIDR] } },
-  because: `${node.metadata.name} has no Pod network yet`,
+  because: ['{} has no Pod network yet', node.metadata.name],
 });
 
 /**

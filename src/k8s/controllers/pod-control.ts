@@ -4,7 +4,7 @@
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Pod, PodTemplateSpec } from '../../api/types.gen.ts';
-import type { ObjectEvent, ApiWrite, WriteFailure } from '../client/index.ts';
+import type { ObjectEvent, ApiWrite, WriteFailure, Reason } from '../client/index.ts';
 import { controllerReference } from './owner.ts';
 
 const told = (
@@ -43,7 +43,7 @@ export function podFromTemplate(owner: ApiObject, template: PodTemplateSpec | un
 }
 
 /** A write that makes one Pod; `body` is from `podFromTemplate`. */
-export const createPod = (owner: ApiObject, body: object, because: string): ApiWrite => ({
+export const createPod = (owner: ApiObject, body: object, because: Reason): ApiWrite => ({
   verb: 'create',
   kind: 'Pod',
   key: `${owner.metadata.namespace}/`,
@@ -55,7 +55,7 @@ export const createPod = (owner: ApiObject, body: object, because: string): ApiW
 });
 
 /** A write that deletes one Pod; one that is gone already is no failure. */
-export const deletePod = (owner: ApiObject, pod: Pod, because: string): ApiWrite => ({
+export const deletePod = (owner: ApiObject, pod: Pod, because: Reason): ApiWrite => ({
   verb: 'delete',
   kind: 'Pod',
   key: keyOf(pod),

@@ -7,7 +7,13 @@ import { isPodFinished } from '../../api/kinds/pod/facts.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { conditionPatch, type ControllerContext, objectPath, resources } from '../client/index.ts';
+import {
+  type ControllerContext,
+  type Reason,
+  conditionPatch,
+  objectPath,
+  resources,
+} from '../client/index.ts';
 import { readyCondition } from './node-lifecycle/taints.ts';
 import type { Loop } from './options.ts';
 
@@ -49,10 +55,10 @@ class PodGc {
       const { name, deletionTimestamp } = pod.metadata;
       if (deletionTimestamp === undefined) continue;
       const { nodeName } = pod.spec;
-      const why = !nodeName
-        ? `${name} is being deleted and was never bound`
+      const why: Reason | undefined = !nodeName
+        ? ['{} is being deleted and was never bound', name]
         : this.isOutOfService(nodeName)
-          ? `${name} is being deleted and ${nodeName} is out of service`
+          ? ['{} is being deleted and {} is out of service', name, nodeName]
           : undefined;
       if (why !== undefined) this.fail(pod, why, undefined, () => this.remove(pod, why));
     }
@@ -67,7 +73,7 @@ class PodGc {
     const surplus = finished.length - this.threshold;
     if (this.threshold <= 0 || surplus <= 0) return;
     const oldest = finished.toSorted((a, b) => compareCreation(a, b)).slice(0, surplus);
-    for (const pod of oldest) this.remove(pod, `more than ${this.threshold} Pods have ended`);
+    for (const pod of oldest) this.remove(pod, ['more than {} Pods have ended', this.threshold]);
   }
 
   /** An administrator says that the machine is off for good: its Pods need no kubelet to go. */
@@ -100,7 +106,7 @@ class PodGc {
     client.request({ method: 'GET', path: objectPath(resources.Node, name) }, ({ status }) => {
       if (status !== 404) return;
       for (const pod of informers.of('Pod').store.byIndex('onNode', name)) {
-        const why = `the node of ${pod.metadata.name} is no more`;
+        const why: Reason = ['the node of {} is no more', pod.metadata.name];
         this.fail(pod, why, 'PodGC: node no longer exists', () => this.remove(pod, why));
       }
     });
@@ -110,7 +116,7 @@ class PodGc {
    * Whoever counts Pods shall see it fail before it vanishes.
    * @param disruption what its condition says, if that is to say anything.
    */
-  private fail(pod: Pod, because: string, disruption: string | undefined, then: () => void): void {
+  private fail(pod: Pod, because: Reason, disruption: string | undefined, then: () => void): void {
     if (isPodFinished(pod)) return then();
     const { client } = this.context;
     const conditions =
@@ -135,7 +141,7 @@ class PodGc {
     );
   }
 
-  private remove(pod: Pod, because: string): void {
+  private remove(pod: Pod, because: Reason): void {
     this.context.client.request(
       {
         method: 'DELETE',

@@ -41,7 +41,7 @@ function reconcile(view: View, namespace: string, text: string) {
           key: `${namespace}/${name}`,
           body: { apiVersion: 'v1', kind: 'ConfigMap', metadata, data },
           accepts: [409],
-          because: `namespace ${namespace} has no root CA`,
+          because: ['namespace {} has no root CA', namespace],
         },
       ] as const,
     };
@@ -54,7 +54,7 @@ function reconcile(view: View, namespace: string, text: string) {
         kind: 'ConfigMap',
         key: keyOf(current),
         body: { ...current, data },
-        because: `somebody changed the root CA of ${namespace}`,
+        because: ['somebody changed the root CA of {}', namespace],
       },
     ] as const,
   };

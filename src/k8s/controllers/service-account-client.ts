@@ -2,7 +2,7 @@
  * A control loop's own identity: a service account in kube-system, and a token for it that is
  * renewed in time. Upstream: pkg/controller (DynamicClientBuilder).
  */
-import { type ApiClient, isOk } from '../client/index.ts';
+import { type ApiClient, type Reason, isOk } from '../client/index.ts';
 
 const path = '/api/v1/namespaces/kube-system/serviceaccounts';
 const lifetimeSeconds = 3_600;
@@ -39,7 +39,7 @@ class AccountToken {
   }
 
   ask(): void {
-    const because = `${this.name} needs a token`;
+    const because: Reason = ['{} needs a token', this.name];
     const body = { spec: { expirationSeconds: lifetimeSeconds } };
     this.root.request(
       { method: 'POST', path: `${path}/${this.name}/token`, body, because },
@@ -66,7 +66,7 @@ class AccountToken {
       kind: 'ServiceAccount',
       metadata: { name: this.name, namespace: 'kube-system' },
     };
-    const because = `${this.name} works under a name of its own`;
+    const because: Reason = ['{} works under a name of its own', this.name];
     this.root.request({ method: 'POST', path, body, because }, (response) => {
       // Somebody else of this process may have made it meanwhile.
       if (isOk(response) || response.status === 409) this.ask();

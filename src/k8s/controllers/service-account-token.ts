@@ -52,7 +52,7 @@ function reconcile(view: View, key: string, ca: string): ReconcileResult {
           kind: 'Secret',
           key,
           accepts: [404],
-          because: `service account ${annotations[nameKey] ?? ''} is not there`,
+          because: ['service account {} is not there', annotations[nameKey] ?? ''],
         },
       ],
     };
@@ -92,7 +92,7 @@ function reconcile(view: View, key: string, ca: string): ReconcileResult {
           metadata: { ...secret.metadata, annotations: { ...annotations, [uidKey]: uid } },
           data: { ...data, 'ca.crt': encodedCa, namespace: encodedNamespace, token },
         },
-        because: `service account ${account.metadata.name} has no token in ${name}`,
+        because: ['service account {} has no token in {}', account.metadata.name, name],
       },
     ],
   };

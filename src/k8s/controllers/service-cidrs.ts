@@ -65,7 +65,7 @@ function protect({ metadata }: ServiceCIDR): ApiWrite[] {
       key: metadata.name,
       body: { metadata: { finalizers: [finalizer] } },
       accepts: [404],
-      because: `the range ${metadata.name} must not go while it is used`,
+      because: ['the range {} must not go while it is used', metadata.name],
     },
   ];
 }
@@ -91,7 +91,7 @@ function say({ nowMs }: View, range: ServiceCIDR, condition: Condition): ApiWrit
       subresource: 'status',
       body: { status: { conditions: [{ ...condition, lastTransitionTime }] } },
       accepts: [404],
-      because: `${range.metadata.name}: ${condition.message}`,
+      because: ['{}: {}', range.metadata.name, condition.message],
     },
   ];
 }
@@ -113,7 +113,7 @@ function release(view: View, range: ServiceCIDR): ReconcileResult {
         key: name,
         body: { metadata: { '$deleteFromPrimitiveList/finalizers': [finalizer] } },
         accepts: [404],
-        because: `nobody has an address out of ${name} any more`,
+        because: ['nobody has an address out of {} any more', name],
       },
     ],
   };

@@ -30,7 +30,7 @@ function reconcile(view: View, namespace: string): ReconcileResult {
           metadata: { name: 'default', namespace },
         },
         accepts: [409],
-        because: `namespace ${namespace} has no default service account`,
+        because: ['namespace {} has no default service account', namespace],
       },
     ],
   };

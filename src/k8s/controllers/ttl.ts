@@ -44,7 +44,7 @@ function reconcile(view: View, key: string): ReconcileResult {
         key,
         body: { metadata: { annotations: { [annotation]: String(seconds) } } },
         accepts: [404],
-        because: `there are ${count} nodes`,
+        because: ['there are {} nodes', count],
       },
     ],
   };

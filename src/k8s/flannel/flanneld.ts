@@ -19,6 +19,7 @@ import {
   type ClientConfig,
   type Informer,
   InformerFactory,
+  type Reason,
   isOk,
   objectPath,
   resources,
@@ -121,7 +122,7 @@ export class Flanneld implements Daemon {
     const { NODE_NAME, POD_NAME = '', POD_NAMESPACE = '' } = this.process.env;
     if (NODE_NAME !== undefined && NODE_NAME !== '') return this.setNodeName(NODE_NAME);
     const path = objectPath(resources.Pod, `${POD_NAMESPACE}/${POD_NAME}`);
-    this.client.request({ method: 'GET', path, because: 'which Node is mine?' }, (response) => {
+    this.client.request({ method: 'GET', path, because: ['which Node is mine?'] }, (response) => {
       const name = (response.body as unknown as Pod | undefined)?.spec?.nodeName;
       if (isOk(response) && name !== undefined) return this.setNodeName(name);
       const { url } = this.options.client;
@@ -169,7 +170,7 @@ export class Flanneld implements Daemon {
       this.actor.send({ type: 'leased' });
       return;
     }
-    this.patchStatus({ metadata: { annotations } }, 'where my VTEP is', (response) => {
+    this.patchStatus({ metadata: { annotations } }, ['where my VTEP is'], (response) => {
       if (!isOk(response)) {
         this.log(
           'I',
@@ -236,7 +237,7 @@ export class Flanneld implements Daemon {
       .get(this.nodeName)
       ?.status?.conditions?.find(({ type }) => type === condition.type);
     if (old?.status === 'False' && old.reason === condition.reason) return;
-    this.patchStatus({ status: { conditions: [condition] } }, 'Pods can talk now', (response) => {
+    this.patchStatus({ status: { conditions: [condition] } }, ['Pods can talk now'], (response) => {
       if (!isOk(response))
         this.log(
           'E',
@@ -249,7 +250,7 @@ export class Flanneld implements Daemon {
 
   private patchStatus(
     body: Readonly<Record<string, unknown>>,
-    because: string,
+    because: Reason,
     done: (response: ApiResponse) => void,
   ): void {
     this.client.request(

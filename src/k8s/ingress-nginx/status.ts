@@ -8,6 +8,7 @@ import type { Ingress, IngressLoadBalancerIngress, Node, Pod } from '../../api/t
 import {
   type ApiClient,
   type InformerFactory,
+  type Reason,
   klog,
   objectPath,
   resources,
@@ -59,7 +60,11 @@ export class IngressStatusWriter {
         ...ingress,
         status: { loadBalancer: { ingress: addresses } },
       } as unknown as Json;
-      const because = `${ingress.metadata.name} is answered at ${asText(addresses) || 'no address'}`;
+      const because: Reason = [
+        '{} is answered at {}',
+        ingress.metadata.name,
+        asText(addresses) || 'no address',
+      ];
       this.client.request({ method: 'PUT', path, body, because }, () => {
         open -= 1;
         if (open === 0) done();

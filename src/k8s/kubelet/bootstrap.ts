@@ -107,7 +107,7 @@ function* obtainCertificate(client: ApiClient, nodeName: string, alarms: Alarms)
         path,
         headers: { 'content-type': 'application/json' },
         body: request,
-        because: `${nodeName} asks for its certificate`,
+        because: ['{} asks for its certificate', nodeName],
       });
       if (made.status === 201) {
         name = (made.body as unknown as CertificateSigningRequest).metadata.name;

@@ -48,7 +48,7 @@ export class MirrorPods {
         method: 'POST',
         path: `/api/v1/namespaces/${pod.metadata.namespace ?? 'default'}/pods`,
         body: mirrorOf(pod, node.metadata.uid) as unknown as Json,
-        because: 'a static Pod has no mirror',
+        because: ['a static Pod has no mirror'],
       },
       (response) => {
         if (isOk(response)) return;
@@ -68,7 +68,7 @@ export class MirrorPods {
     if (owner === undefined || !isCurrent) return this.delete(mirror);
     const isNew = owner.mirror === undefined;
     owner.mirror = mirror;
-    if (isNew) owner.report('the static Pod has its mirror');
+    if (isNew) owner.report(['the static Pod has its mirror']);
     else this.kubelet.statuses.observe(owner.uid, mirror);
   }
 
@@ -113,7 +113,7 @@ export class MirrorPods {
           gracePeriodSeconds: 0,
           preconditions: { uid: mirror.metadata.uid },
         },
-        because: 'its static Pod is gone',
+        because: ['its static Pod is gone'],
       },
       (response) => {
         if (isOk(response) || response.status === 404 || response.status === 409) return;

@@ -61,7 +61,7 @@ export class NodeStatusReporter {
     const { kubelet } = this;
     const body = newNode(kubelet.nodeFacts) as unknown as Json;
     this.client.request(
-      { method: 'POST', path: '/api/v1/nodes', body, because: 'the kubelet started' },
+      { method: 'POST', path: '/api/v1/nodes', body, because: ['the kubelet started'] },
       (response) => {
         if (isOk(response)) return this.registered(response);
         if (response.status === 409) {
@@ -170,7 +170,7 @@ export class NodeStatusReporter {
         path: `${this.path}/status`,
         headers: { 'content-type': 'application/strategic-merge-patch+json' },
         body: { status: { ...status, allocatable } } as unknown as Json,
-        because: isDue ? 'five minutes have passed' : 'the node changed',
+        because: isDue ? ['five minutes have passed'] : ['the node changed'],
       },
       (response) => {
         if (isOk(response)) this.node = response.body as unknown as Node;

@@ -7,6 +7,7 @@ import { goQuote } from '../../lib/go/text.ts';
 import type { Pod, PodStatus } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import { Actor, type Coroutine } from '../../kernel/index.ts';
+import type { Reason } from '../client/reason.ts';
 import { timing } from './config.ts';
 import { events } from './events.ts';
 import { podWorkerChart, type podWorkerMachine, type PodWorkerEffect } from './pod-worker-chart.ts';
@@ -166,7 +167,7 @@ export class PodWorker {
   }
 
   /** Writes the status that holds now. */
-  report(because: string): PodStatus {
+  report(because: Reason): PodStatus {
     const { kubelet, pod, work } = this;
     const view = new PodView(kubelet.runtime.recordsOf(this.uid));
     const generated = podStatus(pod, view, kubelet.statuses.get(this.uid) ?? pod.status, {
@@ -258,7 +259,7 @@ export class PodWorker {
     const { kubelet, pod, work } = this;
     const { random: chance } = kubelet.machine.site;
     if (kubelet.health.problem !== undefined) return { again: timing.runtimeStatusPeriod };
-    const status = this.report('the kubelet synced the Pod');
+    const status = this.report(['the kubelet synced the Pod']);
     if (isFinal(status.phase)) return 'finished';
     const left = untilDeadline(pod, status, kubelet.machine.site.clock);
     if (left === 0) return this.outlived();
@@ -321,7 +322,7 @@ export class PodWorker {
 
   private *stopContainers(): Coroutine {
     const { kubelet, work } = this;
-    this.report('the Pod is to end');
+    this.report(['the Pod is to end']);
     const { containers } = kubelet.runtime.recordsOf(this.uid);
     kubelet.probes.stopKilling(containers);
     while (!(yield* killPod(kubelet, work, this.graceSeconds))) {
@@ -329,7 +330,7 @@ export class PodWorker {
       yield* kubelet.alarms.sleep(delay, 'kill again');
     }
     kubelet.probes.remove(this.uid, containers);
-    this.report('all containers have stopped');
+    this.report(['all containers have stopped']);
   }
 
   private *cleanUp(): Coroutine {

@@ -11,6 +11,7 @@ import type { ApiClient } from '../client/api-client.ts';
 import { isOk } from '../client/network-failure.ts';
 import { objectPath, resources } from '../client/resources.ts';
 import type { Alarms } from './alarms.ts';
+import type { Reason } from '../client/reason.ts';
 
 interface Entry {
   /** Whom the API knows: a static Pod's mirror, else the Pod itself. */
@@ -24,7 +25,7 @@ interface Entry {
   isFinished: boolean;
   retry: number | undefined;
   reconcile: number | undefined;
-  because: string;
+  because: Reason;
 }
 
 const syncPeriodMs = 10_000;
@@ -47,7 +48,7 @@ export class StatusManager {
    * Takes in a new status. @param target whom to write it to, if the API knows the Pod yet.
    * @param because why it changed, for the trace.
    */
-  set(uid: string, target: Pod | undefined, status: PodStatus, because: string): void {
+  set(uid: string, target: Pod | undefined, status: PodStatus, because: Reason): void {
     const entry = this.entries.get(uid);
     if (entry === undefined) {
       this.entries.set(uid, {
@@ -92,7 +93,7 @@ export class StatusManager {
     const conditions = readinessOf(entry);
     if (conditions === undefined || entry.written === undefined) return;
     entry.written = { ...entry.written, conditions };
-    entry.because = 'the kubelet knows better whether the Pod is ready';
+    entry.because = ['the kubelet knows better whether the Pod is ready'];
     this.write(uid);
   }
 
@@ -168,7 +169,7 @@ export class StatusManager {
           gracePeriodSeconds: 0,
           preconditions: { uid: target.metadata.uid },
         },
-        because: 'all containers have stopped',
+        because: ['all containers have stopped'],
       },
       (response) => {
         entry.isWriting = false;

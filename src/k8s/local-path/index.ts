@@ -98,7 +98,7 @@ function provision(view: View, key: string, directory: string): ReconcileResult 
         key: name,
         body: volumeFor(claim, storageClass, { name, node, directory }),
         accepts: [409],
-        because: `${claim.metadata.name} needs a volume on ${node}`,
+        because: ['{} needs a volume on {}', claim.metadata.name, node],
         done: () =>
           told(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`),
       },
@@ -190,7 +190,7 @@ function remove(view: View, name: string): ReconcileResult {
         kind: 'PersistentVolume',
         key: name,
         accepts: [404],
-        because: `the claim of ${name} is gone, and its policy is Delete`,
+        because: ['the claim of {} is gone, and its policy is Delete', name],
       },
     ],
   };

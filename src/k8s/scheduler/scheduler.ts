@@ -11,9 +11,10 @@ import type { Process } from '../../host/index.ts';
 import {
   type ApiClient,
   CacheView,
-  conditionPatch,
   EventRecorder,
   InformerFactory,
+  type Reason,
+  conditionPatch,
   isOk,
   objectPath,
   resources,
@@ -186,7 +187,7 @@ export class Scheduler {
       target: { kind: 'Node', name: node.name },
     };
     const path = objectPath(resources.Pod, key, 'binding');
-    const because = `${node.name} is the best node for ${pod.metadata.name}`;
+    const because: Reason = ['{} is the best node for {}', node.name, pod.metadata.name];
     this.client.request({ method: 'POST', path, body, because }, (response) => {
       this.queue.done(key);
       if (isOk(response)) {
@@ -249,13 +250,13 @@ export class Scheduler {
       ...conditionPatch(pod, condition),
       ...(nominated === undefined ? {} : { nominatedNodeName: nominated }),
     };
-    this.patchStatus(pod, status, `no node will do for ${pod.metadata.name}`, () => undefined);
+    this.patchStatus(pod, status, ['no node will do for {}', pod.metadata.name], () => undefined);
   }
 
   private patchStatus(
     pod: Pod,
     status: Record<string, Json>,
-    because: string,
+    because: Reason,
     done: () => void,
   ): void {
     this.client.request(
@@ -271,7 +272,11 @@ export class Scheduler {
   }
 
   private evict(preemptor: Pod, { node, victims }: Eviction): void {
-    const because = `${preemptor.metadata.name} has a higher priority and needs ${node.name}`;
+    const because: Reason = [
+      '{} has a higher priority and needs {}',
+      preemptor.metadata.name,
+      node.name,
+    ];
     for (const { pod, key } of victims) {
       if (pod.metadata.deletionTimestamp !== undefined) continue;
       const path = objectPath(resources.Pod, key);

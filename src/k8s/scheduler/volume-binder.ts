@@ -81,7 +81,7 @@ const reserved = (
   kind: 'PersistentVolume',
   key: volume.metadata.name,
   body: reservedFor(volume, claim),
-  because: `${pod} is to run where ${volume.metadata.name} is`,
+  because: ['{} is to run where {} is', pod, volume.metadata.name],
 });
 
 /** The claim learns where its volume is to be made. */
@@ -92,6 +92,6 @@ function placed(claim: PersistentVolumeClaim, node: string, pod: string): ApiWri
     kind: 'PersistentVolumeClaim',
     key: keyOf(claim),
     body: { ...claim, metadata: { ...claim.metadata, annotations } },
-    because: `${pod} is to run on ${node}`,
+    because: ['{} is to run on {}', pod, node],
   };
 }

@@ -16,6 +16,7 @@ import {
   encodeCertificate,
   isOk,
   parseKubeconfig,
+  type Reason,
 } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { criSocketMark } from './phases/kubelet-start.ts';
@@ -31,7 +32,7 @@ interface Creator {
   readonly kubeconfig: string;
   readonly objects: readonly JsonObject[] | ((process: Process) => readonly JsonObject[]);
   readonly fieldManager: string;
-  readonly because: string;
+  readonly because: Reason;
   /** Nodes to patch, once they have registered themselves. */
   readonly marks?: readonly NodeMark[];
 }
@@ -50,17 +51,17 @@ export const addonsProgram = (finished: FinishedCluster): Program =>
         process.site.clock,
       ),
     fieldManager: 'kubeadm',
-    because: 'kubeadm init: add-ons',
+    because: ['kubeadm init: add-ons'],
     marks: [
-      ...finished.controlPlanes.map(({ node }) => ({
+      ...finished.controlPlanes.map(({ node }): NodeMark => ({
         node,
-        because: 'kubeadm init: mark-control-plane',
+        because: ['kubeadm init: mark-control-plane'],
         patch: (found: unknown) =>
           mergePatch(controlPlaneMarks(found), criSocketMark()) as JsonObject,
       })),
-      ...finished.workers.map((node) => ({
+      ...finished.workers.map((node): NodeMark => ({
         node,
-        because: 'kubeadm: which runtime the node has',
+        because: ['kubeadm: which runtime the node has'],
         patch: () => criSocketMark(),
       })),
     ],

@@ -1,7 +1,7 @@
 /** What the command and the boot of a finished cluster ask of the API alike. */
 import { kindByGvk } from '../../api/kinds/index.ts';
 import type { JsonObject } from '../../lib/json.ts';
-import { type ApiRequest, type ApiResponse, isOk } from '../../k8s/client/index.ts';
+import { type ApiRequest, type ApiResponse, type Reason, isOk } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 
 /** The address of an object's kind, in its namespace. */
@@ -17,7 +17,7 @@ export interface NodeMark {
   readonly node: string;
   /** A merge patch, given the Node as it is. */
   readonly patch: (found: unknown) => JsonObject;
-  readonly because: string;
+  readonly because: Reason;
 }
 
 /** One try: reads the Node, and patches it. */

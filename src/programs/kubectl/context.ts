@@ -5,8 +5,9 @@ import type { Process } from '../../host/index.ts';
 import {
   type ApiRequest,
   type ApiResponse,
-  discoveryAccept,
   type Method,
+  type Reason,
+  discoveryAccept,
   staleVersions,
 } from '../../k8s/client/index.ts';
 import { klogHeader } from '../../k8s/client/klog.ts';
@@ -36,7 +37,7 @@ export interface Call {
   /** Further headers. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Json;
-  readonly because?: string;
+  readonly because?: Reason;
 }
 
 /** Where an object is created. */
@@ -174,7 +175,7 @@ export class Context {
         ...call.headers,
       },
       ...(body === undefined ? {} : { body }),
-      because: because ?? this.typed,
+      because: because ?? ['{}', this.typed],
     } satisfies ApiRequest;
   }
 

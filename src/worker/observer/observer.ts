@@ -5,6 +5,7 @@
 import { podRequests } from '../../api/kinds/pod/facts.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Node, Pod, Service } from '../../api/types.gen.ts';
+import type { Reason } from '../../k8s/client/reason.ts';
 import type { DecisionTable } from '../../k8s/scheduler/index.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
@@ -283,7 +284,7 @@ export class Observer {
       at,
       by: text(fields, 'user'),
       what: text(fields, 'verb'),
-      because: text(fields, 'because'),
+      because: fields['because'] as Reason | undefined,
     });
     if (causes.length > maxCauses) causes.splice(1, 1);
   }

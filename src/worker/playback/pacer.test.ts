@@ -31,7 +31,6 @@ const sentence = (id: number, did: ActivityType, by = 'system:kube-scheduler'): 
   things: [],
   count: 1,
   facts: {},
-  because: '',
 });
 
 /** Returns how many real ms playback would wait after each activity. */

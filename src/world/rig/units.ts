@@ -44,7 +44,7 @@ export function rigUnits(servers: { etcd: Program; apiserver: Program }, ip: str
     kubeconfig: rigPaths.kubeconfig,
     objects: [node],
     fieldManager: 'kubectl-create',
-    because: 'the rig has one Node',
+    because: ['the rig has one Node'],
   });
   return [
     server('etcd', 'etcd key-value store', servers.etcd, ['--data-dir=/var/lib/etcd']),

@@ -5,6 +5,7 @@
 import { StatusError } from '../../../api/status.ts';
 import type { CustomResourceDefinition } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import type { Reason } from '../../client/reason.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
 import { type Server, pause, readRange } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
@@ -58,7 +59,7 @@ function* deleteInstance(
   definition: string,
 ): Coroutine {
   const { name, namespace = '' } = object.metadata;
-  const because = `the definition ${definition} is being deleted`;
+  const because: Reason = ['the definition {} is being deleted', definition];
   const context = ownContext(server, resource, { name, namespace }, because);
   try {
     yield* deleteObject(context, resource, { key, name }, options);

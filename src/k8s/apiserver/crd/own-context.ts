@@ -1,6 +1,7 @@
 /**
  * A request that the server makes of itself, for its own controllers: upstream's loopback client.
  */
+import type { Reason } from '../../client/reason.ts';
 import type { RequestContext, Server, StreamPort } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import type { WriteOptions } from '../write-options.ts';
@@ -28,7 +29,7 @@ export function ownContext(
   server: Server,
   resource: Resource,
   place: { readonly namespace?: string; readonly name: string },
-  because: string,
+  because: Reason,
   subresource = '',
 ): RequestContext {
   const { group, version, plural } = resource.kind;

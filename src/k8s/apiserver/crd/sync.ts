@@ -8,6 +8,7 @@ import type { ApiObject } from '../../../api/object.ts';
 import type { CustomResourceDefinition } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import type { Reason } from '../../client/reason.ts';
 import type { Server } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { updateObject } from '../updating.ts';
@@ -25,17 +26,17 @@ export function* syncDefinition(
   definition: CustomResourceDefinition,
   others: readonly CustomResourceDefinition[],
 ): Coroutine {
-  const write = (because: string, change: Change): Coroutine<CustomResourceDefinition> =>
+  const write = (because: Reason, change: Change): Coroutine<CustomResourceDefinition> =>
     writeStatus(server, resource, definition.metadata.name, because, change);
-  const say = (because: string, ...conditions: readonly Condition[]) =>
+  const say = (because: Reason, ...conditions: readonly Condition[]) =>
     write(because, (current) => withConditions(current, conditions, formatTime(server.site.clock)));
   let current = yield* acceptNames(server, definition, others, write);
   const approval = approvalCondition(current);
   if (approval !== undefined && !hasSaid(current, approval)) {
-    current = yield* say('its group is the community’s own', approval);
+    current = yield* say(['its group is the community’s own'], approval);
   }
   if (isConditionTrue(current, 'NamesAccepted') && !isConditionTrue(current, 'Established')) {
-    current = yield* say('its names have been accepted', established);
+    current = yield* say(['its names have been accepted'], established);
   }
   const { deletionTimestamp, finalizers = [] } = current.metadata;
   if (deletionTimestamp === undefined || !finalizers.includes(cleanupFinalizer)) return;
@@ -55,13 +56,13 @@ function* acceptNames(
   server: Server,
   definition: CustomResourceDefinition,
   others: readonly CustomResourceDefinition[],
-  write: (because: string, change: Change) => Coroutine<CustomResourceDefinition>,
+  write: (because: Reason, change: Change) => Coroutine<CustomResourceDefinition>,
 ): Coroutine<CustomResourceDefinition> {
   if (isDeepEqual(definition.spec.names, definition.status?.acceptedNames)) return definition;
   const naming = nameDefinition(definition, others);
   const isNamed = isDeepEqual(naming.names, definition.status?.acceptedNames);
   if (isNamed && hasSaid(definition, naming.accepted)) return definition;
-  return yield* write('names go to the first who asks', (current) => {
+  return yield* write(['names go to the first who asks'], (current) => {
     const { names, accepted, established: state } = nameDefinition(current, others);
     const named = withStatus(current, { ...current.status, acceptedNames: names });
     return withConditions(named, [accepted, state], formatTime(server.site.clock));
@@ -71,20 +72,20 @@ function* acceptNames(
 function* cleanUp(
   server: Server,
   definition: CustomResourceDefinition,
-  say: (because: string, condition: Condition) => Coroutine<CustomResourceDefinition>,
-  write: (because: string, change: Change) => Coroutine<CustomResourceDefinition>,
+  say: (because: Reason, condition: Condition) => Coroutine<CustomResourceDefinition>,
+  write: (because: Reason, change: Change) => Coroutine<CustomResourceDefinition>,
 ): Coroutine {
   const text = 'CustomResource deletion is in progress';
   const begun = terminating('True', 'InstanceDeletionInProgress', text);
-  if (!hasSaid(definition, begun)) yield* say('its resources go first', begun);
+  if (!hasSaid(definition, begun)) yield* say(['its resources go first'], begun);
   const outcome = isConditionTrue(definition, 'Established')
     ? yield* deleteInstances(server, definition)
     : terminating('False', 'NeverEstablished', 'resource was never established');
   if (outcome.status === 'True') {
-    yield* say('some of its resources are still there', outcome);
+    yield* say(['some of its resources are still there'], outcome);
     return;
   }
-  yield* write('none of its resources is left', (current) => {
+  yield* write(['none of its resources is left'], (current) => {
     const { finalizers = [], ...metadata } = current.metadata;
     const left = finalizers.filter((name) => name !== cleanupFinalizer);
     return withConditions(
@@ -99,7 +100,7 @@ function* writeStatus(
   server: Server,
   resource: Resource,
   name: string,
-  because: string,
+  because: Reason,
   change: Change,
 ): Coroutine<CustomResourceDefinition> {
   const context = ownContext(server, resource, { name }, because, 'status');

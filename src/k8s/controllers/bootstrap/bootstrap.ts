@@ -46,7 +46,7 @@ export const tokenCleaner = defineController({
           kind: 'Secret',
           key,
           accepts: [404],
-          because: 'the token has expired',
+          because: ['the token has expired'],
         },
       ],
     };
@@ -83,7 +83,7 @@ export const bootstrapSigner = defineController({
           kind: 'ConfigMap',
           key: infoKey,
           body: { ...map, data },
-          because: 'the bootstrap tokens have changed',
+          because: ['the bootstrap tokens have changed'],
         },
       ],
     };

@@ -20,6 +20,7 @@ import {
   signatureOf,
   type View,
   type ApiWrite,
+  type Reason,
 } from '../../client/index.ts';
 import type { LoopOptions } from '../options.ts';
 import {
@@ -59,7 +60,7 @@ const change = (
   request: Request,
   subresource: string,
   status: object,
-  because: string,
+  because: Reason,
 ): ApiWrite => ({
   verb: 'update',
   kind: 'CertificateSigningRequest',
@@ -105,7 +106,7 @@ function sign(view: View, name: string, { signingCa, signingDurationMs }: Signer
       lastUpdateTime: formatTime(view.nowMs),
     };
     const conditions = [...(request.status?.conditions ?? []), failure];
-    return { writes: [change(request, 'status', { conditions }, problem)] };
+    return { writes: [change(request, 'status', { conditions }, ['{}', problem])] };
   }
   const lifeMs = Math.min(signingDurationMs, (request.spec.expirationSeconds ?? Infinity) * 1000);
   const now = Math.floor(view.nowMs);
@@ -117,7 +118,7 @@ function sign(view: View, name: string, { signingCa, signingDurationMs }: Signer
       notAfter: now + lifeMs,
     }),
   );
-  return { writes: [change(request, 'status', { certificate }, `${name} is approved`)] };
+  return { writes: [change(request, 'status', { certificate }, ['{} is approved', name])] };
 }
 
 const reviews: Resource = {
@@ -173,7 +174,7 @@ function review(request: Request, subresource: string, yes: () => void): ApiWrit
         },
       },
     },
-    because: `may ${username} have a kubelet's certificate?`,
+    because: ["may {} have a kubelet's certificate?", username],
     done: (answer) => {
       if ((answer as unknown as { status?: { allowed?: boolean } }).status?.allowed) yes();
       return undefined;
@@ -191,7 +192,10 @@ function approval(request: Request, subresource: string, nowMs: number): ApiWrit
     lastUpdateTime: formatTime(nowMs),
   };
   const conditions = [...(request.status?.conditions ?? []), condition];
-  return change(request, 'approval', { conditions }, `${request.spec.username} may have it`);
+  return change(request, 'approval', { conditions }, [
+    '{} may have it',
+    request.spec.username as string,
+  ]);
 }
 
 /** Decided ones go after an hour, undecided ones after a day. */
@@ -213,7 +217,7 @@ function clean(view: View, name: string): ReconcileResult {
         kind: 'CertificateSigningRequest',
         key: name,
         accepts: [404],
-        because: `${name} is old`,
+        because: ['{} is old', name],
       },
     ],
   };

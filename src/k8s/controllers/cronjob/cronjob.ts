@@ -235,7 +235,7 @@ function begin(
   const create = createJob(cron, at, (job) => (made = job));
   return {
     writes: [
-      ...replaced.map((job) => deleteJob(cron, job, `${name} replaces it`)),
+      ...replaced.map((job) => deleteJob(cron, job, ['{} replaces it', name])),
       ...(made === undefined ? [create] : []),
     ],
     status: () => {
@@ -257,7 +257,7 @@ function report(cron: CronJob, status: CronJobStatus): ApiWrite[] {
       key: keyOf(cron),
       subresource: 'status',
       body: { ...cron, status },
-      because: `${status.active?.length ?? 0} Jobs of ${cron.metadata.name} are active`,
+      because: ['{} Jobs of {} are active', status.active?.length ?? 0, cron.metadata.name],
     },
   ];
 }

@@ -25,7 +25,7 @@ function surplus(
     .toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
   return ended
     .slice(0, Math.max(0, ended.length - limit))
-    .map((job) => deleteJob(cron, job, `${cron.metadata.name} keeps ${limit} such Jobs`));
+    .map((job) => deleteJob(cron, job, ['{} keeps {} such Jobs', cron.metadata.name, limit]));
 }
 
 const orderOf = ({ status, metadata }: Job): string =>

@@ -3,7 +3,7 @@ import { type ApiObject, keyOf } from '../../../api/object.ts';
 import { offsetAt, timeZone } from '../../../api/time-zones.ts';
 import type { CronJob, Job, ObjectReference } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { ApiWrite } from '../../client/index.ts';
+import type { ApiWrite, Reason } from '../../client/index.ts';
 import { controllerReference } from '../owner.ts';
 
 /** Named by the minute, so that no moment has two. */
@@ -35,7 +35,7 @@ export function createJob(cron: CronJob, at: number, made: (job: ApiObject) => v
       },
       spec,
     },
-    because: `the schedule of ${cron.metadata.name} says ${cron.spec.schedule}`,
+    because: ['the schedule of {} says {}', cron.metadata.name, cron.spec.schedule],
     done: (job) => {
       made(job);
       return {
@@ -61,7 +61,7 @@ function localTime({ spec }: CronJob, at: number): string {
   return formatTime(at + minutes * 60_000).replace('Z', offset);
 }
 
-export const deleteJob = (cron: CronJob, job: Job, because: string): ApiWrite => ({
+export const deleteJob = (cron: CronJob, job: Job, because: Reason): ApiWrite => ({
   verb: 'delete',
   kind: 'Job',
   key: keyOf(job),

@@ -98,18 +98,23 @@ function place(set: DaemonSet, nodes: readonly Node[], pods: readonly Pod[], has
     const here = byNode.get(name) ?? [];
     if (shouldRun && here.length === 0 && creates.length < burstReplicas) {
       creates.push(
-        createPod(set, daemonPod(set, name, hash), `${name} has no Pod of ${set.metadata.name}`),
+        createPod(set, daemonPod(set, name, hash), [
+          '{} has no Pod of {}',
+          name,
+          set.metadata.name,
+        ]),
       );
     } else if (mayStay) {
       for (const { pod, isFailed } of surplus(here)) {
         deletes.push(
-          deletePod(set, pod, isFailed ? `${pod.metadata.name} failed` : `${name} has two`),
+          deletePod(set, pod, isFailed ? ['{} failed', pod.metadata.name] : ['{} has two', name]),
         );
         if (isFailed) events.push(failedEvent(set, pod, name));
       }
     } else {
       for (const pod of here) {
-        if (!isPodTerminating(pod)) deletes.push(deletePod(set, pod, `${name} will not have it`));
+        if (!isPodTerminating(pod))
+          deletes.push(deletePod(set, pod, ['{} will not have it', name]));
       }
     }
   }
@@ -118,7 +123,7 @@ function place(set: DaemonSet, nodes: readonly Node[], pods: readonly Pod[], has
     if (known.has(name)) continue;
     for (const pod of here) {
       if (!pod.spec.nodeName && !isPodTerminating(pod))
-        deletes.push(deletePod(set, pod, `${name} is gone`));
+        deletes.push(deletePod(set, pod, ['{} is gone', name]));
     }
   }
   return { writes: [...creates, ...deletes], events, byNode };
@@ -210,9 +215,12 @@ function report(set: DaemonSet, status: DaemonSetStatus): ApiWrite[] {
       key: keyOf(set),
       subresource: 'status',
       body: { ...set, status: next },
-      because:
-        `${status.numberReady} of ${status.desiredNumberScheduled} Pods of ` +
-        `${set.metadata.name} are ready`,
+      because: [
+        '{} of {} Pods of {} are ready',
+        status.numberReady,
+        status.desiredNumberScheduled,
+        set.metadata.name,
+      ],
     },
   ];
 }

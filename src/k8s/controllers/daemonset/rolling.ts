@@ -39,6 +39,6 @@ export function rollingDeletes({ set, hash, nodes, byNode, nowMs }: RollingFacts
   }
   const room = Math.max(0, maxUnavailable - unavailable);
   return [...useless, ...candidates.slice(0, room)].map((pod) =>
-    deletePod(set, pod, `${pod.metadata.name} is of an old template of ${set.metadata.name}`),
+    deletePod(set, pod, ['{} is of an old template of {}', pod.metadata.name, set.metadata.name]),
   );
 }

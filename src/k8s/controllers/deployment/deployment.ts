@@ -172,7 +172,7 @@ function cleanUp({ deployment, old }: Plan): ApiWrite[] {
       kind: 'ReplicaSet',
       key: keyOf(set),
       accepts: [404],
-      because: `${deployment.metadata.name} keeps ${limit} old ReplicaSets`,
+      because: ['{} keeps {} old ReplicaSets', deployment.metadata.name, limit],
     }));
 }
 

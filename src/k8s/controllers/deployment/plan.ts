@@ -6,7 +6,7 @@
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Deployment, ReplicaSet } from '../../../api/types.gen.ts';
-import type { ObjectEvent, ApiWrite } from '../../client/index.ts';
+import type { ObjectEvent, ApiWrite, Reason } from '../../client/index.ts';
 import { templateHash } from '../hashes.ts';
 import { controllerReference } from '../owner.ts';
 import { deploymentEvents } from './events.ts';
@@ -82,7 +82,7 @@ export class Plan {
     this.update(
       set,
       next,
-      `scale ${name} from ${from} to ${to}`,
+      ['scale {} from {} to {}', name, from, to],
       isScaling ? () => deploymentEvents.scaled(this.deployment, name, from, to) : undefined,
     );
     return isScaling;
@@ -107,11 +107,11 @@ export class Plan {
       metadata: { ...set.metadata, annotations },
       spec: { ...set.spec, ...(minReadySeconds === 0 ? {} : { minReadySeconds }) },
     };
-    this.update(set, next, `${set.metadata.name} is revision ${this.revision}`, undefined);
+    this.update(set, next, ['{} is revision {}', set.metadata.name, this.revision], undefined);
   }
 
   /** One write a ReplicaSet: what was planned before for the same one is taken in. */
-  private update(set: ReplicaSet, next: ReplicaSet, because: string, done: ApiWrite['done']): void {
+  private update(set: ReplicaSet, next: ReplicaSet, because: Reason, done: ApiWrite['done']): void {
     this.replace(set, next);
     const key = keyOf(set);
     const at = this.writes.findIndex((write) => write.key === key && write.verb === 'update');
@@ -172,7 +172,7 @@ export class Plan {
       kind: 'ReplicaSet',
       key: `${deployment.metadata.namespace}/${name}`,
       body,
-      because: `${deployment.metadata.name} has a template without a ReplicaSet`,
+      because: ['{} has a template without a ReplicaSet', deployment.metadata.name],
       done: () =>
         replicas > 0 ? deploymentEvents.scaled(deployment, name, 0, replicas) : undefined,
       failed: (failure) =>

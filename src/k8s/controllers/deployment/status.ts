@@ -248,9 +248,13 @@ export function reportStatus(plan: Plan, status: DeploymentStatus): ApiWrite[] {
       key: keyOf(deployment),
       subresource: 'status',
       body: { ...deployment, metadata, status: clean },
-      because:
-        `${deployment.metadata.name}: ${status.updatedReplicas} updated, ` +
-        `${status.availableReplicas} available of ${wanted(deployment)}`,
+      because: [
+        '{}: {} updated, {} available of {}',
+        deployment.metadata.name,
+        status.updatedReplicas,
+        status.availableReplicas,
+        wanted(deployment),
+      ],
     },
   ];
 }

@@ -275,7 +275,10 @@ const write = (budget: PodDisruptionBudget, status: Status): ApiWrite => ({
   key: keyOf(budget),
   subresource: 'status',
   body: { ...budget, status },
-  because:
-    `${status.currentHealthy} of at least ${status.desiredHealthy} Pods of ` +
-    `${budget.metadata.name} are healthy`,
+  because: [
+    '{} of at least {} Pods of {} are healthy',
+    status.currentHealthy,
+    status.desiredHealthy,
+    budget.metadata.name,
+  ],
 });

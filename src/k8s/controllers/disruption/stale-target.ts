@@ -51,7 +51,7 @@ export function reconcileTarget(view: View, prefixed: string): ReconcileResult {
           metadata: { resourceVersion: pod.metadata.resourceVersion },
           status: { conditions: [condition] },
         },
-        because: `${pod.metadata.name} was to be evicted and still runs`,
+        because: ['{} was to be evicted and still runs', pod.metadata.name],
       },
     ],
   };

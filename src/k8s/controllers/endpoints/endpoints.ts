@@ -36,7 +36,7 @@ function reconcile(view: View, key: string): ReconcileResult {
           kind: 'Endpoints',
           key,
           accepts: [404],
-          because: `the Service ${key} is gone`,
+          because: ['the Service {} is gone', key],
         },
       ],
     };
@@ -75,7 +75,7 @@ function writeOf(
     kind: 'Endpoints',
     key,
     body: { apiVersion: 'v1', kind: 'Endpoints', metadata, subsets },
-    because: `the Pods behind ${name} changed`,
+    because: ['the Pods behind {} changed', name],
   } as const;
 }
 

@@ -112,7 +112,7 @@ const create = (key: string, body: Body): ApiWrite => ({
   kind: 'EndpointSlice',
   key: `${key.slice(0, key.indexOf('/'))}/`,
   body: { apiVersion: 'discovery.k8s.io/v1', kind: 'EndpointSlice', addressType: 'IPv4', ...body },
-  because: `the Endpoints ${key} were written by hand`,
+  because: ['the Endpoints {} were written by hand', key],
 });
 
 const change = (slice: EndpointSlice, { endpoints }: Body): ApiWrite => ({
@@ -120,7 +120,7 @@ const change = (slice: EndpointSlice, { endpoints }: Body): ApiWrite => ({
   kind: 'EndpointSlice',
   key: keyOf(slice),
   body: { ...slice, endpoints },
-  because: `the Endpoints that ${slice.metadata.name} mirrors have changed`,
+  because: ['the Endpoints that {} mirrors have changed', slice.metadata.name],
 });
 
 const remove = (slice: EndpointSlice): ApiWrite => ({
@@ -128,5 +128,5 @@ const remove = (slice: EndpointSlice): ApiWrite => ({
   kind: 'EndpointSlice',
   key: keyOf(slice),
   accepts: [404],
-  because: `${slice.metadata.name} mirrors nothing any more`,
+  because: ['{} mirrors nothing any more', slice.metadata.name],
 });

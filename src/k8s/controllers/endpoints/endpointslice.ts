@@ -15,6 +15,7 @@ import {
   type View,
   type ApiWrite,
 } from '../../client/index.ts';
+import type { Reason } from '../../client/reason.ts';
 import { controllerReference } from '../owner.ts';
 import { hasSelector, type Member, membersOf, type ResolvedPort, servicesFor } from './members.ts';
 
@@ -170,8 +171,8 @@ function fill(
 const isSame = (service: Service, slice: EndpointSlice, endpoints: readonly Endpoint[]): boolean =>
   isDeepEqual(slice.endpoints, endpoints) && isDeepEqual(slice.metadata.labels, labelsOf(service));
 
-const reasonOf = ({ metadata: { name } }: Service, { endpoints }: Content): string =>
-  endpoints.length === 0 ? `no Pod is behind ${name}` : `the Pods behind ${name} changed`;
+const reasonOf = ({ metadata: { name } }: Service, { endpoints }: Content): Reason =>
+  endpoints.length === 0 ? ['no Pod is behind {}', name] : ['the Pods behind {} changed', name];
 
 const update = (service: Service, slice: EndpointSlice, content: Content): ApiWrite => ({
   verb: 'update',
@@ -186,7 +187,7 @@ const remove = (service: Service, slice: EndpointSlice): ApiWrite => ({
   kind: 'EndpointSlice',
   key: keyOf(slice),
   accepts: [404],
-  because: `${service.metadata.name} needs this slice no more`,
+  because: ['{} needs this slice no more', service.metadata.name],
 });
 
 const create = (service: Service, { ports, endpoints }: Content): ApiWrite => ({
@@ -207,8 +208,8 @@ const create = (service: Service, { ports, endpoints }: Content): ApiWrite => ({
   },
   because:
     endpoints.length === 0
-      ? `no Pod is behind ${service.metadata.name}`
-      : `${endpoints.length} Pods are behind ${service.metadata.name}`,
+      ? ['no Pod is behind {}', service.metadata.name]
+      : ['{} Pods are behind {}', endpoints.length, service.metadata.name],
 });
 
 const labelsOf = ({ metadata, spec }: Service): Readonly<Record<string, string>> => ({

@@ -9,10 +9,11 @@ import {
   type ApiResponse,
   type ControllerContext,
   type Informer,
-  isOk,
-  objectPath,
+  type Reason,
   type ServedResource,
   WorkQueue,
+  isOk,
+  objectPath,
 } from '../../client/index.ts';
 import { isDefinition, isSameResource, servedBy } from '../custom-resources.ts';
 import type { Loop, LoopOptions } from '../options.ts';
@@ -255,9 +256,11 @@ class GarbageCollector {
           preconditions: { uid: object.metadata.uid },
           propagationPolicy,
         },
-        because:
-          `its owner ${owner?.kind} ${owner?.name} ` +
-          (isWaitedFor ? 'waits for its end' : 'is gone'),
+        because: [
+          isWaitedFor ? 'its owner {} {} waits for its end' : 'its owner {} {} is gone',
+          owner?.kind ?? '',
+          owner?.name ?? '',
+        ],
       },
       (response) => done(isSettled(response)),
     );
@@ -298,7 +301,7 @@ class GarbageCollector {
     const { uid, ownerReferences = [], resourceVersion } = object.metadata;
     const freed = ownerReferences.map((owner) => ({ ...owner, blockOwnerDeletion: false }));
     const metadata = { uid, resourceVersion, ownerReferences: freed };
-    this.patch(resource, object, metadata, 'its owners and dependents wait in a circle', done);
+    this.patch(resource, object, metadata, ['its owners and dependents wait in a circle'], done);
   }
 
   private dropOwners(
@@ -317,7 +320,7 @@ class GarbageCollector {
         resourceVersion,
         ownerReferences: rest.length === 0 ? null : rest,
       },
-      'an owner is gone, others are left',
+      ['an owner is gone, others are left'],
       done,
     );
   }
@@ -330,7 +333,8 @@ class GarbageCollector {
   ): void {
     const { resourceVersion, finalizers = [] } = object.metadata;
     const rest = finalizers.filter((finalizer) => finalizer !== name);
-    const because = name === orphan ? 'its dependents are on their own' : 'its dependents are gone';
+    const because: Reason =
+      name === orphan ? ['its dependents are on their own'] : ['its dependents are gone'];
     this.patch(
       resource,
       object,
@@ -347,7 +351,7 @@ class GarbageCollector {
     resource: GraphNode['resource'],
     object: ApiObject,
     metadata: object,
-    because: string,
+    because: Reason,
     done: Answered,
   ): void {
     this.client.request(

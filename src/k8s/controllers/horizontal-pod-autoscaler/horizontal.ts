@@ -22,6 +22,7 @@ import {
   objectPath,
   resources,
   type ServedResource,
+  type Reason,
 } from '../../client/index.ts';
 import type { Loop } from '../options.ts';
 import { type Memory, withinLimits } from './limits.ts';
@@ -254,7 +255,7 @@ class Turn {
     more: Partial<HorizontalPodAutoscalerStatus>,
   ): void {
     const body = { ...scale, spec: { ...scale.spec, replicas } } as never;
-    const because = `${this.autoscaler.metadata.name}: ${reason}`;
+    const because: Reason = ['{}: {}', this.autoscaler.metadata.name, reason];
     this.context.client.request({ method: 'PUT', path, body, because }, (response) => {
       if (!isOk(response)) {
         const error = messageOf(response);
@@ -313,7 +314,7 @@ class Turn {
     if (isDeepEqual(status, next)) return;
     const path = objectPath(resources.HorizontalPodAutoscaler, keyOf(this.autoscaler), 'status');
     const body = { ...this.autoscaler, status: next } as never;
-    const because = `what ${metadata.name} found`;
+    const because: Reason = ['what {} found', metadata.name];
     this.context.client.request({ method: 'PUT', path, body, because }, () => undefined);
   }
 }

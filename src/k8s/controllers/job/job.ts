@@ -17,6 +17,7 @@ import {
   nothingToDo,
   type View,
   type ApiWrite,
+  type Reason,
 } from '../../client/index.ts';
 import { claim } from '../claim.ts';
 import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
@@ -99,12 +100,12 @@ function strayPods(view: View, key: string, job: Job | undefined): readonly ApiW
       const owner = controllerRefOf(pod);
       return job === undefined || (owner !== undefined && owner.uid !== job.metadata.uid);
     })
-    .map((pod) => untrack(pod, `the Job of ${pod.metadata.name} is no more`));
+    .map((pod) => untrack(pod, ['the Job of {} is no more', pod.metadata.name]));
 }
 
 function step(look: JobLook): Managed {
   const { job, verdict } = look;
-  if (verdict !== undefined) return stopAll(look, `${job.metadata.name} has ended`);
+  if (verdict !== undefined) return stopAll(look, ['{} has ended', job.metadata.name]);
   return isTerminating(job) ? stuck(look) : manage(look);
 }
 
@@ -134,7 +135,7 @@ function news(job: Job, verdict: Verdict | undefined): readonly ObjectEvent[] {
 
 /** The status, and after it the finalizers of those that it has noted. */
 function report(job: Job, { status, counted, end }: Tracked): ApiWrite[] {
-  const because = `${status.active ?? 0} Pods of ${job.metadata.name} are active`;
+  const because: Reason = ['{} Pods of {} are active', status.active ?? 0, job.metadata.name];
   const update: ApiWrite[] = isDeepEqual(job.status, status)
     ? []
     : [
@@ -144,13 +145,16 @@ function report(job: Job, { status, counted, end }: Tracked): ApiWrite[] {
           key: keyOf(job),
           subresource: 'status',
           body: { ...job, status },
-          because: end === undefined ? because : `${job.metadata.name} has ended: ${end.reason}`,
+          because:
+            end === undefined
+              ? because
+              : ['{} has ended: {}', job.metadata.name, end.reason as string],
           ...(end === undefined ? {} : { done: () => endEvent(job, end) }),
         },
       ];
   const released = counted
     .filter(isTracked)
-    .map((pod): ApiWrite => untrack(pod, `${pod.metadata.name} is counted`));
+    .map((pod): ApiWrite => untrack(pod, ['{} is counted', pod.metadata.name]));
   return [...update, ...released];
 }
 

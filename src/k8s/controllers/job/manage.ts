@@ -4,7 +4,7 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { EnvVar, Job, Pod, PodSpec } from '../../../api/types.gen.ts';
-import type { ApiWrite } from '../../client/index.ts';
+import type { ApiWrite, Reason } from '../../client/index.ts';
 import { createPod, deletePod, podFromTemplate } from '../pod-control.ts';
 import { rankForDeletion } from '../pod-ranking.ts';
 import { includes } from './intervals.ts';
@@ -41,17 +41,17 @@ export interface Managed {
 const idle = ({ active }: JobLook): Managed => ({ writes: [], active: active.length, deleted: [] });
 
 /** All that runs goes: the Job has ended. Their finalizers stay until they are counted. */
-export function stopAll(look: JobLook, because: string): Managed {
+export function stopAll(look: JobLook, because: Reason): Managed {
   const { job, active } = look;
   return { writes: active.map((pod) => deletePod(job, pod, because)), active: 0, deleted: active };
 }
 
 export function manage(look: JobLook): Managed {
   const { job, active } = look;
-  if (job.spec.suspend) return remove(look, active, `${job.metadata.name} is suspended`);
+  if (job.spec.suspend) return remove(look, active, ['{} is suspended', job.metadata.name]);
   const wanted = wantedOf(look);
   const surplus = surplusOf(look, Math.max(0, active.length - wanted)).slice(0, burst);
-  if (surplus.length > 0) return remove(look, surplus, `${keyOf(job)} wants ${wanted} Pods`);
+  if (surplus.length > 0) return remove(look, surplus, ['{} wants {} Pods', keyOf(job), wanted]);
   const waitedFor = replacesOnlyFailed(job) ? look.terminating : 0;
   const missing = Math.min(burst, wanted - waitedFor - active.length);
   return missing > 0 ? grow(look, missing) : idle(look);
@@ -66,7 +66,7 @@ function wantedOf({ job, succeeded, active, failedIndexes }: JobLook): number {
 }
 
 /** These never count as failures: they give up their finalizer before they go. */
-function remove({ job, active }: JobLook, pods: readonly Pod[], because: string): Managed {
+function remove({ job, active }: JobLook, pods: readonly Pod[], because: Reason): Managed {
   const writes = pods.flatMap((pod) => [untrack(pod, because), deletePod(job, pod, because)]);
   // All finalizers first, then all deletes: both in one go.
   const ordered = [
@@ -77,7 +77,7 @@ function remove({ job, active }: JobLook, pods: readonly Pod[], because: string)
 }
 
 /** Lets go of a Pod that has been counted, or need not be. */
-export const untrack = (pod: Pod, because: string): ApiWrite => ({
+export const untrack = (pod: Pod, because: Reason): ApiWrite => ({
   verb: 'patch',
   kind: 'Pod',
   key: keyOf(pod),
@@ -105,7 +105,11 @@ function grow(look: JobLook, missing: number): Managed {
   const { job, pods, active, nowMs } = look;
   const waitMs = hasLimitPerIndex(job) ? 0 : jobDelay(job, pods, nowMs);
   if (waitMs > 0) return { ...idle(look), waitMs };
-  const because = `${job.metadata.name} wants ${job.spec.parallelism ?? 1} Pods at a time`;
+  const because: Reason = [
+    '{} wants {} Pods at a time',
+    job.metadata.name,
+    job.spec.parallelism ?? 1,
+  ];
   if (!isIndexed(job)) {
     const body = plainPod(job);
     const writes = Array.from({ length: missing }, () => createPod(job, body, because));

@@ -15,6 +15,7 @@ import {
   type InformerFactory,
   performWrites,
   type ApiWrite,
+  type Reason,
 } from '../../client/index.ts';
 import type { Loop, LoopOptions } from '../options.ts';
 import { nodeEvents } from './events.ts';
@@ -164,9 +165,11 @@ class NodeLifecycle {
       key: keyOf(node),
       subresource: 'status',
       body: { ...node, status: { ...node.status, conditions } },
-      because:
-        `no sign of life from ${node.metadata.name} for ` +
-        `${this.options.nodeMonitorGracePeriodMs / 1000} s`,
+      because: [
+        'no sign of life from {} for {} s',
+        node.metadata.name,
+        this.options.nodeMonitorGracePeriodMs / 1000,
+      ],
     });
   }
 
@@ -199,11 +202,11 @@ class NodeLifecycle {
       node.spec.taints?.some((taint) => taint.key === key && taint.effect === 'NoExecute') ?? false;
     if (status === 'True') {
       this.toTaint.delete(name);
-      this.swap(node, undefined, [notReady, unreachable], `${name} is ready again`);
+      this.swap(node, undefined, [notReady, unreachable], ['{} is ready again', name]);
       return;
     }
     const [wanted, other] = status === 'False' ? [notReady, unreachable] : [unreachable, notReady];
-    if (has(other)) this.swap(node, wanted, [other], `${name} is now ${wanted}`);
+    if (has(other)) this.swap(node, wanted, [other], ['{} is now {}', name, wanted]);
     else if (!has(wanted)) this.toTaint.add(name);
   }
 
@@ -215,14 +218,14 @@ class NodeLifecycle {
     if (!this.zones.tryTaint(node, this.now)) return;
     this.toTaint.delete(name);
     const [add, remove] = status === 'False' ? [notReady, unreachable] : [unreachable, notReady];
-    this.swap(node, add, [remove], `${name} is ${add}: Pods that do not tolerate it must go`);
+    this.swap(node, add, [remove], ['{} is {}: Pods that do not tolerate it must go', name, add]);
   }
 
   private swap(
     node: Node,
     add: string | undefined,
     remove: readonly string[],
-    because: string,
+    because: Reason,
   ): void {
     const taints = swapNoExecute(node, add, remove, this.client.process.site.clock);
     if (taints !== undefined) this.write(writeTaints(node, taints, because));
@@ -272,5 +275,5 @@ const markNotReady = (pod: Pod, time: string): ApiWrite => ({
       ),
     },
   },
-  because: `${pod.spec.nodeName} is not ready, and so its Pods are not`,
+  because: ['{} is not ready, and so its Pods are not', pod.spec.nodeName as string],
 });

@@ -9,9 +9,10 @@ import type { Pod, Taint } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { TimerHandle } from '../../../kernel/index.ts';
 import {
-  conditionPatch,
   type ControllerContext,
   EventRecorder,
+  type Reason,
+  conditionPatch,
   objectPath,
   resources,
   tolerates,
@@ -106,7 +107,11 @@ class TaintEviction {
     const { client } = this.context;
     const key = keyOf(pod);
     this.recorder.record(pod, nodeEvents.marked(key));
-    const because = `${pod.metadata.name} tolerates the taints of ${pod.spec.nodeName} no longer`;
+    const because: Reason = [
+      '{} tolerates the taints of {} no longer',
+      pod.metadata.name,
+      pod.spec.nodeName as string,
+    ];
     client.request(
       {
         method: 'PATCH',

@@ -11,6 +11,8 @@ import {
   nothingToDo,
   type View,
   type ApiWrite,
+  formatReason,
+  type Reason,
 } from '../../client/index.ts';
 
 export const notReady = 'node.kubernetes.io/not-ready';
@@ -66,14 +68,17 @@ function wantedKeys({ spec, status }: Node): ReadonlySet<string> {
   return keys;
 }
 
-const describe = (name: string, missing: readonly string[], surplus: readonly Taint[]): string =>
-  [
-    ...missing.map((key) => `${name} has become ${key}`),
-    ...surplus.map(({ key }) => `${name} is no longer ${key}`),
-  ].join(', ');
+/** Returns the reason for a change of taints. Several changes at once are joined and not translated. */
+function describe(name: string, missing: readonly string[], surplus: readonly Taint[]): Reason {
+  const changes = [
+    ...missing.map((key): Reason => ['{} has become {}', name, key]),
+    ...surplus.map(({ key }): Reason => ['{} is no longer {}', name, key]),
+  ];
+  return changes.length > 1 ? ['{}', changes.map(formatReason).join(', ')] : (changes[0] as Reason);
+}
 
 /** Replaces a node's taints, if nobody else has changed the node meanwhile. */
-export const writeTaints = (node: Node, taints: readonly Taint[], because: string): ApiWrite => ({
+export const writeTaints = (node: Node, taints: readonly Taint[], because: Reason): ApiWrite => ({
   verb: 'patch',
   kind: 'Node',
   key: keyOf(node),

@@ -22,6 +22,7 @@ import {
   type View,
   waitsForConsumer,
   type ApiWrite,
+  type Reason,
 } from '../../client/index.ts';
 import { provisioning, withDefaultClass } from './provisioning.ts';
 import { volumePhase } from './phase.ts';
@@ -177,7 +178,7 @@ function bind(
   claim: PersistentVolumeClaim,
   nowMs: number,
 ): ReconcileResult {
-  const because = `${volume.metadata.name} does for ${claim.metadata.name}`;
+  const because: Reason = ['{} does for {}', volume.metadata.name, claim.metadata.name];
   const { claimRef } = volume.spec;
   if (claimRef?.uid !== claim.metadata.uid) {
     const body = reservedFor(volume, claim);
@@ -221,7 +222,7 @@ const phased = (claim: PersistentVolumeClaim, status: object): ApiWrite => ({
   key: keyOf(claim),
   subresource: 'status',
   body: { ...claim, status },
-  because: `${claim.metadata.name} is ${(status as { phase: string }).phase}`,
+  because: ['{} is {}', claim.metadata.name, (status as { phase: string }).phase],
 });
 
 function volumed(view: View, name: string): ReconcileResult {
@@ -260,7 +261,7 @@ function unbind(volume: PersistentVolume, nowMs: number): ReconcileResult {
         kind: 'PersistentVolume',
         key: volume.metadata.name,
         body,
-        because: `the claim of ${volume.metadata.name} has another volume`,
+        because: ['the claim of {} has another volume', volume.metadata.name],
       },
     ],
   };

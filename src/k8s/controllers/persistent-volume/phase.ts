@@ -21,5 +21,5 @@ export const volumePhase = (
       ...(message === undefined ? {} : { message }),
     },
   },
-  because: `${volume.metadata.name} is ${phase}`,
+  because: ['{} is {}', volume.metadata.name, phase],
 });

@@ -76,7 +76,7 @@ function protect(
         key: keyOf(object),
         body: { ...object, metadata: { ...object.metadata, finalizers: next } },
         accepts: isGoing ? [404] : [],
-        because: isGoing ? `nobody uses ${name} any more` : `${name} is to be protected`,
+        because: isGoing ? ['nobody uses {} any more', name] : ['{} is to be protected', name],
       },
     ],
   };

@@ -4,7 +4,7 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
-import type { ObjectEvent, View, ApiWrite } from '../../client/index.ts';
+import type { ObjectEvent, View, ApiWrite, Reason } from '../../client/index.ts';
 import { storageClassOf } from '../../../api/storage.ts';
 
 const defaultAnnotation = 'storageclass.kubernetes.io/is-default-class';
@@ -47,7 +47,7 @@ export function provisioning(
     [oldProvisionerAnnotation]: provisioner,
   };
   const body = { ...claim, metadata: { ...claim.metadata, annotations: named } };
-  const because = `${provisioner} is to make a volume for ${claim.metadata.name}`;
+  const because: Reason = ['{} is to make a volume for {}', provisioner, claim.metadata.name];
   const write: ApiWrite = {
     verb: 'update',
     kind: 'PersistentVolumeClaim',
@@ -74,7 +74,7 @@ export function withDefaultClass(view: View, claim: PersistentVolumeClaim): ApiW
     kind: 'PersistentVolumeClaim',
     key: keyOf(claim),
     body: { ...claim, spec },
-    because: `${chosen.metadata.name} is the default class`,
+    because: ['{} is the default class', chosen.metadata.name],
   };
 }
 

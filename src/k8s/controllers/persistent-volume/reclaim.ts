@@ -26,7 +26,7 @@ export function reclaim(volume: PersistentVolume, nowMs: number): ReconcileResul
           kind: 'PersistentVolume',
           key: name,
           accepts: [404],
-          because: `the claim of ${name} is gone, and its policy is Delete`,
+          because: ['the claim of {} is gone, and its policy is Delete', name],
         },
       ],
     };

@@ -28,6 +28,7 @@ import {
   type View,
   type ApiWrite,
   type WriteFailure,
+  type Reason,
 } from '../../client/index.ts';
 import { claim, setsThatSelect } from '../claim.ts';
 import { withCondition, withoutCondition } from '../condition.ts';
@@ -110,12 +111,17 @@ function reconcile(view: View, kind: SetKind, key: string): ReconcileResult {
 
 function grow(set: PodSet, count: number): ApiWrite[] {
   const body = podFromTemplate(set, set.spec.template);
-  const because = `${set.metadata.name} wants ${set.spec.replicas ?? 1} replicas`;
+  const because: Reason = ['{} wants {} replicas', set.metadata.name, set.spec.replicas ?? 1];
   return Array.from({ length: count }, () => createPod(set, body, because));
 }
 
 function shrink(view: View, set: PodSet, pods: readonly Pod[], count: number): ApiWrite[] {
-  const because = `${set.metadata.name} wants ${set.spec.replicas ?? 1} replicas, not ${pods.length}`;
+  const because: Reason = [
+    '{} wants {} replicas, not {}',
+    set.metadata.name,
+    set.spec.replicas ?? 1,
+    pods.length,
+  ];
   if (count >= pods.length) return pods.map((pod) => deletePod(set, pod, because));
   return rankForDeletion(pods, relatedPods(view, set), view.nowMs)
     .slice(0, count)
@@ -181,9 +187,12 @@ function report(
     observedGeneration: set.metadata.generation ?? 0,
   };
   if (isDeepEqual(nonZero(set.status ?? {}), nonZero(status))) return [];
-  const because =
-    `${set.metadata.name} has ${counted.replicas} Pods, ` +
-    `${counted.readyReplicas} of them ready`;
+  const because: Reason = [
+    '{} has {} Pods, {} of them ready',
+    set.metadata.name,
+    counted.replicas,
+    counted.readyReplicas as number,
+  ];
   return [
     {
       verb: 'update',

@@ -176,7 +176,7 @@ class QuotaController {
         method: 'PUT',
         path: objectPath(resources.ResourceQuota, key, 'status'),
         body: { ...quota, status } as never,
-        because: `quota ${quota.metadata.name} is counted`,
+        because: ['quota {} is counted', quota.metadata.name],
       },
       (response) => this.finished(key, isOk(response)),
     );

@@ -6,7 +6,7 @@
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, PodTemplateSpec, StatefulSet } from '../../../api/types.gen.ts';
-import type { ObjectEvent, View, ApiWrite } from '../../client/index.ts';
+import type { ObjectEvent, View, ApiWrite, Reason } from '../../client/index.ts';
 import {
   ordinalOf,
   podNameOf,
@@ -122,7 +122,7 @@ class Round {
           `${isFailed ? 'failed' : 'terminated'} Pod ${pod.metadata.name}`,
       },
     });
-    this.writes.push(deleteStatefulPod(set, pod, `${pod.metadata.name} has ended`));
+    this.writes.push(deleteStatefulPod(set, pod, ['{} has ended', pod.metadata.name]));
     return false;
   }
 
@@ -159,7 +159,7 @@ class Round {
       }
       if (this.isMonotonic && !this.isAvailable(pod) && pod !== firstUnhealthy) return false;
       const wanted = set.spec.replicas ?? 1;
-      this.writes.push(deleteStatefulPod(set, pod, `${keyOf(set)} wants ${wanted} replicas`));
+      this.writes.push(deleteStatefulPod(set, pod, ['{} wants {} replicas', keyOf(set), wanted]));
       if (this.isMonotonic) return false;
     }
     return true;
@@ -172,7 +172,11 @@ class Round {
     const from = set.spec.updateStrategy?.rollingUpdate?.partition ?? 0;
     for (const { pod } of this.places.slice(from).toReversed()) {
       if (pod !== undefined && revisionOf(pod) !== revisions.update && !isPodTerminating(pod)) {
-        const because = `${pod.metadata.name} is of an old template of ${set.metadata.name}`;
+        const because: Reason = [
+          '{} is of an old template of {}',
+          pod.metadata.name,
+          set.metadata.name,
+        ];
         this.writes.push(deleteStatefulPod(set, pod, because));
         return;
       }

@@ -24,7 +24,7 @@ export function retain(view: View, set: StatefulSet, pod: Pod, isCondemned: bool
         kind: 'PersistentVolumeClaim',
         key: keyOf(claim),
         body: next,
-        because: `${set.metadata.name} says when ${name} may go`,
+        because: ['{} says when {} may go', set.metadata.name, name],
       },
     ];
   });

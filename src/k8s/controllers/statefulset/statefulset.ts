@@ -140,9 +140,12 @@ function report(set: StatefulSet, status: StatefulSetStatus): ApiWrite[] {
       key: keyOf(set),
       subresource: 'status',
       body: { ...set, status: next },
-      because:
-        `${status.readyReplicas ?? 0} of ${set.spec.replicas ?? 1} Pods of ` +
-        `${set.metadata.name} are ready`,
+      because: [
+        '{} of {} Pods of {} are ready',
+        status.readyReplicas ?? 0,
+        set.spec.replicas ?? 1,
+        set.metadata.name,
+      ],
     },
   ];
 }

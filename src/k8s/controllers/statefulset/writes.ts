@@ -4,7 +4,7 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
-import type { ObjectEvent, View, ApiWrite, WriteFailure } from '../../client/index.ts';
+import type { ObjectEvent, View, ApiWrite, WriteFailure, Reason } from '../../client/index.ts';
 import { claimsOf, type PodClaim } from './identity.ts';
 
 type Verb = 'create' | 'update' | 'delete';
@@ -58,7 +58,7 @@ export function createStatefulPod(
       key: `${namespace}/${name}`,
       body,
       ...(isBatched ? { isBatched } : {}),
-      because: `${set.metadata.name} wants ${set.spec.replicas ?? 1} replicas`,
+      because: ['{} wants {} replicas', set.metadata.name, set.spec.replicas ?? 1],
       ...telling(set, 'create', name),
     },
   ];
@@ -70,7 +70,7 @@ const createClaim = (set: StatefulSet, podName: string, { name, body }: PodClaim
   key: `${set.metadata.namespace}/${name}`,
   body,
   accepts: [409],
-  because: `${podName} claims a volume`,
+  because: ['{} claims a volume', podName],
   done: () =>
     succeeded(
       set,
@@ -86,7 +86,7 @@ const createClaim = (set: StatefulSet, podName: string, { name, body }: PodClaim
     ),
 });
 
-export const deleteStatefulPod = (set: StatefulSet, pod: Pod, because: string): ApiWrite => ({
+export const deleteStatefulPod = (set: StatefulSet, pod: Pod, because: Reason): ApiWrite => ({
   verb: 'delete',
   kind: 'Pod',
   key: keyOf(pod),
@@ -100,6 +100,6 @@ export const updateStatefulPod = (set: StatefulSet, pod: Pod): ApiWrite => ({
   kind: 'Pod',
   key: keyOf(pod),
   body: pod,
-  because: `${pod.metadata.name} lost its identity`,
+  because: ['{} lost its identity', pod.metadata.name],
   ...telling(set, 'update', pod.metadata.name),
 });

@@ -45,7 +45,7 @@ function reconcile(view: View, key: string): ReconcileResult {
           preconditions: { uid: job.metadata.uid },
         },
         accepts: [404],
-        because: `${job.metadata.name} ended ${ttl} s ago`,
+        because: ['{} ended {} s ago', job.metadata.name, ttl],
       },
     ],
   };

@@ -82,7 +82,7 @@ export const uploadCertsPhase: Phase<InitContext> = {
         },
         ...readers,
       ],
-      'kubeadm init: upload-certs',
+      ['kubeadm init: {}', 'upload-certs'],
     );
     if (!call.is('skip-certificate-key-print')) {
       call.say(`[upload-certs] Using certificate key:\n${key}`);
@@ -153,7 +153,7 @@ function* shortToken(call: Call, config: ClientConfig): Coroutine<JsonObject> {
     groups: [],
   };
   const object = tokenSecret(token, call.process.site.clock);
-  yield* createAll(call, config, [object], 'kubeadm init: upload-certs');
+  yield* createAll(call, config, [object], ['kubeadm init: {}', 'upload-certs']);
   const path = `/api/v1/namespaces/kube-system/secrets/bootstrap-token-${id}`;
   const { body } = yield* ask(call, config, { method: 'GET', path });
   const { uid } = (body as { metadata: { uid: string } }).metadata;

@@ -1,7 +1,7 @@
 /** Creates objects through the API, and updates those that are there. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { sleep } from '../../../host/index.ts';
-import { type ClientConfig, isOk } from '../../../k8s/client/index.ts';
+import { type ClientConfig, type Reason, isOk } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { criSocketMark } from '../phases/kubelet-start.ts';
 import { collectionOf, markNode, type NodeMark } from '../requests.ts';
@@ -15,7 +15,7 @@ export function* createAll(
   call: Call,
   config: ClientConfig,
   objects: readonly JsonObject[],
-  because: string,
+  because: Reason,
 ): Coroutine {
   for (const object of objects) yield* createOrUpdate(call, config, object, because);
 }
@@ -24,7 +24,7 @@ function* createOrUpdate(
   call: Call,
   config: ClientConfig,
   object: JsonObject,
-  because: string,
+  because: Reason,
 ): Coroutine {
   const { site } = call.process;
   const giveUpAt = site.now + call.timeoutMs('kubernetesAPICall');
@@ -69,5 +69,5 @@ export const noteCriSocket = (call: Call, config: ClientConfig, node: string): C
   patchNode(call, config, {
     node,
     patch: () => criSocketMark(criSocketOf(call)),
-    because: 'kubeadm: which runtime the node has',
+    because: ['kubeadm: which runtime the node has'],
   });

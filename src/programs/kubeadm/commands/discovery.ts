@@ -241,7 +241,7 @@ function* clusterInfo(
     const response = yield* ask(
       call,
       { server, trust },
-      { method: 'GET', path, query: { timeout: '10s' }, because: 'a machine wants to join' },
+      { method: 'GET', path, query: { timeout: '10s' }, because: ['a machine wants to join'] },
     );
     const data = (response.body as { data?: Data } | null)?.data ?? {};
     const lack =

@@ -1,7 +1,7 @@
 /** The phases of `kubeadm init` that speak with the new API server. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
-import type { ClientConfig } from '../../../k8s/client/index.ts';
+import type { ClientConfig, Reason } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { serverUrlOf } from '../configuration.ts';
 import { clusterInfo, tokenRights, tokenSecret } from '../phases/bootstrap-token.ts';
@@ -29,7 +29,7 @@ function* adminOf(context: InitContext): Coroutine<ClientConfig> {
   // Only the super-administrator may say what the administrators may do; a control plane that has joined has none.
   const path = kubeconfigPath('super-admin');
   if (context.isAdminBound !== true && call.read(path) !== undefined) {
-    const because = 'kubeadm init: admin.conf may do all';
+    const because: Reason = ['kubeadm init: admin.conf may do all'];
     yield* createAll(call, configOf(call, path), [adminBinding], because);
     context.isAdminBound = true;
   }
@@ -37,7 +37,7 @@ function* adminOf(context: InitContext): Coroutine<ClientConfig> {
 }
 
 function* create(context: InitContext, objects: readonly JsonObject[], phase: string): Coroutine {
-  yield* createAll(context.call, yield* adminOf(context), objects, `kubeadm init: ${phase}`);
+  yield* createAll(context.call, yield* adminOf(context), objects, ['kubeadm init: {}', phase]);
 }
 
 export const waitPhase: InitPhase = {
@@ -103,7 +103,7 @@ export const markPhase: InitPhase = {
     yield* patchNode(call, yield* adminOf(context), {
       node,
       patch: (found) => controlPlaneMarks(found, taints),
-      because: 'kubeadm init: mark-control-plane',
+      because: ['kubeadm init: mark-control-plane'],
     });
   },
 };

@@ -45,7 +45,7 @@ export function* createToken(call: Call): Coroutine {
     path: secretsPath,
     headers: { 'content-type': 'application/json' },
     body: object,
-    because: 'kubeadm token create',
+    because: ['kubeadm token create'],
   });
   if (response.status === 409) throw new Refusal(`a token with id "${id}" already exists`);
   if (!isOk(response)) throw new Refusal(messageOf(response));
@@ -108,7 +108,7 @@ export function* deleteTokens(call: Call): Coroutine {
     const response = yield* ask(call, adminOf(call), {
       method: 'DELETE',
       path: `${secretsPath}/bootstrap-token-${id}`,
-      because: 'kubeadm token delete',
+      because: ['kubeadm token delete'],
     });
     if (!isOk(response)) {
       throw new Refusal(`failed to delete bootstrap token "${id}": ${messageOf(response)}`);

@@ -3,7 +3,13 @@
  * the releases are 1.33.0 and 1.33.1; `diff` always shows three lines around a change.
  * Follows cmd/kubeadm/app/cmd/upgrade.
  */
-import { type ClientConfig, credentialPaths, isOk, releaseOf } from '../../../k8s/client/index.ts';
+import {
+  type ClientConfig,
+  type Reason,
+  credentialPaths,
+  isOk,
+  releaseOf,
+} from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
@@ -32,7 +38,7 @@ interface UpgradeContext {
   readonly isControlPlane: boolean;
 }
 
-const because = 'kubeadm upgrade';
+const because: Reason = ['kubeadm upgrade'];
 const notHere = 'Not a control plane node.';
 
 function* applyPreflight({ call, cluster, from }: UpgradeContext): Coroutine {

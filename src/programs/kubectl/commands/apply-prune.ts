@@ -89,7 +89,7 @@ export function* prune(
             path: pathOf(resource, namespace, itemName),
             query: { dryRun: dryRun === 'server' ? 'All' : undefined },
             body: { propagationPolicy: 'Background' },
-            because: `${groupVersion(resource)} ${itemName} is in the files no more`,
+            because: ['{} {} is in the files no more', groupVersion(resource), itemName],
           });
         }
         const suffix =

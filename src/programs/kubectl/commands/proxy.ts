@@ -177,7 +177,7 @@ function* passedOn(context: Context, request: HttpRequest, path: string): Corout
       ...(type === undefined ? {} : { 'content-type': type }),
     },
     ...(request.body === '' ? {} : { body: bodyOf(request.body, type ?? '') }),
-    because: context.typed,
+    because: ['{}', context.typed],
   });
 }
 

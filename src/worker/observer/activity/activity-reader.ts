@@ -114,7 +114,7 @@ export class ActivityReader {
     if (user === 'etcd') return undefined;
     if (unnarratedKinds.has(kind) || bootstrapUsers.test(user)) return undefined;
     // Objects that kubeadm creates are narrated with its phases.
-    if (/^kubeadm (init|join|upgrade)/.test(record.because)) return undefined;
+    if (/^kubeadm (init|join|upgrade)/.test(record.because?.[0] ?? '')) return undefined;
     if (user !== learner && previous !== undefined) {
       if (this.isSystemObject(metadata.namespace ?? '', metadata.uid)) return undefined;
     }

@@ -3,6 +3,7 @@ import type { ApiObject, OwnerReference } from '../../../api/object.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { WriteRecord } from '../../../trace/records.ts';
 import type { Activity, ActivityType, NarratedObject } from '../../protocol.ts';
+import type { Reason } from '../../../k8s/client/reason.ts';
 
 /** The user name of the learner, who uses the laptop's console and injects faults. */
 export const learner = 'kubernetes-admin';
@@ -14,7 +15,7 @@ export interface ActivityDraft extends Omit<Activity, 'id' | 'count'> {
 
 /** The optional parts of a draft. */
 interface DraftOptions {
-  readonly because?: string;
+  readonly because?: Reason | undefined;
   readonly facts?: Activity['facts'];
   readonly things?: readonly NarratedObject[];
   readonly dueAt?: number;
@@ -31,7 +32,7 @@ export function draft(
   did: ActivityType,
   more: DraftOptions = {},
 ): ActivityDraft {
-  const { because = '', facts = {}, things = [], about = '', ...rest } = more;
+  const { because, facts = {}, things = [], about = '', ...rest } = more;
   // Each command of the learner is an activity of its own.
   const command = by === learner ? because : '';
   const topic = [userGroupOf(by), did, things[0]?.kind, about, command].join('/');

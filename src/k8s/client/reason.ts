@@ -1,0 +1,176 @@
+/** Reasons for API requests: the `because` that the trace records and the inspector's "why?" shows. */
+
+/**
+ * Every reason, with the arguments that fill its `{}` placeholders. The page translates a reason by
+ * its key. Keys are part of the history hash (see `formatReason`): to reword what users read, edit
+ * the page's dictionaries, not the key.
+ */
+export interface ReasonArguments {
+  // Workloads
+  '{} has a template without a ReplicaSet': [deployment: string];
+  'scale {} from {} to {}': [replicaSet: string, from: number, to: number];
+  '{} is revision {}': [replicaSet: string, revision: string];
+  '{} keeps {} old ReplicaSets': [deployment: string, limit: number];
+  '{}: {} updated, {} available of {}': [
+    deployment: string,
+    updated: number | undefined,
+    available: number | undefined,
+    desired: number,
+  ];
+  '{} wants {} replicas': [owner: string, replicas: number];
+  '{} wants {} replicas, not {}': [owner: string, replicas: number, actual: number];
+  '{} has {} Pods, {} of them ready': [owner: string, pods: number, ready: number];
+  '{} adopts {}: its selector matches': [owner: string, object: string];
+  '{} releases {}: its labels no longer match': [owner: string, object: string];
+  '{} keeps {} old revisions': [owner: string, limit: number];
+  '{} has a template that its history does not know': [owner: string];
+  '{} is used again': [revision: string];
+  '{} has no Pod of {}': [node: string, daemonSet: string];
+  '{} failed': [pod: string];
+  '{} is gone': [node: string];
+  '{} has two': [node: string];
+  '{} will not have it': [node: string];
+  '{} is of an old template of {}': [pod: string, owner: string];
+  '{} of {} Pods of {} are ready': [ready: number, desired: number, owner: string];
+  '{} says when {} may go': [statefulSet: string, claim: string];
+  '{} claims a volume': [pod: string];
+  '{} lost its identity': [pod: string];
+  '{} wants {} Pods': [job: string, pods: number];
+  '{} wants {} Pods at a time': [job: string, pods: number];
+  '{} Pods of {} are active': [pods: number, job: string];
+  '{} is suspended': [job: string];
+  '{} is counted': [pod: string];
+  '{} has ended': [name: string];
+  '{} has ended: {}': [job: string, reason: string];
+  'the Job of {} is no more': [pod: string];
+  '{} ended {} s ago': [job: string, seconds: number];
+  '{} Jobs of {} are active': [jobs: number, cronJob: string];
+  'the schedule of {} says {}': [cronJob: string, schedule: string];
+  '{} keeps {} such Jobs': [cronJob: string, limit: number];
+  '{} replaces it': [job: string];
+  'what {} found': [autoscaler: string];
+  '{} of at least {} Pods of {} are healthy': [healthy: number, desired: number, budget: string];
+  '{} was to be evicted and still runs': [pod: string];
+  'more than {} Pods have ended': [threshold: number];
+  '{} is being deleted and was never bound': [pod: string];
+  '{} is being deleted and {} is out of service': [pod: string, node: string];
+  'the node of {} is no more': [pod: string];
+  // Scheduling and nodes
+  '{} is the best node for {}': [node: string, pod: string];
+  'no node will do for {}': [pod: string];
+  '{} has a higher priority and needs {}': [pod: string, node: string];
+  '{} is to run where {} is': [pod: string, volume: string];
+  '{} is to run on {}': [pod: string, node: string];
+  '{} has no Pod network yet': [node: string];
+  'there are {} nodes': [nodes: number];
+  'no sign of life from {} for {} s': [node: string, seconds: number];
+  '{} is not ready, and so its Pods are not': [node: string];
+  '{} is ready again': [node: string];
+  '{} has become {}': [node: string, taint: string];
+  '{} is no longer {}': [node: string, taint: string];
+  '{} is now {}': [node: string, taint: string];
+  '{} is {}: Pods that do not tolerate it must go': [node: string, taint: string];
+  '{} tolerates the taints of {} no longer': [pod: string, node: string];
+  'the kubelet started': [];
+  'the kubelet synced the Pod': [];
+  'the kubelet knows better whether the Pod is ready': [];
+  'the Pod is to end': [];
+  'all containers have stopped': [];
+  'five minutes have passed': [];
+  'the node changed': [];
+  'a static Pod has no mirror': [];
+  'the static Pod has its mirror': [];
+  'its static Pod is gone': [];
+  'which Node is mine?': [];
+  'where my VTEP is': [];
+  'Pods can talk now': [];
+  // Services
+  'the Service {} is gone': [service: string];
+  'the Pods behind {} changed': [service: string];
+  'no Pod is behind {}': [service: string];
+  '{} Pods are behind {}': [pods: number, service: string];
+  '{} does not fit its Service': [ip: string];
+  '{} needs this slice no more': [service: string];
+  'the Endpoints {} were written by hand': [endpoints: string];
+  'the Endpoints that {} mirrors have changed': [slice: string];
+  '{} mirrors nothing any more': [slice: string];
+  '{}/{} takes {}': [namespace: string, service: string, ip: string];
+  'nobody has {} any more': [ip: string];
+  'the range {} must not go while it is used': [range: string];
+  'nobody has an address out of {} any more': [range: string];
+  '{} is answered at {}': [ingress: string, addresses: string];
+  // Storage
+  '{} has an ephemeral volume {}': [pod: string, volume: string];
+  '{} needs a volume on {}': [claim: string, node: string];
+  '{} is to make a volume for {}': [provisioner: string, claim: string];
+  '{} does for {}': [volume: string, claim: string];
+  '{} is {}': [name: string, phase: string];
+  '{} is the default class': [storageClass: string];
+  '{} is to be protected': [name: string];
+  'nobody uses {} any more': [name: string];
+  'the claim of {} has another volume': [volume: string];
+  'the claim of {} is gone, and its policy is Delete': [volume: string];
+  // Owners, namespaces, accounts
+  'its owner {} {} is gone': [kind: string, name: string];
+  'its owner {} {} waits for its end': [kind: string, name: string];
+  'an owner is gone, others are left': [];
+  'its owners and dependents wait in a circle': [];
+  'its dependents are gone': [];
+  'its dependents are on their own': [];
+  'the namespace {} is being deleted': [namespace: string];
+  'what is left of {}': [namespace: string];
+  'nothing is left in {}': [namespace: string];
+  '{} is created in {}': [kind: string, namespace: string];
+  'namespace {} has no default service account': [namespace: string];
+  'namespace {} has no root CA': [namespace: string];
+  'somebody changed the root CA of {}': [namespace: string];
+  'service account {} is not there': [account: string];
+  'service account {} has no token in {}': [account: string, secret: string];
+  '{} needs a token': [controller: string];
+  '{} works under a name of its own': [controller: string];
+  'quota {} is counted': [quota: string];
+  'the roles that {} is the sum of have changed': [role: string];
+  "may {} have a kubelet's certificate?": [user: string];
+  '{} is approved': [request: string];
+  '{} may have it': [user: string];
+  '{} is old': [request: string];
+  'the token has expired': [];
+  'the bootstrap tokens have changed': [];
+  // API server
+  'the API server keeps what every cluster has': [];
+  'leader election of {}': [component: string];
+  'the definition {} is being deleted': [definition: string];
+  'its group is the community’s own': [];
+  'its names have been accepted': [];
+  'names go to the first who asks': [];
+  'its resources go first': [];
+  'some of its resources are still there': [];
+  'none of its resources is left': [];
+  // Commands
+  '{} {} is in the files no more': [apiVersion: string, name: string];
+  'kubeadm init: add-ons': [];
+  'kubeadm init: mark-control-plane': [];
+  'kubeadm init: admin.conf may do all': [];
+  'kubeadm init: {}': [phase: string];
+  'a machine wants to join': [];
+  '{} asks for its certificate': [node: string];
+  'kubeadm: which runtime the node has': [];
+  'kubeadm upgrade': [];
+  'kubeadm token create': [];
+  'kubeadm token delete': [];
+  'the rig has one Node': [];
+  // Not translated: a command line, or a message of the Kubernetes API
+  '{}': [text: string];
+  '{}: {}': [name: string, message: string];
+}
+
+/** A key followed by its arguments: `['{} wants {} replicas', 'web', 3]`. */
+export type Reason = {
+  [Key in keyof ReasonArguments]: readonly [Key, ...ReasonArguments[Key]];
+}[keyof ReasonArguments];
+
+/** Returns the key with its arguments filled in, or '' without a reason. The trace hashes this text. */
+export function formatReason(reason: Reason | undefined): string {
+  let index = 0;
+  return reason?.[0].replace(/\{\}/g, () => `${reason[++index]}`) ?? '';
+}
