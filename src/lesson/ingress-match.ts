@@ -1,6 +1,10 @@
 /** Finds the Ingress whose rule a request matched, from a cluster's state. */
 import type { Ingress, IngressClass, Pod } from '../api/types.gen.ts';
-import { usesRegex, type NginxLocation, getBackendServers } from '../k8s/ingress-nginx/routes.ts';
+import {
+  usesRegex,
+  type NginxLocation,
+  getBackendServers,
+} from '../addons/ingress-nginx/routes.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
 import type { ClusterState } from '../trace/cluster-state.ts';
 

@@ -12,13 +12,13 @@ import { kubernetesReleases } from '../k8s/client/index.ts';
 import { coredns } from '../k8s/coredns/index.ts';
 import { kubeControllerManager } from '../k8s/controllers/kube-controller-manager.ts';
 import { cniPluginFiles, flanneld, installCniPlugin, installConf } from '../k8s/flannel/index.ts';
-import { ingressController } from '../k8s/ingress-nginx/index.ts';
+import { ingressController } from '../addons/ingress-nginx/index.ts';
 import { kubeProxy } from '../k8s/kube-proxy/index.ts';
-import { localPathProvisioner } from '../k8s/local-path/index.ts';
-import { metricsServer } from '../k8s/metrics-server/index.ts';
-import { networkPolicies } from '../k8s/network-policies/index.ts';
+import { localPathProvisioner } from '../addons/local-path/index.ts';
+import { metricsServer } from '../addons/metrics-server/index.ts';
+import { networkPolicies } from '../addons/network-policies/index.ts';
 import { kubeScheduler } from '../k8s/scheduler/kube-scheduler.ts';
-import { ingressNginxVersions } from './ingress-nginx-manifest.ts';
+import { ingressNginxVersions } from '../addons/ingress-nginx/manifest.ts';
 import { versions } from '../k8s/client/component-versions.ts';
 import { logLinks } from '../images/nginx/log-files.ts';
 

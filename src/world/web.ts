@@ -10,13 +10,13 @@ import { bytesOf } from '../kernel/bytes.ts';
 import { yamlText } from '../lib/yaml/print.ts';
 import { flannelObjects } from '../k8s/flannel/manifest.ts';
 import documentation from './documentation.json' with { type: 'json' };
-import { ingressNginxManifest } from './ingress-nginx-manifest.ts';
+import { ingressNginxManifest } from '../addons/ingress-nginx/manifest.ts';
 import { versions } from '../k8s/client/component-versions.ts';
-import { isLocalPath, localPathManifest } from './local-path-manifest.ts';
-import { isNetworkPolicies, networkPoliciesManifest } from './network-policies-manifest.ts';
+import { isLocalPath, localPathManifest } from '../addons/local-path/manifest.ts';
+import { isNetworkPolicies, networkPoliciesManifest } from '../addons/network-policies/manifest.ts';
 import { moreExamples } from './more-examples.ts';
 import { repositoryFile } from './repositories/index.ts';
-import { isMetricsServer, metricsServerManifest } from './metrics-server-manifest.ts';
+import { isMetricsServer, metricsServerManifest } from '../addons/metrics-server/manifest.ts';
 
 const examples = documentation as unknown as Readonly<
   Record<string, readonly JsonObject[] | undefined>

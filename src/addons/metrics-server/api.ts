@@ -7,8 +7,8 @@ import type { Json, JsonObject } from '../../lib/json.ts';
 import { matches, parseSelector } from '../../api/selectors.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import type { Lister } from '../client/index.ts';
-import type { ApiRequest, ApiResponse } from '../client/wire.ts';
+import type { Lister } from '../../k8s/client/index.ts';
+import type { ApiRequest, ApiResponse } from '../../k8s/client/wire.ts';
 import type { Samples, Usage } from './samples.ts';
 
 export interface Facts {

@@ -6,8 +6,8 @@
  */
 import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
 import { stackOf } from '../../host/net/stack.ts';
-import { ApiClient, InformerFactory, klog, parseFlags } from '../client/index.ts';
-import { inClusterConfig } from '../client/in-cluster.ts';
+import { ApiClient, InformerFactory, klog, parseFlags } from '../../k8s/client/index.ts';
+import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { chainsFor, isOwn, root } from './rules.ts';
 
 export const networkPolicies: Program = { name: 'netpol', start };

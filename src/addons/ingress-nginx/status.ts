@@ -12,7 +12,7 @@ import {
   klog,
   objectPath,
   resources,
-} from '../client/index.ts';
+} from '../../k8s/client/index.ts';
 
 const asText = (addresses: readonly IngressLoadBalancerIngress[]): string =>
   addresses.map(({ ip, hostname }) => ip ?? hostname ?? '').join(' ');

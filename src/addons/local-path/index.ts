@@ -21,8 +21,8 @@ import {
   nothingToDo,
   type View,
   waitsForConsumer,
-} from '../client/index.ts';
-import { inClusterConfig } from '../client/in-cluster.ts';
+} from '../../k8s/client/index.ts';
+import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { storageClassOf } from '../../api/storage.ts';
 
 export const localPathProvisioner: Program = { name: 'local-path-provisioner', start };

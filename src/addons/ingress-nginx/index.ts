@@ -20,8 +20,8 @@ import {
   InformerFactory,
   klog,
   parseFlags,
-} from '../client/index.ts';
-import { inClusterConfig } from '../client/in-cluster.ts';
+} from '../../k8s/client/index.ts';
+import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { fakeCertificate, renderNginxConfig } from './configuration.ts';
 import type { IngressSources } from './routes.ts';
 import { IngressStatusWriter } from './status.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Node, Pod } from '../../api/types.gen.ts';
-import { Store } from '../client/index.ts';
+import { Store } from '../../k8s/client/index.ts';
 import { answer } from './api.ts';
 import { Samples } from './samples.ts';
 

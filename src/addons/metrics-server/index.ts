@@ -17,12 +17,12 @@ import { serveHttp } from '../../host/net/serve-http.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Node } from '../../api/types.gen.ts';
-import { ApiClient, InformerFactory, isOk, klog, parseFlags } from '../client/index.ts';
-import { inClusterConfig } from '../client/in-cluster.ts';
-import type { ClientMessage, Credential } from '../client/wire.ts';
+import { ApiClient, InformerFactory, isOk, klog, parseFlags } from '../../k8s/client/index.ts';
+import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
+import type { ClientMessage, Credential } from '../../k8s/client/wire.ts';
 import { answer } from './api.ts';
 import { Samples } from './samples.ts';
-import { refusePlain } from '../client/tls-port.ts';
+import { refusePlain } from '../../k8s/client/tls-port.ts';
 
 const kubeletPort = 10_250;
 const defaultPort = 10_250;

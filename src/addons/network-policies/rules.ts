@@ -12,7 +12,7 @@ import type {
   NetworkPolicyPort,
   Pod,
 } from '../../api/types.gen.ts';
-import { selectorMatches } from '../client/index.ts';
+import { selectorMatches } from '../../k8s/client/index.ts';
 
 export interface Cluster {
   readonly pods: readonly Pod[];
