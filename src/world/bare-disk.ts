@@ -4,8 +4,8 @@ import { packagedUnits } from '../host/systemd.ts';
 import { armoured } from '../shell/commands/packages/machine/keys.ts';
 import { ubuntuSources, ubuntuSourcesPath } from '../shell/commands/packages/machine/sources.ts';
 import type { WorldDefinition } from './definition.ts';
-import { sshPackage } from './node-packages.ts';
-import { rockyPackages } from './repositories/rocky.ts';
+import { sshPackage } from '../internet/repositories/node-packages.ts';
+import { rockyPackages } from '../internet/repositories/rocky.ts';
 import { rockyDisk } from './rocky-disk.ts';
 
 /** Programs that a cluster's packages bring. */

@@ -9,7 +9,12 @@ import { serverUrlOf } from '../programs/kubeadm/configuration.ts';
 import { controlPlaneFiles, nodeFiles } from '../programs/kubeadm/phases/finished.ts';
 import { finishedOf } from './finished-cluster.ts';
 import { loadBalancerFiles } from '../programs/haproxy/disk.ts';
-import { containerdPackage, kubeadmPackage, kubeletPackage, sshPackage } from './node-packages.ts';
+import {
+  containerdPackage,
+  kubeadmPackage,
+  kubeletPackage,
+  sshPackage,
+} from '../internet/repositories/node-packages.ts';
 import { rigFiles } from './rig/files.ts';
 import { homeOf } from '../host/home.ts';
 import { sampleManifests } from './sample-manifests.ts';

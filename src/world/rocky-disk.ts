@@ -3,7 +3,7 @@ import { executable, type FileTable } from '../host/index.ts';
 import { bootFiles } from '../host/kernel-facts/index.ts';
 import { packagedUnits } from '../host/systemd.ts';
 import { rpmDatabase } from '../shell/commands/packages/machine/database.ts';
-import { firewalldPackage } from './node-packages.ts';
+import { firewalldPackage } from '../internet/repositories/node-packages.ts';
 
 const keyPath = '/etc/pki/rpm-gpg/RPM-GPG-KEY-Rocky-9';
 

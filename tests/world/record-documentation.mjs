@@ -1,5 +1,5 @@
 /**
- * Writes src/world/documentation.json: the objects of the documentation's manifests that
+ * Writes src/internet/documentation.json: the objects of the documentation's manifests that
  * `kubectl apply -f https://k8s.io/examples/…` finds, out of the recorded ones in
  * tests/golden/examples-dryrun.jsonl. Objects only: no comments, none with long scripts.
  */
@@ -102,5 +102,5 @@ for (const [path, list] of Object.entries(found)) {
 const lines = Object.keys(found)
   .sort()
   .map((path) => `${JSON.stringify(path)}:${JSON.stringify(found[path])}`);
-writeFileSync(here('../../src/world/documentation.json'), `{\n${lines.join(',\n')}\n}\n`);
+writeFileSync(here('../../src/internet/documentation.json'), `{\n${lines.join(',\n')}\n}\n`);
 console.log(`${lines.length} files, ${lines.join().length} bytes`);

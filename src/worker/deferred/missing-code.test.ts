@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { kubectlWith } from '../../programs/kubectl/kubectl.ts';
 import { installKubectl } from '../../programs/kubectl/late.ts';
-import { webPage } from '../../world/web.ts';
+import { webPage } from '../../internet/web.ts';
 import type { Input } from '../protocol.ts';
 import { meetMissingCode } from './missing-code.ts';
 import { DirectorHarness } from '../testing.ts';

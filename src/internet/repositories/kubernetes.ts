@@ -2,7 +2,7 @@
 import { executable } from '../../host/index.ts';
 import { kubernetesReleases } from '../../k8s/client/index.ts';
 import type { SigningKey } from '../../shell/commands/packages/machine/keys.ts';
-import { kubeadmPackage, kubeletPackage } from '../node-packages.ts';
+import { kubeadmPackage, kubeletPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
 
 /** The packages of one release, `1.33.1`. */

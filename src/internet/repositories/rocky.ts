@@ -1,6 +1,6 @@
 /** What Rocky Linux 9's own repositories have for a node. A container runtime is not among it. */
 import { executable } from '../../host/index.ts';
-import { firewalldPackage } from '../node-packages.ts';
+import { firewalldPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
 
 const baseOs = (): readonly Package[] => [

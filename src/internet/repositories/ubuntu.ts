@@ -4,7 +4,7 @@
  */
 import { executable } from '../../host/index.ts';
 import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd-default.ts';
-import { containerdPackage } from '../node-packages.ts';
+import { containerdPackage } from './node-packages.ts';
 import { dockerdFiles } from './docker.ts';
 import type { Package, Repository } from './package.ts';
 

@@ -1,7 +1,7 @@
 /** What the packages of a node put on its disk: programs, and their units for systemd. */
-import { executable, type FileTable } from '../host/index.ts';
-import { packagedUnits } from '../host/systemd.ts';
-import { zoneText } from '../shell/commands/machine/firewalld.ts';
+import { executable, type FileTable } from '../../host/index.ts';
+import { packagedUnits } from '../../host/systemd.ts';
+import { zoneText } from '../../shell/commands/machine/firewalld.ts';
 
 /** Of containerd.io, without Docker's config.toml. */
 export const containerdPackage = (release?: string): FileTable => ({

@@ -4,7 +4,7 @@
  */
 import { executable, type FileTable } from '../../host/index.ts';
 import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd-default.ts';
-import { containerdPackage } from '../node-packages.ts';
+import { containerdPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
 
 const configuration = (): string => `#   Copyright 2018-2022 Docker Inc.
