@@ -4,7 +4,7 @@
  */
 import { worldByName } from './definition.ts';
 import type { SavedBranch, SessionFile, SessionRecord, TimedMove } from './session-file.ts';
-import type { TimedInput } from './input.ts';
+import type { TimedInput } from './inputs/input.ts';
 
 /** When worlds opened before sessions said so. */
 const firstOpenAt = 120_000;

@@ -5,7 +5,7 @@ import { savedJson } from '../api/saved-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
 import { asOpenedNow } from './session-clock.ts';
 import { recordProblem } from './session-record.ts';
-import { type TimedInput, isInput } from './input.ts';
+import { type TimedInput, isInput } from './inputs/input.ts';
 import { versionedWorldNames } from './definition.ts';
 
 /** What a learner does in a lesson and not in the cluster. */

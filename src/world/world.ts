@@ -9,12 +9,12 @@ import {
   type TraceSink,
   historyHash,
 } from '../kernel/index.ts';
-import type { Answer } from './api-port.ts';
+import type { Answer } from './inputs/api-port.ts';
 import { assemble } from './assemble.ts';
 import { type WorldDefinition, entranceOf } from './definition.ts';
-import { inputAddress } from './input-handler.ts';
+import { inputAddress } from './inputs/input-handler.ts';
 import { MachineWatcher } from '../trace/machine-watcher.ts';
-import type { Input, TimedInput } from './input.ts';
+import type { Input, TimedInput } from './inputs/input.ts';
 import type { Watch } from '../trace/watch-records.ts';
 import { Writes } from '../trace/writes.ts';
 

@@ -1,5 +1,5 @@
 /** Somebody at the page: reads what it shows, types, waits for prompts, breaks things. */
-import { faultOf } from '../../src/world/fault-words.ts';
+import { faultOf } from '../../src/world/inputs/fault-words.ts';
 import { durationMs } from '../../src/world/player.ts';
 import type { Director, Input, ViewUpdate } from '../../src/worker/protocol.ts';
 import type { Step } from './scenario.ts';

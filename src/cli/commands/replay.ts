@@ -8,7 +8,7 @@ import { migrateSession } from '../../worker/session-migration/migrate-session.t
 import { type World, worldByName } from '../../world/index.ts';
 import { replay as replaySession } from '../../world/session-replay.ts';
 import type { SessionFile } from '../../world/session-file.ts';
-import { mainTerminal } from '../../world/input-handler.ts';
+import { mainTerminal } from '../../world/inputs/input-handler.ts';
 import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';
 import { descriptions } from '../descriptions.ts';

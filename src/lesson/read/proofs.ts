@@ -1,5 +1,5 @@
 /** Parses the tests of a lesson: its solutions, and the wrong attempts that it must reject. */
-import { faultForms, faultOf } from '../../world/fault-words.ts';
+import { faultForms, faultOf } from '../../world/inputs/fault-words.ts';
 import type { LearnerAction } from '../course.ts';
 import type { Step } from '../lesson.ts';
 import { resolveKindName, namespace } from '../resources.ts';

@@ -1,5 +1,5 @@
 /** Injects a lesson's faults as ordinary inputs, so that a session replays them. */
-import { faultOf } from '../../world/fault-words.ts';
+import { faultOf } from '../../world/inputs/fault-words.ts';
 import type { Engine } from '../engine.ts';
 import type { Timeline } from './timeline.ts';
 

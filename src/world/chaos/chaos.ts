@@ -22,7 +22,7 @@ import {
   nameOf,
 } from '../invariants/index.ts';
 import type { SessionFile } from '../session-file.ts';
-import type { TimedInput } from '../input.ts';
+import type { TimedInput } from '../inputs/input.ts';
 import { World } from '../world.ts';
 import {
   type ChaosAction,

@@ -2,7 +2,7 @@
 import type { SeededRandom, Ms } from '../../kernel/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { isNode } from '../definition.ts';
-import type { Fault } from '../input.ts';
+import type { Fault } from '../inputs/input.ts';
 import { type ChaosAction, type Lot, type Step, controlPlane, worker } from './actions.ts';
 
 /** A step that breaks or mends something. */

@@ -1,22 +1,22 @@
 /** What is on the machines' disks when they are first switched on: as kubeadm leaves them. */
-import { executable, type FileTable, type Machine } from '../host/index.ts';
-import { writeKubeconfig } from '../k8s/client/index.ts';
-import { systemUuidOf } from '../host/machine-id.ts';
-import { nodePackageDatabase } from '../shell/commands/packages/machine/database.ts';
+import { executable, type FileTable, type Machine } from '../../host/index.ts';
+import { writeKubeconfig } from '../../k8s/client/index.ts';
+import { systemUuidOf } from '../../host/machine-id.ts';
+import { nodePackageDatabase } from '../../shell/commands/packages/machine/database.ts';
 import { bareDisk } from './bare-disk.ts';
-import { isNode, isWaiting, type WorldDefinition } from './definition.ts';
-import { serverUrlOf } from '../programs/kubeadm/configuration.ts';
-import { controlPlaneFiles, nodeFiles } from '../programs/kubeadm/phases/finished.ts';
+import { isNode, isWaiting, type WorldDefinition } from '../definition.ts';
+import { serverUrlOf } from '../../programs/kubeadm/configuration.ts';
+import { controlPlaneFiles, nodeFiles } from '../../programs/kubeadm/phases/finished.ts';
 import { finishedOf } from './finished-cluster.ts';
-import { loadBalancerFiles } from '../programs/haproxy/disk.ts';
+import { loadBalancerFiles } from '../../programs/haproxy/disk.ts';
 import {
   containerdPackage,
   kubeadmPackage,
   kubeletPackage,
   sshPackage,
-} from '../internet/repositories/node-packages.ts';
-import { rigFiles } from './rig/files.ts';
-import { homeOf } from '../host/home.ts';
+} from '../../internet/repositories/node-packages.ts';
+import { rigFiles } from '../rig/files.ts';
+import { homeOf } from '../../host/home.ts';
 import { sampleManifests } from './sample-manifests.ts';
 
 /** The control plane's address, as kubeconfigs name it. */

@@ -1,7 +1,7 @@
 /** Describes the cluster that kubeadm would have built on a world's machines. */
-import type { WorldDefinition } from './definition.ts';
-import { finishedCluster } from '../programs/kubeadm/configuration.ts';
-import type { FinishedCluster } from '../programs/kubeadm/phases/finished.ts';
+import type { WorldDefinition } from '../definition.ts';
+import { finishedCluster } from '../../programs/kubeadm/configuration.ts';
+import type { FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';
 
 /** Of a world: its load balancer, if it has one, is the control planes' endpoint. */
 export function finishedOf({ machines, release }: WorldDefinition): FinishedCluster {

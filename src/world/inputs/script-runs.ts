@@ -2,8 +2,8 @@
  * Scripts from outside: one bash for each, without a terminal, on the console's machine. What
  * they print is in the trace, piece by piece, and so is their end. For the command line.
  */
-import { Inbox, type Machine, type Process, type Sink, defaultPath } from '../host/index.ts';
-import { homeOf } from '../host/home.ts';
+import { Inbox, type Machine, type Process, type Sink, defaultPath } from '../../host/index.ts';
+import { homeOf } from '../../host/home.ts';
 
 /** A script to run. `run` is the outside's name for it; `stdin` is all that it can read. */
 export interface ScriptInput {

@@ -1,9 +1,9 @@
 /** A machine that has an operating system and nothing else: what Rocky Linux 9's installer leaves. */
-import { executable, type FileTable } from '../host/index.ts';
-import { bootFiles } from '../host/kernel-facts/index.ts';
-import { packagedUnits } from '../host/systemd.ts';
-import { rpmDatabase } from '../shell/commands/packages/machine/database.ts';
-import { firewalldPackage } from '../internet/repositories/node-packages.ts';
+import { executable, type FileTable } from '../../host/index.ts';
+import { bootFiles } from '../../host/kernel-facts/index.ts';
+import { packagedUnits } from '../../host/systemd.ts';
+import { rpmDatabase } from '../../shell/commands/packages/machine/database.ts';
+import { firewalldPackage } from '../../internet/repositories/node-packages.ts';
 
 const keyPath = '/etc/pki/rpm-gpg/RPM-GPG-KEY-Rocky-9';
 

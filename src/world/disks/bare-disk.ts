@@ -1,11 +1,11 @@
 /** A machine that has an operating system and nothing else: what its installer leaves for a server. */
-import { executable, type FileTable } from '../host/index.ts';
-import { packagedUnits } from '../host/systemd.ts';
-import { armoured } from '../shell/commands/packages/machine/keys.ts';
-import { ubuntuSources, ubuntuSourcesPath } from '../shell/commands/packages/machine/sources.ts';
-import type { WorldDefinition } from './definition.ts';
-import { sshPackage } from '../internet/repositories/node-packages.ts';
-import { rockyPackages } from '../internet/repositories/rocky.ts';
+import { executable, type FileTable } from '../../host/index.ts';
+import { packagedUnits } from '../../host/systemd.ts';
+import { armoured } from '../../shell/commands/packages/machine/keys.ts';
+import { ubuntuSources, ubuntuSourcesPath } from '../../shell/commands/packages/machine/sources.ts';
+import type { WorldDefinition } from '../definition.ts';
+import { sshPackage } from '../../internet/repositories/node-packages.ts';
+import { rockyPackages } from '../../internet/repositories/rocky.ts';
 import { rockyDisk } from './rocky-disk.ts';
 
 /** Programs that a cluster's packages bring. */

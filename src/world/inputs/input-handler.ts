@@ -8,13 +8,13 @@ import {
   Terminal,
   openFiles,
   loginEnvironment,
-} from '../host/index.ts';
-import { runtimeOf } from '../host/runtime/index.ts';
-import { type Site, assert } from '../kernel/index.ts';
+} from '../../host/index.ts';
+import { runtimeOf } from '../../host/runtime/index.ts';
+import { type Site, assert } from '../../kernel/index.ts';
 import type { ApiPort } from './api-port.ts';
-import { EndedPrograms } from '../trace/ended-programs.ts';
-import { Browser } from '../programs/browser/browser.ts';
-import { homeOf } from '../host/home.ts';
+import { EndedPrograms } from '../../trace/ended-programs.ts';
+import { Browser } from '../../programs/browser/browser.ts';
+import { homeOf } from '../../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
 import type { Fault, Input } from './input.ts';
 

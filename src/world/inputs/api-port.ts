@@ -3,8 +3,8 @@
  * and what it answers is handed out as it happens. It is at home on the control plane's machine,
  * or the load balancer's, so that real clients need no other one: the laptop can be switched off.
  */
-import type { Connection, Machine, Process, Program } from '../host/index.ts';
-import type { ClientMessage, ServerMessage } from '../k8s/client/wire.ts';
+import type { Connection, Machine, Process, Program } from '../../host/index.ts';
+import type { ClientMessage, ServerMessage } from '../../k8s/client/wire.ts';
 
 /** Where answers go: outside. Not part of history, which holds only what came in. */
 export type Answer = (client: number, message: ServerMessage) => void;
