@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { historyHash, minute, runLockstep } from '../../src/kernel/index.ts';
-import { runChaos } from '../../src/world/chaos/chaos.ts';
+import { runChaos } from '../../src/verify/chaos/chaos.ts';
 import { World, worldByName } from '../../src/world/index.ts';
 import { replay } from '../../src/world/session-replay.ts';
 import type { SessionFile } from '../../src/world/session-file.ts';

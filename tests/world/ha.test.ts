@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { usualEpoch } from '../../src/cli/open-world.ts';
 import { type TraceEntry, historyHash, runLockstep } from '../../src/kernel/index.ts';
-import { runChaos } from '../../src/world/chaos/chaos.ts';
+import { runChaos } from '../../src/verify/chaos/chaos.ts';
 import { ClusterState } from '../../src/trace/cluster-state.ts';
 import { World, worldByName } from '../../src/world/index.ts';
 import { Player } from '../../src/world/player.ts';

@@ -1,9 +1,9 @@
 /** `kubarium chaos`: people at work on a cluster in which things break, held to its invariants. */
 import { writeFile } from 'node:fs/promises';
 import { parseDurationMs } from '../../shell/command.ts';
-import { type ChaosOptions, runChaos } from '../../world/chaos/chaos.ts';
+import { type ChaosOptions, runChaos } from '../../verify/chaos/chaos.ts';
 import type { Input } from '../../world/index.ts';
-import { breachText } from '../../world/invariants/index.ts';
+import { breachText } from '../../verify/invariants/index.ts';
 import { Mistake, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';
 import { usualEpoch, worldOf } from '../open-world.ts';

@@ -2,7 +2,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { SeededRandom, Ms } from '../../kernel/index.ts';
 import type { ClusterView } from '../invariants/index.ts';
-import type { Input } from '../inputs/input.ts';
+import type { Input } from '../../world/inputs/input.ts';
 
 /** Something to do, `afterMs` from now. */
 export interface Step {

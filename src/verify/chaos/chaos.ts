@@ -12,7 +12,7 @@ import {
   minute,
   roundTime,
 } from '../../kernel/index.ts';
-import type { WorldDefinition } from '../definition.ts';
+import type { WorldDefinition } from '../../world/definition.ts';
 import {
   type Breach,
   type ClusterView,
@@ -21,9 +21,9 @@ import {
   invariants,
   nameOf,
 } from '../invariants/index.ts';
-import type { SessionFile } from '../session-file.ts';
-import type { TimedInput } from '../inputs/input.ts';
-import { World } from '../world.ts';
+import type { SessionFile } from '../../world/session-file.ts';
+import type { TimedInput } from '../../world/inputs/input.ts';
+import { World } from '../../world/world.ts';
 import {
   type ChaosAction,
   type Lot,

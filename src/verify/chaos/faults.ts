@@ -1,8 +1,8 @@
 /** What breaks in a cluster, drawn by lot; each fault that lasts is mended after a while. */
 import type { SeededRandom, Ms } from '../../kernel/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
-import { isNode } from '../definition.ts';
-import type { Fault } from '../inputs/input.ts';
+import { isNode } from '../../world/definition.ts';
+import type { Fault } from '../../world/inputs/input.ts';
 import { type ChaosAction, type Lot, type Step, controlPlane, worker } from './actions.ts';
 
 /** A step that breaks or mends something. */

@@ -1,7 +1,7 @@
 /** The last question to a cluster that was mended: is every Service reached from every node? */
 import { isPodActive, isPodReady } from '../../api/kinds/pod/facts.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
-import { isNode } from '../definition.ts';
+import { isNode } from '../../world/definition.ts';
 import type { ClusterView } from '../invariants/index.ts';
 
 /** A script for the laptop that prints who does not reach whom. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ApiObject } from '../../api/object.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
-import { World, worldByName } from '../index.ts';
+import { World, worldByName } from '../../world/index.ts';
 import type { RaftRecord } from '../../trace/records.ts';
 import { type Breach, breachText, invariants, Watchdog } from './index.ts';
 
