@@ -6,7 +6,7 @@ import { performance } from 'node:perf_hooks';
 import type { ClientMessage, ServerMessage } from '../k8s/client/wire.ts';
 import { timeResolution, roundTime } from '../kernel/index.ts';
 import type { Input, TimedInput } from '../world/index.ts';
-import type { ApiLine, ApiLink } from './bridge/api-link.ts';
+import type { ApiConnection, ApiLink } from './bridge/api-link.ts';
 
 /** What is paced: a `World`, or a part of one in tests. */
 export interface Simulation {
@@ -103,7 +103,7 @@ export class PacedWorld implements ApiLink {
     line.hear(message);
   }
 
-  open(hear: (message: ServerMessage) => void): ApiLine {
+  open(hear: (message: ServerMessage) => void): ApiConnection {
     const client = (this.lastClient += 1);
     const line: Line = { hear, unanswered: new Set() };
     this.lines.set(client, line);

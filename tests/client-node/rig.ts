@@ -2,13 +2,13 @@
 import type { AddressInfo } from 'node:net';
 import { Writable } from 'node:stream';
 import { KubeConfig } from '@kubernetes/client-node';
-import { makeBridge } from '../../src/cli/bridge/bridge.ts';
+import { createBridge } from '../../src/cli/bridge/bridge.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
 import { ConsoleWorld } from '../parity/worlds.ts';
 
 export class ServedWorld extends ConsoleWorld {
   readonly paced: PacedWorld = new PacedWorld(this.world, 1);
-  readonly bridge = makeBridge(this.paced);
+  readonly bridge = createBridge(this.paced);
   url = '';
 
   constructor() {

@@ -2,7 +2,7 @@
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ApiLink } from '../../src/cli/bridge/api-link.ts';
-import { makeBridge } from '../../src/cli/bridge/bridge.ts';
+import { createBridge } from '../../src/cli/bridge/bridge.ts';
 import type { ApiRequest, ApiResponse } from '../../src/k8s/client/wire.ts';
 
 /** An API server that gives one answer to all. */
@@ -19,7 +19,7 @@ async function answering(response: ApiResponse, isStream = false) {
       close: () => undefined,
     }),
   };
-  const bridge = makeBridge(link);
+  const bridge = createBridge(link);
   await new Promise<void>((resolve) => bridge.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => {
     bridge.closeAllConnections();

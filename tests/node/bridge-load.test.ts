@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { Server } from 'node:http';
 import { afterEach, expect, test } from 'vitest';
 import type { ApiLink } from '../../src/cli/bridge/api-link.ts';
-import { type BridgeOptions, makeBridge } from '../../src/cli/bridge/bridge.ts';
+import { type BridgeOptions, createBridge } from '../../src/cli/bridge/bridge.ts';
 import type { ClientMessage, ServerMessage } from '../../src/k8s/client/wire.ts';
 import { startBridge } from './rig.ts';
 
@@ -27,7 +27,7 @@ class Silent implements ApiLink {
 }
 
 async function listening(link: ApiLink, limits: BridgeOptions['limits']) {
-  const bridge: Server = makeBridge(link, undefined, { ...(limits && { limits }) });
+  const bridge: Server = createBridge(link, undefined, { ...(limits && { limits }) });
   await new Promise<void>((resolve) => bridge.listen(0, '127.0.0.1', resolve));
   closing.push(
     () => bridge.closeAllConnections(),

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openAuthority } from '../../src/cli/bridge/certificates.ts';
-import { type Access, readAccess, saveKubeconfig } from '../../src/cli/bridge/kubeconfig.ts';
-import { hostInUrl, isLoopback } from '../../src/cli/bridge/place.ts';
+import { type ServerAccess, readAccess, saveKubeconfig } from '../../src/cli/bridge/kubeconfig.ts';
+import { hostInUrl, isLoopback } from '../../src/cli/bridge/host-names.ts';
 import {
   type ApiOptions,
-  checkApi,
+  validateApiOptions,
   type ServedApi,
   serveApi,
 } from '../../src/cli/bridge/serve-api.ts';
@@ -66,7 +66,7 @@ interface Asking {
   readonly body?: object;
 }
 
-type Who = Pick<Access, 'ca' | 'pair' | 'token'>;
+type Who = Pick<ServerAccess, 'ca' | 'pair' | 'token'>;
 
 /** One request on a connection of its own. */
 async function ask(api: ServedApi, path: string, who: Who = {}, asking: Asking = {}) {
@@ -104,7 +104,7 @@ const review = {
 const reviews = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
 
 /** Another context of the same file. */
-async function as(api: ServedApi, name: string): Promise<Access> {
+async function as(api: ServedApi, name: string): Promise<ServerAccess> {
   const text = await readFile(api.kubeconfig, 'utf8');
   const other = path.join(folder, `as-${name}`);
   await writeFile(other, text.replace(/current-context: .*/, `current-context: ${name}@kubarium`));
@@ -226,11 +226,11 @@ describe('plain HTTP', () => {
   });
 
   test('is for this machine alone', () => {
-    expect(() => checkApi({ ...usual, isHttp: true, host: '0.0.0.0' })).toThrow(
+    expect(() => validateApiOptions({ ...usual, isHttp: true, host: '0.0.0.0' })).toThrow(
       'TLS or not at all',
     );
-    expect(() => checkApi({ ...usual, isHttp: true, host: '127.0.0.2' })).not.toThrow();
-    expect(() => checkApi({ ...usual, host: '0.0.0.0' })).not.toThrow();
+    expect(() => validateApiOptions({ ...usual, isHttp: true, host: '127.0.0.2' })).not.toThrow();
+    expect(() => validateApiOptions({ ...usual, host: '0.0.0.0' })).not.toThrow();
   });
 });
 

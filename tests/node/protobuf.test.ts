@@ -1,6 +1,6 @@
 /** Bodies that kubectl 1.33 sent, and what it sends as JSON for the same commands. */
 import { expect, test } from 'vitest';
-import { decodeProtobuf, ProtobufProblem } from '../../src/cli/bridge/protobuf.ts';
+import { decodeProtobuf, ProtobufError } from '../../src/cli/bridge/protobuf.ts';
 
 const cases: readonly (readonly [string, string, object])[] = [
   [
@@ -90,5 +90,5 @@ test.each([
   ['cut short', Buffer.from(cases[0]?.[1] ?? '', 'base64').subarray(0, 60)],
   ['no such kind', Buffer.from('k8s\0\n\x08\x0a\x02v1\x12\x02Zz')],
 ])('a body that is none is refused: %s', (_name, body) => {
-  expect(() => decodeProtobuf(Buffer.from(body))).toThrow(ProtobufProblem);
+  expect(() => decodeProtobuf(Buffer.from(body))).toThrow(ProtobufError);
 });

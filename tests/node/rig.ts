@@ -1,7 +1,7 @@
 /** A bridge over the apiserver's rig: no nodes, no controllers, answers at once. */
 import type { AddressInfo } from 'node:net';
 import type { Server } from 'node:http';
-import { type BridgeOptions, makeBridge } from '../../src/cli/bridge/bridge.ts';
+import { type BridgeOptions, createBridge } from '../../src/cli/bridge/bridge.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
 import type { ClientMessage } from '../../src/k8s/client/wire.ts';
 import { type Rig, type RigOptions, startRig } from '../../src/k8s/apiserver/testing.ts';
@@ -39,7 +39,7 @@ export function startPaced(options: RigOptions = {}, speed = 1): PacedRig {
 
 export async function startBridge(options: BridgeOptions = {}): Promise<BridgeRig> {
   const { rig, paced } = startPaced();
-  const bridge = makeBridge(paced, undefined, options);
+  const bridge = createBridge(paced, undefined, options);
   await new Promise<void>((resolve) => bridge.listen(0, '127.0.0.1', resolve));
   paced.start();
   const { port } = bridge.address() as AddressInfo;

@@ -4,13 +4,13 @@ import type net from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { makeBridge } from '../../src/cli/bridge/bridge.ts';
+import { createBridge } from '../../src/cli/bridge/bridge.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
 import { ConsoleWorld } from '../parity/worlds.ts';
 
 class Served extends ConsoleWorld {
   readonly paced: PacedWorld = new PacedWorld(this.world, 1);
-  readonly bridge = makeBridge(this.paced);
+  readonly bridge = createBridge(this.paced);
   constructor() {
     super((client, message) => this.paced.answer(client, message));
   }

@@ -16,8 +16,8 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { ApiLine, ApiLink } from '../../src/cli/bridge/api-link.ts';
-import { makeBridge } from '../../src/cli/bridge/bridge.ts';
+import type { ApiConnection, ApiLink } from '../../src/cli/bridge/api-link.ts';
+import { createBridge } from '../../src/cli/bridge/bridge.ts';
 import { descriptions } from '../../src/cli/descriptions.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
 import { Scripts } from '../../src/cli/scripts.ts';
@@ -112,7 +112,7 @@ class Listening implements ApiLink {
     this.saidAt = performance.now();
   }
 
-  open(hear: (message: ServerMessage) => void): ApiLine {
+  open(hear: (message: ServerMessage) => void): ApiConnection {
     const name = (this.lastLine += 1);
     const ended = (id: number) => this.streams.delete(`${name}/${id}`);
     const line = this.link.open((message) => {
@@ -149,7 +149,7 @@ export class BridgedWorld extends ConsoleWorld {
     super((client, message) => this.paced.answer(client, message));
     this.paced = new PacedWorld(this.world, 0);
     this.listening = new Listening(this.paced);
-    this.bridge = makeBridge(this.listening);
+    this.bridge = createBridge(this.listening);
     this.bridge.on('connection', () => this.passStarts());
     writeFileSync(this.starts, '');
     const wrapper = path.join(this.folder, 'kubectl');

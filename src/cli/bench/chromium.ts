@@ -1,4 +1,4 @@
-/** A Chromium for the benchmarks of the page. */
+/** Launches Chromium for the benchmarks of the page. */
 import { existsSync } from 'node:fs';
 import type { Browser } from 'playwright';
 
@@ -11,7 +11,7 @@ const paths = [
 ];
 const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking'];
 
-/** Undefined where there is none. */
+/** Returns undefined if Chromium is not installed. */
 export async function startChromium(): Promise<Browser | undefined> {
   const executablePath = paths.find((path) => path !== undefined && existsSync(path));
   if (executablePath === undefined) return undefined;

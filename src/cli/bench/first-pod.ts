@@ -1,23 +1,26 @@
-/** From a cold link to a lesson until the learner's own Pod is ready: typed, without a click. */
+/** Measures the time from opening a lesson link with an empty cache until a typed Pod is ready. */
 import { existsSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { startChromium } from './chromium.ts';
-import { Line } from './line.ts';
-import { type Figure, median } from './measure.ts';
-import { addressOf } from './page.ts';
+import { ThrottledServer } from './throttled-server.ts';
+import { type Measurement, median } from './measure.ts';
+import { startServer } from './page.ts';
 
 const visits = 3;
 
-/** Empty where there is no built page or no Chromium. */
-export async function firstPod(root: string, bareMs: number): Promise<readonly Figure[]> {
+/** Returns nothing without a built page or Chromium. */
+export async function measureFirstPod(
+  root: string,
+  bareMs: number,
+): Promise<readonly Measurement[]> {
   if (!existsSync(`${root}/index.html`)) return [];
   const browser = await startChromium();
   if (browser === undefined) return [];
   const times: number[] = [];
   try {
     for (let i = 0; i < visits; i += 1) {
-      const line = new Line(root);
-      const url = await addressOf(line);
+      const line = new ThrottledServer(root);
+      const url = await startServer(line);
       const context = await browser.newContext({ serviceWorkers: 'block' });
       const page = await context.newPage();
       const start = performance.now();

@@ -1,7 +1,7 @@
-/** What the page's own thread spends on a frame, at three sizes of cluster. */
+/** Measures the main thread's script time per frame, for three cluster sizes. */
 import type { AddressInfo } from 'node:net';
 import { startChromium } from './chromium.ts';
-import { type Figure, median } from './measure.ts';
+import { type Measurement, median } from './measure.ts';
 
 const SIZES = [
   { pods: 30, nodes: 2 },
@@ -9,12 +9,12 @@ const SIZES = [
   { pods: 3_000, nodes: 60 },
 ] as const;
 const FRAMES = 60;
-/** The scene as it is in the source tree: what is built has no clusters of thousands in it. */
+/** Loaded from source, because the built page has no fixtures with thousands of Pods. */
 const MEASURE = '/src/scene/fixtures/frame-times.ts';
 const THEME = '/src/app/theme.css';
 
-/** Empty where there is no Chromium. */
-export async function frames(bareMs: number): Promise<readonly Figure[]> {
+/** Returns nothing without Chromium. */
+export async function measureFrames(bareMs: number): Promise<readonly Measurement[]> {
   const browser = await startChromium();
   if (browser === undefined) return [];
   const { createServer } = await import('vite');
@@ -23,9 +23,9 @@ export async function frames(bareMs: number): Promise<readonly Figure[]> {
     await server.listen();
     const { port } = server.httpServer?.address() as AddressInfo;
     const page = await browser.newPage();
-    // Any page of this origin will do: the module's own text is one with nothing going on.
+    // Any idle page of this origin works, such as the module's own source.
     await page.goto(`http://127.0.0.1:${port}${MEASURE}`);
-    const figures: Figure[] = [];
+    const figures: Measurement[] = [];
     for (const { pods, nodes } of SIZES) {
       const files = { scene: MEASURE, theme: THEME };
       const times = await page.evaluate(timesOf, { pods, nodes, count: FRAMES, files });

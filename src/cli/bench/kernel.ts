@@ -1,12 +1,14 @@
-/** The kernel alone: events through its queue, and steps of a compiled statechart. */
+/**
+ * Measures the kernel alone: events through its queue, and transitions of a compiled statechart.
+ */
 import { assign, setup } from 'xstate';
 import { Chart, type ChartPort, Shard } from '../../kernel/index.ts';
-import { type Figure, medianMs } from './measure.ts';
+import { type Measurement, medianMs } from './measure.ts';
 
 const plan = { seed: 1, sites: ['a'], lookahead: 0.25, epoch: 0 };
 
-/** Events a second, with 10,000 pending. */
-export function kernelEvents(bareMs: number): Figure {
+/** Measures events per second, with 10,000 pending. */
+export function measureKernelEvents(bareMs: number): Measurement {
   const events = 400_000;
   const ms = medianMs(5, () => {
     const shard = new Shard(
@@ -51,19 +53,19 @@ const light = setup({
   },
 });
 
-const nowhere: ChartPort<never> = {
+const nullPort: ChartPort<never> = {
   arm: () => undefined,
   disarm: () => undefined,
   effect: () => undefined,
 };
 
-/** Steps a second of one statechart. */
-export function machineSteps(bareMs: number): Figure {
+/** Measures the transitions per second of one statechart. */
+export function measureChartSteps(bareMs: number): Measurement {
   const steps = 500_000;
   const chart = new Chart(light);
   const ms = medianMs(5, () => {
-    const live = chart.start(undefined, nowhere);
-    for (let i = 0; i < steps; i += 1) chart.send(live, { type: 'go' }, nowhere);
+    const live = chart.start(undefined, nullPort);
+    for (let i = 0; i < steps; i += 1) chart.send(live, { type: 'go' }, nullPort);
     if (live.context.count < steps / 4) throw new Error('the machine did not move');
   });
   const perStep = ms / steps;

@@ -1,15 +1,15 @@
-/** How fast lessons are proven, and how soon their learners may do something. */
+/** Measures how fast lessons are checked, and how many words come before the first action. */
 import { timedCheck } from '../lesson/check.ts';
 import { contentsOf, readerOf } from '../lesson/folder.ts';
 import { readsBefore } from '../lesson/wording.ts';
 import { readLesson } from '../../lesson/read/index.ts';
-import { type Figure, median } from './measure.ts';
+import { type Measurement, median } from './measure.ts';
 
 const folder = 'lessons';
 const options = { seeds: 0, hasMutants: true, isKept: false };
 
-/** Whole lessons, one after the other, on one core and with nothing kept of earlier checks. */
-export function lessonChecks(bareMs: number): readonly Figure[] {
+/** Checks all lessons in sequence, on one core and without the cache. */
+export function measureLessonChecks(bareMs: number): readonly Measurement[] {
   const read = readerOf(folder);
   const { lessons } = contentsOf(folder);
   const seconds = median(lessons.map((id) => timedCheck(folder, id, options).seconds));

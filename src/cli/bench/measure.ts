@@ -1,12 +1,14 @@
-/** How the benchmarks measure: medians of several runs, beside a bare loop in the same process. */
+/**
+ * Helpers for benchmarks: medians of several runs, compared with a bare loop in the same process.
+ */
 import { performance } from 'node:perf_hooks';
 
-/** One line of the table. */
-export interface Figure {
+/** One row of the results table. */
+export interface Measurement {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /** What was aimed at, in the same unit; undefined where nothing was. */
+  /** The target, in the same unit, if there is one. */
   readonly aim?: string;
   /** Time of one unit of work, in steps of the bare loop. */
   readonly bareSteps: number;
@@ -19,14 +21,14 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? upper : (upper + (sorted[middle - 1] ?? NaN)) / 2;
 }
 
-/** Real ms that something takes. */
+/** Returns how long `work` takes, in real ms. */
 export function timed(work: () => void): number {
   const start = performance.now();
   work();
   return performance.now() - start;
 }
 
-/** The median time of several runs, in ms; the first, which warms up, does not count. */
+/** Returns the median time of several runs in ms, after one warm-up run. */
 export function medianMs(runs: number, work: () => void): number {
   timed(work);
   return median(Array.from({ length: runs }, () => timed(work)));
@@ -38,8 +40,8 @@ interface Mark {
 }
 
 /**
- * The bare loop: a hand-written switch over mutable objects, what a state machine costs with
- * nothing around it. In ms for each step.
+ * Returns the ms per step of the bare loop: a hand-written switch over mutable objects, the minimum
+ * cost of a state machine.
  */
 export function bareStepMs(): number {
   const marks = Array.from({ length: 1_024 }, (): Mark => ({ state: 0, count: 0 }));

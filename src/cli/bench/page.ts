@@ -1,21 +1,21 @@
 /**
- * The page's figures: what a visit transfers and how long it takes, first until the cluster is seen,
- * then until it answers a command.
+ * Measures the bytes and time of a page load: until the cluster is shown, and until the first
+ * command returns.
  */
 import { existsSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { Browser, Page } from 'playwright';
 import { startChromium } from './chromium.ts';
-import { Line, type Speed } from './line.ts';
-import { type Figure, median } from './measure.ts';
+import { ThrottledServer, type NetworkSpeed } from './throttled-server.ts';
+import { type Measurement, median } from './measure.ts';
 
 const visits = 3;
 
-/** A phone in the country: 1.6 Mbit/s, 150 ms. */
-const slow: Speed = { bytesPerSecond: 200_000, latencyMs: 150 };
+/** A slow mobile connection: 1.6 Mbit/s, 150 ms. */
+const slow: NetworkSpeed = { bytesPerSecond: 200_000, latencyMs: 150 };
 
-/** How far a visit has come: real ms since its beginning, and bytes that have gone over the line. */
+/** The real ms and the bytes transferred since the visit started. */
 interface Milestone {
   readonly ms: number;
   readonly bytes: number;
@@ -26,23 +26,26 @@ interface Visit {
   readonly answer: Milestone;
 }
 
-/** Empty where there is no built page (`npm start` builds it) or no Chromium. */
-export async function pageVisits(root: string, bareMs: number): Promise<readonly Figure[]> {
+/** Returns nothing without a built page (`npm start` builds it) or Chromium. */
+export async function measurePageLoads(
+  root: string,
+  bareMs: number,
+): Promise<readonly Measurement[]> {
   if (!existsSync(`${root}/index.html`)) return [];
   const browser = await startChromium();
   if (browser === undefined) return [];
   try {
-    const first = await several(() => visitOnce(browser, new Line(root)));
-    const bare = await several(() => visitOnce(browser, new Line(root, slow)));
-    const second = await several(() => visitAgain(browser, new Line(root)));
-    const row = (name: string, ms: number, aim?: string): Figure => ({
+    const first = await medianVisit(() => visitOnce(browser, new ThrottledServer(root)));
+    const bare = await medianVisit(() => visitOnce(browser, new ThrottledServer(root, slow)));
+    const second = await medianVisit(() => visitAgain(browser, new ThrottledServer(root)));
+    const row = (name: string, ms: number, aim?: string): Measurement => ({
       name,
       value: ms / 1_000,
       unit: 's',
       bareSteps: ms / bareMs,
       ...(aim === undefined ? {} : { aim }),
     });
-    const weight = (name: string, bytes: number): Figure => ({
+    const weight = (name: string, bytes: number): Measurement => ({
       name,
       value: bytes / 1_000,
       unit: 'kB gzip',
@@ -50,7 +53,7 @@ export async function pageVisits(root: string, bareMs: number): Promise<readonly
       bareSteps: 0,
     });
     return [
-      // On a slow line nothing has come that the picture does not need.
+      // On a slow connection, prefetching has not started yet.
       weight('cluster is seen after', bare.picture.bytes),
       weight('kubectl answers after', bare.answer.bytes),
       row('cluster is seen', first.picture.ms),
@@ -65,7 +68,7 @@ export async function pageVisits(root: string, bareMs: number): Promise<readonly
   }
 }
 
-async function several(visit: () => Promise<Visit>): Promise<Visit> {
+async function medianVisit(visit: () => Promise<Visit>): Promise<Visit> {
   const seen: Visit[] = [];
   for (let i = 0; i < visits; i += 1) seen.push(await visit());
   const middle = (which: keyof Visit): Milestone => ({
@@ -75,22 +78,22 @@ async function several(visit: () => Promise<Visit>): Promise<Visit> {
   return { picture: middle('picture'), answer: middle('answer') };
 }
 
-/** As a newcomer's: nothing is kept. What the service worker fetches for later does not count. */
-async function visitOnce(browser: Browser, line: Line): Promise<Visit> {
+/** Measures a visit with an empty cache. The service worker's prefetching is not counted. */
+async function visitOnce(browser: Browser, line: ThrottledServer): Promise<Visit> {
   const context = await browser.newContext({ serviceWorkers: 'block' });
   try {
-    return await visit(await context.newPage(), await addressOf(line), line);
+    return await visit(await context.newPage(), await startServer(line), line);
   } finally {
     await context.close();
     line.server.close();
   }
 }
 
-/** After a first visit that stayed until everything was kept. */
-async function visitAgain(browser: Browser, line: Line): Promise<Visit> {
+/** Measures a second visit, after the service worker has cached everything. */
+async function visitAgain(browser: Browser, line: ThrottledServer): Promise<Visit> {
   const context = await browser.newContext();
   try {
-    const url = await addressOf(line);
+    const url = await startServer(line);
     const before = await context.newPage();
     await before.goto(url);
     await before.evaluate(async () => void (await navigator.serviceWorker.ready));
@@ -102,14 +105,14 @@ async function visitAgain(browser: Browser, line: Line): Promise<Visit> {
   }
 }
 
-/** Opens a port of this computer for a line. */
-export async function addressOf({ server }: Line): Promise<string> {
+/** Starts a server on a free local port, and returns its URL. */
+export async function startServer({ server }: ThrottledServer): Promise<string> {
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
 }
 
-/** From the address to the answer on the console, as somebody in a hurry would have it. */
-async function visit(page: Page, url: string, line: Line): Promise<Visit> {
+/** Opens the page, types a command as early as possible, and waits for its output. */
+async function visit(page: Page, url: string, line: ThrottledServer): Promise<Visit> {
   const start = performance.now();
   const before = line.bytes;
   const reached = (): Milestone => ({ ms: performance.now() - start, bytes: line.bytes - before });

@@ -1,15 +1,15 @@
-/** The API: requests a second inside a world and through the bridge, and one write to many watchers. */
+/** Measures API requests per second, in a world and through the bridge, and watch fan-out. */
 import http, { type Server } from 'node:http';
 import net, { type AddressInfo, type Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { ApiRequest, ServerMessage } from '../../k8s/client/wire.ts';
 import { timeResolution } from '../../kernel/index.ts';
 import { World, worldByName } from '../../world/index.ts';
-import { makeBridge } from '../bridge/bridge.ts';
+import { createBridge } from '../bridge/bridge.ts';
 import { admin } from '../bridge/authenticator.ts';
 import { usualEpoch } from '../open-world.ts';
 import { PacedWorld } from '../paced-world.ts';
-import { type Figure, median } from './measure.ts';
+import { type Measurement, median } from './measure.ts';
 
 const configMaps = '/api/v1/namespaces/default/configmaps';
 const listed = 100;
@@ -32,31 +32,31 @@ const requests: Readonly<Record<Verb, ApiRequest>> = {
   create: { method: 'POST', path: configMaps, body: configMap({ generateName: 'b-' }) },
 };
 
-/** A world, and a client in it that asks without waiting for a clock. */
-class Inside {
+/** A world with a client that sends requests without waiting for real time. */
+class InProcessClient {
   readonly world: World;
-  hear: (client: number, message: ServerMessage) => void = () => undefined;
+  onMessage: (client: number, message: ServerMessage) => void = () => undefined;
   private lastId = 0;
 
   constructor() {
     const definition = worldByName('three-nodes');
     if (definition === undefined) throw new Error('there is a default world');
-    const answer = (client: number, message: ServerMessage) => this.hear(client, message);
+    const answer = (client: number, message: ServerMessage) => this.onMessage(client, message);
     this.world = new World({ definition, seed: 1, epoch: usualEpoch, answer });
     this.world.runUntil(definition.openAt);
     for (let i = 0; i < listed; i += 1) {
       const { metadata, ...rest } = configMap({ name: `a-${i}` });
       const labels = { app: 'bench', listed: 'yes' };
       const body = { ...rest, metadata: { ...metadata, labels } };
-      this.ask({ method: 'POST', path: configMaps, body });
+      this.repeat({ method: 'POST', path: configMaps, body });
     }
   }
 
-  /** One after the other, as one connection's client would. */
-  ask(request: ApiRequest, times = 1): void {
+  /** Sends a request `times` times, each after the previous response. */
+  repeat(request: ApiRequest, times = 1): void {
     let left = times;
     const next = () => this.send(1, request);
-    this.hear = (_, message) => {
+    this.onMessage = (_, message) => {
       if (message.type !== 'response') return;
       if (message.response.status >= 300) throw new Error(JSON.stringify(message.response.body));
       left -= 1;
@@ -76,13 +76,13 @@ class Inside {
   }
 }
 
-/** By the API server alone, as the cluster's own programs reach it. */
-export function requestsInside(bareMs: number): readonly Figure[] {
-  const inside = new Inside();
+/** Measures the API server alone, as the cluster's own programs reach it. */
+export function requestsInside(bareMs: number): readonly Measurement[] {
+  const inside = new InProcessClient();
   return verbs.map((verb) => {
     const times = Array.from({ length: runs + 1 }, () => {
       const start = performance.now();
-      inside.ask(requests[verb], perRun);
+      inside.repeat(requests[verb], perRun);
       return performance.now() - start;
     });
     return rate(`requests inside, ${nameOf(verb)}`, median(times.slice(1)), bareMs);
@@ -91,25 +91,25 @@ export function requestsInside(bareMs: number): readonly Figure[] {
 
 const nameOf = (verb: Verb): string => (verb === 'list' ? `list of ${listed}` : verb);
 
-const rate = (name: string, ms: number, bareMs: number): Figure => ({
+const rate = (name: string, ms: number, bareMs: number): Measurement => ({
   name,
   value: (perRun / ms) * 1_000,
   unit: 'req/s',
   bareSteps: ms / perRun / bareMs,
 });
 
-/** Over HTTP with connections that are kept, beside a server that only says `{}`. */
-export async function requestsThroughBridge(bareMs: number): Promise<readonly Figure[]> {
-  const inside = new Inside();
+/** Measures requests over HTTP with keep-alive, compared with a server that only returns `{}`. */
+export async function requestsThroughBridge(bareMs: number): Promise<readonly Measurement[]> {
+  const inside = new InProcessClient();
   const paced = new PacedWorld(inside.world, 1);
-  inside.hear = (client, message) => paced.answer(client, message);
+  inside.onMessage = (client, message) => paced.answer(client, message);
   paced.start();
   const echo = http.createServer((message, out) => {
     message.resume().once('end', () => out.end('{}'));
   });
-  const bridge = makeBridge(paced);
+  const bridge = createBridge(paced);
   try {
-    const figures: Figure[] = [];
+    const figures: Measurement[] = [];
     const echoed = await throughHttp(await portOf(echo), requests.get);
     figures.push(rate('http echo, no world', echoed, bareMs));
     const port = await portOf(bridge);
@@ -135,7 +135,7 @@ async function portOf(server: Server): Promise<number> {
 
 const connections = 64;
 
-/** The median time of a run of requests over several connections at once, in ms. */
+/** Returns the median time of a batch of requests over parallel connections, in ms. */
 async function throughHttp(port: number, request: ApiRequest): Promise<number> {
   const agent = new http.Agent({ keepAlive: true, maxSockets: connections });
   const query = new URLSearchParams(request.query as Record<string, string>).toString();
@@ -181,61 +181,61 @@ async function throughHttp(port: number, request: ApiRequest): Promise<number> {
 
 const writes = 21;
 
-/** From a write to the last of its watchers' events, in the world. */
-export function fanOutInside(bareMs: number, watchers = 5_000): Figure {
-  const inside = new Inside();
-  let heard = 0;
-  inside.hear = (_, message) => {
-    if (message.type === 'event' || message.type === 'response') heard += 1;
+/** Measures the time from a write until its last watch event, inside the world. */
+export function fanOutInside(bareMs: number, watchers = 5_000): Measurement {
+  const inside = new InProcessClient();
+  let received = 0;
+  inside.onMessage = (_, message) => {
+    if (message.type === 'event' || message.type === 'response') received += 1;
   };
   const { world } = inside;
   for (let client = 2; client < watchers + 2; client += 1) {
     const query = { watch: 'true', labelSelector: 'app=bench,listed!=yes' };
     inside.send(client, { method: 'GET', path: configMaps, query });
   }
-  while (heard < watchers) world.runUntil(world.now + 1);
+  while (received < watchers) world.runUntil(world.now + 1);
   const times: number[] = [];
   for (let i = 0; i < writes; i += 1) {
-    heard = 0;
+    received = 0;
     const start = performance.now();
     inside.send(1, { method: 'POST', path: configMaps, body: configMap({ name: `fan-${i}` }) });
-    while (heard <= watchers) world.runUntil(world.now + 0.5);
+    while (received <= watchers) world.runUntil(world.now + 0.5);
     times.push(performance.now() - start);
   }
   return fanOut(`write to ${watchers} watchers`, median(times), watchers, bareMs);
 }
 
-const fanOut = (name: string, ms: number, watchers: number, bareMs: number): Figure => ({
+const fanOut = (name: string, ms: number, watchers: number, bareMs: number): Measurement => ({
   name,
   value: ms,
   unit: 'ms',
   bareSteps: ms / watchers / bareMs,
 });
 
-/** The same over as many HTTP connections, whose clients are in this process, too. */
-export async function fanOutThroughBridge(bareMs: number, watchers = 1_000): Promise<Figure> {
-  const inside = new Inside();
+/** Measures watch fan-out over HTTP, with one connection per watcher in this process. */
+export async function fanOutThroughBridge(bareMs: number, watchers = 1_000): Promise<Measurement> {
+  const inside = new InProcessClient();
   const paced = new PacedWorld(inside.world, 1);
-  inside.hear = (client, message) => paced.answer(client, message);
+  inside.onMessage = (client, message) => paced.answer(client, message);
   paced.start();
-  const bridge = makeBridge(paced);
+  const bridge = createBridge(paced);
   const port = await portOf(bridge);
   const clients: Awaited<ReturnType<typeof watchClient>>[] = [];
-  // Not all at once: so many connections do not wait to be accepted.
+  // Connect in batches, so that the listen backlog does not overflow.
   while (clients.length < watchers) {
     const some = Math.min(100, watchers - clients.length);
     clients.push(...(await Promise.all(Array.from({ length: some }, () => watchClient(port)))));
   }
   const times: number[] = [];
   for (let i = 0; i < writes; i += 1) {
-    const heard = Promise.all(clients.map(({ next }) => next()));
+    const received = Promise.all(clients.map(({ next }) => next()));
     const start = performance.now();
     const body = JSON.stringify(configMap({ name: `fan-${i}` }));
     const headers = { 'content-type': 'application/json' };
     const url = `http://127.0.0.1:${port}${configMaps}`;
     const { status } = await fetch(url, { method: 'POST', headers, body });
     if (status !== 201) throw new Error(`answer ${status}`);
-    await heard;
+    await received;
     times.push(performance.now() - start);
   }
   for (const { socket } of clients) socket.destroy();
@@ -245,7 +245,7 @@ export async function fanOutThroughBridge(bareMs: number, watchers = 1_000): Pro
   return fanOut(`write to ${watchers} HTTP watchers`, median(times), watchers, bareMs);
 }
 
-/** A watch of everything that comes, on a plain socket: `next` is one more chunk's arrival. */
+/** Opens a watch on a raw socket. `next` resolves when another chunk arrives. */
 async function watchClient(port: number): Promise<{ socket: Socket; next: () => Promise<void> }> {
   const socket = net.connect(port, '127.0.0.1');
   let waiting: (() => void) | undefined;

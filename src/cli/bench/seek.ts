@@ -1,4 +1,4 @@
-/** Going back: any moment of ten minutes in which things were done. */
+/** Measures seeking to any point in a ten-minute session. */
 import { performance } from 'node:perf_hooks';
 import type { TimedInput } from '../../world/index.ts';
 import { replay } from '../../world/session-replay.ts';
@@ -6,7 +6,7 @@ import type { SessionFile } from '../../world/session-file.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import '../../worker/deferred/late.ts';
 import { usualEpoch } from '../open-world.ts';
-import { type Figure, median, medianMs } from './measure.ts';
+import { type Measurement, median, medianMs } from './measure.ts';
 import { definitionOf, deployment, deployments, request } from './worlds.ts';
 
 function tenMinutes(): SessionFile {
@@ -23,12 +23,12 @@ function tenMinutes(): SessionFile {
   return { ...format, world: name, seed: 1, epoch: usualEpoch, inputs, until: at(600) };
 }
 
-/** Played again from nothing, and as the page goes there: from the nearest spare world. */
-export async function seek(bareMs: number): Promise<readonly Figure[]> {
+/** Measures a replay from the start, and the page's seek from the nearest spare world. */
+export async function measureSeek(bareMs: number): Promise<readonly Measurement[]> {
   const session = tenMinutes();
   const plain = medianMs(3, () => void replay(session, session.until));
-  const ways = await seekTimes(session);
-  const figure = (name: string, ms: number, aim?: string): Figure => ({
+  const times = await seekTimes(session);
+  const figure = (name: string, ms: number, aim?: string): Measurement => ({
     name,
     value: ms,
     unit: 'ms',
@@ -36,17 +36,17 @@ export async function seek(bareMs: number): Promise<readonly Figure[]> {
     ...(aim === undefined ? {} : { aim }),
   });
   return [
-    figure('seek over 10 min', median(ways), '<= 200'),
-    figure('seek over 10 min, the longest', Math.max(...ways)),
+    figure('seek over 10 min', median(times), '<= 200'),
+    figure('seek over 10 min, the longest', Math.max(...times)),
     figure('10 min played from nothing', plain),
   ];
 }
 
 const jumps = 15;
-/** Real ms at one moment, as somebody who looks at it has them, before the next jump. */
-const lookMs = 400;
+/** The real ms that a user stays at one point before the next jump. */
+const dwellMs = 400;
 
-/** Real ms of jumps all over the session, each after a look at where the last one led. */
+/** Returns the real ms of jumps across the session, with a pause after each. */
 async function seekTimes(session: SessionFile): Promise<number[]> {
   let timer: NodeJS.Timeout | undefined;
   const director = new SessionDirector({
@@ -65,17 +65,17 @@ async function seekTimes(session: SessionFile): Promise<number[]> {
   const { openAt } = definitionOf(session.world);
   const times: number[] = [];
   for (let i = 1; i <= jumps; i += 1) {
-    // The golden ratio spreads them evenly, and far from each other.
+    // The golden ratio spreads the jumps evenly and far apart.
     const share = (i * 0.618) % 1;
     await director.seek(openAt + share * (session.until - openAt));
     times.push((await director.figures())['seekMs'] ?? NaN);
-    await pause(lookMs);
+    await pause(dwellMs);
   }
   clearInterval(timer);
   return times;
 }
 
-/** When no more spare worlds are made. */
+/** Waits until no more spare worlds are being created. */
 async function settled(director: SessionDirector): Promise<void> {
   for (let before = -1, quiet = 0; quiet < 5;) {
     await pause(200);

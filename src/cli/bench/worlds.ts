@@ -1,10 +1,10 @@
-/** Whole worlds: booting, a thousand Pods, idling. */
+/** Measures whole worlds: booting, idling, and starting a thousand Pods. */
 import type { Deployment } from '../../api/types.gen.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { type TimedInput, World, type WorldDefinition, worldByName } from '../../world/index.ts';
 import { usualEpoch } from '../open-world.ts';
-import { type Figure, median, medianMs, timed } from './measure.ts';
+import { type Measurement, median, medianMs, timed } from './measure.ts';
 
 export function definitionOf(name: string): WorldDefinition {
   const definition = worldByName(name);
@@ -21,15 +21,15 @@ function open(
   return world;
 }
 
-/** From nothing to the moment at which the page opens, in ms of real time. */
-export function boot(bareMs: number): Figure {
+/** Measures the real ms from an empty world until the time at which the page opens. */
+export function measureBoot(bareMs: number): Measurement {
   const definition = definitionOf('three-nodes');
   const ms = medianMs(5, () => void open(definition));
   return { name: 'world boots', value: ms, unit: 'ms', aim: '<= 1000', bareSteps: ms / bareMs };
 }
 
-/** Simulated seconds per second of a world when nobody does anything. */
-export function idle(bareMs: number, name: string, aim: number): Figure {
+/** Measures the simulated seconds per real second of an idle world. */
+export function measureIdle(bareMs: number, name: string, aim: number): Measurement {
   const world = open(definitionOf(name));
   const simulated = 600_000;
   const ms = medianMs(3, () => world.runUntil(world.now + simulated));
@@ -79,8 +79,12 @@ export function request(
   return { at, input: { type: 'api', client: 1, message } };
 }
 
-/** A Deployment of a thousand replicas on a hundred nodes, until all are Ready. */
-export function thousandPods(bareMs: number, pods = 1_000, nodes = 100): readonly Figure[] {
+/** Measures the time until a Deployment of 1,000 replicas on 100 nodes is Ready. */
+export function measureThousandPods(
+  bareMs: number,
+  pods = 1_000,
+  nodes = 100,
+): readonly Measurement[] {
   const definition = definitionOf(`nodes-${nodes}`);
   const simulated: number[] = [];
   const real: number[] = [];

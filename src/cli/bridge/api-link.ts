@@ -6,81 +6,87 @@ import type {
   WatchEvent,
 } from '../../k8s/client/wire.ts';
 
-/** One client's line to the API server of a world. */
-export interface ApiLine {
+/** One client's connection to the API server of a world. */
+export interface ApiConnection {
   send(message: ClientMessage): void;
-  /** The client has gone: everything that it had asked for is over. */
+  /** Closes the connection, which cancels all its requests. */
   close(): void;
 }
 
-/** A world's API, as the bridge reaches it. */
+/** Opens connections from the bridge to a world's API server. */
 export interface ApiLink {
-  open(hear: (message: ServerMessage) => void): ApiLine;
+  open(onMessage: (message: ServerMessage) => void): ApiConnection;
 }
 
-/** Who waits for the answer to one request. */
-export interface Listener {
+/** Receives the response to one request. */
+export interface ResponseListener {
   response(response: ApiResponse, isStream: boolean): void;
   event(event: WatchEvent): void;
-  /** Text as kernel/bytes.ts has it. */
+  /** `text` encodes bytes as in kernel/bytes.ts. */
   data(channel: number, text: string, isEnd: boolean): void;
   end(): void;
 }
 
-/** What can still be said about a request that was sent. */
-export interface Call {
+/** A handle to a sent request, to stream data to it or cancel it. */
+export interface ApiCall {
   data(channel: number, text: string, isEnd?: boolean): void;
   cancel(): void;
 }
 
-/** One client's requests, many at once: answers find their listener by number. */
-export class Caller {
-  private readonly line: ApiLine;
-  private readonly listeners = new Map<number, Listener>();
+/** Multiplexes one client's requests over a connection, matching responses by id. */
+export class BridgeClient {
+  private readonly connection: ApiConnection;
+  private readonly listeners = new Map<number, ResponseListener>();
   private lastId = 0;
 
   private readonly lost: () => void;
 
-  /** @param lost told when the API server cannot be reached, or the connection to it breaks. */
+  /** @param lost called when the API server is unreachable or the connection breaks. */
   constructor(link: ApiLink, lost: () => void) {
     this.lost = lost;
-    this.line = link.open((message) => this.hear(message));
+    this.connection = link.open((message) => this.onMessage(message));
   }
 
-  call(request: ApiRequest, listener: Listener): Call {
+  call(request: ApiRequest, listener: ResponseListener): ApiCall {
     const id = (this.lastId += 1);
     this.listeners.set(id, listener);
-    this.line.send({ type: 'request', id, request });
+    this.connection.send({ type: 'request', id, request });
     return {
       data: (channel, text, isEnd) => {
         if (!this.listeners.has(id)) return;
-        this.line.send({ type: 'data', id, channel, text, ...(isEnd === true ? { isEnd } : {}) });
+        this.connection.send({
+          type: 'data',
+          id,
+          channel,
+          text,
+          ...(isEnd === true ? { isEnd } : {}),
+        });
       },
       cancel: () => {
-        if (this.listeners.delete(id)) this.line.send({ type: 'cancel', id });
+        if (this.listeners.delete(id)) this.connection.send({ type: 'cancel', id });
       },
     };
   }
 
   close(): void {
     this.listeners.clear();
-    this.line.close();
+    this.connection.close();
   }
 
-  private hear(message: ServerMessage): void {
+  private onMessage(message: ServerMessage): void {
     if (message.id < 0) return this.lost();
     const listener = this.listeners.get(message.id);
     if (listener === undefined) return;
     try {
-      this.tell(listener, message);
+      this.dispatch(listener, message);
     } catch (problem) {
-      // The world itself is speaking: what cannot be passed on to one client must not end it for all.
+      // The simulation is the caller here: an error for one client must not stop it for all.
       console.error('kubarium: an answer could not be written:', problem);
       this.lost();
     }
   }
 
-  private tell(listener: Listener, message: ServerMessage): void {
+  private dispatch(listener: ResponseListener, message: ServerMessage): void {
     switch (message.type) {
       case 'response':
         if (message.isStream !== true) this.listeners.delete(message.id);

@@ -1,6 +1,6 @@
 /**
- * The app beside the API, on a port of its own: the built page's files, and a socket by which the
- * page sees the served world instead of opening one of its own.
+ * Serves the app on its own port: the built page's files, and a WebSocket through which the page
+ * shows the served world instead of running its own.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -18,24 +18,24 @@ import { answerClientErrors } from './client-errors.ts';
 import { targetOf } from './http-head.ts';
 import { listen } from './listen.ts';
 import { isOwnHost } from './origin.ts';
-import { hostInUrl } from './place.ts';
+import { hostInUrl } from './host-names.ts';
 import { sendFile } from './static-files.ts';
 
 export interface AppOptions {
   readonly host: string;
   readonly port: number;
   readonly present: Present;
-  /** What a page must show, beyond loopback: it comes in the address, and stays in a cookie. */
+  /** Required beyond loopback. It comes in the URL, and is then stored in a cookie. */
   readonly token?: string;
-  /** Beyond loopback nothing goes in the clear. */
+  /** Required beyond loopback. */
   readonly tls?: KeyPair;
 }
 
-/** A message of a page is a command or a file; more is not ours. */
-const mostMessageBytes = 8 * 1024 * 1024;
+/** The maximum size of a message from a page, which is a command or a file. */
+const maxMessageBytes = 8 * 1024 * 1024;
 
-/** Takes away what another world's page, once served here, has left to answer in its place. */
-const noWorker = `self.addEventListener('install', () => self.skipWaiting());
+/** A service worker that removes the worker and caches that an earlier page left on this origin. */
+const unregisteringWorker = `self.addEventListener('install', () => self.skipWaiting());
 self.addEventListener('activate', (event) => event.waitUntil((async () => {
   for (const name of await caches.keys()) await caches.delete(name);
   await self.registration.unregister();
@@ -43,7 +43,7 @@ self.addEventListener('activate', (event) => event.waitUntil((async () => {
 })()));
 `;
 
-/** Serves the page; gives the words for the line `app` of what `serve` prints. */
+/** Serves the page. Returns the text for the `app` line that `serve` prints. */
 export async function serveApp(options: AppOptions): Promise<string> {
   const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../dist');
   if (!existsSync(path.join(root, 'index.html'))) return 'not built (npm start builds it)';
@@ -53,12 +53,12 @@ export async function serveApp(options: AppOptions): Promise<string> {
   return token === undefined ? address : `${address}?token=${token}`;
 }
 
-/** The server of the page in a folder, and of the world that it shows. */
+/** Creates the server for the built page in `root` and for the served world. */
 export function appServer(root: string, { present, token, host, tls }: AppOptions): Server {
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: mostMessageBytes });
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: maxMessageBytes });
   const isAllowed = (message: IncomingMessage): boolean =>
     (token !== undefined || isOwnHost(message, host)) &&
-    (token === undefined || isSame(cookieOf(message), token));
+    (token === undefined || isSameToken(cookieOf(message), token));
   const server = tls === undefined ? http.createServer() : https.createServer(tls);
   answerClientErrors(server);
   server.on('request', (message, out) => {
@@ -66,13 +66,13 @@ export function appServer(root: string, { present, token, host, tls }: AppOption
     const url = targetOf(message.url);
     if (url === undefined) return plain(out, 400, 'this address cannot be read');
     const shown = url.searchParams.get('token');
-    if (token !== undefined && shown !== null && isSame(shown, token)) {
-      // Not `Strict`: that would stay away when the link was clicked in another site's page.
-      return moved(out, [`kubarium=${token}; HttpOnly; SameSite=Lax; Path=/`]);
+    if (token !== undefined && shown !== null && isSameToken(shown, token)) {
+      // Not `Strict`: the cookie would not be sent after a click on a link from another site.
+      return redirect(out, [`kubarium=${token}; HttpOnly; SameSite=Lax; Path=/`]);
     }
     if (!isAllowed(message)) return plain(out, 403, 'open the address that kubarium serve printed');
-    if (url.pathname === '/' && !url.searchParams.has('served')) return moved(out, []);
-    if (url.pathname === '/sw.js') return script(out, noWorker);
+    if (url.pathname === '/' && !url.searchParams.has('served')) return redirect(out, []);
+    if (url.pathname === '/sw.js') return script(out, unregisteringWorker);
     void sendFile(root, url.pathname, out);
   });
   server.on('upgrade', (message: IncomingMessage, socket: Duplex, head: Buffer) => {
@@ -86,7 +86,7 @@ export function appServer(root: string, { present, token, host, tls }: AppOption
   return server;
 }
 
-/** No other site's page may drive the world with this browser's cookie, or from loopback. */
+/** Stops other sites from controlling the world with this browser's cookie, or over loopback. */
 function isSameOrigin({ headers }: IncomingMessage): boolean {
   if (headers.origin === undefined) return true;
   try {
@@ -99,13 +99,13 @@ function isSameOrigin({ headers }: IncomingMessage): boolean {
 const cookieOf = ({ headers }: IncomingMessage): string =>
   /(?:^|; *)kubarium=([^;]*)/.exec(headers.cookie ?? '')?.[1] ?? '';
 
-/** Compares in the same time whatever is equal. */
-function isSame(shown: string, token: string): boolean {
+/** Compares tokens in constant time. */
+function isSameToken(shown: string, token: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
   return timingSafeEqual(digest(shown), digest(token));
 }
 
-function moved(out: ServerResponse, cookies: string[]): void {
+function redirect(out: ServerResponse, cookies: string[]): void {
   out.writeHead(302, { location: '/?served', 'cache-control': 'no-store', 'set-cookie': cookies });
   out.end();
 }

@@ -1,26 +1,28 @@
 /**
- * Who may come in, and as whom: certificates of our own authority, tokens that `serve` has given
- * out, tokens of the world itself, or nobody in particular.
+ * Authenticates requests: by a certificate from our CA, by a token that `serve` issued, by a token
+ * of the world itself, or anonymously.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import type { Credential } from '../../k8s/client/wire.ts';
-import { failure, Refused } from './status.ts';
+import { failure, RequestError } from './status.ts';
 
 export interface AuthenticatorOptions {
-  /** Who asks when nothing is said; undefined is nobody, and then the world decides. */
+  /**
+   * The credential of requests that have none. If undefined, the world treats them as anonymous.
+   */
   readonly otherwise: Credential | undefined;
-  /** Names that the Host header may have; undefined: any. */
+  /** The allowed values of the Host header. Undefined allows any. */
   readonly names?: readonly string[];
-  /** Beyond loopback: nobody comes in without a certificate or a token of `tokens`. */
+  /** Set beyond loopback: requires a certificate or one of `tokens`. */
   readonly isGuarded?: boolean;
-  /** Tokens that `serve` has given out. */
+  /** The tokens that `serve` issued. */
   readonly tokens?: ReadonlyMap<string, Credential>;
 }
 
-/** As kubeadm's admin.conf has it. */
+/** The administrator, as in kubeadm's admin.conf. */
 export const admin: Credential = {
   type: 'certificate',
   commonName: 'kubernetes-admin',
@@ -29,9 +31,9 @@ export const admin: Credential = {
 
 export class Authenticator {
   private readonly options: AuthenticatorOptions;
-  /** Digests of the tokens that were given out: compared in the same time whatever is equal. */
+  /** The digests of the issued tokens, for comparison in constant time. */
   private readonly tokens: readonly (readonly [Buffer, Credential])[];
-  /** A client says the same on its whole connection: read once, and one object. */
+  /** The credential of each TLS connection, parsed once. */
   private readonly known = new WeakMap<Socket, Credential>();
 
   constructor(options: AuthenticatorOptions) {
@@ -39,31 +41,31 @@ export class Authenticator {
     this.tokens = [...(options.tokens ?? [])].map(([token, whose]) => [digest(token), whose]);
   }
 
-  /** The request's credential; `Refused` for who may not come in. */
-  enter(message: IncomingMessage): Credential | undefined {
-    if (!this.isOurs(message)) throw new Refused(foreign);
-    const certified = this.certified(message.socket);
+  /** Returns the request's credential. Throws `RequestError` if it is not allowed in. */
+  authenticate(message: IncomingMessage): Credential | undefined {
+    if (!this.isTrustedOrigin(message)) throw new RequestError(foreign);
+    const certified = this.certificateCredential(message.socket);
     if (certified !== undefined) return certified;
     const token = tokenOf(message.headers.authorization);
-    if (token === undefined) return this.guarded(this.options.otherwise);
+    if (token === undefined) return this.unlessGuarded(this.options.otherwise);
     const shown = digest(token);
     const given = this.tokens.find(([known]) => timingSafeEqual(known, shown));
-    return given === undefined ? this.guarded({ type: 'token', token }) : given[1];
+    return given === undefined ? this.unlessGuarded({ type: 'token', token }) : given[1];
   }
 
-  /** What the world would have to believe is not enough beyond loopback: its keys are no secret. */
-  private guarded(credential: Credential | undefined): Credential | undefined {
-    if (this.options.isGuarded === true) throw new Refused(unauthorized);
+  /** Rejects credentials that only the world verifies when beyond loopback: its keys are public. */
+  private unlessGuarded(credential: Credential | undefined): Credential | undefined {
+    if (this.options.isGuarded === true) throw new RequestError(unauthorized);
     return credential;
   }
 
-  /** Who the client's certificate names. */
-  private certified(socket: Socket): Credential | undefined {
-    const kept = this.known.get(socket);
-    if (kept !== undefined || !isTls(socket)) return kept;
+  /** Returns the credential in the client's certificate, if it has one. */
+  private certificateCredential(socket: Socket): Credential | undefined {
+    const cached = this.known.get(socket);
+    if (cached !== undefined || !isTls(socket)) return cached;
     const shown = socket.getPeerCertificate() as Partial<PeerCertificate>;
     if (shown.subject === undefined) return undefined;
-    if (!socket.authorized) throw new Refused(unauthorized);
+    if (!socket.authorized) throw new RequestError(unauthorized);
     const { CN, O } = shown.subject as unknown as Record<string, string | string[] | undefined>;
     const credential: Credential = {
       type: 'certificate',
@@ -75,10 +77,10 @@ export class Authenticator {
   }
 
   /**
-   * A page of another site must not reach the cluster through the learner's browser, be it by a
-   * name that resolves to loopback or by a request across origins.
+   * Stops other sites from reaching the cluster through the learner's browser, by DNS rebinding or
+   * by a cross-origin request.
    */
-  private isOurs({ headers }: IncomingMessage): boolean {
+  private isTrustedOrigin({ headers }: IncomingMessage): boolean {
     const host = headers.host ?? '';
     const { names } = this.options;
     if (names !== undefined && host !== '' && !isNamed(names, host)) return false;
@@ -89,14 +91,14 @@ export class Authenticator {
   }
 }
 
-/** Whether a request may do what only the cluster's administrator can. */
+/** Returns whether a credential is the cluster administrator's. */
 export const isAdmin = (credential: Credential | undefined): boolean =>
   credential?.type === 'certificate' &&
   credential.organizations.some((group) => administrators.has(group));
 
 const administrators = new Set(['kubeadm:cluster-admins', 'system:masters']);
 
-/** Names under which a browser or a program of this machine finds it. */
+/** The host names of the loopback interface. */
 export const loopback = ['localhost', '127.0.0.1', '[::1]'];
 
 const isNamed = (names: readonly string[], host: string): boolean => {
@@ -106,7 +108,7 @@ const isNamed = (names: readonly string[], host: string): boolean => {
 
 const isTls = (socket: Socket): socket is TLSSocket => 'encrypted' in socket;
 
-/** As apiserver's bearertoken.go reads the header. */
+/** Parses the Authorization header like apiserver's bearertoken.go. */
 function tokenOf(authorization: string | undefined): string | undefined {
   const [scheme = '', token = ''] = (authorization ?? '').trim().split(' ');
   return scheme.toLowerCase() === 'bearer' && token !== '' ? token : undefined;

@@ -1,58 +1,63 @@
 /**
- * The HTTP bridge: a world's API on a port of this machine, for real clients. Each of their
- * connections is one connection to the simulated API server; what is said is translated, never
- * answered here (but for what cannot be said in the world: bodies that are no JSON, or too large,
- * and more requests at once than a real server would take).
+ * The HTTP bridge: serves a world's API on a local port for real clients. Each client connection
+ * maps to one connection to the simulated API server. The bridge only translates. It responds
+ * itself only to what the simulation cannot represent: invalid or oversized bodies, and too many
+ * concurrent requests.
  */
 import http, { type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import https from 'node:https';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { ApiRequest, Credential } from '../../k8s/client/wire.ts';
-import { type ApiLink, Caller } from './api-link.ts';
+import { type ApiLink, BridgeClient } from './api-link.ts';
 import type { KeyPair } from './certificates.ts';
 import { admin, Authenticator, loopback } from './authenticator.ts';
 import { answerClientErrors } from './client-errors.ts';
-import { HttpAnswer, sendWhole } from './http-answer.ts';
+import { ResponseWriter, sendResponse } from './response-writer.ts';
 import { pathOf } from './http-head.ts';
-import { InFlight, type InFlightLimits, tooMany, usualLimits } from './in-flight.ts';
-import { formOf } from './negotiate.ts';
+import {
+  InFlightLimiter,
+  type InFlightLimits,
+  tooManyRequests,
+  defaultInFlightLimits,
+} from './in-flight.ts';
+import { negotiateFormat } from './negotiate.ts';
 import { readBody, readBytes, readHead } from './request.ts';
 import { SlowClientLimit } from './slow-client-limit.ts';
-import { Refused } from './status.ts';
-import { answerAsUsual, isTwoWay, refuse, upgrade } from './upgrade.ts';
+import { RequestError } from './status.ts';
+import { handleWithoutUpgrade, isTwoWay, rejectUpgrade, handleUpgrade } from './upgrade.ts';
 
-/** Answers paths that are not Kubernetes'; false when it is none of its own. */
-export type OtherPaths = (
+/** Handles paths outside the Kubernetes API. Returns false for paths that it does not know. */
+export type ExtraPathHandler = (
   message: IncomingMessage,
   out: ServerResponse,
   credential: Credential | undefined,
 ) => boolean;
 
-const noOthers: OtherPaths = () => false;
+const noOthers: ExtraPathHandler = () => false;
 
 export interface BridgeOptions {
-  /** Who may come in; usually programs of this machine, and whoever says nothing is the admin. */
+  /** Defaults to allowing local clients, and treating anonymous ones as the administrator. */
   readonly authenticator?: Authenticator;
-  /** The server's own certificate, and that of the authority whose clients it believes. */
+  /** The server's certificate, and the CA for client certificates. */
   readonly tls?: KeyPair & { readonly ca: string };
   readonly limits?: Partial<BridgeLimits>;
 }
 
 export interface BridgeLimits extends InFlightLimits {
-  /** Real ms for a request's head; then for all of it. */
+  /** Timeouts in real ms for a request's headers, and for the whole request. */
   readonly headMs: number;
   readonly requestMs: number;
   /** Real ms that a connection may be idle. */
   readonly idleMs: number;
   readonly connections: number;
-  /** Bytes that may wait for slow readers, all together. */
+  /** The maximum number of bytes buffered for all slow clients together. */
   readonly waitingBytes: number;
 }
 
-/** Times as in apiserver pkg/server/secure_serving.go and its `--request-timeout`. */
-const usual: BridgeLimits = {
-  ...usualLimits,
+/** The timeouts follow apiserver pkg/server/secure_serving.go and its `--request-timeout`. */
+const defaultLimits: BridgeLimits = {
+  ...defaultInFlightLimits,
   headMs: 32_000,
   requestMs: 60_000,
   idleMs: 90_000,
@@ -60,19 +65,19 @@ const usual: BridgeLimits = {
   waitingBytes: 256 * 1024 * 1024,
 };
 
-/** Real ms for a client to notice that it is refused. */
+/** Real ms to keep a rejected connection open, so that the client can read the response. */
 const lingerMs = 500;
 
-export function makeBridge(
+export function createBridge(
   link: ApiLink,
-  others: OtherPaths = noOthers,
+  others: ExtraPathHandler = noOthers,
   options: BridgeOptions = {},
 ): Server {
-  const limits = { ...usual, ...options.limits };
+  const limits = { ...defaultLimits, ...options.limits };
   const authenticator =
     options.authenticator ?? new Authenticator({ otherwise: admin, names: loopback });
   const clientOf = clients(link);
-  const inFlight = new InFlight(limits);
+  const inFlight = new InFlightLimiter(limits);
   const server = newServer(options.tls, limits);
   const slowClients = new SlowClientLimit(limits.waitingBytes);
   server.on(options.tls === undefined ? 'connection' : 'secureConnection', (socket: Duplex) =>
@@ -81,34 +86,35 @@ export function makeBridge(
   server.on('request', (message, out) => {
     try {
       message.url = pathOf(message.url);
-      const credential = authenticator.enter(message);
+      const credential = authenticator.authenticate(message);
       if (others(message, out, credential)) return;
       const head = withoutUpgrade(readHead(message, credential));
-      const leave = inFlight.enter(head);
-      if (leave === undefined) return finish(message, out, tooMany);
+      const leave = inFlight.acquire(head);
+      if (leave === undefined) return respondEarly(message, out, tooManyRequests);
       out.once('close', leave);
-      void answer({ client: clientOf(message.socket), inFlight, head }, message, out);
+      void forward({ client: clientOf(message.socket), inFlight, head }, message, out);
     } catch (problem) {
-      if (!(problem instanceof Refused)) throw problem;
-      finish(message, out, problem.response);
+      if (!(problem instanceof RequestError)) throw problem;
+      respondEarly(message, out, problem.response);
     }
   });
   server.on('upgrade', (message, socket, head) => {
     try {
       message.url = pathOf(message.url);
-      const request = readHead(message, authenticator.enter(message));
+      const request = readHead(message, authenticator.authenticate(message));
       const asked = { message, socket, head };
-      if (!upgrade(clientOf(socket).caller, asked, request)) answerAsUsual(server, asked);
+      if (!handleUpgrade(clientOf(socket).caller, asked, request))
+        handleWithoutUpgrade(server, asked);
     } catch (problem) {
-      if (!(problem instanceof Refused)) throw problem;
-      refuse(socket, problem.response);
+      if (!(problem instanceof RequestError)) throw problem;
+      rejectUpgrade(socket, problem.response);
     }
   });
   answerClientErrors(server);
   return server;
 }
 
-/** The API server must know who has only one answer to give: a command would run for nobody. */
+/** Tells the API server that the client cannot stream, so that it does not run the command. */
 const withoutUpgrade = (head: ApiRequest): ApiRequest =>
   isTwoWay(head) ? { ...head, headers: { ...head.headers, upgrade: '' } } : head;
 
@@ -118,7 +124,7 @@ function newServer(tls: BridgeOptions['tls'], limits: BridgeLimits): Server {
     headersTimeout: limits.headMs,
     requestTimeout: limits.requestMs,
     connectionsCheckingInterval: Math.min(5_000, limits.headMs),
-    // A command for exec is in the URL, and may be long.
+    // The command of an exec is in the URL, and may be long.
     maxHeaderSize: 128 * 1024,
     keepAlive: true,
     keepAliveInitialDelay: 180_000,
@@ -129,88 +135,88 @@ function newServer(tls: BridgeOptions['tls'], limits: BridgeLimits): Server {
       ? http.createServer(options)
       : https.createServer({ ...options, ...tls, requestCert: true, rejectUnauthorized: false });
   server.maxConnections = limits.connections;
-  // Who has said all that it wants to say may still want to hear.
+  // A client that has finished sending may still read the response.
   (server as Server & { httpAllowHalfOpen: boolean }).httpAllowHalfOpen = true;
   return server;
 }
 
-/** A client for each connection; when the API server drops the one, the other is dropped, too. */
+/** Returns a function that maps each socket to a client. Closing either one closes the other. */
 function clients(link: ApiLink): (socket: Duplex) => Client {
   const known = new WeakMap<Duplex, Client>();
   return (socket) => {
-    const kept = known.get(socket);
-    if (kept !== undefined) return kept;
-    const caller = new Caller(link, () => socket.destroy());
-    const client = { caller, answers: new Set<HttpAnswer>() };
+    const cached = known.get(socket);
+    if (cached !== undefined) return cached;
+    const caller = new BridgeClient(link, () => socket.destroy());
+    const client = { caller, answers: new Set<ResponseWriter>() };
     known.set(socket, client);
     socket.once('close', () => caller.close());
-    // Who sends no more hears whole answers, but nobody waits at the end of a stream.
+    // After a half-close, complete responses are still sent, but streams end.
     socket.once('end', () => client.answers.forEach((answer) => answer.halfClosed()));
     return client;
   };
 }
 
-/** One connection, and what it waits for. */
+/** One connection and its pending responses. */
 interface Client {
-  readonly caller: Caller;
-  readonly answers: Set<HttpAnswer>;
+  readonly caller: BridgeClient;
+  readonly answers: Set<ResponseWriter>;
 }
 
 interface Work {
   readonly client: Client;
-  readonly inFlight: InFlight;
+  readonly inFlight: InFlightLimiter;
   readonly head: ApiRequest;
 }
 
-async function answer(
+async function forward(
   { client: { caller, answers }, inFlight, head }: Work,
   message: IncomingMessage,
   out: ServerResponse,
 ): Promise<void> {
   out.on('error', () => out.destroy());
   try {
-    formOf(message);
+    negotiateFormat(message);
     const body = readBody(head, await readBytes(message, inFlight));
     if (out.destroyed) return;
-    const listener = new HttpAnswer(out);
+    const listener = new ResponseWriter(out);
     const call = caller.call(body === undefined ? head : { ...head, body }, listener);
-    listener.tooSlow = () => call.cancel();
+    listener.onTooSlow = () => call.cancel();
     answers.add(listener);
     out.once('close', () => {
       answers.delete(listener);
       call.cancel();
     });
   } catch (problem) {
-    if (!(problem instanceof Refused)) return void out.destroy();
-    finish(message, out, problem.response);
+    if (!(problem instanceof RequestError)) return void out.destroy();
+    respondEarly(message, out, problem.response);
   }
 }
 
-/** Answers without having read the body: then the connection cannot be used again. */
-function finish(
+/** Responds without reading the body. The connection cannot be reused after that. */
+function respondEarly(
   message: IncomingMessage,
   out: ServerResponse,
-  response: Refused['response'],
+  response: RequestError['response'],
 ): void {
   out.on('error', () => out.destroy());
   if (!message.complete && hasBody(message)) {
     out.shouldKeepAlive = false;
     linger(message.socket);
   }
-  sendWhole(out, response);
+  sendResponse(out, response);
 }
 
 const hasBody = ({ headers }: IncomingMessage): boolean =>
   headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > 0;
 
 /**
- * Closes for writing first, as Go's net/http does: what a client still sends would otherwise make
- * its system throw our answer away unread.
+ * Closes the write side first, like Go's net/http. Otherwise data that the client is still sending
+ * would cause a reset, and its system would discard our response.
  */
 function linger(socket: Socket): void {
   socket.destroySoon = () => {
     socket.end();
-    const alarm = setTimeout(() => socket.destroy(), lingerMs);
-    socket.once('close', () => clearTimeout(alarm));
+    const timer = setTimeout(() => socket.destroy(), lingerMs);
+    socket.once('close', () => clearTimeout(timer));
   };
 }

@@ -1,6 +1,6 @@
 /**
- * The certificates of a served world: an authority, the server's own, and one for each user, as
- * kubeadm makes them (cmd/kubeadm/app/phases/certs), but with ECDSA keys.
+ * Creates the certificates of a served world: a CA, the server's, and one per user. Follows kubeadm
+ * (cmd/kubeadm/app/phases/certs), but with ECDSA keys.
  */
 import { webcrypto } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
@@ -15,16 +15,16 @@ export interface KeyPair {
   readonly key: string;
 }
 
-/** Whom a client certificate names: the user, and the groups. */
+/** The user and groups in a client certificate. */
 export interface Subject {
   readonly commonName: string;
   readonly organizations: readonly string[];
 }
 
 export interface Authority {
-  /** Its certificate, as PEM: what clients trust. */
+  /** The CA certificate that clients trust, as PEM. */
   readonly cert: string;
-  /** @param names host names and addresses that the server is reached by. */
+  /** @param names the server's host names and IP addresses. */
   server(names: readonly string[]): Promise<KeyPair>;
   client(subject: Subject): Promise<KeyPair>;
 }
@@ -35,15 +35,15 @@ type Keys = webcrypto.CryptoKeyPair;
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const dayMs = 86_400_000;
 
-/** The authority kept in a folder (made there when there is none), or a new one for this time. */
+/** Loads the CA from a folder, creating it if needed. Without a folder, returns a temporary CA. */
 export async function openAuthority(folder: string | undefined): Promise<Authority> {
   if (folder === undefined) return authorityOf(await newAuthority());
   const files = { cert: path.join(folder, 'ca.crt'), key: path.join(folder, 'ca.key') };
-  const kept = await readPair(files);
-  if (kept !== undefined) return authorityOf(kept);
+  const stored = await readPair(files);
+  if (stored !== undefined) return authorityOf(stored);
   const made = await newAuthority();
   await mkdir(folder, { recursive: true });
-  // Never over a file that is there: somebody else's key may be in it.
+  // Never overwrite a file: it may contain another key.
   await writeFile(files.key, made.key, { mode: 0o600, flag: 'wx' });
   await writeFile(files.cert, made.cert, { flag: 'wx' });
   return authorityOf(made);
@@ -69,12 +69,12 @@ async function newAuthority(): Promise<KeyPair> {
   const cert = await x509.X509CertificateGenerator.createSelfSigned({
     serialNumber: serial(),
     name: nameOf({ commonName: 'kubernetes', organizations: [] }),
-    ...valid(3650),
+    ...validity(3650),
     signingAlgorithm: algorithm,
     keys,
     extensions: [
       new x509.BasicConstraintsExtension(true, undefined, true),
-      new x509.KeyUsagesExtension(ownUse | x509.KeyUsageFlags.keyCertSign, true),
+      new x509.KeyUsagesExtension(keyUsage | x509.KeyUsageFlags.keyCertSign, true),
       await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
       new x509.SubjectAlternativeNameExtension([{ type: 'dns', value: 'kubernetes' }]),
     ],
@@ -90,12 +90,12 @@ async function authorityOf(pair: KeyPair): Promise<Authority> {
       serialNumber: serial(),
       subject: nameOf(subject),
       issuer: certificate.subjectName,
-      ...valid(365),
+      ...validity(365),
       signingAlgorithm: algorithm,
       publicKey: keys.publicKey,
       signingKey: key,
       extensions: [
-        new x509.KeyUsagesExtension(ownUse, true),
+        new x509.KeyUsagesExtension(keyUsage, true),
         new x509.ExtendedKeyUsageExtension([use]),
         new x509.BasicConstraintsExtension(false, undefined, true),
         await x509.AuthorityKeyIdentifierExtension.create(certificate.publicKey),
@@ -128,7 +128,7 @@ async function readAuthority(pair: KeyPair): Promise<{
   }
 }
 
-const ownUse = x509.KeyUsageFlags.digitalSignature | x509.KeyUsageFlags.keyEncipherment;
+const keyUsage = x509.KeyUsageFlags.digitalSignature | x509.KeyUsageFlags.keyEncipherment;
 
 const alternatives = (names: readonly string[]) =>
   new x509.SubjectAlternativeNameExtension(
@@ -138,13 +138,13 @@ const alternatives = (names: readonly string[]) =>
 const nameOf = ({ commonName, organizations }: Subject): x509.Name =>
   new x509.Name([...organizations.map((name) => ({ O: [name] })), { CN: [commonName] }]);
 
-/** Clocks differ by some minutes. */
-const valid = (days: number): { notBefore: Date; notAfter: Date } => ({
+/** Returns a validity period. It starts five minutes ago, to allow for clock skew. */
+const validity = (days: number): { notBefore: Date; notAfter: Date } => ({
   notBefore: new Date(Date.now() - 300_000),
   notAfter: new Date(Date.now() + days * dayMs),
 });
 
-/** Positive, and like no other. */
+/** Returns a random positive serial number. */
 function serial(): string {
   const bytes = webcrypto.getRandomValues(new Uint8Array(8));
   bytes[0] = ((bytes[0] ?? 0) & 0x7f) | 0x40;

@@ -1,24 +1,24 @@
-/** What is no HTTP, or no TLS, is told so in the words of Go's net/http. */
+/** Responds to malformed HTTP and TLS with the messages of Go's net/http. */
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 
-/** In HTTP/1.0, and without a head: that is all Go writes. */
+/** Go sends this as HTTP/1.0, without headers. */
 const wantsTls =
   'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n';
 
-/** Answers the clients of a server whose bytes it cannot read. */
+/** Makes a server respond to requests that it cannot parse. */
 export function answerClientErrors(server: Server): void {
-  // Who speaks plain HTTP to TLS can be answered below it only.
-  const below = new Map<string, Socket>();
+  // Plain HTTP on a TLS port can be answered only on the underlying TCP socket.
+  const tcpSockets = new Map<string, Socket>();
   server.on('connection', (socket: Duplex) => {
     const name = nameOf(socket);
-    below.set(name, socket as Socket);
-    socket.once('close', () => below.delete(name));
+    tcpSockets.set(name, socket as Socket);
+    socket.once('close', () => tcpSockets.delete(name));
   });
   server.on('clientError', (problem: NodeJS.ErrnoException, socket) => {
     if (problem.code !== 'ERR_SSL_HTTP_REQUEST') return unreadable(problem, socket);
-    below.get(nameOf(socket))?.end(wantsTls);
+    tcpSockets.get(nameOf(socket))?.end(wantsTls);
   });
 }
 

@@ -1,6 +1,7 @@
 /**
- * POST /kubarium/v1/exec: a console command in the served world. The body is `{script, stdin?}`;
- * the answer is a line of JSON for each piece of output, `{stream, text}`, and at last `{code}`.
+ * POST /kubarium/v1/exec runs a console command in the served world. The body is `{script,
+ * stdin?}`. The response has one JSON line per chunk of output, `{stream, text}`, and finally
+ * `{code}`.
  */
 export const execPath = '/kubarium/v1/exec';
 
@@ -9,6 +10,6 @@ export interface ExecBody {
   readonly stdin?: string;
 }
 
-/** One line of the answer. */
+/** One line of the response. */
 export type ExecLine =
   { readonly stream: 'stdout' | 'stderr'; readonly text: string } | { readonly code: number };

@@ -1,22 +1,22 @@
 /**
- * Heads of answers as Node can write them, and addresses as it can read them. What users write comes
- * into headers, too: warnings, redirects, whatever a proxied server says. Node throws at what Go sends.
+ * Sanitizes headers, status codes and URLs for Node. User input reaches headers through warnings,
+ * redirects and proxied servers, and Node throws on values that Go would send.
  */
 
-/** What may be a header's name: RFC 9110, 5.6.2. */
+/** Matches a valid header name: RFC 9110, 5.6.2. */
 const token = /^[!#$%&'*+.^`|~\w-]+$/;
 
-/** They are about the connection with the server behind a proxy, not about this one. */
-const ofOneConnection = /^(trailer|transfer-encoding)$/i;
+/** Hop-by-hop headers of the connection to a proxied server. */
+const hopByHop = /^(trailer|transfer-encoding)$/i;
 
 /**
- * The same headers, each character of a value one byte of its UTF-8, as Go's net/http writes them;
- * without control characters, which could begin a line of their own.
+ * Encodes header values as UTF-8, one character per byte, like Go's net/http. Removes control
+ * characters, which could inject a header line.
  */
-export function writable(headers: Readonly<Record<string, string>>): Record<string, string> {
+export function encodeHeaders(headers: Readonly<Record<string, string>>): Record<string, string> {
   const written: Record<string, string> = {};
   for (const [name, value] of Object.entries(headers)) {
-    if (!token.test(name) || ofOneConnection.test(name)) continue;
+    if (!token.test(name) || hopByHop.test(name)) continue;
     // oxlint-disable-next-line no-control-regex -- they are what must not come in
     const line = value.replaceAll(/[\r\n]+/g, ' ').replaceAll(/[\0-\b\v-\x1f\x7f]/g, '');
     written[name] = Buffer.from(line, 'utf8').toString('latin1');
@@ -24,26 +24,26 @@ export function writable(headers: Readonly<Record<string, string>>): Record<stri
   return written;
 }
 
-/** What a client wrote into a header as UTF-8; Node gives a character for each byte. */
-export function readable(value: string): string {
+/** Decodes a header value as UTF-8. Node returns one character per byte. */
+export function decodeHeader(value: string): string {
   const text = Buffer.from(value, 'latin1').toString('utf8');
-  // An older client's Latin-1 is no UTF-8.
+  // Older clients send Latin-1.
   return text.includes('\ufffd') ? value : text;
 }
 
-/** A status that HTTP has; a server behind a proxy may say any number. */
+/** Returns a valid HTTP status, or 502. A proxied server may send any number. */
 export const statusOf = (status: number): number =>
   Number.isInteger(status) && status >= 100 && status <= 999 ? status : 502;
 
 /**
- * The address that a request asks for: a path, with as many slashes as somebody typed, or a whole URL
- * (RFC 9112, 3.2.2); undefined for what is none.
+ * Parses a request target: a path with any number of leading slashes, or an absolute URL (RFC 9112,
+ * 3.2.2). Returns undefined if it is invalid.
  */
 export function targetOf(url = '/'): URL | undefined {
   const whole = url.startsWith('/') ? `http://localhost${url.replace(/^\/+/, '/')}` : url;
   return URL.canParse(whole) ? new URL(whole) : undefined;
 }
 
-/** A request's target as most clients write it: the path and what follows, also of a whole URL. */
+/** Returns a request target's path and query, even if it is an absolute URL. */
 export const pathOf = (url = '/'): string =>
   url.replace(/^https?:\/\/[^/?]*(?=(.?))/i, (_, next) => (next === '/' ? '' : '/'));

@@ -1,5 +1,5 @@
 /**
- * What kube-apiserver says of a body that is no JSON. Follows apiserver
+ * Builds kube-apiserver's error message for a body that is not valid JSON. Follows apiserver
  * pkg/endpoints/handlers/{rest,patch}.go (transformDecodeError).
  */
 import { kinds } from '../../api/kinds/index.ts';
@@ -7,7 +7,7 @@ import { unrecognized } from '../../k8s/apiserver/yaml.ts';
 import type { ApiRequest } from '../../k8s/client/wire.ts';
 import { goJsonError } from '../../lib/go/json-syntax.ts';
 
-/** The message of the BadRequest for a broken body of this media type. */
+/** Returns the BadRequest message for an invalid body of this media type. */
 export function jsonProblem(request: ApiRequest, type: string, text: string): string {
   const problem = goJsonError(text);
   if (type === 'application/strategic-merge-patch+json') return problem;
@@ -19,7 +19,7 @@ export function jsonProblem(request: ApiRequest, type: string, text: string): st
   );
 }
 
-/** The kind that a path is about, by its plural; `Status` where there is none. */
+/** Returns the kind of the resource in a path, or `Status` if there is none. */
 function kindOf(path: string): string {
   const parts = path.split('/').filter((part) => part !== '');
   const isCore = parts[0] === 'api';

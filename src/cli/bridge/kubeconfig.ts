@@ -8,30 +8,33 @@ import { Mistake } from '../command.ts';
 import { readText, reasonOf } from '../files.ts';
 import type { KeyPair } from './certificates.ts';
 
-/** A user, and how it says who it is; neither: whoever comes. */
+/** A user and its credentials. With neither `pair` nor `token`, it is anonymous. */
 export interface ConfigUser {
   readonly name: string;
   readonly pair?: KeyPair;
   readonly token?: string;
 }
 
-export interface Config {
+export interface ServedKubeconfig {
   /** `https://127.0.0.1:6443` */
   readonly server: string;
-  /** The authority's certificate, as PEM. */
+  /** The CA certificate, as PEM. */
   readonly ca?: string;
-  /** The first is the current context's. */
+  /** The first user is that of the current context. */
   readonly users: readonly ConfigUser[];
 }
 
-/** How we know a file of ours again. */
+/** The first line, which marks the file as safe to overwrite. */
 const mark = '# Written by kubarium serve.';
 
-/** Writes the file (a new one when none is named) and gives its path. */
-export async function saveKubeconfig(file: string | undefined, config: Config): Promise<string> {
+/** Writes the kubeconfig, to a temporary file if none is given. Returns its path. */
+export async function saveKubeconfig(
+  file: string | undefined,
+  config: ServedKubeconfig,
+): Promise<string> {
   const at = file ?? path.join(await mkdtemp(path.join(tmpdir(), 'kubarium-')), 'kubeconfig');
-  const there = await readFile(at, 'utf8').catch(() => undefined);
-  if (there !== undefined && there !== '' && !there.startsWith(mark)) {
+  const existing = await readFile(at, 'utf8').catch(() => undefined);
+  if (existing !== undefined && existing !== '' && !existing.startsWith(mark)) {
     throw new Mistake(`${at} is not one that kubarium wrote: choose another with --kubeconfig`, 1);
   }
   try {
@@ -42,7 +45,7 @@ export async function saveKubeconfig(file: string | undefined, config: Config): 
   return at;
 }
 
-function textOf({ server, ca, users }: Config): string {
+function textOf({ server, ca, users }: ServedKubeconfig): string {
   const first = users[0]?.name ?? '';
   const lines = [
     mark,
@@ -52,7 +55,7 @@ function textOf({ server, ca, users }: Config): string {
     '- name: kubarium',
     '  cluster:',
     ...(ca === undefined ? [] : [`    certificate-authority-data: ${base64(ca)}`]),
-    // The official JavaScript client speaks plain HTTP only where this is said.
+    // The official JavaScript client uses plain HTTP only with this setting.
     ...(server.startsWith('http:') ? ['    insecure-skip-tls-verify: true'] : []),
     `    server: ${server}`,
     'contexts:',
@@ -83,8 +86,8 @@ function userLines({ pair, token }: ConfigUser): string[] {
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-/** What the current context of a kubeconfig says, as far as `exec` needs it. */
-export interface Access {
+/** The server and credentials of a kubeconfig's current context, as `exec` needs them. */
+export interface ServerAccess {
   readonly server: string;
   readonly ca?: string;
   readonly pair?: KeyPair;
@@ -93,8 +96,8 @@ export interface Access {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Reads a kubeconfig with its data in it, as `serve` writes them. */
-export async function readAccess(file: string): Promise<Access> {
+/** Reads a kubeconfig with embedded certificates, as `serve` writes it. */
+export async function readAccess(file: string): Promise<ServerAccess> {
   const config = await readConfig(file);
   const context = named(config, 'contexts', 'context', config['current-context']);
   const cluster = named(config, 'clusters', 'cluster', context['cluster']);

@@ -2,27 +2,26 @@ import type { Server } from 'node:net';
 import { Mistake } from '../command.ts';
 import { reasonOf } from '../files.ts';
 
-/** Where to listen; `flag` is what the user would change. */
-export interface Place {
+/** An address to listen on. `flag` is the command-line flag that sets its port. */
+export interface ListenAddress {
   readonly host: string;
   readonly port: number;
   readonly flag: string;
 }
 
 /**
- * Connections that may wait to be accepted, as many as Go asks for. With Node's own 511 a crowd that
- * connects at once is partly reset.
+ * The listen backlog, as in Go. With Node's default of 511, a burst of connections is partly reset.
  */
-export const backlogMost = 4096;
+export const listenBacklog = 4096;
 
-/** The port that was got: 0 asks for any. */
-export async function listen(server: Server, { host, port, flag }: Place): Promise<number> {
+/** Starts listening, and returns the port. Port 0 picks a free one. */
+export async function listen(server: Server, { host, port, flag }: ListenAddress): Promise<number> {
   return await new Promise((resolve, reject) => {
     server.once('error', (problem) => {
       const hint = `choose another with --${flag}`;
       reject(new Mistake(`port ${port} cannot be had: it is ${reasonOf(problem)}; ${hint}`, 1));
     });
-    server.listen({ port, host, backlog: backlogMost }, () => {
+    server.listen({ port, host, backlog: listenBacklog }, () => {
       const address = server.address();
       resolve(typeof address === 'object' && address !== null ? address.port : port);
     });

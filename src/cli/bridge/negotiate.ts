@@ -1,12 +1,12 @@
 /**
- * In what form an answer is wanted. Follows apiserver pkg/endpoints/handlers/negotiation, behind
- * go-restful's own look at what a route produces. We do not write protobuf: who takes nothing
- * else is refused, where the real server would answer.
+ * Content negotiation. Follows apiserver pkg/endpoints/handlers/negotiation, after go-restful's
+ * check of what a route produces. The bridge does not write protobuf, so unlike the real server it
+ * rejects clients that accept nothing else.
  */
 import type { IncomingMessage } from 'node:http';
-import { failure, Refused } from './status.ts';
+import { failure, RequestError } from './status.ts';
 
-export interface Form {
+export interface ResponseFormat {
   readonly isYaml: boolean;
   readonly isPretty: boolean;
   readonly isGzip: boolean;
@@ -15,28 +15,28 @@ export interface Form {
 const written = ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'];
 const streamed = ['application/json', 'application/vnd.kubernetes.protobuf'];
 
-/** The form of the answer; `Refused` (406) when there is none that the client would take. */
-export function formOf(message: IncomingMessage): Form {
+/** Returns the format of the response. Throws `RequestError` (406) if the client accepts none. */
+export function negotiateFormat(message: IncomingMessage): ResponseFormat {
   const { headers, url = '/', method } = message;
   const isGzip = /(^|,) *gzip *(,|$)/.test(headers['accept-encoding'] ?? '');
   const mark = url.indexOf('?');
   const path = mark < 0 ? url : url.slice(0, mark);
   const query = mark < 0 ? '' : url.slice(mark + 1);
   const isPretty =
-    isForPeople(query, headers['user-agent'] ?? '') || path === '/version' || path === '/';
+    isPrettyPrint(query, headers['user-agent'] ?? '') || path === '/version' || path === '/';
   const { accept } = headers;
   if (accept === undefined || accept === '' || !/^\/apis?(\/|$)/.test(path)) {
     return { isYaml: false, isPretty, isGzip };
   }
-  const form = chosen(accept);
-  if (form === undefined && isOfResource(path)) {
-    throw new Refused(failure(406, 'NotAcceptable', notAcceptable(method, path)));
+  const form = preferredFormat(accept);
+  if (form === undefined && isResourcePath(path)) {
+    throw new RequestError(failure(406, 'NotAcceptable', notAcceptable(method, path)));
   }
   return { isYaml: form === 'yaml', isPretty, isGzip };
 }
 
-/** The first form that we write, in the client's order. */
-function chosen(accept: string): 'json' | 'yaml' | undefined {
+/** Returns the client's most preferred format that the bridge can write. */
+function preferredFormat(accept: string): 'json' | 'yaml' | undefined {
   const clauses = accept.split(',').map((text) => {
     const [type = '', ...parameters] = text.split(';').map((part) => part.trim().toLowerCase());
     const weight = parameters.find((each) => each.startsWith('q='));
@@ -49,8 +49,8 @@ function chosen(accept: string): 'json' | 'yaml' | undefined {
   return undefined;
 }
 
-/** Logs, what runs in containers and what is proxied choose their own form. */
-const isOfResource = (path: string): boolean =>
+/** Whether a path is for API objects. Logs, exec streams and proxies choose their own format. */
+const isResourcePath = (path: string): boolean =>
   /^\/(api|apis\/[^/]+)\/[^/]+\/[^/]/.test(path) &&
   !/\/(log|exec|attach|portforward|proxy)(\/|$)/.test(path);
 
@@ -63,8 +63,8 @@ function notAcceptable(method: string | undefined, path: string): string {
   return `406: Not Acceptable\n\nAvailable representations: ${all}`;
 }
 
-/** apiserver's isPrettyPrint: asked for, or a tool that people look at. */
-function isForPeople(query: string, agent: string): boolean {
+/** Like apiserver's isPrettyPrint: true for `?pretty`, and for curl, Wget and browsers. */
+function isPrettyPrint(query: string, agent: string): boolean {
   const asked = query.includes('pretty') ? new URLSearchParams(query).get('pretty') : '';
   if (asked !== null && asked !== '') return /^(1|t|true)$/i.test(asked);
   return /^(curl|Wget|Mozilla\/5\.0)/.test(agent);

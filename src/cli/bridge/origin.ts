@@ -1,8 +1,8 @@
-/** Who a request says that it asks: a name that somebody else's DNS made point here is not ours. */
+/** Checks the Host header, as a defence against DNS rebinding. */
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 
-/** Whether the Host header is an address, `localhost`, or the host that was bound. */
+/** Returns whether the Host header is an IP address, `localhost`, or the bound host. */
 export function isOwnHost({ headers }: IncomingMessage, bound: string): boolean {
   const name = (headers.host ?? '').replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
   return isIP(name) !== 0 || name === 'localhost' || name === bound;

@@ -15,22 +15,22 @@ interface Field {
   readonly isList: boolean;
   readonly isMap: boolean;
   readonly isInline: boolean;
-  /** A named list: its items are in a message of their own. */
+  /** Set for a named list type, whose items are wrapped in their own message. */
   readonly isWrapped: boolean;
-  /** Zero is said, too: a pointer, or a field that is never left out. */
+  /** Whether a zero value is kept: true for pointers and for fields without `omitempty`. */
   readonly keepsZero: boolean;
 }
 type Message = ReadonlyMap<number, Field>;
 
-/** A body that is no Kubernetes protobuf, or of a type that is not known. */
-export class ProtobufProblem extends Error {}
+/** Thrown for a body that is not Kubernetes protobuf, or has an unknown type. */
+export class ProtobufError extends Error {}
 
 const magic = Buffer.from('k8s\0');
 
-/** The object in a protobuf body. */
+/** Decodes a protobuf body. */
 export function decodeProtobuf(bytes: Buffer): Json {
   if (!bytes.subarray(0, 4).equals(magic)) {
-    throw new ProtobufProblem(
+    throw new ProtobufError(
       'provided data does not appear to be a protobuf message, ' + 'expected prefix [107 56 115 0]',
     );
   }
@@ -49,7 +49,10 @@ export function decodeProtobuf(bytes: Buffer): Json {
   return { kind, apiVersion, ...decode(messageOf(nameOf(apiVersion, kind)), raw) };
 }
 
-/** `rbac.authorization.k8s.io/v1` is the package `rbac/v1`; options are of meta. */
+/**
+ * Returns a message's name: `rbac.authorization.k8s.io/v1` is package `rbac/v1`; options are in
+ * meta.
+ */
 function nameOf(apiVersion: string, kind: string): string {
   const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion];
   const short = group === '' ? 'core' : (group ?? '').split('.')[0];
@@ -57,16 +60,16 @@ function nameOf(apiVersion: string, kind: string): string {
   return name in messages ? name : `meta/v1.${kind}`;
 }
 
-const read = new Map<string, Message>();
+const messageCache = new Map<string, Message>();
 
 function messageOf(name: string): Message {
-  const known = read.get(name);
+  const known = messageCache.get(name);
   if (known !== undefined) return known;
   const text = (messages as Readonly<Record<string, string>>)[name];
-  if (text === undefined) throw new ProtobufProblem(`no kind is registered for ${name}`);
+  if (text === undefined) throw new ProtobufError(`no kind is registered for ${name}`);
   const fields = text === '' ? [] : text.split(';').map(fieldOf);
   const message = new Map(fields);
-  read.set(name, message);
+  messageCache.set(name, message);
   return message;
 }
 
@@ -146,7 +149,7 @@ function valueOf(type: string, value: Value): Json {
 const structOf = (type: string, bytes: Buffer): Json =>
   type in special ? null : decode(messageOf(type), bytes);
 
-/** Types that JSON writes in a way of their own; undefined is null there. */
+/** Decoders for types with a custom JSON form. Undefined becomes null. */
 const special: Readonly<Record<string, (bytes: Buffer) => Json | undefined>> = {
   Time: timeOf,
   MicroTime: microTimeOf,
@@ -187,30 +190,30 @@ function numberAt(bytes: Buffer, wanted: number): bigint {
   return 0n;
 }
 
-/** A varint, or the bytes of anything longer. */
+/** A varint, or the bytes of any other wire type. */
 type Value = bigint | Buffer;
 
 function bytesOf(value: Value): Buffer {
-  if (typeof value === 'bigint') throw new ProtobufProblem('proto: wrong wireType');
+  if (typeof value === 'bigint') throw new ProtobufError('proto: wrong wireType');
   return value;
 }
 
-/** The parts of a message: number and value, in the order of the wire. */
+/** Yields the number and value of each field, in wire order. */
 function* parts(bytes: Buffer): Generator<[number, Value]> {
   let at = 0;
   const varint = (): bigint => {
     let result = 0n;
     for (let shift = 0n; shift < 70n; shift += 7n) {
       const byte = bytes[at];
-      if (byte === undefined) throw new ProtobufProblem('unexpected EOF');
+      if (byte === undefined) throw new ProtobufError('unexpected EOF');
       at += 1;
       result |= BigInt(byte & 127) << shift;
       if (byte < 128) return result;
     }
-    throw new ProtobufProblem('proto: integer overflow');
+    throw new ProtobufError('proto: integer overflow');
   };
   const slice = (length: number): Buffer => {
-    if (at + length > bytes.length) throw new ProtobufProblem('unexpected EOF');
+    if (at + length > bytes.length) throw new ProtobufError('unexpected EOF');
     at += length;
     return bytes.subarray(at - length, at);
   };
@@ -221,6 +224,6 @@ function* parts(bytes: Buffer): Generator<[number, Value]> {
     else if (wire === 2) yield [tag >> 3, slice(Number(varint()))];
     else if (wire === 1) yield [tag >> 3, slice(8)];
     else if (wire === 5) yield [tag >> 3, slice(4)];
-    else throw new ProtobufProblem(`proto: illegal wireType ${wire}`);
+    else throw new ProtobufError(`proto: illegal wireType ${wire}`);
   }
 }

@@ -1,27 +1,27 @@
-/** From an HTTP request's bytes to the wire's request. */
+/** Parses an HTTP request into the simulation's `ApiRequest`. */
 import type { IncomingMessage } from 'node:http';
 import { isTooDeep } from '../../lib/depth.ts';
 import { repeatedFields } from '../../lib/go/json-repeats.ts';
 import type { Json } from '../../lib/json.ts';
 import type { ApiRequest, Credential, Method } from '../../k8s/client/wire.ts';
-import { readable } from './http-head.ts';
+import { decodeHeader } from './http-head.ts';
 import { jsonProblem } from './json-problem.ts';
-import { decodeProtobuf, ProtobufProblem } from './protobuf.ts';
-import { failure, Refused } from './status.ts';
+import { decodeProtobuf, ProtobufError } from './protobuf.ts';
+import { failure, RequestError } from './status.ts';
 
 /** apiserver pkg/server/config.go MaxRequestBodyBytes. */
-export const bodyBytesMost = 3 * 1024 * 1024;
+export const maxBodyBytes = 3 * 1024 * 1024;
 
-/** What the API server reads; anything else would only fill the history. */
-const wanted = /^(accept|content-type|user-agent|impersonate-.*|if-none-match)$/;
+/** The headers that the API server reads. Others would only bloat the history. */
+const forwardedHeaders = /^(accept|content-type|user-agent|impersonate-.*|if-none-match)$/;
 
 const methods: readonly string[] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'];
 
-/** The request without its body. Throws `Refused` for a method or a target that is none. */
+/** Parses a request without its body. Throws `RequestError` for an unknown method. */
 export function readHead(message: IncomingMessage, credential: Credential | undefined): ApiRequest {
   const method = message.method ?? 'GET';
   if (!methods.includes(method)) {
-    throw new Refused(
+    throw new RequestError(
       failure(
         405,
         'MethodNotAllowed',
@@ -35,10 +35,10 @@ export function readHead(message: IncomingMessage, credential: Credential | unde
   const query = mark < 0 ? {} : readQuery(target.slice(mark + 1));
   const headers: Record<string, string> = {};
   for (const [name, value] of Object.entries(message.headers)) {
-    if (value === undefined || !wanted.test(name)) continue;
+    if (value === undefined || !forwardedHeaders.test(name)) continue;
     const values = name.startsWith('impersonate-') ? message.headersDistinct[name] : undefined;
-    const text = readable(values?.join('\n') ?? String(value));
-    // A media type has no case; its parameters may have one.
+    const text = decodeHeader(values?.join('\n') ?? String(value));
+    // A media type is case-insensitive; its parameters may not be.
     headers[name] = name === 'content-type' ? text.replace(/^[^;]*/, lowerCase) : text;
   }
   return {
@@ -64,9 +64,10 @@ export function readQuery(text: string): Record<string, string | string[]> {
   return query;
 }
 
-/** The body's bytes; `Refused` once they are more than the API server takes. */
-export async function readBytes(message: IncomingMessage, budget?: Budget): Promise<Buffer> {
-  if (Number(message.headers['content-length'] ?? 0) > bodyBytesMost) throw new Refused(tooLarge);
+/** Reads the body. Throws `RequestError` if it exceeds the API server's limit. */
+export async function readBytes(message: IncomingMessage, budget?: BodyBudget): Promise<Buffer> {
+  if (Number(message.headers['content-length'] ?? 0) > maxBodyBytes)
+    throw new RequestError(tooLarge);
   const chunks: Buffer[] = [];
   let size = 0;
   try {
@@ -74,10 +75,10 @@ export async function readBytes(message: IncomingMessage, budget?: Budget): Prom
       message.on('data', (chunk: Buffer) => {
         size += chunk.length;
         if (budget !== undefined) budget.bodyBytes += chunk.length;
-        if (size <= bodyBytesMost) return void chunks.push(chunk);
-        // To leave an iteration would close the connection before it has its answer.
+        if (size <= maxBodyBytes) return void chunks.push(chunk);
+        // Pause instead of destroying the stream, so that the response can still be sent.
         message.removeAllListeners('data').pause();
-        reject(new Refused(tooLarge));
+        reject(new RequestError(tooLarge));
       });
       message.once('end', resolve).once('error', reject);
       message.once('close', () => reject(new Error('the client has gone')));
@@ -88,38 +89,41 @@ export async function readBytes(message: IncomingMessage, budget?: Budget): Prom
   return Buffer.concat(chunks);
 }
 
-/** What all bodies together take while they come in. */
-export interface Budget {
+/** The total size of all bodies being received. */
+export interface BodyBudget {
   bodyBytes: number;
 }
 
 const tooLarge = failure(
   413,
   'RequestEntityTooLarge',
-  `Request entity too large: limit is ${bodyBytesMost}`,
+  `Request entity too large: limit is ${maxBodyBytes}`,
 );
 
-/** JSON and protobuf as data; YAML and JSON that says something twice stay text. `Refused` for what is broken. */
+/**
+ * Parses a JSON or protobuf body. YAML, and JSON with duplicate fields, stay text. Throws
+ * `RequestError` for an invalid body.
+ */
 export function readBody(request: ApiRequest, bytes: Buffer): Json | undefined {
   if (bytes.length === 0) return undefined;
   const type = (request.headers?.['content-type'] ?? '').split(';')[0]?.trim() ?? '';
   if (type === 'application/vnd.kubernetes.protobuf') return readProtobuf(bytes);
   const text = bytes.toString('utf8');
   const isJson = type === '' || type === 'application/json' || type.endsWith('+json');
-  // kubectl calls it YAML, but server-side apply's body is JSON text nearly always.
+  // kubectl labels the body of server-side apply as YAML, but it is nearly always JSON.
   if (!isJson && type !== 'application/apply-patch+yaml') return text;
   try {
     const data = JSON.parse(text) as Json;
     if (isTooDeep(data)) {
-      throw new Refused(failure(400, 'BadRequest', jsonProblem(request, type, text)));
+      throw new RequestError(failure(400, 'BadRequest', jsonProblem(request, type, text)));
     }
-    // The API server complains of what stands twice: data cannot tell it any more.
+    // The API server reports duplicate fields, which parsing would hide.
     const isObject = request.method === 'POST' || request.method === 'PUT';
     return isObject && repeatedFields(text).length > 0 ? text : data;
   } catch (problem) {
-    if (problem instanceof Refused) throw problem;
+    if (problem instanceof RequestError) throw problem;
     if (!isJson) return text;
-    throw new Refused(failure(400, 'BadRequest', jsonProblem(request, type, text)));
+    throw new RequestError(failure(400, 'BadRequest', jsonProblem(request, type, text)));
   }
 }
 
@@ -127,13 +131,13 @@ function readProtobuf(bytes: Buffer): Json {
   try {
     const data = decodeProtobuf(bytes);
     if (!isTooDeep(data)) return data;
-    throw new ProtobufProblem('proto: nesting too deep');
+    throw new ProtobufError('proto: nesting too deep');
   } catch (problem) {
-    // Nested so deep that it cannot be followed at all.
-    const isEndless = problem instanceof RangeError;
-    const isKnown = problem instanceof ProtobufProblem || problem instanceof SyntaxError;
-    if (!isKnown && !isEndless) throw problem;
-    const message = isEndless ? 'proto: nesting too deep' : problem.message;
-    throw new Refused(failure(400, 'BadRequest', message));
+    // The nesting overflowed the stack.
+    const isOverflow = problem instanceof RangeError;
+    const isKnown = problem instanceof ProtobufError || problem instanceof SyntaxError;
+    if (!isKnown && !isOverflow) throw problem;
+    const message = isOverflow ? 'proto: nesting too deep' : problem.message;
+    throw new RequestError(failure(400, 'BadRequest', message));
   }
 }

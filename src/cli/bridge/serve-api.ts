@@ -1,12 +1,12 @@
-/** The API of a world on a port, as `serve` offers it: with its certificates, users and kubeconfig. */
+/** Serves a world's API for `kubarium serve`, with certificates, users and a kubeconfig. */
 import type { ApiLink } from './api-link.ts';
-import { makeBridge, type OtherPaths } from './bridge.ts';
+import { createBridge, type ExtraPathHandler } from './bridge.ts';
 import type { Authority, KeyPair, Subject } from './certificates.ts';
 import { admin, Authenticator, loopback } from './authenticator.ts';
 import { saveKubeconfig } from './kubeconfig.ts';
 import { listen } from './listen.ts';
-import { OpenPort } from './open-port.ts';
-import { hostInUrl, isLoopback, namesOf } from './place.ts';
+import { ApiPortMirror } from './api-port-mirror.ts';
+import { hostInUrl, isLoopback, certificateNames } from './host-names.ts';
 import { makeUsers, newToken } from './users.ts';
 import { Mistake } from '../command.ts';
 
@@ -15,35 +15,35 @@ export interface ApiOptions {
   readonly port: number;
   /** Plain HTTP: on loopback only. */
   readonly isHttp: boolean;
-  /** Where the authority is kept; a new one each time when not given. */
+  /** The folder for the CA. Without it, a new CA is created each time. */
   readonly certs: string | undefined;
-  /** Where to write; a new file when not given. */
+  /** The path of the kubeconfig. Defaults to a temporary file. */
   readonly kubeconfig: string | undefined;
-  /** Beside the administrator. */
+  /** Users in addition to the administrator. */
   readonly users: readonly Subject[];
 }
 
 export interface ServedApi {
   readonly url: string;
   readonly kubeconfig: string;
-  /** What opens the API and the page beyond loopback. */
+  /** The token for the API and the page beyond loopback. */
   readonly token: string | undefined;
   /** The server's own certificate. */
   readonly tls: KeyPair | undefined;
   stop(): void;
 }
 
-/** Complains of what cannot be, before anything is begun. */
-export function checkApi({ host, isHttp }: ApiOptions): void {
+/** Throws if the options are invalid. Call it before starting anything. */
+export function validateApiOptions({ host, isHttp }: ApiOptions): void {
   if (!isHttp || isLoopback(host)) return;
   throw new Mistake(`--http is for this machine alone: ${host} is served with TLS or not at all`);
 }
 
-/** Listens, and writes the kubeconfig. */
+/** Starts listening, and writes the kubeconfig. */
 export async function serveApi(
   options: ApiOptions,
   link: ApiLink,
-  others: OtherPaths,
+  others: ExtraPathHandler,
 ): Promise<ServedApi> {
   const { host, isHttp } = options;
   const isGuarded = !isLoopback(host);
@@ -54,11 +54,11 @@ export async function serveApi(
     otherwise: isHttp ? admin : undefined,
     isGuarded,
     tokens: token === undefined ? users.tokens : new Map([...users.tokens, [token, admin]]),
-    ...(isGuarded ? {} : { names: [...loopback, ...namesOf(host)] }),
+    ...(isGuarded ? {} : { names: [...loopback, ...certificateNames(host)] }),
   });
-  const tls = await authority?.server(namesOf(host));
+  const tls = await authority?.server(certificateNames(host));
   const trust = authority === undefined ? {} : { ca: authority.cert };
-  const bridge = makeBridge(link, others, {
+  const bridge = createBridge(link, others, {
     authenticator,
     ...(authority === undefined || tls === undefined
       ? {}
@@ -71,7 +71,7 @@ export async function serveApi(
     ...trust,
     users: users.config,
   });
-  const open = new OpenPort(bridge, link, { host, port });
+  const open = new ApiPortMirror(bridge, link, { host, port });
   const stop = (): void => {
     open.stop();
     bridge.closeAllConnections();
@@ -84,7 +84,7 @@ const adminSubject: Subject = {
   organizations: ['kubeadm:cluster-admins'],
 };
 
-/** Loaded only when it is needed: other commands need no certificates. */
+/** Imports the certificate code lazily, since other commands do not need it. */
 async function authorityOf(folder: string | undefined): Promise<Authority> {
   const { openAuthority } = await import('./certificates.ts');
   return await openAuthority(folder);

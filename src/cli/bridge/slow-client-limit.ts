@@ -1,22 +1,24 @@
-/** Connections and what waits for them: those who do not read must not fill the memory. */
+/**
+ * Limits the total bytes buffered for all connections, so that slow clients cannot exhaust memory.
+ */
 import type { Duplex } from 'node:stream';
 
-/** How often is looked, in real ms. */
-const lookMs = 500;
+/** The interval between checks, in real ms. */
+const checkIntervalMs = 500;
 
 export class SlowClientLimit {
-  private readonly waitingBytesMost: number;
+  private readonly maxBufferedBytes: number;
   private readonly sockets = new Set<Duplex>();
   private timer: NodeJS.Timeout | undefined;
 
-  /** @param waitingBytesMost for all of them together. */
-  constructor(waitingBytesMost: number) {
-    this.waitingBytesMost = waitingBytesMost;
+  /** @param maxBufferedBytes the limit for all connections together. */
+  constructor(maxBufferedBytes: number) {
+    this.maxBufferedBytes = maxBufferedBytes;
   }
 
   add(socket: Duplex): void {
     this.sockets.add(socket);
-    this.timer ??= setInterval(() => this.look(), lookMs).unref();
+    this.timer ??= setInterval(() => this.enforce(), checkIntervalMs).unref();
     socket.once('close', () => {
       this.sockets.delete(socket);
       if (this.sockets.size > 0) return;
@@ -25,14 +27,14 @@ export class SlowClientLimit {
     });
   }
 
-  /** Drops those for whom most is waiting, until the rest is little enough. */
-  private look(): void {
+  /** Drops the connections with the largest buffers until the total is within the limit. */
+  private enforce(): void {
     let sum = 0;
     for (const { writableLength } of this.sockets) sum += writableLength;
-    if (sum <= this.waitingBytesMost) return;
+    if (sum <= this.maxBufferedBytes) return;
     const slowest = [...this.sockets].toSorted((a, b) => b.writableLength - a.writableLength);
     for (const socket of slowest) {
-      if (sum <= this.waitingBytesMost) return;
+      if (sum <= this.maxBufferedBytes) return;
       sum -= socket.writableLength;
       socket.destroy();
     }

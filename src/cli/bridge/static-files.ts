@@ -19,7 +19,7 @@ const types: Readonly<Record<string, string>> = {
 export const typeOf = (file: string): string =>
   types[path.extname(file)] ?? 'application/octet-stream';
 
-/** Answers with one file of a folder, or 404. */
+/** Responds with a file from a folder, or with 404. */
 export async function sendFile(root: string, url: string, out: ServerResponse): Promise<void> {
   const file = fileOf(root, url);
   const found = file === undefined ? undefined : await stat(file).catch(() => undefined);
@@ -38,7 +38,7 @@ export async function sendFile(root: string, url: string, out: ServerResponse): 
     .pipe(out);
 }
 
-/** The file that a URL names, inside the root only. */
+/** Returns the file for a URL, or undefined if it is outside the root. */
 function fileOf(root: string, url: string): string | undefined {
   try {
     const name = decodeURIComponent(new URL(url, 'http://localhost').pathname);

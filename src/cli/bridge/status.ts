@@ -1,8 +1,8 @@
-/** Failures that the bridge itself answers, in the shape of Kubernetes' Status. */
+/** Errors that the bridge itself returns, as Kubernetes Status objects. */
 import type { JsonObject } from '../../lib/json.ts';
 import type { ApiResponse } from '../../k8s/client/wire.ts';
 
-/** A failed Status as a whole answer. */
+/** Returns a response with a failed Status. */
 export function failure(code: number, reason: string, message: string): ApiResponse {
   const body: JsonObject = {
     kind: 'Status',
@@ -16,8 +16,8 @@ export function failure(code: number, reason: string, message: string): ApiRespo
   return { status: code, headers: { 'content-type': 'application/json' }, body };
 }
 
-/** Thrown while a request is read; carries its answer. */
-export class Refused extends Error {
+/** Thrown while a request is parsed. It carries the error response. */
+export class RequestError extends Error {
   readonly response: ApiResponse;
   constructor(response: ApiResponse) {
     super('refused');

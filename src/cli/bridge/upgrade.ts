@@ -1,33 +1,39 @@
 /**
- * Requests that want their connection for something else than one answer: exec, attach and
- * port-forward, in every form that kubectl 1.27 to 1.33 and the client libraries use, and watches and
- * logs over WebSocket. Whatever else a client offers to speak is not taken up: it gets its answer as
- * usual (RFC 9110, 7.8).
+ * Handles upgrade requests: exec, attach and port-forward in every protocol that kubectl 1.27 to
+ * 1.33 and the client libraries use, and watches and logs over WebSocket. Other upgrades are
+ * ignored, and the request gets a normal response (RFC 9110, 7.8).
  */
 import type { Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { isTrue } from '../../k8s/apiserver/paths.ts';
 import type { ApiRequest, ApiResponse } from '../../k8s/client/wire.ts';
-import type { Caller } from './api-link.ts';
-import { bytesOf, headersOf } from './http-answer.ts';
+import type { BridgeClient } from './api-link.ts';
+import { encodeBody, headersOf } from './response-writer.ts';
 import { statusOf } from './http-head.ts';
-import type { Form, Upgrade } from './streams/form.ts';
+import type { Negotiation, UpgradeRequest } from './streams/negotiation.ts';
 import { OneWayCall } from './streams/one-way.ts';
-import { overSpdy } from './streams/over-spdy.ts';
+import { negotiateSpdy } from './streams/over-spdy.ts';
 import { commandOverWebSocket, forwardOverWebSocket } from './streams/over-web-socket.ts';
 import { UpgradedCall } from './streams/upgraded-call.ts';
 
-/** Whether a request begins a stream that goes both ways. */
+/** Returns whether a request starts a bidirectional stream. */
 export const isTwoWay = ({ path }: ApiRequest): boolean =>
   /\/pods\/[^/]+\/(?:exec|attach|portforward)$/.test(path);
 
-/** Asks the API server; upgrades the connection when it begins a stream. False: answer as usual. */
-export function upgrade(caller: Caller, asked: Upgrade, request: ApiRequest): boolean {
+/**
+ * Sends the request, and upgrades the connection if a stream starts. Returns false if the request
+ * needs a normal response.
+ */
+export function handleUpgrade(
+  caller: BridgeClient,
+  asked: UpgradeRequest,
+  request: ApiRequest,
+): boolean {
   const { message, socket } = asked;
   const protocol = message.headers.upgrade?.toLowerCase();
-  const refused = (response: ApiResponse) => refuse(socket, response);
+  const refused = (response: ApiResponse) => rejectUpgrade(socket, response);
   if (isTwoWay(request)) {
-    const form = formOf(protocol, asked, request);
+    const form = negotiate(protocol, asked, request);
     if (form === undefined) return false;
     socket.on('error', () => socket.destroy());
     if ('refusal' in form) refused(form.refusal);
@@ -36,7 +42,7 @@ export function upgrade(caller: Caller, asked: Upgrade, request: ApiRequest): bo
         caller,
         asked,
         request,
-        new UpgradedCall(request, form.accept, refused, braked(socket)),
+        new UpgradedCall(request, form.accept, refused, createThrottle(socket)),
       );
     return true;
   }
@@ -49,10 +55,10 @@ export function upgrade(caller: Caller, asked: Upgrade, request: ApiRequest): bo
   return true;
 }
 
-// oxlint-disable-next-line max-params -- a request, its connection, and who hears the answer
+// oxlint-disable-next-line max-params -- a request, its connection, and its listener
 function begin(
-  caller: Caller,
-  { message, socket }: Upgrade,
+  caller: BridgeClient,
+  { message, socket }: UpgradeRequest,
   request: ApiRequest,
   call: UpgradedCall | OneWayCall,
 ): void {
@@ -63,54 +69,58 @@ function begin(
   call.call = caller.call({ ...request, headers }, call);
 }
 
-function formOf(
+function negotiate(
   protocol: string | undefined,
-  asked: Upgrade,
+  asked: UpgradeRequest,
   request: ApiRequest,
-): Form | undefined {
+): Negotiation | undefined {
   const isForward = request.path.endsWith('/portforward');
-  if (protocol === 'spdy/3.1') return overSpdy(asked, request, isForward);
+  if (protocol === 'spdy/3.1') return negotiateSpdy(asked, request, isForward);
   if (protocol !== 'websocket') return undefined;
   return isForward ? forwardOverWebSocket(asked, request) : commandOverWebSocket(asked, request);
 }
 
-/** What is said of this one connection: it may not come twice. */
-const ofUpgrade = /^(?:upgrade|connection|http2-settings)$/i;
+/** The headers that are removed before the request is parsed again. */
+const upgradeHeaders = /^(?:upgrade|connection|http2-settings)$/i;
 
-/** The same bytes once more, without the offer to speak something else. */
-export function answerAsUsual(server: Server, { message, socket, head }: Upgrade): void {
+/** Feeds the request to the server again, without its upgrade headers. */
+export function handleWithoutUpgrade(
+  server: Server,
+  { message, socket, head }: UpgradeRequest,
+): void {
   const { method, url, httpVersion, rawHeaders } = message;
   const lines = [`${method} ${url} HTTP/${httpVersion}`];
   for (let i = 0; i < rawHeaders.length; i += 2) {
-    if (!ofUpgrade.test(rawHeaders[i] ?? '')) lines.push(`${rawHeaders[i]}: ${rawHeaders[i + 1]}`);
+    if (!upgradeHeaders.test(rawHeaders[i] ?? ''))
+      lines.push(`${rawHeaders[i]}: ${rawHeaders[i + 1]}`);
   }
   const text = `${lines.join('\r\n')}\r\n\r\n`;
   socket.unshift(Buffer.concat([Buffer.from(text, 'latin1'), head]));
   server.emit('encrypted' in socket ? 'secureConnection' : 'connection', socket);
 }
 
-/** So much goes into the world at once; then the client waits for a moment. */
-const gulpBytes = 1024 * 1024;
+/** After this many bytes from the client, reading pauses briefly. */
+const burstBytes = 1024 * 1024;
 const pauseMs = 10;
 
-function braked(socket: Duplex): (bytes: number) => void {
+function createThrottle(socket: Duplex): (bytes: number) => void {
   let sum = 0;
-  const goOn = () => {
+  const resume = () => {
     sum = 0;
     if (!socket.destroyed) socket.resume();
   };
   return (bytes) => {
-    const isFull = sum <= gulpBytes && sum + bytes > gulpBytes;
+    const isFull = sum <= burstBytes && sum + bytes > burstBytes;
     sum += bytes;
     if (!isFull) return;
     socket.pause();
-    setTimeout(goOn, pauseMs);
+    setTimeout(resume, pauseMs);
   };
 }
 
-/** An answer on a connection that was to be upgraded and is not. */
-export function refuse(socket: Duplex, response: ApiResponse): void {
-  const bytes = bytesOf(response);
+/** Sends an error response on a connection that was not upgraded. */
+export function rejectUpgrade(socket: Duplex, response: ApiResponse): void {
+  const bytes = encodeBody(response);
   const headers = { ...headersOf(response), 'content-length': String(bytes.length) };
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
   const status = statusOf(response.status);

@@ -1,11 +1,11 @@
-/** Who may use a served world: its administrator, and whom `--user` names. */
+/** The users of a served world: the administrator, and those given with `--user`. */
 import { randomBytes } from 'node:crypto';
 import type { Credential } from '../../k8s/client/wire.ts';
 import { Mistake } from '../command.ts';
 import type { Authority, Subject } from './certificates.ts';
 import type { ConfigUser } from './kubeconfig.ts';
 
-/** `NAME[:GROUP,...]` of the command line. */
+/** Parses `NAME[:GROUP,...]` from the command line. */
 export function readUser(text: string): Subject {
   const at = text.indexOf(':');
   const commonName = at < 0 ? text : text.slice(0, at);
@@ -20,13 +20,15 @@ export function readUser(text: string): Subject {
   return { commonName, organizations };
 }
 
-/** What `serve` gives its users: entries of the kubeconfig, and tokens that the authenticator knows. */
+/** The users' kubeconfig entries, and their tokens for the authenticator. */
 export interface Users {
   readonly config: readonly ConfigUser[];
   readonly tokens: ReadonlyMap<string, Credential>;
 }
 
-/** The first is the administrator. With an authority, certificates; otherwise tokens. */
+/**
+ * Creates certificates if there is a CA, or else tokens. The first subject is the administrator.
+ */
 export async function makeUsers(
   subjects: readonly Subject[],
   authority: Authority | undefined,
@@ -36,7 +38,7 @@ export async function makeUsers(
   for (const subject of subjects) {
     const name = subject.commonName;
     if (authority !== undefined) config.push({ name, pair: await authority.client(subject) });
-    // Over plain HTTP nobody need say who it is to be the administrator.
+    // Over plain HTTP, anonymous requests are the administrator's.
     else if (config.length === 0) config.push({ name });
     else {
       const token = newToken();
@@ -47,5 +49,5 @@ export async function makeUsers(
   return { config, tokens };
 }
 
-/** Too long to guess. */
+/** Returns a random token. */
 export const newToken = (): string => randomBytes(24).toString('base64url');

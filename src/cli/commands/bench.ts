@@ -1,48 +1,49 @@
-/** `kubarium bench`: the figures that the project is held to. */
-import { barriers } from '../bench/barriers.ts';
-import { crowdStarts } from '../bench/crowd.ts';
-import { firstPod } from '../bench/first-pod.ts';
-import { frames } from '../bench/frames.ts';
-import { kernelEvents, machineSteps } from '../bench/kernel.ts';
-import { bareStepMs, type Figure } from '../bench/measure.ts';
-import { pageVisits } from '../bench/page.ts';
+/** `kubarium bench`: runs the benchmarks and compares them with their targets. */
+import { measureAccessibility } from '../bench/accessibility.ts';
+import { measureManyPodsStarting } from '../bench/many-pods.ts';
+import { measureFirstPod } from '../bench/first-pod.ts';
+import { measureFrames } from '../bench/frames.ts';
+import { measureKernelEvents, measureChartSteps } from '../bench/kernel.ts';
+import { bareStepMs, type Measurement } from '../bench/measure.ts';
+import { measurePageLoads } from '../bench/page.ts';
 import {
   fanOutInside,
   fanOutThroughBridge,
   requestsInside,
   requestsThroughBridge,
 } from '../bench/requests.ts';
-import { lessonChecks } from '../bench/lessons.ts';
-import { seek } from '../bench/seek.ts';
-import { slowLaptop } from '../bench/slow.ts';
-import { boot, idle, thousandPods } from '../bench/worlds.ts';
+import { measureLessonChecks } from '../bench/lessons.ts';
+import { measureSeek } from '../bench/seek.ts';
+import { measureSlowLaptop } from '../bench/slow-laptop.ts';
+import { measureBoot, measureIdle, measureThousandPods } from '../bench/worlds.ts';
 import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
 
-type Figures = Figure | readonly Figure[];
+type Figures = Measurement | readonly Measurement[];
 type Benchmark = (bareMs: number, words: Words) => Figures | Promise<Figures>;
 
 const benchmarks: Readonly<Record<string, Benchmark>> = {
-  kernel: kernelEvents,
-  machine: machineSteps,
-  boot,
-  idle: (bareMs) => [idle(bareMs, 'three-nodes', 1_000), idle(bareMs, 'ha', 500)],
-  seek,
+  kernel: measureKernelEvents,
+  machine: measureChartSteps,
+  boot: measureBoot,
+  idle: (bareMs) => [measureIdle(bareMs, 'three-nodes', 1_000), measureIdle(bareMs, 'ha', 500)],
+  seek: measureSeek,
   pods: (bareMs, words) =>
-    thousandPods(bareMs, numberFlag(words, 'pods', 1_000), numberFlag(words, 'nodes', 100)),
+    measureThousandPods(bareMs, numberFlag(words, 'pods', 1_000), numberFlag(words, 'nodes', 100)),
   'requests inside': requestsInside,
   'requests over HTTP': requestsThroughBridge,
   'fan-out inside': (bareMs, words) => fanOutInside(bareMs, watchersOf(words, 5_000)),
   'fan-out over HTTP': (bareMs, words) => fanOutThroughBridge(bareMs, watchersOf(words, 1_000)),
-  frames,
-  lessons: lessonChecks,
-  page: (bareMs) => pageVisits('dist', bareMs),
-  'first Pod': (bareMs) => firstPod('dist', bareMs),
-  axe: () => barriers('dist'),
-  crowd: () => crowdStarts('dist'),
-  'slow laptop': () => slowLaptop('dist'),
+  frames: measureFrames,
+  lessons: measureLessonChecks,
+  page: (bareMs) => measurePageLoads('dist', bareMs),
+  'first Pod': (bareMs) => measureFirstPod('dist', bareMs),
+  axe: () => measureAccessibility('dist'),
+  crowd: () => measureManyPodsStarting('dist'),
+  'slow laptop': () => measureSlowLaptop('dist'),
 };
 
-const watchersOf = (words: Words, usual: number): number => numberFlag(words, 'watchers', usual);
+const watchersOf = (words: Words, fallback: number): number =>
+  numberFlag(words, 'watchers', fallback);
 
 export async function run(words: Words): Promise<number> {
   const only = textFlag(words, 'only') ?? '';
@@ -52,8 +53,8 @@ export async function run(words: Words): Promise<number> {
   }
   const isJson = words.flags['json'] === true;
   const bareMs = bareStepMs();
-  const figures: Figure[] = [];
-  if (!isJson) console.log(`bare loop: ${shown(1_000 / bareMs)} steps/s\n${heading}`);
+  const figures: Measurement[] = [];
+  if (!isJson) console.log(`bare loop: ${formatNumber(1_000 / bareMs)} steps/s\n${heading}`);
   for (const [, benchmark] of chosen) {
     for (const figure of [await benchmark(bareMs, words)].flat()) {
       figures.push(figure);
@@ -69,8 +70,14 @@ const columns = (name: string, value: string, unit: string, aim: string, bare: s
 
 const heading = columns('', 'median', '', 'aim', 'in bare steps');
 
-const row = ({ name, value, unit, aim, bareSteps }: Figure): string =>
-  columns(name, shown(value), unit, aim ?? '', bareSteps === 0 ? '' : shown(bareSteps));
+const row = ({ name, value, unit, aim, bareSteps }: Measurement): string =>
+  columns(
+    name,
+    formatNumber(value),
+    unit,
+    aim ?? '',
+    bareSteps === 0 ? '' : formatNumber(bareSteps),
+  );
 
-const shown = (value: number): string =>
+const formatNumber = (value: number): string =>
   value >= 100 || value === 0 ? Math.round(value).toLocaleString('en') : value.toPrecision(3);

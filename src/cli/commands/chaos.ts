@@ -1,4 +1,4 @@
-/** `kubarium chaos`: people at work on a cluster in which things break, held to its invariants. */
+/** `kubarium chaos`: runs random commands and faults on a cluster, and checks its invariants. */
 import { writeFile } from 'node:fs/promises';
 import { parseDurationMs } from '../../shell/command.ts';
 import { type ChaosOptions, runChaos } from '../../verify/chaos/chaos.ts';
@@ -21,10 +21,10 @@ export async function run(words: Words): Promise<number> {
   const { breaches, hash, session, unsettled, world } = runChaos({
     ...options,
     sink: ({ at, record }) => {
-      if (record.type === 'fault' && at < calmAt) tell(at, String(record['what']));
+      if (record.type === 'fault' && at < calmAt) logAt(at, String(record['what']));
     },
     entered: ({ at, input }) => {
-      if (input.type === 'script' && at < calmAt) tell(at, `$ ${aboutScript(input)}`);
+      if (input.type === 'script' && at < calmAt) logAt(at, `$ ${describeScript(input)}`);
     },
   });
   console.log(`${clock(calmAt)}  everything is mended`);
@@ -40,10 +40,10 @@ export async function run(words: Words): Promise<number> {
   return isSound ? 0 : 1;
 }
 
-/** After an outage, a reflector that has backed off may take about so long to hear what it missed. */
+/** After an outage, a reflector in backoff may need about this long to catch up. */
 const calmMs = 100_000;
 
-/** One seed after the other, a line for each. */
+/** Runs consecutive seeds, and prints one line for each. */
 function sweep(words: Words, options: ChaosOptions): number {
   const asked = textFlag(words, 'seeds') ?? '';
   if (!/^[1-9]\d*$/.test(asked)) throw new Mistake(`--seeds must be a count, not "${asked}"`);
@@ -51,7 +51,7 @@ function sweep(words: Words, options: ChaosOptions): number {
   const count = Number(asked);
   let sound = 0;
   for (let seed = options.seed; seed < options.seed + count; seed++) {
-    const wrong = wrongIn({ ...options, seed, calmMs });
+    const wrong = findFailures({ ...options, seed, calmMs });
     console.log(`seed ${seed}: ${wrong[0] ?? 'the cluster holds'}`);
     if (wrong.length === 0) sound += 1;
   }
@@ -59,8 +59,8 @@ function sweep(words: Words, options: ChaosOptions): number {
   return sound === count ? 0 : 1;
 }
 
-/** A world that throws is a finding like any other: the seeds after it are still played. */
-function wrongIn(options: ChaosOptions): string[] {
+/** Returns the failures of one run. An exception counts as one, so that later seeds still run. */
+function findFailures(options: ChaosOptions): string[] {
   try {
     const { breaches, unsettled } = runChaos(options);
     return [...breaches.map(({ invariant, what }) => `${invariant}: ${what}`), ...unsettled];
@@ -69,16 +69,16 @@ function wrongIn(options: ChaosOptions): string[] {
   }
 }
 
-/** `07:05.2`: minutes, seconds and tenths since the world began. */
+/** Formats a simulated time as minutes, seconds and tenths: `07:05.2`. */
 function clock(ms: number): string {
   const seconds = (ms / 1000) % 60;
   return `${String(Math.floor(ms / 60_000)).padStart(2, '0')}:${seconds.toFixed(1).padStart(4, '0')}`;
 }
 
-const tell = (at: number, what: string): void => console.log(`${clock(at)}  ${what}`);
+const logAt = (at: number, what: string): void => console.log(`${clock(at)}  ${what}`);
 
-/** The command, and what a manifest on its standard input is about. */
-function aboutScript({ script, stdin = '' }: Input & { type: 'script' }): string {
+/** Returns a command, with the kind and name of the manifest on its standard input. */
+function describeScript({ script, stdin = '' }: Input & { type: 'script' }): string {
   const [, kind, name] = /^kind: (?!Service)(\w+)\nmetadata: \{name: ([^}]+)/m.exec(stdin) ?? [];
   return kind === undefined ? script : `${script}  # ${kind} ${name}`;
 }

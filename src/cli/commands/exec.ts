@@ -1,7 +1,7 @@
-/** `kubarium exec`: a console command in a world that is being served. */
+/** `kubarium exec`: runs a console command in a served world. */
 import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
-import { type Access, readAccess } from '../bridge/kubeconfig.ts';
+import { type ServerAccess, readAccess } from '../bridge/kubeconfig.ts';
 import { execPath, type ExecBody, type ExecLine } from '../bridge/exec-path.ts';
 import { Mistake, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';
@@ -12,21 +12,24 @@ export async function run(words: Words): Promise<number> {
   const command = [...words.positional, ...words.rest];
   const access = command.length === 0 ? undefined : await accessOf(words);
   if (access === undefined) throw new Mistake(`usage: kubarium ${usages.exec.usage}`);
-  // One word is a line for the shell, several are a command and its arguments.
+  // A single argument is a shell line; several are a command and its arguments.
   const script = command.length === 1 ? (command[0] as string) : shellLine(command);
   const stdin = words.flags['i'] === true ? { stdin: await readData() } : {};
-  const answer = await post(access, { script, ...stdin });
-  if (answer.statusCode !== 200) throw new Mistake(await refusal(answer), 1);
-  return await follow(answer);
+  const response = await post(access, { script, ...stdin });
+  if (response.statusCode !== 200) throw new Mistake(await refusal(response), 1);
+  return await follow(response);
 }
 
-/** From the kubeconfig, as kubectl would; flags before it. Undefined: nothing says where. */
-async function accessOf(words: Words): Promise<Access | undefined> {
+/**
+ * Returns the server and credentials from the flags or else the kubeconfig; undefined without a
+ * server.
+ */
+async function accessOf(words: Words): Promise<ServerAccess | undefined> {
   const server = textFlag(words, 'server');
   const token = textFlag(words, 'token');
   const given = textFlag(words, 'kubeconfig');
   const file = given ?? (process.env['KUBECONFIG'] || undefined);
-  // An address alone is enough for a world that is served over plain HTTP.
+  // A world served over plain HTTP needs only an address.
   const isEnough = server !== undefined && given === undefined && !server.startsWith('https:');
   const known = file === undefined || isEnough ? undefined : await readAccess(file);
   const address = server ?? known?.server;
@@ -42,13 +45,16 @@ function addressOf(server: string): URL {
   }
 }
 
-async function post({ server, ca, pair, token }: Access, body: ExecBody): Promise<IncomingMessage> {
+async function post(
+  { server, ca, pair, token }: ServerAccess,
+  body: ExecBody,
+): Promise<IncomingMessage> {
   const url = addressOf(server);
   const isTls = url.protocol === 'https:';
-  const who = token === undefined ? {} : { authorization: `Bearer ${token}` };
+  const authHeader = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const options = {
     method: 'POST',
-    headers: { 'content-type': 'application/json', ...who },
+    headers: { 'content-type': 'application/json', ...authHeader },
     ...(isTls && ca !== undefined ? { ca } : {}),
     ...(isTls && pair !== undefined ? pair : {}),
   };
@@ -63,13 +69,13 @@ async function post({ server, ca, pair, token }: Access, body: ExecBody): Promis
   });
 }
 
-async function refusal(answer: IncomingMessage): Promise<string> {
+async function refusal(response: IncomingMessage): Promise<string> {
   let text = '';
-  for await (const chunk of answer.setEncoding('utf8')) text += String(chunk);
-  return `the server refused: ${answer.statusCode} ${messageOf(text)}`;
+  for await (const chunk of response.setEncoding('utf8')) text += String(chunk);
+  return `the server refused: ${response.statusCode} ${messageOf(text)}`;
 }
 
-/** The words of a Status, or the text itself. */
+/** Returns the message of a Status, or else the text itself. */
 function messageOf(text: string): string {
   try {
     return String((JSON.parse(text) as { message?: unknown }).message ?? text.trim());
@@ -78,9 +84,9 @@ function messageOf(text: string): string {
   }
 }
 
-async function follow(answer: IncomingMessage): Promise<number> {
+async function follow(response: IncomingMessage): Promise<number> {
   let pending = '';
-  for await (const chunk of answer.setEncoding('utf8')) {
+  for await (const chunk of response.setEncoding('utf8')) {
     const lines = (pending + String(chunk)).split('\n');
     pending = lines.pop() ?? '';
     for (const text of lines) {

@@ -5,7 +5,7 @@ import { roundTime, type TraceEntry } from '../../kernel/index.ts';
 import { serveApp } from '../bridge/app-server.ts';
 import type { KeyPair } from '../bridge/certificates.ts';
 import { execPaths } from '../bridge/serve-exec.ts';
-import { type ApiOptions, checkApi, serveApi } from '../bridge/serve-api.ts';
+import { type ApiOptions, validateApiOptions, serveApi } from '../bridge/serve-api.ts';
 import { readUser } from '../bridge/users.ts';
 import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';
@@ -22,7 +22,7 @@ export async function run(words: Words): Promise<number> {
   const [saved, ...more] = words.positional;
   if (more.length > 0) throw new Mistake(`usage: kubarium ${usages.serve.usage}`);
   const options = apiOptions(words);
-  checkApi(options);
+  validateApiOptions(options);
   const past = saved === undefined ? undefined : await readPast(saved, words);
   const { definition, seed } = past ?? worldOf(words);
   const epoch = past?.epoch ?? Math.floor(Date.now() - definition.openAt);

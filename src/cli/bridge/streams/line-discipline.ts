@@ -1,7 +1,7 @@
 /**
- * A terminal's line discipline (Linux' n_tty, cooked): real clients send keys and show only what
- * comes back; the world's terminals take whole lines. Keys are echoed and edited here, and lines
- * go out with their end as the terminal wants it.
+ * A terminal's line discipline (Linux n_tty, cooked mode). Real clients send keys and show only the
+ * echo, but simulated terminals take whole lines. This class echoes and edits the keys, and
+ * converts line endings in output to CRLF.
  */
 export class LineDiscipline {
   private readonly enter: (text: string) => void;
@@ -9,24 +9,27 @@ export class LineDiscipline {
   private line: string[] = [];
   private escape = '';
 
-  /** @param enter takes lines, `\x03` and `\x04` (end of file). @param echo shows text. */
+  /**
+   * @param enter receives lines, `\x03` and `\x04` (end of file).
+   * @param echo receives the text to show.
+   */
   constructor(enter: (text: string) => void, echo: (text: string) => void) {
     this.enter = enter;
     this.echo = echo;
   }
 
-  /** Keys as they are pressed. */
-  typed(text: string): void {
+  /** Handles key presses. */
+  handleInput(text: string): void {
     for (const key of text) this.key(key);
   }
 
-  /** Output as the terminal shows it. */
-  static shown(text: string): string {
+  /** Converts line endings in output to CRLF. */
+  static translateOutput(text: string): string {
     return text.replaceAll(/\r?\n/g, '\r\n');
   }
 
   private key(key: string): void {
-    // Cursor keys and their like: nothing to move in here.
+    // Ignore escape sequences such as cursor keys.
     if (this.escape !== '' || key === '\x1b') {
       this.escape += key;
       if (/^\x1b(?:[^[O]|[[O][^A-Za-z~]*[A-Za-z~])/.test(this.escape)) this.escape = '';
@@ -39,7 +42,7 @@ export class LineDiscipline {
     this.echo(key);
   }
 
-  /** Enter. */
+  /** Handles Enter. */
   finish(): void {
     this.echo('\r\n');
     this.flush('\n');
@@ -62,7 +65,7 @@ export class LineDiscipline {
     else this.enter('\x04');
   }
 
-  /** Takes back the last characters: as many as `count` says of the line. */
+  /** Erases the last `count(line)` characters. */
   erase(count: (line: readonly string[]) => number): void {
     for (let left = Math.min(count(this.line), this.line.length); left > 0; left--) {
       this.line.pop();

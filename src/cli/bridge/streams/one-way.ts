@@ -1,30 +1,30 @@
 /**
- * What the API server only tells, over WebSocket: a watch, one message an event, and a container's log.
- * Follows apiserver pkg/endpoints/handlers/watch.go (HandleWS) and apimachinery
- * pkg/util/httpstream/wsstream/stream.go. Java's fabric8 client and Headlamp ask in this way first.
+ * One-way streams over WebSocket: watches, with one message per event, and container logs. Follows
+ * apiserver pkg/endpoints/handlers/watch.go (HandleWS) and apimachinery
+ * pkg/util/httpstream/wsstream/stream.go. Java's fabric8 client and Headlamp try this first.
  */
 import type { ApiResponse, WatchEvent } from '../../../k8s/client/wire.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
-import type { Call, Listener } from '../api-link.ts';
-import { eventText } from '../text.ts';
-import { offeredBy, type Upgrade } from './form.ts';
-import { chosen, opened, unknownProtocol } from './over-web-socket.ts';
+import type { ApiCall, ResponseListener } from '../api-link.ts';
+import { eventText } from '../serialize-json.ts';
+import { offeredProtocols, type UpgradeRequest } from './negotiation.ts';
+import { chooseProtocol, acceptWebSocket, unknownProtocol } from './over-web-socket.ts';
 import type { Carrier } from './spdy.ts';
-import { hear } from './transport.ts';
+import { readWebSocket } from './transport.ts';
 
-/** No name is good, too: then bytes come as they are. */
+/** Without a subprotocol, bytes are sent as they are. */
 const logProtocols = ['binary.k8s.io', 'base64.binary.k8s.io'];
 
-export class OneWayCall implements Listener {
-  call: Call | undefined;
-  private readonly asked: Upgrade;
+export class OneWayCall implements ResponseListener {
+  call: ApiCall | undefined;
+  private readonly upgrade: UpgradeRequest;
   private readonly isWatch: boolean;
   private readonly refuse: (response: ApiResponse) => void;
   private carrier: Carrier | undefined;
   private isBase64 = false;
 
-  constructor(asked: Upgrade, isWatch: boolean, refuse: (response: ApiResponse) => void) {
-    this.asked = asked;
+  constructor(upgrade: UpgradeRequest, isWatch: boolean, refuse: (response: ApiResponse) => void) {
+    this.upgrade = upgrade;
     this.isWatch = isWatch;
     this.refuse = refuse;
   }
@@ -34,17 +34,17 @@ export class OneWayCall implements Listener {
     const protocol = this.protocol();
     if (protocol === undefined) {
       this.call?.cancel();
-      const form = unknownProtocol(this.asked, ['', ...logProtocols]);
+      const form = unknownProtocol(this.upgrade, ['', ...logProtocols]);
       return 'refusal' in form ? this.refuse(form.refusal) : undefined;
     }
     this.isBase64 = protocol.startsWith('base64.');
-    this.carrier = opened(this.asked, protocol, (webSocket, carrier) => {
-      // Nothing is expected from the client, but its end.
-      hear(webSocket, ignore, () => this.call?.cancel());
+    this.carrier = acceptWebSocket(this.upgrade, protocol, (webSocket, carrier) => {
+      // Ignore the client's messages; only its close matters.
+      readWebSocket(webSocket, ignore, () => this.call?.cancel());
       return carrier;
     });
     if (this.carrier === undefined) return this.call?.cancel();
-    // An empty message says that the log begins.
+    // An empty message marks the start of the log.
     if (!this.isWatch) this.write('');
     if (typeof response.body === 'string' && response.body !== '') this.write(response.body);
     if (!isStream) this.end();
@@ -62,10 +62,10 @@ export class OneWayCall implements Listener {
     this.carrier?.end();
   }
 
-  /** A watch takes whatever name its client has for text, and changes nothing for it. */
+  /** Returns the subprotocol. A watch accepts whichever one the client offers first. */
   private protocol(): string | undefined {
-    if (!this.isWatch) return chosen(this.asked, logProtocols);
-    return offeredBy(this.asked.message, 'sec-websocket-protocol')[0] ?? '';
+    if (!this.isWatch) return chooseProtocol(this.upgrade, logProtocols);
+    return offeredProtocols(this.upgrade.message, 'sec-websocket-protocol')[0] ?? '';
   }
 
   private write(text: string): void {

@@ -1,21 +1,26 @@
 /**
- * exec, attach and port-forward over WebSocket, in each protocol that the API server and the kubelet
- * take. Follows apiserver pkg/util/proxy/{streamtranslator,streamtunnel}.go, apimachinery
+ * exec, attach and port-forward over WebSocket, in every protocol that the API server and the
+ * kubelet accept. Follows apiserver pkg/util/proxy/{streamtranslator,streamtunnel}.go, apimachinery
  * pkg/util/httpstream/wsstream and kubelet/cri/streaming/{remotecommand,portforward}/websocket.go.
  */
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { ApiRequest } from '../../../k8s/client/wire.ts';
 import { parseProblem } from '../../../lib/go/strconv.ts';
-import { type Form, offeredBy, plain, type Upgrade } from './form.ts';
-import { taken } from './over-spdy.ts';
+import {
+  type Negotiation,
+  offeredProtocols,
+  textResponse,
+  type UpgradeRequest,
+} from './negotiation.ts';
+import { feedTransport } from './over-spdy.ts';
 import type { Carrier } from './spdy.ts';
 import { spdyPorts } from './spdy-channels.ts';
-import { hear, type Transport, webSocketCarrier, type WorldSide } from './transport.ts';
+import { readWebSocket, type Transport, webSocketCarrier, type WorldSide } from './transport.ts';
 import { commandChannels, portChannels } from './web-socket-channels.ts';
 
-/** The API server itself speaks it, and is a client of the kubelet's. */
+/** The API server terminates this protocol, and translates it for the kubelet. */
 const translated = 'v5.channel.k8s.io';
-/** The kubelet's own, for commands and for ports; none at all is good, too. */
+/** The kubelet's protocols for commands and for ports. No subprotocol is valid too. */
 const commandProtocols = [
   'channel.k8s.io',
   'base64.channel.k8s.io',
@@ -25,10 +30,10 @@ const commandProtocols = [
 const portProtocols = ['v4.channel.k8s.io', 'v4.base64.channel.k8s.io'];
 
 const tunnelProtocol = 'SPDY/3.1+portforward.k8s.io';
-/** The same without the slash, which WebSocket's own tokens may not have. */
+/** `tunnelProtocol` without the slash, which is not allowed in WebSocket tokens. */
 const tunnelToken = tunnelProtocol.replace('/', '-');
 
-/** Answers with the one protocol that was chosen before the handshake. */
+/** Completes handshakes with the protocol that was chosen beforehand. */
 const sockets = new WebSocketServer({ noServer: true });
 sockets.on('headers', (lines) => {
   lines.forEach((line, i) => (lines[i] = line.replace(tunnelToken, tunnelProtocol)));
@@ -36,54 +41,64 @@ sockets.on('headers', (lines) => {
 
 const protocolHeader = 'sec-websocket-protocol';
 
-/** The client's first protocol that is among these; undefined when all of its own are others. */
-export function chosen(asked: Upgrade, known: readonly string[]): string | undefined {
-  const offered = offeredBy(asked.message, protocolHeader);
+/**
+ * Returns the client's first known protocol, `''` if it offers none, or undefined if none is known.
+ */
+export function chooseProtocol(
+  upgrade: UpgradeRequest,
+  known: readonly string[],
+): string | undefined {
+  const offered = offeredProtocols(upgrade.message, protocolHeader);
   return offered.length === 0 ? '' : offered.find((name) => known.includes(name));
 }
 
-/** A container's streams, each a channel. */
-export function commandOverWebSocket(asked: Upgrade, { query }: ApiRequest): Form {
-  const isTranslated = offeredBy(asked.message, protocolHeader).includes(translated);
-  const protocol = isTranslated ? translated : chosen(asked, commandProtocols);
-  if (protocol === undefined) return unknownProtocol(asked, ['', ...commandProtocols]);
+/** Negotiates exec or attach, with one channel per stream. */
+export function commandOverWebSocket(upgrade: UpgradeRequest, { query }: ApiRequest): Negotiation {
+  const isTranslated = offeredProtocols(upgrade.message, protocolHeader).includes(translated);
+  const protocol = isTranslated ? translated : chooseProtocol(upgrade, commandProtocols);
+  if (protocol === undefined) return unknownProtocol(upgrade, ['', ...commandProtocols]);
   return {
     accept: (world) =>
-      opened(asked, protocol, (...ends) => commandChannels(...ends, world, query ?? {})),
+      acceptWebSocket(upgrade, protocol, (...ends) => commandChannels(...ends, world, query ?? {})),
   };
 }
 
-/** The words of wsstream's handshake, which answers with the status alone. */
-export function unknownProtocol({ message }: Upgrade, known: readonly string[]): Form {
-  const offered = offeredBy(message, protocolHeader).join(' ');
+/** Returns the error of wsstream's handshake. Upstream sends only the status. */
+export function unknownProtocol(
+  { message }: UpgradeRequest,
+  known: readonly string[],
+): Negotiation {
+  const offered = offeredProtocols(message, protocolHeader).join(' ');
   const supported = known.join(' ');
   return {
-    refusal: plain(
+    refusal: textResponse(
       403,
       `requested protocol(s) are not supported: [${offered}]; supports [${supported}]`,
     ),
   };
 }
 
-/** A Pod's ports: as SPDY within messages, or each two channels. */
-export function forwardOverWebSocket(asked: Upgrade, { query }: ApiRequest): Form {
-  if (offeredBy(asked.message, protocolHeader).includes(tunnelProtocol)) {
+/** Negotiates port-forward: SPDY tunnelled in messages, or two channels per port. */
+export function forwardOverWebSocket(upgrade: UpgradeRequest, { query }: ApiRequest): Negotiation {
+  if (offeredProtocols(upgrade.message, protocolHeader).includes(tunnelProtocol)) {
     return {
-      accept: (world) => opened(asked, tunnelToken, (...ends) => tunnelled(...ends, world)),
+      accept: (world) =>
+        acceptWebSocket(upgrade, tunnelToken, (...ends) => tunnelTransport(...ends, world)),
     };
   }
   const ports = [query?.['ports'] ?? []].flat().flatMap((text) => text.split(','));
   const problem = portsProblem(ports);
-  if (problem !== undefined) return { refusal: plain(400, problem) };
-  const protocol = chosen(asked, portProtocols);
-  if (protocol === undefined) return unknownProtocol(asked, ['', ...portProtocols]);
+  if (problem !== undefined) return { refusal: textResponse(400, problem) };
+  const protocol = chooseProtocol(upgrade, portProtocols);
+  if (protocol === undefined) return unknownProtocol(upgrade, ['', ...portProtocols]);
   const numbers = ports.map(Number);
   return {
-    accept: (world) => opened(asked, protocol, (...ends) => portChannels(...ends, world, numbers)),
+    accept: (world) =>
+      acceptWebSocket(upgrade, protocol, (...ends) => portChannels(...ends, world, numbers)),
   };
 }
 
-/** In the words of kubelet/cri/streaming/portforward/websocket.go. */
+/** Validates ports, with the messages of kubelet/cri/streaming/portforward/websocket.go. */
 function portsProblem(ports: readonly string[]): string | undefined {
   if (ports.length === 0) return 'query parameter "port" is required';
   if (ports.includes('')) return 'query parameter "port" cannot be empty';
@@ -101,9 +116,9 @@ function portsProblem(ports: readonly string[]): string | undefined {
   return undefined;
 }
 
-/** The handshake, with this protocol or with none (`''`); undefined when it fails after all. */
-export function opened<Made>(
-  { message, socket, head }: Upgrade,
+/** Completes the handshake with a protocol, or with none (`''`). Returns undefined if it fails. */
+export function acceptWebSocket<Made>(
+  { message, socket, head }: UpgradeRequest,
   protocol: string,
   make: (webSocket: WebSocket, carrier: Carrier) => Made,
 ): Made | undefined {
@@ -116,14 +131,14 @@ export function opened<Made>(
   return made;
 }
 
-/** SPDY's frames in a WebSocket's messages. */
-function tunnelled(webSocket: WebSocket, carrier: Carrier, world: WorldSide): Transport {
+/** Creates a transport for SPDY frames inside WebSocket messages. */
+function tunnelTransport(webSocket: WebSocket, carrier: Carrier, world: WorldSide): Transport {
   const transport = spdyPorts(carrier, world);
   const broken = () => webSocket.terminate();
-  hear(
+  readWebSocket(
     webSocket,
-    (bytes) => taken(transport, bytes, broken),
-    () => world.gone(),
+    (bytes) => feedTransport(transport, bytes, broken),
+    () => world.disconnected(),
   );
   return transport;
 }

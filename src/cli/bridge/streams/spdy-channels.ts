@@ -7,7 +7,7 @@ import { type ApiRequest, channels } from '../../../k8s/client/wire.ts';
 import { type Carrier, SpdyConnection, type SpdyStream, type StreamHandler } from './spdy.ts';
 import type { Transport, WorldSide } from './transport.ts';
 
-/** A transport, and where its client's bytes go. */
+/** A transport that is fed the client's bytes. */
 export interface SpdyTransport extends Transport {
   take(bytes: Buffer): void;
 }
@@ -16,20 +16,20 @@ type Query = NonNullable<ApiRequest['query']>;
 
 export function spdyCommand(carrier: Carrier, world: WorldSide, query: Query): SpdyTransport {
   const streams = new Map<number, SpdyStream>();
-  const awaited = new Set(awaitedBy(query));
-  /** What was said before all the client's streams were there. */
+  const awaited = new Set(expectedChannels(query));
+  /** Output that is queued until the client has opened all its streams. */
   let early: (() => void)[] | undefined = [];
   const begin = () => {
     const waiting = early ?? [];
     early = undefined;
-    for (const say of waiting) say();
+    for (const action of waiting) action();
   };
   const connection = new SpdyConnection(carrier, (stream) => {
     const type = stream.headers['streamtype'] ?? '';
     const channel = Object.hasOwn(channels, type) ? channels[type as keyof typeof channels] : -1;
     if (channel < 0 || streams.has(channel)) return undefined;
     streams.set(channel, stream);
-    // A stream is replied to before anything is said on it.
+    // Deferred, so that the stream's reply is sent before any data.
     if (awaited.delete(channel) && awaited.size === 0) queueMicrotask(begin);
     return {
       data: (bytes) => world.received(channel, bytes),
@@ -58,8 +58,8 @@ export function spdyCommand(carrier: Carrier, world: WorldSide, query: Query): S
   };
 }
 
-/** The streams that the client will open, by what it asked for. */
-function awaitedBy(query: Query): number[] {
+/** Returns the streams that the client will open for this query. */
+function expectedChannels(query: Query): number[] {
   const has = (name: string) => /^(?:1|t|true)$/i.test(String(query[name] ?? ''));
   const { stdin, stdout, stderr, error, resize } = channels;
   return [
@@ -82,7 +82,7 @@ export function spdyPorts(carrier: Carrier, world: WorldSide): SpdyTransport {
   const byId = new Map<number, Pair>();
   let lastId = -1;
   const pairOf = (stream: SpdyStream): Pair => {
-    const name = stream.headers['requestid'] ?? oldName(stream);
+    const name = stream.headers['requestid'] ?? legacyRequestId(stream);
     const known = byRequest.get(name);
     if (known !== undefined) return known;
     const pair: Pair = { id: (lastId += 1) };
@@ -96,7 +96,7 @@ export function spdyPorts(carrier: Carrier, world: WorldSide): SpdyTransport {
     const pair = pairOf(stream);
     if (pair[type] !== undefined) return undefined;
     pair[type] = stream;
-    // The connection inside begins when both streams are there.
+    // Connect to the Pod once both streams are open.
     if (pair.data !== undefined && pair.error !== undefined) {
       world.received(2 * pair.id + 1, Buffer.from(port));
     }
@@ -128,8 +128,8 @@ const ignored: StreamHandler = {
   wasReset: () => undefined,
 };
 
-/** Clients before Kubernetes 1.2 open an error stream and then, as the next, that of data. */
-const oldName = ({ id, headers }: SpdyStream): string =>
+/** Clients before Kubernetes 1.2 send no request id: the data stream follows its error stream. */
+const legacyRequestId = ({ id, headers }: SpdyStream): string =>
   String(headers['streamtype'] === 'data' ? id - 2 : id);
 
 const isPort = (text: string): boolean =>

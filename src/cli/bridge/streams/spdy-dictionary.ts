@@ -1,4 +1,4 @@
-/** The words that SPDY/3.1's header blocks are compressed with (the protocol's section 2.6.10.1). */
+/** The zlib dictionary for SPDY/3.1 header blocks (section 2.6.10.1 of the protocol). */
 
 const words =
   'options head post put delete trace accept accept-charset accept-encoding accept-language ' +
@@ -19,7 +19,7 @@ const rest =
   'application/xml,application/xhtml+xml,text/plain,text/javascript,publicprivatemax-age=' +
   'gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.';
 
-/** Each word after its length, as in a header block. */
+/** Each word is prefixed with its length, as in a header block. */
 export const spdyDictionary: Buffer = Buffer.concat([
   ...words.split(' ').map((word) => {
     const bytes = Buffer.alloc(4 + word.length);

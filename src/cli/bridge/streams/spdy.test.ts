@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { spdyDictionary } from './spdy-dictionary.ts';
 import { SpdyConnection, type SpdyStream } from './spdy.ts';
 
-test('the dictionary is that of the protocol: its Adler-32 is in what others compress', () => {
+test('the dictionary has the length and Adler-32 checksum that the protocol defines', () => {
   expect(spdyDictionary).toHaveLength(1423);
   const head = deflateSync('', { dictionary: spdyDictionary }).subarray(2, 6);
   expect(head.toString('hex')).toBe('e3c6a7c2');
 });
 
-/** A client's header blocks: one compressed stream. */
+/** Compresses header blocks as a client does, in one zlib stream. */
 function compressor() {
   const deflate = createDeflate({ dictionary: spdyDictionary });
   return (headers: Record<string, string>) =>
@@ -63,7 +63,7 @@ function connected() {
   return { sent, log, streams, connection };
 }
 
-test('streams: headers, data both ways, ends, resets, however the bytes are cut', async () => {
+test('handles headers, data, ends and resets, however the bytes are split', async () => {
   const { sent, log, streams, connection } = connected();
   const block = compressor();
   const bytes = Buffer.concat([
@@ -105,7 +105,7 @@ const inflated = (bytes: Buffer) =>
     inflate.write(bytes, () => resolve(Buffer.concat(pieces)));
   });
 
-test('a ping comes back; what is no SPDY, or too large, is an error', () => {
+test('echoes a ping, and throws on invalid or oversized frames', () => {
   const { sent, connection } = connected();
   const ping = control(6, 0, Buffer.from([0, 0, 0, 1]));
   connection.received(ping);

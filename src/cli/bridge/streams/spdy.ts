@@ -1,24 +1,24 @@
 /**
- * The server's side of SPDY/3.1 as kubectl speaks it (moby/spdystream): streams that the client
- * opens, each with headers, both ends closed on their own. Without flow control and priorities,
- * which that client does not use either.
+ * The server side of SPDY/3.1 as kubectl uses it (moby/spdystream): the client opens streams with
+ * headers, and each direction closes separately. There are no flow control and priorities, which
+ * that client does not use.
  */
 import { Unzlib } from 'fflate';
 import { spdyDictionary } from './spdy-dictionary.ts';
 
-/** What frames travel on: a socket, or a WebSocket's messages. */
+/** The underlying connection: a socket or a WebSocket. */
 export interface Carrier {
-  /** Where there are messages, a text is one of text. */
+  /** On a WebSocket, a string is sent as a text message. */
   write(bytes: Buffer | string): void;
   end(): void;
 }
 
-/** Who hears what comes on a stream. */
+/** Receives the events of a stream. */
 export interface StreamHandler {
   data(bytes: Buffer): void;
-  /** The client sends no more. */
+  /** Called when the client has finished sending. */
   ended(): void;
-  /** The client wants no more either. */
+  /** Called when the client resets the stream. */
   wasReset(): void;
 }
 
@@ -27,12 +27,12 @@ const types = { open: 1, reply: 2, reset: 3, ping: 6, goAway: 7, window: 9 } as 
 const finFlag = 1;
 const refusedStream = 3;
 
-/** The most that a frame may hold: a client's own pieces are 32 KiB. */
-const frameMost = 1024 * 1024;
-/** The most that a block of headers may be, compressed and not. */
-const blockMost = 64 * 1024;
-/** Streams of one connection at once. */
-const streamsMost = 4096;
+/** The maximum frame size. Clients send 32 KiB at a time. */
+const maxFrameBytes = 1024 * 1024;
+/** The maximum size of a header block, both compressed and uncompressed. */
+const maxHeaderBytes = 64 * 1024;
+/** The maximum number of concurrent streams per connection. */
+const maxStreams = 4096;
 
 /** One stream that the client has opened. */
 export class SpdyStream {
@@ -40,8 +40,8 @@ export class SpdyStream {
   readonly headers: Readonly<Record<string, string>>;
   handler: StreamHandler | undefined;
   isEnded = false;
-  /** The client has said its last on it. */
-  isHeard = false;
+  /** Whether the client has closed its side. */
+  isRemoteClosed = false;
   private readonly carrier: Carrier;
 
   constructor(carrier: Carrier, id: number, headers: Readonly<Record<string, string>>) {
@@ -51,8 +51,8 @@ export class SpdyStream {
   }
 
   write(bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length && !this.isEnded; at += pieceMost) {
-      this.carrier.write(dataFrame(this.id, 0, bytes.subarray(at, at + pieceMost)));
+    for (let at = 0; at < bytes.length && !this.isEnded; at += maxChunkBytes) {
+      this.carrier.write(dataFrame(this.id, 0, bytes.subarray(at, at + maxChunkBytes)));
     }
   }
 
@@ -63,9 +63,9 @@ export class SpdyStream {
   }
 }
 
-const pieceMost = 32 * 1024;
+const maxChunkBytes = 32 * 1024;
 
-/** @param opened is told of each new stream; a text is the reason to refuse it. */
+/** @param opened returns the handler for a new stream, or undefined to refuse it. */
 export class SpdyConnection {
   private readonly carrier: Carrier;
   private readonly opened: (stream: SpdyStream) => StreamHandler | undefined;
@@ -80,12 +80,12 @@ export class SpdyConnection {
     this.opened = opened;
   }
 
-  /** Bytes from the client. Throws when they are no SPDY. */
+  /** Handles bytes from the client. Throws if they are not valid SPDY. */
   received(bytes: Buffer): void {
     this.pending = this.pending.length === 0 ? bytes : Buffer.concat([this.pending, bytes]);
     while (this.pending.length >= 8 && !this.isOver) {
       const size = this.pending.readUIntBE(5, 3);
-      if (size > frameMost) throw new Error(`a frame of ${size} bytes`);
+      if (size > maxFrameBytes) throw new Error(`a frame of ${size} bytes`);
       if (this.pending.length < 8 + size) return;
       const frame = this.pending.subarray(0, 8 + size);
       this.pending = this.pending.subarray(8 + size);
@@ -128,26 +128,26 @@ export class SpdyConnection {
       grown.writeUInt32BE(body.length, 4);
       this.carrier.write(controlFrame(types.window, 0, grown));
     }
-    if ((flags & finFlag) !== 0) this.heard(stream);
+    if ((flags & finFlag) !== 0) this.handleFin(stream);
   }
 
   private open(body: Buffer, flags: number): void {
     const id = body.readUInt32BE(0) & 0x7fff_ffff;
     const headers = this.headers.read(body.subarray(10));
     const stream = new SpdyStream(this.carrier, id, headers);
-    const handler = this.streams.size < streamsMost ? this.opened(stream) : undefined;
+    const handler = this.streams.size < maxStreams ? this.opened(stream) : undefined;
     if (handler === undefined) return this.carrier.write(resetFrame(id));
     stream.handler = handler;
     this.streams.set(id, stream);
     const reply = Buffer.concat([body.subarray(0, 4), emptyHeaders(this.hasReplied)]);
     this.hasReplied = true;
     this.carrier.write(controlFrame(types.reply, 0, reply));
-    if ((flags & finFlag) !== 0) this.heard(stream);
+    if ((flags & finFlag) !== 0) this.handleFin(stream);
   }
 
-  private heard(stream: SpdyStream): void {
-    if (stream.isHeard) return;
-    stream.isHeard = true;
+  private handleFin(stream: SpdyStream): void {
+    if (stream.isRemoteClosed) return;
+    stream.isRemoteClosed = true;
     stream.handler?.ended();
     if (stream.isEnded) this.streams.delete(stream.id);
   }
@@ -188,24 +188,24 @@ function resetFrame(id: number): Buffer {
 }
 
 /**
- * No headers, as a stored block of a zlib stream that needs no dictionary; after it the empty block
- * of a flush, without which Go's reader asks for more than there is.
+ * Returns an empty header block as a stored zlib block, which needs no dictionary. The empty block
+ * of a flush follows; without it, Go's reader waits for more data.
  */
 function emptyHeaders(isLater: boolean): Buffer {
   const block = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff]);
   return isLater ? block : Buffer.concat([Buffer.from([0x78, 0x01]), block]);
 }
 
-/** Header blocks are one compressed stream through the whole connection. */
+/** Decompresses header blocks, which form one zlib stream per connection. */
 class HeaderReader {
   private inflated: Buffer = Buffer.alloc(0);
   private readonly inflater = new Unzlib({ dictionary: spdyDictionary }, (piece) => {
-    if (piece.length > blockMost) throw new Error('headers too large');
+    if (piece.length > maxHeaderBytes) throw new Error('headers too large');
     this.inflated = Buffer.concat([this.inflated, piece]);
   });
 
   read(block: Buffer): Record<string, string> {
-    if (block.length > blockMost) throw new Error('headers too large');
+    if (block.length > maxHeaderBytes) throw new Error('headers too large');
     this.inflater.push(Uint8Array.from(block));
     const bytes = this.inflated;
     this.inflated = Buffer.alloc(0);

@@ -1,51 +1,51 @@
-/** What an upgraded request runs on: channels of bytes between a client and the world. */
+/** The transport of an upgraded request: byte channels between a client and the world. */
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 import type { Carrier } from './spdy.ts';
 
-/** The client's side of a stream, as the world's side speaks to it. */
+/** Sends a stream's output to the client. */
 export interface Transport {
   send(channel: number, bytes: Uint8Array): void;
-  /** Nothing more comes on this channel. */
+  /** Ends one channel. */
   endOf(channel: number): void;
-  /** All is said. */
+  /** Ends the whole stream. */
   close(): void;
 }
 
-/** The world's side of a stream, as a client's transport speaks to it. */
+/** Passes the client's input to the world. */
 export interface WorldSide {
   received(channel: number, bytes: Uint8Array, isEnd?: boolean): void;
-  /** The client has gone. */
-  gone(): void;
+  /** Called when the client disconnects. */
+  disconnected(): void;
 }
 
 /**
- * What may wait for a client that does not read. A file out of the world comes as one piece: that is
- * no sign of a slow reader. (What waits for all of them together is bounded elsewhere.)
+ * The buffer limit for one client. It is large because a file from the world arrives in one piece.
+ * `SlowClientLimit` limits the total for all clients.
  */
-const waitingBytesMost = 64 * 1024 * 1024;
+const maxBufferedBytes = 64 * 1024 * 1024;
 
-/** So much goes into one message, as with Go's io.Copy: clients have limits of their own. */
-export const pieceMost = 32 * 1024;
+/** The maximum message size, as with Go's io.Copy. Clients have their own limits. */
+export const maxChunkBytes = 32 * 1024;
 
 export const socketCarrier = (socket: Duplex): Carrier => ({
   write: (bytes) => {
     if (!socket.writable) return;
     socket.write(bytes);
-    if (socket.writableLength > waitingBytesMost) socket.destroy();
+    if (socket.writableLength > maxBufferedBytes) socket.destroy();
   },
   end: () => socket.end(),
 });
 
 /**
- * Ends the connection right behind its last frame, as Go's servers do: a client that waits for its
- * system to tell of more would not look at frames that TLS has brought it already.
+ * Closes the connection right after the last frame, like Go's servers. Otherwise a client that
+ * polls its socket would miss frames that TLS has already buffered.
  */
 export const webSocketCarrier = (webSocket: WebSocket, socket: Duplex): Carrier => ({
   write: (bytes) => {
     if (webSocket.readyState !== webSocket.OPEN) return;
     webSocket.send(bytes);
-    if (webSocket.bufferedAmount > waitingBytesMost) webSocket.terminate();
+    if (webSocket.bufferedAmount > maxBufferedBytes) webSocket.terminate();
   },
   end: () => {
     webSocket.close(1000);
@@ -53,9 +53,13 @@ export const webSocketCarrier = (webSocket: WebSocket, socket: Duplex): Carrier 
   },
 });
 
-/** A WebSocket's messages as bytes, until it is gone. */
-export function hear(webSocket: WebSocket, take: (bytes: Buffer) => void, gone: () => void): void {
+/** Passes a WebSocket's messages to `onMessage`, and calls `onClose` when it closes. */
+export function readWebSocket(
+  webSocket: WebSocket,
+  onMessage: (bytes: Buffer) => void,
+  onClose: () => void,
+): void {
   webSocket.on('error', () => webSocket.terminate());
-  webSocket.on('close', gone);
-  webSocket.on('message', (data) => take(data as Buffer));
+  webSocket.on('close', onClose);
+  webSocket.on('message', (data) => onMessage(data as Buffer));
 }

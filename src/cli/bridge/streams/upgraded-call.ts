@@ -1,33 +1,33 @@
-/** One upgraded request: the world's answer becomes a transport's bytes, and the other way round. */
+/** Connects an upgraded request in the world to the client's transport, in both directions. */
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../../k8s/client/wire.ts';
 import { channels } from '../../../k8s/client/wire.ts';
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
-import type { Call, Listener } from '../api-link.ts';
+import type { ApiCall, ResponseListener } from '../api-link.ts';
 import { LineDiscipline } from './line-discipline.ts';
 import type { Transport, WorldSide } from './transport.ts';
 
-/** How an upgrade is told to the client; undefined when its handshake fails after all. */
+/** Completes the handshake, and returns the transport; undefined if the handshake fails. */
 export type Accept = (world: WorldSide) => Transport | undefined;
 
-export class UpgradedCall implements Listener, WorldSide {
-  call: Call | undefined;
+export class UpgradedCall implements ResponseListener, WorldSide {
+  call: ApiCall | undefined;
   private readonly accept: Accept;
   private readonly refuse: (response: ApiResponse) => void;
-  private readonly taken: (bytes: number) => void;
+  private readonly onInput: (bytes: number) => void;
   private readonly decoders = new Map<number, ByteDecoder>();
   private readonly discipline: LineDiscipline | undefined;
   private transport: Transport | undefined;
   private isAnswered = false;
 
-  /** @param taken is told how many bytes went into the world. */
+  /** @param onInput called with the number of bytes passed to the world. */
   // oxlint-disable-next-line max-params -- a request, and the ends of its connection
   constructor(
     request: ApiRequest,
     accept: Accept,
     refuse: (response: ApiResponse) => void,
-    taken: (bytes: number) => void,
+    onInput: (bytes: number) => void,
   ) {
-    this.taken = taken;
+    this.onInput = onInput;
     this.accept = accept;
     this.refuse = refuse;
     if (isTerminal(request)) {
@@ -52,7 +52,7 @@ export class UpgradedCall implements Listener, WorldSide {
 
   data(channel: number, text: string, isEnd: boolean): void {
     const isShown = this.discipline !== undefined && channel === channels.stdout;
-    const shown = isShown ? LineDiscipline.shown(text) : text;
+    const shown = isShown ? LineDiscipline.translateOutput(text) : text;
     if (shown !== '') this.transport?.send(channel, bytesOf(shown));
     if (isEnd) this.transport?.endOf(channel);
   }
@@ -62,24 +62,24 @@ export class UpgradedCall implements Listener, WorldSide {
   }
 
   received(channel: number, bytes: Uint8Array, isEnd = false): void {
-    this.taken(bytes.length);
+    this.onInput(bytes.length);
     const decoder = this.decoders.get(channel) ?? new ByteDecoder();
     this.decoders.set(channel, decoder);
     const text = decoder.write(bytes, isEnd);
     if (this.discipline !== undefined && channel === channels.stdin) {
-      this.discipline.typed(text);
+      this.discipline.handleInput(text);
       if (!isEnd) return;
       return this.call?.data(channel, '', true);
     }
     if (text !== '' || isEnd) this.call?.data(channel, text, isEnd);
   }
 
-  gone(): void {
+  disconnected(): void {
     this.call?.cancel();
   }
 }
 
-/** Keys come from one, and go to one. */
+/** Returns whether the request has an interactive terminal (`tty` and `stdin`). */
 function isTerminal({ path, query }: ApiRequest): boolean {
   const isCommand = /\/(?:exec|attach)$/.test(path);
   const has = (name: string) => /^(?:1|t|true)$/i.test(String(query?.[name] ?? ''));

@@ -8,10 +8,10 @@ import type { Status } from '../../../api/status.ts';
 import { isTrue } from '../../../k8s/apiserver/paths.ts';
 import { type ApiRequest, channels } from '../../../k8s/client/wire.ts';
 import type { Carrier } from './spdy.ts';
-import { hear, pieceMost, type Transport, type WorldSide } from './transport.ts';
+import { readWebSocket, maxChunkBytes, type Transport, type WorldSide } from './transport.ts';
 
-/** The channel whose messages say that another one has ended: in the fifth version only. */
-const closing = 255;
+/** The channel that signals the end of another channel. Only in version 5. */
+const closeChannel = 255;
 
 // oxlint-disable-next-line max-params -- both of the client's directions, the world's, and what was asked
 export function commandChannels(
@@ -22,18 +22,19 @@ export function commandChannels(
 ): Transport {
   const { protocol } = webSocket;
   const hasClosing = protocol.startsWith('v5.');
-  const messages = messagesOf(protocol);
+  const messages = codecFor(protocol);
   const take = (message: Buffer) => {
     const channel = messages.channel(message);
     if (channel === undefined) return;
-    if (hasClosing && channel === closing) {
+    if (hasClosing && channel === closeChannel) {
       return world.received(message[1] ?? 0, Buffer.alloc(0), true);
     }
     if (message.length > 1) world.received(channel, messages.content(message));
   };
-  hear(webSocket, take, () => world.gone());
-  const say = (channel: number, bytes: Uint8Array) => inPieces(carrier, messages, channel, bytes);
-  // The kubelet's own handler begins with an empty message on the first channel that it writes to.
+  readWebSocket(webSocket, take, () => world.disconnected());
+  const write = (channel: number, bytes: Uint8Array) =>
+    sendChunked(carrier, messages, channel, bytes);
+  // The kubelet's handler first sends an empty message on the first channel that it writes to.
   if (!hasClosing) {
     const first = ['stdout', 'stderr'].find((name) => isTrue(query[name])) as 'stdout' | undefined;
     carrier.write(messages.message(channels[first ?? 'error'], Buffer.alloc(0)));
@@ -41,19 +42,21 @@ export function commandChannels(
   const hasStatus = /^v\d/.test(protocol);
   return {
     send: (channel, bytes) =>
-      say(channel, channel === channels.error && !hasStatus ? complaintOf(bytes) : bytes),
+      write(channel, channel === channels.error && !hasStatus ? legacyErrorText(bytes) : bytes),
     endOf: () => undefined,
     close: () => carrier.end(),
   };
 }
 
-/** Before the fourth version a failure was told in words, and success not at all. */
-function complaintOf(bytes: Uint8Array): Uint8Array {
+/**
+ * Converts a Status for protocols before version 4: an error is plain text, and success is empty.
+ */
+function legacyErrorText(bytes: Uint8Array): Uint8Array {
   const { status, message } = JSON.parse(Buffer.from(bytes).toString()) as Status;
   return Buffer.from(status === 'Success' ? '' : (message ?? ''));
 }
 
-/** Each port has a channel for data and one for errors, both beginning with the port's number. */
+/** Each port has a data channel and an error channel. Both start with the port number. */
 // oxlint-disable-next-line max-params -- both of the client's directions, the world's, and the ports
 export function portChannels(
   webSocket: WebSocket,
@@ -61,9 +64,9 @@ export function portChannels(
   world: WorldSide,
   ports: readonly number[],
 ): Transport {
-  const messages = messagesOf(webSocket.protocol);
+  const messages = codecFor(webSocket.protocol);
   const open = new Set(ports.map((_, i) => 2 * i));
-  hear(
+  readWebSocket(
     webSocket,
     (message) => {
       const channel = messages.channel(message);
@@ -71,7 +74,7 @@ export function portChannels(
         world.received(channel, messages.content(message));
       }
     },
-    () => world.gone(),
+    () => world.disconnected(),
   );
   ports.forEach((port, i) => {
     for (const channel of [2 * i, 2 * i + 1]) {
@@ -79,7 +82,7 @@ export function portChannels(
     }
   });
   return {
-    send: (channel, bytes) => inPieces(carrier, messages, channel, bytes),
+    send: (channel, bytes) => sendChunked(carrier, messages, channel, bytes),
     endOf: (channel) => {
       open.delete(channel);
       if (open.size === 0) carrier.end();
@@ -88,22 +91,22 @@ export function portChannels(
   };
 }
 
-/** How a message tells its channel, and what it carries. */
-interface Messages {
+/** Encodes and decodes the channel and content of a message. */
+interface MessageCodec {
   message(channel: number, bytes: Uint8Array): Buffer | string;
   channel(message: Buffer): number | undefined;
   content(message: Buffer): Buffer;
 }
 
 /** The first byte is the channel. */
-const binary: Messages = {
+const binary: MessageCodec = {
   message: (channel, bytes) => Buffer.concat([Buffer.from([channel]), bytes]),
   channel: (message) => message[0],
   content: (message) => message.subarray(1),
 };
 
-/** The first letter is the channel's digit, the rest is base64: for clients that send text only. */
-const base64: Messages = {
+/** The first character is the channel's digit and the rest is base64, for text-only clients. */
+const base64: MessageCodec = {
   message: (channel, bytes) =>
     String.fromCharCode(zero + channel) + Buffer.from(bytes).toString('base64'),
   channel: (message) => (message[0] === undefined ? undefined : message[0] - zero),
@@ -112,11 +115,17 @@ const base64: Messages = {
 
 const zero = '0'.charCodeAt(0);
 
-const messagesOf = (protocol: string): Messages => (protocol.includes('base64.') ? base64 : binary);
+const codecFor = (protocol: string): MessageCodec =>
+  protocol.includes('base64.') ? base64 : binary;
 
 // oxlint-disable-next-line max-params -- where to, in which form, and what
-function inPieces(carrier: Carrier, messages: Messages, channel: number, bytes: Uint8Array): void {
-  for (let at = 0; at < bytes.length; at += pieceMost) {
-    carrier.write(messages.message(channel, bytes.subarray(at, at + pieceMost)));
+function sendChunked(
+  carrier: Carrier,
+  messages: MessageCodec,
+  channel: number,
+  bytes: Uint8Array,
+): void {
+  for (let at = 0; at < bytes.length; at += maxChunkBytes) {
+    carrier.write(messages.message(channel, bytes.subarray(at, at + maxChunkBytes)));
   }
 }

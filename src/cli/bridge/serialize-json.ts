@@ -1,20 +1,20 @@
 /**
- * Objects as JSON text, as apimachinery's serializer writes them: the kind before all else, items
- * of a typed list without theirs, and `<`, `>` and `&` escaped. Objects are frozen and shared:
- * each is written once, for however many read it.
+ * Serializes objects as JSON like apimachinery: `kind` comes first, items of a typed list have no
+ * kind, and `<`, `>` and `&` are escaped. Objects are frozen and shared, so each is serialized
+ * once.
  */
 import { kinds } from '../../api/kinds/index.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { WatchEvent } from '../../k8s/client/wire.ts';
 
-/** `group/version` of typed objects: custom ones are maps, whose keys are in order. */
+/** The `group/version` of typed objects. Custom objects are maps with sorted keys. */
 const typed = new Set([
   ...kinds.map(({ group, version }) => (group === '' ? version : `${group}/${version}`)),
   'meta.k8s.io/v1',
 ]);
 typed.delete('apiregistration.k8s.io/v1');
 
-/** An answer's body, without a line break at its end. */
+/** Serializes a response body, without a final line break. */
 export function jsonText(body: Json): string {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) return escaped(body);
   const object = body as JsonObject;
@@ -28,22 +28,22 @@ export function jsonText(body: Json): string {
   return `${headText(kind, apiVersion)}${fields === ',' ? '' : fields}"items":[${texts.join(',')}]}`;
 }
 
-/** The same for people: two blanks a level. */
+/** Serializes a body with two spaces of indentation. */
 export const prettyText = (body: Json): string =>
   JSON.stringify(shapeOf(body), undefined, 2).replaceAll(/[<>&\u2028\u2029]/g, escape);
 
-/** The body as data in the order and shape in which it is written. */
+/** Returns the body as data, with the order and shape of its serialized form. */
 export function shapeOf(body: Json): Json {
   return typeof body === 'object' && body !== null ? (JSON.parse(jsonText(body)) as Json) : body;
 }
 
-/** One line of a watch. */
+/** Serializes a watch event as one line. */
 export const eventText = ({ type, object }: WatchEvent): string =>
   `{"type":"${type}","object":${objectText(object)}}\n`;
 
 const frames = new WeakMap<JsonObject, Map<string, Buffer>>();
 
-/** The same as a chunk of HTTP's, ready to be sent: thousands may watch one object. */
+/** Returns a watch event as an HTTP chunk. It is cached, since thousands may watch one object. */
 export function eventFrame(event: WatchEvent): Buffer {
   const { type, object } = event;
   const known = frames.get(object)?.get(type);
@@ -70,7 +70,7 @@ function objectText(object: JsonObject): string {
 const rests = new WeakMap<JsonObject, string>();
 const wholes = new WeakMap<JsonObject, string>();
 
-/** The object without its kind. */
+/** Serializes an object without `kind` and `apiVersion`. */
 function restText(object: JsonObject): string {
   if (!isTyped(object)) return wholeText(object);
   const known = rests.get(object);

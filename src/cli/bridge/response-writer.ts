@@ -1,28 +1,28 @@
-/** Writes the answer to one HTTP request: whole, or as a stream of events or text. */
+/** Writes the response to one HTTP request: at once, or as a stream of events or text. */
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { constants, gzip } from 'node:zlib';
 import type { ApiResponse, WatchEvent } from '../../k8s/client/wire.ts';
 import { bytesOf as bytesOfText } from '../../kernel/bytes.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
-import type { Listener } from './api-link.ts';
-import { statusOf, writable } from './http-head.ts';
-import { type Form, formOf } from './negotiate.ts';
-import { Refused } from './status.ts';
-import { eventFrame, eventText, jsonText, prettyText, shapeOf } from './text.ts';
+import type { ResponseListener } from './api-link.ts';
+import { statusOf, encodeHeaders } from './http-head.ts';
+import { type ResponseFormat, negotiateFormat } from './negotiate.ts';
+import { RequestError } from './status.ts';
+import { eventFrame, eventText, jsonText, prettyText, shapeOf } from './serialize-json.ts';
 
-/** What may wait for a reader that is slow; then its watch ends, and it lists again. */
-const waitingBytesMost = 4 * 1024 * 1024;
+/** The buffer limit for a slow client. Above it the watch ends, and the client lists again. */
+const maxBufferedBytes = 4 * 1024 * 1024;
 
-/** How long a reader may take for what was still waiting when its stream was ended, in ms. */
+/** The ms that a client gets to read the buffered data after its stream was ended. */
 const drainMs = 10_000;
 
-/** Smaller answers are not worth it: responsewriters' defaultGzipThresholdBytes. */
-const gzipBytesLeast = 128 * 1024;
+/** Smaller responses are not compressed: responsewriters' defaultGzipThresholdBytes. */
+const minGzipBytes = 128 * 1024;
 
-export class HttpAnswer implements Listener {
-  /** Called when the stream is ended from this side, because its reader is too slow. */
-  tooSlow: (() => void) | undefined;
+export class ResponseWriter implements ResponseListener {
+  /** Called when the bridge ends the stream because the client is too slow. */
+  onTooSlow: (() => void) | undefined;
   private readonly out: ServerResponse;
   private isStream = false;
 
@@ -33,25 +33,26 @@ export class HttpAnswer implements Listener {
   response(response: ApiResponse, isStream: boolean): void {
     const { out } = this;
     if (out.headersSent || out.destroyed) return;
-    if (!isStream) return sendWhole(out, response);
+    if (!isStream) return sendResponse(out, response);
     this.isStream = true;
     out.writeHead(statusOf(response.status), { ...headersOf(response), ...auditOf(out.req) });
-    // Node writes a head that is flushed alone as UTF-8, and one before bytes as it is.
+    // Node encodes headers as UTF-8 if they are flushed alone, but keeps them as they are before a
+    // Buffer.
     out.write(Buffer.alloc(0));
     out.flushHeaders();
-    // What came with the head is the first of the stream.
+    // The response's body is the start of the stream.
     if (typeof response.body === 'string' && response.body !== '') this.write(response.body);
   }
 
   event(event: WatchEvent): void {
     const { out } = this;
     const { socket } = out;
-    // Old clients know no chunks; and a request in a row waits for those before it.
+    // HTTP/1.0 has no chunks, and a pipelined request has no socket until its turn.
     if (socket === null || !out.chunkedEncoding || out.writableEnded) {
       return this.write(eventText(event));
     }
     socket.write(eventFrame(event));
-    this.bound();
+    this.limitBuffer();
   }
 
   data(_channel: number, text: string): void {
@@ -62,10 +63,10 @@ export class HttpAnswer implements Listener {
     if (!this.out.writableEnded) this.out.end();
   }
 
-  /** The client has ended its side of the connection. */
+  /** Handles the client closing its side of the connection. */
   halfClosed(): void {
     if (!this.isStream) return;
-    this.tooSlow?.();
+    this.onTooSlow?.();
     this.end();
   }
 
@@ -73,27 +74,27 @@ export class HttpAnswer implements Listener {
     const { out } = this;
     if (out.destroyed || out.writableEnded) return;
     out.write(text);
-    this.bound();
+    this.limitBuffer();
   }
 
-  /** Ends the stream of who does not read it. */
-  private bound(): void {
+  /** Ends the stream if the client is not reading it. */
+  private limitBuffer(): void {
     const { out } = this;
-    if (out.writableLength <= waitingBytesMost) return;
-    this.tooSlow?.();
+    if (out.writableLength <= maxBufferedBytes) return;
+    this.onTooSlow?.();
     out.end();
-    const alarm = setTimeout(() => out.destroy(), drainMs);
-    out.once('close', () => clearTimeout(alarm));
+    const timer = setTimeout(() => out.destroy(), drainMs);
+    out.once('close', () => clearTimeout(timer));
   }
 }
 
-/** The whole of an answer, in the form that the client has asked for. */
-export function sendWhole(out: ServerResponse, response: ApiResponse): void {
+/** Sends a complete response in the format that the client asked for. */
+export function sendResponse(out: ServerResponse, response: ApiResponse): void {
   const form = formOrPlain(out.req);
-  const bytes = bytesOf(response, form);
+  const bytes = encodeBody(response, form);
   const headers: Record<string, string> = { ...headersOf(response), ...auditOf(out.req) };
   if (form.isYaml && isData(response)) headers['content-type'] = 'application/yaml';
-  if (!form.isGzip || bytes.length <= gzipBytesLeast || !isData(response)) {
+  if (!form.isGzip || bytes.length <= minGzipBytes || !isData(response)) {
     return finish(out, response.status, headers, bytes);
   }
   gzip(bytes, { level: constants.Z_BEST_SPEED }, (problem, packed) => {
@@ -115,23 +116,23 @@ function finish(
   out.end(out.req.method === 'HEAD' ? undefined : bytes);
 }
 
-/** A refusal, too, is written in some form. */
-function formOrPlain(message: IncomingMessage): Form {
+/** Returns the requested format, or JSON if it is unsupported: the 406 needs a format too. */
+function formOrPlain(message: IncomingMessage): ResponseFormat {
   try {
-    return formOf(message);
+    return negotiateFormat(message);
   } catch (problem) {
-    if (!(problem instanceof Refused)) throw problem;
+    if (!(problem instanceof RequestError)) throw problem;
     return { isYaml: false, isPretty: true, isGzip: false };
   }
 }
 
-/** An object of the API, and no text. */
+/** Whether the body is an API object instead of text. */
 const isData = ({ body }: ApiResponse): boolean => typeof body === 'object' && body !== null;
 
-const plainForm: Form = { isYaml: false, isPretty: false, isGzip: false };
+const plainForm: ResponseFormat = { isYaml: false, isPretty: false, isGzip: false };
 
-/** Text of protobuf has one character for each byte. */
-export function bytesOf(response: ApiResponse, form: Form = plainForm): Buffer {
+/** Encodes a response's body. A protobuf body is a string with one character per byte. */
+export function encodeBody(response: ApiResponse, form: ResponseFormat = plainForm): Buffer {
   const { headers, body } = response;
   const isBinary = (headers?.['content-type'] ?? '').includes('protobuf');
   if (typeof body === 'string') return isBinary ? Buffer.from(body, 'latin1') : textBytes(body);
@@ -140,17 +141,17 @@ export function bytesOf(response: ApiResponse, form: Form = plainForm): Buffer {
   return Buffer.from(form.isPretty ? prettyText(body) : `${jsonText(body)}\n`);
 }
 
-/** Only what is beyond UTF-8 takes the long way. */
+/** Encodes text as bytes. Only text with surrogates needs the slow path. */
 const textBytes = (text: string): Buffer =>
   /[\ud800-\udfff]/.test(text) ? Buffer.from(bytesOfText(text)) : Buffer.from(text);
 
-/** As Node can write them. */
+/** Returns a response's headers in a form that Node can send. */
 export function headersOf({ headers, body }: ApiResponse): Record<string, string> {
   const type = typeof body === 'string' ? 'text/plain; charset=utf-8' : 'application/json';
-  return writable({ 'cache-control': 'no-cache, private', 'content-type': type, ...headers });
+  return encodeHeaders({ 'cache-control': 'no-cache, private', 'content-type': type, ...headers });
 }
 
-/** The client's own number for its request, or one that nobody else has. */
+/** Returns the client's Audit-ID, or a random one. */
 function auditOf({ headers }: IncomingMessage): { 'audit-id': string } {
   const given = headers['audit-id'];
   return { 'audit-id': typeof given === 'string' && given !== '' ? given : randomUUID() };

@@ -1,45 +1,47 @@
-/** The page on a school's laptop: its thread four times slower, while Pods start and somebody types. */
+/**
+ * Measures the page on a slow laptop (CPU throttled four times) while Pods start and a user types.
+ */
 import { existsSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import type { Browser, CDPSession, Page } from 'playwright';
 import { startChromium } from './chromium.ts';
-import { Line } from './line.ts';
-import { type Figure, median } from './measure.ts';
+import { ThrottledServer } from './throttled-server.ts';
+import { type Measurement, median } from './measure.ts';
 
 const runs = 3;
 const slower = 4;
 const command = 'kubectl create deployment web --image=nginx --replicas=12';
 const typed = 'kubectl get pods --output=wide --watch --show-labels ';
-/** Real ms: how long it is watched, and from one letter to the next. */
+/** The length of the measurement, and the time between keys, in real ms. */
 const watchedMs = 12_000;
 const letterMs = 180;
-/** The page has drawn its first picture, and what it fetches for later is here. */
+/** Time for the page to render and to finish prefetching. */
 const settledMs = 3_000;
 
-interface Seen {
-  /** Of the browser's. */
+interface Sample {
+  /** The number of animation frames. */
   readonly frames: number;
-  /** Frames that show another moment of the world. */
+  /** The number of frames that show a new simulated time. */
   readonly moments: number;
-  /** From the key until its letter is painted. */
+  /** The ms from each key press until its letter is painted. */
   readonly letters: readonly number[];
   readonly longest: number;
-  /** Of the page's thread, for each frame. */
+  /** The main thread's script time per frame. */
   readonly scriptMs: number;
 }
 
-/** Empty where there is no built page (`npm start` builds it) or no Chromium. */
-export async function slowLaptop(root: string): Promise<readonly Figure[]> {
+/** Returns nothing without a built page (`npm start` builds it) or Chromium. */
+export async function measureSlowLaptop(root: string): Promise<readonly Measurement[]> {
   if (!existsSync(`${root}/index.html`)) return [];
   const browser = await startChromium();
   if (browser === undefined) return [];
-  const line = new Line(root);
+  const line = new ThrottledServer(root);
   try {
     await new Promise<void>((done) => line.server.listen(0, '127.0.0.1', done));
     const url = `http://127.0.0.1:${(line.server.address() as AddressInfo).port}/?lang=en`;
-    const seen: Seen[] = [];
-    // At explain speed the stage keeps still on purpose: how often it moves is counted at a steady one.
-    const steady: Seen[] = [];
+    const seen: Sample[] = [];
+    // At explain speed the cluster view pauses on purpose, so count updates at a steady speed.
+    const steady: Sample[] = [];
     for (let run = 0; run < runs; run += 1) {
       seen.push(await watch(browser, url, 'explain'));
       steady.push(await watch(browser, url, '0.5'));
@@ -48,10 +50,10 @@ export async function slowLaptop(root: string): Promise<readonly Figure[]> {
     const row = (
       name: string,
       unit: string,
-      of: (one: Seen) => number,
+      of: (one: Sample) => number,
       aim = '',
       all = seen,
-    ): Figure => ({
+    ): Measurement => ({
       name: `${slower} times slower, ${name}`,
       value: median(all.map(of)),
       unit,
@@ -71,7 +73,7 @@ export async function slowLaptop(root: string): Promise<readonly Figure[]> {
   }
 }
 
-async function watch(browser: Browser, url: string, pace: string): Promise<Seen> {
+async function watch(browser: Browser, url: string, pace: string): Promise<Sample> {
   const page = await browser.newPage({ viewport: { width: 1_366, height: 768 } });
   try {
     const client = await page.context().newCDPSession(page);
@@ -83,12 +85,12 @@ async function watch(browser: Browser, url: string, pace: string): Promise<Seen>
     await page.locator('#pane-console textarea').focus();
     await page.keyboard.type(command);
     await client.send('Emulation.setCPUThrottlingRate', { rate: slower });
-    const heard = await page.evaluateHandle(listen, watchedMs);
+    const counters = await page.evaluateHandle(listen, watchedMs);
     const before = await scriptSeconds(client);
     await page.keyboard.press('Enter');
     await typeFor(page, watchedMs);
     const script = (await scriptSeconds(client)) - before;
-    const counted = await heard.jsonValue();
+    const counted = await counters.jsonValue();
     return { ...counted, scriptMs: (1_000 * script) / counted.frames };
   } finally {
     await page.close();
@@ -109,30 +111,31 @@ async function scriptSeconds(client: CDPSession): Promise<number> {
 }
 
 /** Runs on the page. */
-function listen(ms: number): Omit<Seen, 'scriptMs'> {
-  const heard = { frames: 0, moments: 0, letters: [] as number[], longest: 0 };
+function listen(ms: number): Omit<Sample, 'scriptMs'> {
+  const counters = { frames: 0, moments: 0, letters: [] as number[], longest: 0 };
   const slider = document.querySelector('.timeline [role=slider]') as Element;
   const end = performance.now() + ms;
   let moment = slider.ariaValueNow;
   requestAnimationFrame(function count() {
-    heard.frames += 1;
-    if (slider.ariaValueNow !== moment) heard.moments += 1;
+    counters.frames += 1;
+    if (slider.ariaValueNow !== moment) counters.moments += 1;
     moment = slider.ariaValueNow;
     if (performance.now() < end) requestAnimationFrame(count);
   });
   new PerformanceObserver((list) => {
-    for (const { duration } of list.getEntries()) heard.longest = Math.max(heard.longest, duration);
+    for (const { duration } of list.getEntries())
+      counters.longest = Math.max(counters.longest, duration);
   }).observe({ type: 'longtask' });
   let pressed: number | undefined;
   addEventListener('keydown', ({ timeStamp }) => (pressed ??= timeStamp), true);
   const painted = new MessageChannel();
   let since = 0;
-  painted.port1.onmessage = () => heard.letters.push(performance.now() - since);
+  painted.port1.onmessage = () => counters.letters.push(performance.now() - since);
   new MutationObserver(() => {
     if (pressed === undefined) return;
     since = pressed;
     pressed = undefined;
     painted.port2.postMessage(undefined);
   }).observe(document.querySelector('.xterm-rows') as Element, { childList: true, subtree: true });
-  return heard;
+  return counters;
 }

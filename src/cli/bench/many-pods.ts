@@ -1,34 +1,39 @@
-/** What the page's main thread bears while a crowd of Pods starts: a learner's clicks wait for it. */
+/** Measures long tasks on the page's main thread while many Pods start. They delay user input. */
 import { existsSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright';
 import { startChromium } from './chromium.ts';
-import { Line } from './line.ts';
-import { type Figure, median } from './measure.ts';
+import { ThrottledServer } from './throttled-server.ts';
+import { type Measurement, median } from './measure.ts';
 
 const runs = 3;
 const pods = 300;
 
-/** Five nodes have room for all of them. */
+/** Five nodes have room for all the Pods. */
 const address = '?lang=en&world=nodes-5';
 
-/** Real ms: at ten times the usual speed, that is long enough for all to start. */
+/** Real ms. At ten times normal speed, this is long enough for all Pods to start. */
 const watchedMs = 15_000;
-/** The page has drawn its first picture, and what it fetches for later is here. */
+/** Time for the page to render and to finish prefetching. */
 const settledMs = 5_000;
 
-/** Empty where there is no built page (`npm start` builds it) or no Chromium. */
-export async function crowdStarts(root: string): Promise<readonly Figure[]> {
+/** Returns nothing without a built page (`npm start` builds it) or Chromium. */
+export async function measureManyPodsStarting(root: string): Promise<readonly Measurement[]> {
   if (!existsSync(`${root}/index.html`)) return [];
   const browser = await startChromium();
   if (browser === undefined) return [];
-  const line = new Line(root);
+  const line = new ThrottledServer(root);
   try {
     await new Promise<void>((done) => line.server.listen(0, '127.0.0.1', done));
     const url = `http://127.0.0.1:${(line.server.address() as AddressInfo).port}/${address}`;
     const seen: (readonly number[])[] = [];
     for (let run = 0; run < runs; run += 1) seen.push(await longTasks(browser, url));
-    const row = (name: string, unit: string, values: readonly number[], aim?: string): Figure => ({
+    const row = (
+      name: string,
+      unit: string,
+      values: readonly number[],
+      aim?: string,
+    ): Measurement => ({
       name: `${pods} Pods start, ${name}`,
       value: median(values),
       unit,
@@ -54,7 +59,7 @@ export async function crowdStarts(root: string): Promise<readonly Figure[]> {
   }
 }
 
-/** The main thread's tasks of more than 50 ms, as the browser itself counts them. */
+/** Returns the durations of the main thread's tasks over 50 ms, as the browser reports them. */
 async function longTasks(browser: Browser, url: string): Promise<readonly number[]> {
   const page = await browser.newPage({ viewport: { width: 1_440, height: 900 } });
   try {
@@ -63,11 +68,11 @@ async function longTasks(browser: Browser, url: string): Promise<readonly number
     await page.waitForTimeout(settledMs);
     await page.getByLabel('Speed').selectOption('10');
     const tasks = await page.evaluateHandle(() => {
-      const heard: number[] = [];
-      const hear = (list: PerformanceObserverEntryList) =>
-        heard.push(...list.getEntries().map(({ duration }) => duration));
-      new PerformanceObserver(hear).observe({ type: 'longtask' });
-      return heard;
+      const durations: number[] = [];
+      const onEntries = (list: PerformanceObserverEntryList) =>
+        durations.push(...list.getEntries().map(({ duration }) => duration));
+      new PerformanceObserver(onEntries).observe({ type: 'longtask' });
+      return durations;
     });
     await page.locator('#pane-console textarea').focus();
     await page.keyboard.type(`kubectl create deployment web --image=nginx --replicas=${pods}\n`);

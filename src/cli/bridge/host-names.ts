@@ -1,22 +1,22 @@
-/** Where a world is served, and by which names it is found there. */
+/** The host names and addresses of a served world. */
 import { networkInterfaces, hostname } from 'node:os';
 import { isIP } from 'node:net';
 
-const everywhere = new Set(['0.0.0.0', '::']);
+const wildcards = new Set(['0.0.0.0', '::']);
 
-/** Whether only programs of this machine can reach the address. */
+/** Returns whether only local programs can reach the address. */
 export const isLoopback = (host: string): boolean =>
   host === 'localhost' || host === '::1' || /^127(\.\d{1,3}){3}$/.test(host);
 
-/** The host as an address in a URL: of all addresses, the first that others can reach. */
+/** Returns the host for a URL. For a wildcard, that is the first external address. */
 export function hostInUrl(host: string): string {
-  const shown = everywhere.has(host) ? (addresses()[0] ?? '127.0.0.1') : host;
+  const shown = wildcards.has(host) ? (addresses()[0] ?? '127.0.0.1') : host;
   return isIP(shown) === 6 ? `[${shown}]` : shown;
 }
 
-/** Names and addresses for the server's certificate: kubeadm's, and those of this machine. */
-export function namesOf(host: string): readonly string[] {
-  const here = everywhere.has(host) ? [hostname(), ...addresses()] : [host];
+/** Returns the names and addresses for the server's certificate: kubeadm's and this machine's. */
+export function certificateNames(host: string): readonly string[] {
+  const here = wildcards.has(host) ? [hostname(), ...addresses()] : [host];
   const service = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc'];
   const inside = [...service, 'kubernetes.default.svc.cluster.local', '10.96.0.1'];
   return [...new Set(['localhost', '127.0.0.1', '::1', ...inside, ...here])];

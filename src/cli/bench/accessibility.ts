@@ -1,10 +1,13 @@
-/** What axe finds in the reader's states: in both languages, both themes, and at three widths. */
+/**
+ * Counts axe's violations in each state of the lesson panel: two languages, two themes, three
+ * widths.
+ */
 import { existsSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { startChromium } from './chromium.ts';
-import { Line } from './line.ts';
-import type { Figure } from './measure.ts';
-import { addressOf } from './page.ts';
+import { ThrottledServer } from './throttled-server.ts';
+import type { Measurement } from './measure.ts';
+import { startServer } from './page.ts';
 
 const sizes = [
   { width: 1_440, height: 900 },
@@ -12,34 +15,36 @@ const sizes = [
   { width: 390, height: 844 },
 ];
 
-/** Empty where there is no built page or no Chromium. Each finding is printed with its place. */
-export async function barriers(root: string): Promise<readonly Figure[]> {
+/**
+ * Prints each violation, and returns the total. Returns nothing without a built page or Chromium.
+ */
+export async function measureAccessibility(root: string): Promise<readonly Measurement[]> {
   if (!existsSync(`${root}/index.html`)) return [];
   const browser = await startChromium();
   if (browser === undefined) return [];
-  const line = new Line(root);
+  const server = new ThrottledServer(root);
   const found: number[] = [];
   try {
-    const url = await addressOf(line);
-    for (const look of ['en&theme=abyss', 'en&theme=chart', 'zh&theme=abyss', 'zh&theme=chart']) {
+    const url = await startServer(server);
+    for (const query of ['en&theme=abyss', 'en&theme=chart', 'zh&theme=abyss', 'zh&theme=chart']) {
       const context = await browser.newContext({
         serviceWorkers: 'block',
         reducedMotion: 'reduce',
       });
       context.setDefaultTimeout(120_000);
       const page = await context.newPage();
-      await page.goto(`${url}?lang=${look}`);
+      await page.goto(`${url}?lang=${query}`);
       for await (const state of statesOf(page)) {
         for (const size of sizes) {
           await page.setViewportSize(size);
-          found.push(await violations(page, `${state}, ${look}, ${size.width} px`));
+          found.push(await violations(page, `${state}, ${query}, ${size.width} px`));
         }
       }
       await context.close();
     }
   } finally {
     await browser.close();
-    line.server.close();
+    server.server.close();
   }
   const value = found.reduce((sum, each) => sum + each, 0);
   return [
@@ -53,7 +58,7 @@ export async function barriers(root: string): Promise<readonly Figure[]> {
   ];
 }
 
-/** Takes the first lesson, and names each state that it comes to. */
+/** Plays the first lesson, and yields the name of each state that it reaches. */
 async function* statesOf(page: Page): AsyncGenerator<string> {
   const part = (selector: string) => page.locator('.reader').locator(selector).first();
   await part('.big').waitFor();

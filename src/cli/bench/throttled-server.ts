@@ -1,36 +1,36 @@
-/** A line to the built page: it compresses as hosts do, may be slow, and counts what goes over it. */
+/** Serves the built page with gzip, optionally throttled, and counts the bytes sent. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import http, { type Server, type ServerResponse } from 'node:http';
 import { extname } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { typeOf } from '../bridge/static-files.ts';
 
-export interface Speed {
+export interface NetworkSpeed {
   readonly bytesPerSecond: number;
-  /** Until an answer begins. */
+  /** The delay before each response starts. */
   readonly latencyMs: number;
 }
 
-/** What arrives at once is one piece of this many bytes: smaller ones share the line more evenly. */
-const piece = 8_192;
+/** The size of each write. Small chunks share the bandwidth more evenly between responses. */
+const chunkBytes = 8_192;
 
-export class Line {
-  /** Of the bodies, compressed. */
+export class ThrottledServer {
+  /** The compressed size of all bodies sent. */
   bytes = 0;
   readonly server: Server;
   private readonly root: string;
-  private readonly speed: Speed | undefined;
+  private readonly speed: NetworkSpeed | undefined;
   private readonly bodies = new Map<string, Buffer>();
-  /** When all that was promised so far will have gone through. */
+  /** The time at which all queued bytes will have been sent. */
   private freeAt = 0;
 
-  constructor(root: string, speed?: Speed) {
+  constructor(root: string, speed?: NetworkSpeed) {
     this.root = root;
     this.speed = speed;
-    this.server = http.createServer((message, out) => void this.answer(message.url ?? '/', out));
+    this.server = http.createServer((message, out) => void this.respond(message.url ?? '/', out));
   }
 
-  private async answer(url: string, out: ServerResponse): Promise<void> {
+  private async respond(url: string, out: ServerResponse): Promise<void> {
     const { pathname } = new URL(url, 'http://localhost');
     const file = this.root + (pathname === '/' ? '/index.html' : pathname);
     if (this.speed !== undefined) await pause(this.speed.latencyMs);
@@ -42,9 +42,9 @@ export class Line {
       'cache-control': file.includes('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
       ...(isCompressed(file) ? {} : { 'content-encoding': 'gzip' }),
     });
-    for (let at = 0; at < body.length; at += piece) {
-      const part = body.subarray(at, at + piece);
-      await this.passed(part.length);
+    for (let at = 0; at < body.length; at += chunkBytes) {
+      const part = body.subarray(at, at + chunkBytes);
+      await this.throttle(part.length);
       this.bytes += part.length;
       out.write(part);
     }
@@ -60,8 +60,8 @@ export class Line {
     return body;
   }
 
-  /** When so many more bytes have gone through. */
-  private async passed(bytes: number): Promise<void> {
+  /** Waits until this many more bytes have been sent. */
+  private async throttle(bytes: number): Promise<void> {
     if (this.speed === undefined) return;
     const now = performance.now();
     this.freeAt = Math.max(now, this.freeAt) + (bytes / this.speed.bytesPerSecond) * 1_000;
