@@ -57,7 +57,7 @@ http {
 export interface RenderedConfig {
   readonly text: string;
   /** The configuration without the endpoints, which change with the Pods. */
-  readonly frame: string;
+  readonly withoutEndpoints: string;
 }
 
 export function renderNginxConfig(cluster: IngressSources): RenderedConfig {
@@ -69,7 +69,7 @@ export function renderNginxConfig(cluster: IngressSources): RenderedConfig {
   const bodies = servers.map((server) => renderServer(server, upstreams));
   const pools = [...upstreams].filter(([, endpoints]) => endpoints.length > 0).map(renderUpstream);
   const frame = servers.map((server) => renderServer(server)).join('');
-  return { text: `${head}${[...pools, ...bodies].join('')}}\n`, frame };
+  return { text: `${head}${[...pools, ...bodies].join('')}}\n`, withoutEndpoints: frame };
 }
 
 const renderUpstream = ([name, endpoints]: readonly [string, readonly string[]]): string =>

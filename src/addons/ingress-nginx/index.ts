@@ -187,7 +187,7 @@ class IngressNginx {
     this.syncedAt = process.site.now;
     const next = renderNginxConfig(this.cluster);
     if (next.text === this.running.text) return;
-    const isNew = next.frame !== this.running.frame;
+    const isNew = next.withoutEndpoints !== this.running.frame;
     if (isNew)
       klog(
         process,

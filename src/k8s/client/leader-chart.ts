@@ -1,6 +1,6 @@
 /**
- * Who leads: of several copies of a program, the one whose name is on the Lease works; the others
- * wait for it to grow stale. Upstream: client-go/tools/leaderelection/leaderelection.go.
+ * Leader election: of several replicas, only the holder of the Lease does any work. The others
+ * wait for the Lease to expire. Upstream: client-go/tools/leaderelection/leaderelection.go.
  *
  *   seeking.trying ◀──retry── seeking.waiting
  *        │ won      ──denied──▶

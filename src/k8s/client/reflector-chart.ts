@@ -1,6 +1,6 @@
 /**
- * Keeps a cache in sync with the server: lists once, then watches. Lists again when the server has
- * forgotten where we were. Simplified: no streaming lists.
+ * Keeps a cache in sync with the server: lists once, then watches. Lists again when the
+ * resourceVersion is too old. Simplified: informers do not use streaming lists.
  * Upstream: client-go/tools/cache/reflector.go.
  *
  *   listing ──listed──▶ watching ──ended──▶ (watching again)
@@ -8,7 +8,7 @@
  *      ▼        │ expired, │  ▼         │
  *    resting ◀──┘ broken ──┘ pausing ───┘
  *
- * `resting` and `pausing` differ in what comes after: a list, or the watch from where it was.
+ * `resting` and `pausing` are both backoffs: the first is followed by a list, the second by a watch.
  */
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Growing delays by key: for restarts of containers and for pulls of images.
- * Follows client-go util/flowcontrol/backoff.go. All times in ms.
+ * Exponential backoff by key, for container restarts and image pulls. Upstream: client-go
+ * util/flowcontrol/backoff.go. All times are in ms.
  */
 import { timing } from './config.ts';
 
@@ -12,12 +12,15 @@ interface Entry {
 export class BackOff {
   private readonly entries = new Map<string, Entry>();
 
-  /** The delay that rules now; 0 when none does. */
+  /** Returns the current delay, or 0. */
   get(key: string): number {
     return this.entries.get(key)?.delay ?? 0;
   }
 
-  /** Starts the next delay, counted from now: twice the last one, or afresh after a long quiet. */
+  /**
+   * Starts the next delay from now: twice the last one, or the initial one after a long quiet
+   * period.
+   */
   next(key: string, eventAt: number, now: number): void {
     const entry = this.entries.get(key);
     const delay =
@@ -27,21 +30,21 @@ export class BackOff {
     this.entries.set(key, { delay, updatedAt: now });
   }
 
-  /** Whether the delay, counted from `eventAt` (a container's end), is not over. */
+  /** Whether the delay, counted from `eventAt` (a container's exit), is still running. */
   isInBackOffSince(key: string, eventAt: number, now: number): boolean {
     const entry = this.entries.get(key);
     if (entry === undefined || eventAt - entry.updatedAt > timing.backOffReset) return false;
     return now - eventAt < entry.delay;
   }
 
-  /** Whether the delay, counted from its own start, is not over. */
+  /** Whether the delay, counted from its last update, is still running. */
   isInBackOffSinceUpdate(key: string, now: number): boolean {
     const entry = this.entries.get(key);
     if (entry === undefined || now - entry.updatedAt > timing.backOffReset) return false;
     return now - entry.updatedAt < entry.delay;
   }
 
-  /** Forgets a Pod's. */
+  /** Removes the entries whose key starts with `prefix`, such as a Pod's UID. */
   drop(prefix: string): void {
     for (const key of this.entries.keys()) if (key.startsWith(prefix)) this.entries.delete(key);
   }

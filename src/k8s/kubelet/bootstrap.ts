@@ -1,8 +1,8 @@
 /**
- * TLS bootstrap: a kubelet that nobody knows yet asks for its certificate with a token, waits until
- * the request is approved and signed, and from then on comes as `system:node:NAME`. Before that
- * certificate ends it asks for the next in the same way.
- * Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go, client-go/util/certificate.
+ * TLS bootstrap: a new kubelet uses a token to request a certificate, waits until the request is
+ * approved and signed, and then authenticates as `system:node:NAME`. It renews the certificate in
+ * the same way before it expires. Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go,
+ * client-go/util/certificate.
  */
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import type { Process } from '../../host/index.ts';
@@ -25,14 +25,18 @@ import {
   placeholderKey,
   validityOf,
 } from '../client/index.ts';
-import type { Alarms } from './alarms.ts';
+import type { DaemonTimers } from './daemon-timers.ts';
 import { wait } from './task.ts';
 
-/** Between two looks at what has become of the request. */
-const lookMs = 1_000;
+/** The interval at which the CertificateSigningRequest is polled. */
+const pollMs = 1_000;
 
-/** Asks until it has a certificate; then its kubeconfig is there. */
-export function* bootstrap(process: Process, nodeName: string, alarms: Alarms): Coroutine {
+/** Obtains a certificate, retrying as needed, and writes the kubelet's kubeconfig. */
+export function* bootstrapKubeconfig(
+  process: Process,
+  nodeName: string,
+  alarms: DaemonTimers,
+): Coroutine {
   const { files } = process;
   const text = files.read(credentialPaths.bootstrap) ?? '';
   const config = parseKubeconfig(text);
@@ -52,15 +56,15 @@ export function* bootstrap(process: Process, nodeName: string, alarms: Alarms): 
   client.close();
 }
 
-/** Upstream draws it between 0.7 and 0.9. */
-const shareOfLife = 0.8;
-/** However short a certificate's life is, it is not renewed sooner. */
-const leastUseMs = 10_000;
+/** The fraction of its lifetime at which a certificate is renewed. Upstream: random, 0.7 to 0.9. */
+const renewalFraction = 0.8;
+/** The minimum time before a renewal, however short the certificate's lifetime is. */
+const minRenewalDelayMs = 10_000;
 
-/** Renews the certificate whenever most of its life is over. */
-export function* rotate(
+/** Renews the certificate whenever most of its lifetime has passed. */
+export function* rotateCertificates(
   client: ApiClient,
-  { nodeName, alarms }: { readonly nodeName: string; readonly alarms: Alarms },
+  { nodeName, alarms }: { readonly nodeName: string; readonly alarms: DaemonTimers },
   renewed: (credential: Credential | undefined) => void,
 ): Coroutine {
   const { files, site } = client.process;
@@ -71,17 +75,17 @@ export function* rotate(
     own = decodeCertificate(current())
   ) {
     const { notBefore, notAfter } = validityOf(own, site);
-    const dueAt = notBefore + shareOfLife * (notAfter - notBefore);
-    yield* alarms.sleep(Math.max(leastUseMs, dueAt - site.clock), 'rotation');
+    const dueAt = notBefore + renewalFraction * (notAfter - notBefore);
+    yield* alarms.sleep(Math.max(minRenewalDelayMs, dueAt - site.clock), 'rotation');
     yield* obtainCertificate(client, nodeName, alarms);
     renewed(certificateCredential(current()));
   }
 }
 
-/** Posts a request, and makes what is signed the current certificate. */
-function* obtainCertificate(client: ApiClient, nodeName: string, alarms: Alarms): Coroutine {
+/** Creates a CertificateSigningRequest and installs the signed certificate. */
+function* obtainCertificate(client: ApiClient, nodeName: string, alarms: DaemonTimers): Coroutine {
   const { files, site } = client.process;
-  const ask = (request: ApiRequest): Coroutine<ApiResponse> =>
+  const send = (request: ApiRequest): Coroutine<ApiResponse> =>
     wait<ApiResponse>((done) => void client.request(request, done));
   const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
   const request = {
@@ -102,7 +106,7 @@ function* obtainCertificate(client: ApiClient, nodeName: string, alarms: Alarms)
   let name: string | undefined;
   for (;;) {
     if (name === undefined) {
-      const made = yield* ask({
+      const made = yield* send({
         method: 'POST',
         path,
         headers: { 'content-type': 'application/json' },
@@ -113,7 +117,7 @@ function* obtainCertificate(client: ApiClient, nodeName: string, alarms: Alarms)
         name = (made.body as unknown as CertificateSigningRequest).metadata.name;
       }
     } else {
-      const { status, body } = yield* ask({ method: 'GET', path: `${path}/${name}` });
+      const { status, body } = yield* send({ method: 'GET', path: `${path}/${name}` });
       const { certificate } = (body as unknown as CertificateSigningRequest).status ?? {};
       if (status === 404) name = undefined;
       else if (certificate !== undefined) {
@@ -124,6 +128,6 @@ function* obtainCertificate(client: ApiClient, nodeName: string, alarms: Alarms)
         return;
       }
     }
-    yield* alarms.sleep(lookMs, 'certificate');
+    yield* alarms.sleep(pollMs, 'certificate');
   }
 }

@@ -1,21 +1,21 @@
 /**
- * A kubelet and a runtime that manage cgroups in two ways: when the kubelet next looks at a Pod, its
- * cgroup is not as it was made, so the Pod is stopped and begins again. containerd 2 tells the kubelet
- * its driver, and this cannot happen. Upstream: pkg/kubelet/kubelet.go (SyncPod, pcm.Exists).
+ * Simulates a cgroup driver mismatch between the kubelet and the runtime: at the next sync a Pod's
+ * cgroup is not as expected, so the Pod is stopped and restarted. containerd 2 reports its driver
+ * to the kubelet, which prevents this. Upstream: pkg/kubelet/kubelet.go (SyncPod, pcm.Exists).
  */
 import type { ContainerRuntime } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { Alarms } from './alarms.ts';
+import type { DaemonTimers } from './daemon-timers.ts';
 import { timing } from './config.ts';
 import { wait } from './task.ts';
 
 const graceMs = 30_000;
 
-/** Goes on for as long as the runtime does not tell its driver. */
+/** Runs for as long as the runtime does not report its cgroup driver. */
 export function* stopPodsWithoutCgroup(
   runtime: ContainerRuntime,
   driver: string,
-  alarms: Alarms,
+  alarms: DaemonTimers,
 ): Coroutine {
   const { site } = runtime.machine;
   while (runtime.untoldCgroupDriver !== undefined) {

@@ -8,7 +8,9 @@ import { leaseChart } from './lease-chart.ts';
 import { podWorkerChart } from './pod-worker-chart.ts';
 import { probeChart } from './probe-chart.ts';
 
-/** Walks the table and XState through the same events and times; both must agree at every step. */
+/**
+ * Sends the same events and delays to the compiled chart and to XState, and compares every step.
+ */
 function walk<M extends AnyStateMachine>(
   chart: Chart<M>,
   input: object,
@@ -37,7 +39,7 @@ function walk<M extends AnyStateMachine>(
       ours: theirs,
     });
   };
-  // Effects of the initial state come before anybody can listen to an XState actor.
+  // XState emits the effects of the initial state before a listener can subscribe.
   ours.length = 0;
   theirs.length = 0;
   agree('start');
@@ -89,7 +91,7 @@ test.each([
     ],
   ],
   [
-    'is hurried',
+    'gets a shorter grace period',
     [
       100,
       ...of('start'),
@@ -103,18 +105,23 @@ test.each([
   ],
   ['cannot start', [100, ...of('start'), 100, ...of('startFailed')]],
   ['loses its power', [100, ...of('start', 'lost')]],
-])('a container %s', (_, events) =>
+])('matches XState for a container that %s', (_, events) =>
   walk(containerChart, { createMs: 50, startMs: 50, graceMs: 0 }, events),
 );
 
 test.each([
-  ['lives', [100, ...of('networkReady'), 100, ...of('pauseExited', 'stop'), 100, ...of('remove')]],
+  [
+    'starts and stops',
+    [100, ...of('networkReady'), 100, ...of('pauseExited', 'stop'), 100, ...of('remove')],
+  ],
   ['gets no network', [100, ...of('networkFailed', 'stop', 'remove')]],
   ['is stopped early', [...of('stop'), 100, ...of('stop', 'remove')]],
   ['loses its power', [100, ...of('networkReady', 'lost', 'stop'), 100]],
-])('a sandbox %s', (_, events) => walk(sandboxChart, { createMs: 50, stopMs: 50 }, events));
+])('matches XState for a sandbox that %s', (_, events) =>
+  walk(sandboxChart, { createMs: 50, stopMs: 50 }, events),
+);
 
-test('a pull', () => {
+test('matches XState for an image pull', () => {
   walk(pullChart, { resolveMs: 50, downloadMs: 100 }, [60, 100]);
   walk(pullChart, { resolveMs: 50, downloadMs: 100 }, [60, ...of('cutOff')]);
 });
@@ -130,7 +137,7 @@ const probe = {
 };
 
 test.each([
-  ['turns good, then bad', probe, of('succeeded', 'failed', 'failed', 'failed')],
+  ['succeeds, then fails', probe, of('succeeded', 'failed', 'failed', 'failed')],
   [
     'goes on after failures',
     { ...probe, endsOnFailure: false },
@@ -141,14 +148,14 @@ test.each([
     { ...probe, successThreshold: 2 },
     of('succeeded', 'failed', 'succeeded', 'succeeded'),
   ],
-  ['has started, once for all', { ...probe, endsOnSuccess: true }, of('failed', 'succeeded')],
+  ['ends at its first success', { ...probe, endsOnSuccess: true }, of('failed', 'succeeded')],
   [
-    'rests until it is doubted',
+    'pauses after a success until it is resumed',
     { ...probe, restsOnSuccess: true },
     of('succeeded', 'doubted', 'failed', 'succeeded'),
   ],
-  ['cannot be asked', probe, of('errored', 'succeeded')],
-])('a probe %s', (_, input, outcomes) =>
+  ['has an error', probe, of('errored', 'succeeded')],
+])('matches XState for a probe that %s', (_, input, outcomes) =>
   walk(
     probeChart,
     input,
@@ -166,11 +173,14 @@ test.each([
       ...of('update', 'terminate', 'hurry', 'stopped', 'cleaned'),
     ],
   ],
-  ['comes again', [...of('begin'), { type: 'synced', againMs: 100 }, 200, ...of('terminate')]],
-  ['never begins', of('terminate', 'stopped', 'cleaned')],
-])('a Pod worker %s', (_, events) => walk(podWorkerChart, {}, events));
+  [
+    'syncs again after a delay',
+    [...of('begin'), { type: 'synced', againMs: 100 }, 200, ...of('terminate')],
+  ],
+  ['is terminated before it starts', of('terminate', 'stopped', 'cleaned')],
+])('matches XState for a Pod worker that %s', (_, events) => walk(podWorkerChart, {}, events));
 
-test('a lease', () =>
+test('matches XState for a node lease', () =>
   walk(leaseChart, { intervalMs: 100 }, [
     ...of('renewed'),
     110,

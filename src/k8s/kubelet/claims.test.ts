@@ -27,7 +27,7 @@ function withVolume(source: object, phase = 'Bound'): KubeletRig {
   return rig;
 }
 
-test('a claim is the directory that its volume names', () => {
+test('mounts the directory of the PersistentVolume that a claim is bound to', () => {
   const rig = withVolume({ hostPath: { path: '/mnt/data' } });
   rig.create(pod('web', { volumes }, { volumeMounts: [{ name: 'v', mountPath: '/data' }] }));
   rig.runUntil(() => rig.isReady('web'));
@@ -55,14 +55,14 @@ test.each([
     'Bound',
     'MountVolume.SetUp failed for volume "pv" : kubarium has no volumes of this kind (nfs)',
   ],
-])('%s', (_, source, phase, message) => {
+])('reports FailedMount for %s', (_, source, phase, message) => {
   const rig = withVolume(source, phase);
   rig.create(pod('web', { volumes }));
   rig.run(4_000);
   expect(rig.transcript()).toContain(`Warning FailedMount ${message}`);
 });
 
-test('a Pod past its activeDeadlineSeconds fails, and says why', () => {
+test('a Pod past its activeDeadlineSeconds fails with DeadlineExceeded', () => {
   const rig = new KubeletRig();
   rig.run(2_000);
   rig.create(pod('web', { activeDeadlineSeconds: 20 }));

@@ -1,6 +1,6 @@
 /**
- * From a Pod's claim to the volume behind it, asked of the API server as the kubelet does.
- * Upstream: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go.
+ * Resolves a Pod's PersistentVolumeClaim to its PersistentVolume through the API server. Upstream:
+ * pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go.
  */
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -8,23 +8,23 @@ import type { ApiClient } from '../client/api-client.ts';
 import { isOk } from '../client/network-failure.ts';
 import { objectPath, type Resource, resources } from '../client/resources.ts';
 import type { ApiResponse } from '../client/wire.ts';
-import { messageOf } from './object-reader.ts';
+import { responseErrorMessage } from './object-reader.ts';
 import { wait } from './task.ts';
 
-/** Thrown: why a volume cannot be mounted. */
-export class MountProblem extends Error {
+/** Thrown when a volume cannot be mounted. */
+export class MountError extends Error {
   override readonly name = 'MountProblem';
 }
 
-/** Throws a MountProblem when there is none, or it is not bound. */
-export function* claimedVolume(
+/** Returns the volume of a claim. Throws a MountError if the claim is missing or not bound. */
+export function* getClaimedVolume(
   client: ApiClient | undefined,
   pod: Pod,
   claimName: string,
 ): Coroutine<PersistentVolume> {
   const key = `${pod.metadata.namespace}/${claimName}`;
   const fail = (why: string): never => {
-    throw new MountProblem(`error processing PVC ${key}: ${why}`);
+    throw new MountError(`error processing PVC ${key}: ${why}`);
   };
   if (client === undefined) return fail('no API client');
   const claim = yield* read<PersistentVolumeClaim>(client, resources.PersistentVolumeClaim, key);
@@ -46,5 +46,5 @@ function* read<T>(client: ApiClient, resource: Resource, key: string): Coroutine
   const response = yield* wait<ApiResponse>((done) =>
     client.request({ method: 'GET', path }, done),
   );
-  return isOk(response) ? (response.body as unknown as T) : messageOf(response);
+  return isOk(response) ? (response.body as unknown as T) : responseErrorMessage(response);
 }

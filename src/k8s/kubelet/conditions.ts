@@ -7,57 +7,61 @@ import { isSidecar } from '../../api/kinds/pod/facts.ts';
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/types.gen.ts';
 import type { PendingResize } from './resize.ts';
 
-export interface ConditionFacts {
+export interface ConditionInputs {
   readonly phase: string;
   readonly statuses: readonly ContainerStatus[];
   readonly initStatuses: readonly ContainerStatus[];
-  /** The sandbox is ready, with its address. */
+  /** Whether the sandbox is ready and has its IP address. */
   readonly hasNetwork: boolean;
   /** ms since 1970. */
   readonly now: number;
   readonly pendingResize?: PendingResize | undefined;
 }
 
-interface Finding {
+interface ConditionValue {
   readonly status: 'True' | 'False';
   readonly reason?: string;
   readonly message?: string;
 }
 
-const isTrue: Finding = { status: 'True' };
+const isTrue: ConditionValue = { status: 'True' };
 
-/** All conditions: others' as they are, then the kubelet's; unchanged ones keep their time. */
+/**
+ * Returns other components' conditions unchanged, then the kubelet's. Unchanged ones keep their
+ * time.
+ */
 export function podConditions(
   pod: Pod,
   old: PodStatus | undefined,
-  facts: ConditionFacts,
+  inputs: ConditionInputs,
 ): readonly PodCondition[] {
   const others = (pod.status?.conditions ?? []).filter(({ type }) => !owned.has(type));
-  const containersReady = containersReadyFinding(pod, facts);
-  const ready = containersReady.status === 'True' ? gateFinding(pod, others) : containersReady;
-  const make = (type: string, finding: Finding): PodCondition => {
+  const containersReady = containersReadyCondition(pod, inputs);
+  const ready =
+    containersReady.status === 'True' ? readinessGatesCondition(pod, others) : containersReady;
+  const make = (type: string, value: ConditionValue): PodCondition => {
     const before = old?.conditions?.find((condition) => condition.type === type);
-    const isSame = before?.status === finding.status;
-    if (isSame && before?.reason === finding.reason && before?.message === finding.message) {
+    const isSame = before?.status === value.status;
+    if (isSame && before?.reason === value.reason && before?.message === value.message) {
       return before as PodCondition;
     }
     return {
       lastProbeTime: null as never,
-      lastTransitionTime: isSame ? (before?.lastTransitionTime ?? '') : formatTime(facts.now),
-      ...(finding.message === undefined ? {} : { message: finding.message }),
-      ...(finding.reason === undefined ? {} : { reason: finding.reason }),
-      status: finding.status,
+      lastTransitionTime: isSame ? (before?.lastTransitionTime ?? '') : formatTime(inputs.now),
+      ...(value.message === undefined ? {} : { message: value.message }),
+      ...(value.reason === undefined ? {} : { reason: value.reason }),
+      status: value.status,
       type,
     };
   };
-  const { pendingResize } = facts;
+  const { pendingResize } = inputs;
   return [
     ...others,
     ...(pendingResize === undefined
       ? []
       : [make('PodResizePending', { status: 'True', ...pendingResize })]),
-    make('PodReadyToStartContainers', { status: facts.hasNetwork ? 'True' : 'False' }),
-    make('Initialized', initializedFinding(pod, facts)),
+    make('PodReadyToStartContainers', { status: inputs.hasNetwork ? 'True' : 'False' }),
+    make('Initialized', initializedCondition(pod, inputs)),
     make('Ready', ready),
     make('ContainersReady', containersReady),
     make('PodScheduled', isTrue),
@@ -73,13 +77,13 @@ const owned = new Set([
   'PodScheduled',
 ]);
 
-/** Go prints lists of names so: `[a b]`. */
-const listed = (names: readonly string[]): string => `[${names.join(' ')}]`;
+/** Formats a list as Go does: `[a b]`. */
+const formatGoList = (names: readonly string[]): string => `[${names.join(' ')}]`;
 
-function containersReadyFinding(
+function containersReadyCondition(
   pod: Pod,
-  { phase, statuses, initStatuses }: ConditionFacts,
-): Finding {
+  { phase, statuses, initStatuses }: ConditionInputs,
+): ConditionValue {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
   const unready: string[] = [];
@@ -91,11 +95,11 @@ function containersReadyFinding(
   return {
     status: 'False',
     reason: 'ContainersNotReady',
-    message: `containers with unready status: ${listed(unready)}`,
+    message: `containers with unready status: ${formatGoList(unready)}`,
   };
 }
 
-function gateFinding(pod: Pod, others: readonly PodCondition[]): Finding {
+function readinessGatesCondition(pod: Pod, others: readonly PodCondition[]): ConditionValue {
   const problems: string[] = [];
   for (const { conditionType } of pod.spec?.readinessGates ?? []) {
     const condition = others.find(({ type }) => type === conditionType);
@@ -114,7 +118,10 @@ function gateFinding(pod: Pod, others: readonly PodCondition[]): Finding {
   return { status: 'False', reason: 'ReadinessGatesNotReady', message: problems.join(', ') };
 }
 
-function initializedFinding(pod: Pod, { phase, statuses, initStatuses }: ConditionFacts): Finding {
+function initializedCondition(
+  pod: Pod,
+  { phase, statuses, initStatuses }: ConditionInputs,
+): ConditionValue {
   const incomplete: string[] = [];
   const hasStarted = statuses.some(({ containerID }) => containerID !== undefined);
   (pod.spec?.initContainers ?? []).forEach((spec, i) => {
@@ -128,6 +135,6 @@ function initializedFinding(pod: Pod, { phase, statuses, initStatuses }: Conditi
   return {
     status: 'False',
     reason: 'ContainersNotInitialized',
-    message: `containers with incomplete status: ${listed(incomplete)}`,
+    message: `containers with incomplete status: ${formatGoList(incomplete)}`,
   };
 }

@@ -1,7 +1,7 @@
 /**
- * /var/lib/kubelet/config.yaml: a KubeletConfiguration. Fields that nobody knows are let through with
- * a line in the log; values of a wrong type are not.
- * Upstream: pkg/kubelet/kubeletconfig (configfiles.go, codec.go), kubelet/config/v1beta1/types.go.
+ * Reads /var/lib/kubelet/config.yaml, a KubeletConfiguration. An unknown field only causes a
+ * warning; a value of the wrong type is an error. Upstream: pkg/kubelet/kubeletconfig
+ * (configfiles.go, codec.go), kubelet/config/v1beta1/types.go.
  */
 import { goQuote } from '../../lib/go/text.ts';
 import type { YamlError } from '../../lib/yaml/index.ts';
@@ -9,7 +9,7 @@ import type { Files } from '../../host/index.ts';
 import { readYaml } from '../client/read-yaml.ts';
 import type { NodeTaint } from './config.ts';
 
-/** The fields that do something here. */
+/** The fields that have an effect in the simulation. */
 export interface KubeletConfiguration {
   readonly authentication?: {
     readonly anonymous?: { readonly enabled?: boolean };
@@ -53,7 +53,7 @@ const types: Readonly<Record<string, string>> = {
   tlsCertFile: 'string',
 };
 
-/** A configuration, and what its log says of it; or, as a text, why it is none. */
+/** Returns the configuration and a warning to log, or an error message. */
 export function readConfigFile(
   files: Files,
   path: string,
@@ -71,7 +71,7 @@ export function readConfigFile(
     const { message } = problem as YamlError;
     return `failed to decode: error converting YAML to JSON: ${message}`;
   }
-  const problem = problemOf(found);
+  const problem = validateConfig(found);
   if (problem !== undefined) return `failed to decode: ${problem}`;
   const unknown = Object.keys(found).filter((name) => !(name in types) && !isField(name));
   const list = unknown.map((name) => `unknown field ${goQuote(name)}`).join(', ');
@@ -79,7 +79,7 @@ export function readConfigFile(
   return { file: found as KubeletConfiguration, warning };
 }
 
-function problemOf(found: Readonly<Record<string, unknown>>): string | undefined {
+function validateConfig(found: Readonly<Record<string, unknown>>): string | undefined {
   const { kind, apiVersion } = found;
   const whole = JSON.stringify(found);
   if (typeof kind !== 'string') return `Object 'Kind' is missing in '${whole}'`;
@@ -109,8 +109,8 @@ function goTypeFits(value: unknown, type: string): boolean {
   return type.startsWith('[]') ? Array.isArray(value) : typeof value === 'object';
 }
 
-/** kubeadm's file has only these besides. */
-const usual =
+/** The other fields in kubeadm's file. */
+const kubeadmFields =
   'apiVersion kind cpuManagerReconcilePeriod crashLoopBackOff ' +
   'evictionPressureTransitionPeriod fileCheckFrequency healthzBindAddress httpCheckFrequency ' +
   'imageMaximumGCAge imageMinimumGCAge logging memorySwap nodeStatusReportFrequency ' +
@@ -119,7 +119,7 @@ const usual =
 
 const has = (names: string, name: string): boolean => ` ${names} `.includes(` ${name} `);
 
-const isField = (name: string): boolean => has(usual, name) || has(otherFields(), name);
+const isField = (name: string): boolean => has(kubeadmFields, name) || has(otherFields(), name);
 
 const otherFields = (): string =>
   'address allowedUnsafeSysctls cgroupRoot cgroupsPerQOS configMapAndSecretChangeDetectionStrategy ' +

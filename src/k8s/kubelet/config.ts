@@ -1,5 +1,5 @@
 /**
- * What a kubelet is started with: flags, /var/lib/kubelet/config.yaml and
+ * The kubelet's configuration: its flags, /var/lib/kubelet/config.yaml and
  * /etc/kubernetes/kubelet.conf in one typed object. Upstream: pkg/kubelet/apis/config/types.go.
  */
 import type { Endpoint } from '../../host/index.ts';
@@ -12,29 +12,29 @@ export interface KubeletConfig {
   readonly server: Endpoint | undefined;
   readonly credential: Credential | undefined;
   readonly trust?: VerifyOptions | undefined;
-  /** It renews its own certificate. */
+  /** Whether the kubelet renews its own certificate. */
   readonly rotatesCertificates?: boolean;
   readonly clusterDns: readonly string[];
   readonly clusterDomain: string;
-  /** Where manifests of static Pods lie; undefined for none. */
+  /** The directory of static Pod manifests; undefined for none. */
   readonly staticPodPath: string | undefined;
   readonly maxPods: number;
   /** Labels and taints that it registers its Node with, besides the standard ones. */
   readonly nodeLabels: Readonly<Record<string, string>>;
   readonly registerWithTaints: readonly NodeTaint[];
-  /** Taken off capacity to give allocatable. */
+  /** Subtracted from the capacity to get the allocatable memory. */
   readonly evictionHardMemoryBytes: number;
   readonly port: number;
   readonly healthzPort: number;
-  /** Where its pages are served to anybody, without TLS. */
+  /** The read-only port, which has neither TLS nor authentication. */
   readonly readOnlyPort?: number;
   readonly isAnonymousAllowed: boolean;
   /** `Webhook` or `AlwaysAllow`. */
   readonly authorizationMode: string;
-  /** Where Pods' own resolv.conf begins. */
+  /** The host file that the resolv.conf of Pods is based on. */
   readonly resolvConf: string;
   readonly version: string;
-  /** Who makes the cgroups of Pods: `systemd` or `cgroupfs`. */
+  /** The cgroup driver: `systemd` or `cgroupfs`. */
   readonly cgroupDriver: string;
 }
 
@@ -44,7 +44,7 @@ export interface NodeTaint {
   readonly effect: string;
 }
 
-/** A complete configuration from what differs from kubeadm's. */
+/** Completes a configuration with kubeadm's defaults. */
 export function kubeletConfig(
   own: Partial<KubeletConfig> & Pick<KubeletConfig, 'nodeName' | 'nodeIp'>,
 ): KubeletConfig {
@@ -73,16 +73,18 @@ export function kubeletConfig(
   };
 }
 
-/** Times that rule a kubelet, in ms, with upstream's names. */
+/** The kubelet's periods and timeouts in ms, with upstream's names. */
 export const timing = {
   genericPlegRelistPeriod: 1_000,
   plegRelistThreshold: 180_000,
-  /** Between two questions to the runtime how it is, and how long it may leave them unanswered. */
+  /**
+   * The interval of runtime status checks, and how long they may fail before the runtime is down.
+   */
   runtimeStatusPeriod: 5_000,
   runtimeSyncThreshold: 30_000,
   backOffPeriod: 10_000,
   maxContainerBackOff: 300_000,
-  /** A container that ran so long starts with a fresh back-off. */
+  /** A container that ran for this long restarts with a fresh backoff. */
   backOffReset: 600_000,
   resyncInterval: 60_000,
   nodeStatusUpdateFrequency: 10_000,
@@ -91,7 +93,7 @@ export const timing = {
   nodeLeaseRenewInterval: 10_000,
   evictionMonitoringPeriod: 10_000,
   fileCheckFrequency: 20_000,
-  /** Until volumes are mounted: the reconciler's and the waiter's periods together. */
+  /** The time to mount volumes: the reconciler's period plus the waiter's. */
   mountWait: 300,
   minimumGracePeriod: 2_000,
 } as const;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expand } from './expansion.ts';
+import { expandVariables } from './expansion.ts';
 import { serviceVariables } from './environment.ts';
 import { BackOff } from './back-off.ts';
 import { KubeletRig } from './testing.ts';
@@ -14,12 +14,12 @@ test.each([
   ['price: $5', 'price: $5'],
   ['$', '$'],
   ['$$$(A)', '$a'],
-])('expansion of %s', (text, expected) => {
+])('expands %s', (text, expected) => {
   const env: Record<string, string> = { A: 'a', B: 'b' };
-  expect(expand(text, (name) => env[name])).toBe(expected);
+  expect(expandVariables(text, (name) => env[name])).toBe(expected);
 });
 
-test('variables of Services', () => {
+test('builds the environment variables of a Service', () => {
   const service = {
     metadata: { name: 'redis-leader', namespace: 'default' },
     spec: { clusterIP: '10.96.0.11', ports: [{ port: 6379, name: 'client', protocol: 'TCP' }] },
@@ -36,7 +36,7 @@ test('variables of Services', () => {
   });
 });
 
-test('back-off: 10 s, doubled, 5 min at most, fresh after 10 quiet minutes', () => {
+test('backoff starts at 10 s, doubles up to 5 min, and resets after 10 quiet minutes', () => {
   const backOff = new BackOff();
   const delays: number[] = [];
   let now = 0;
@@ -76,7 +76,7 @@ function output(
   return made.log.lines.map(({ text }) => text).join('\n');
 }
 
-test('environment from everywhere', () => {
+test('builds the environment from fields, resources, ConfigMaps and Secrets', () => {
   const text = output(
     {
       command: ['env'],
@@ -129,7 +129,7 @@ test('environment from everywhere', () => {
   }
 });
 
-test('a ConfigMap as files; one that is not there keeps the Pod waiting', () => {
+test('mounts a ConfigMap as files, and reports FailedMount if it is missing', () => {
   const volumes = [{ name: 'v', configMap: { name: 'cm' } }];
   const container = {
     command: ['cat', '/etc/v/color'],
@@ -148,7 +148,7 @@ test('a ConfigMap as files; one that is not there keeps the Pod waiting', () => 
   );
 });
 
-test('a reference that leads nowhere', () => {
+test('a missing ConfigMap key causes CreateContainerConfigError', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'cm', namespace: 'default' }, data: {} };
   const env = [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'cm', key: 'nope' } } }];
   const text = output(

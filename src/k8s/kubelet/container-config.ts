@@ -1,5 +1,5 @@
 /**
- * What the runtime is told of a container: command, environment, mounts.
+ * Builds the configuration that the runtime gets for a container: command, environment and mounts.
  * Upstream: pkg/kubelet/kubelet_pods.go (GenerateRunContainerOptions, makeMounts, ensureHostsFile),
  * pkg/kubelet/network/dns/dns.go, pkg/kubelet/kuberuntime/kuberuntime_container.go.
  */
@@ -9,19 +9,19 @@ import type { Container, Pod, VolumeMount } from '../../api/types.gen.ts';
 import type { ContainerConfig, ContainerMount } from '../../host/runtime/index.ts';
 import { type Files, parentOf } from '../../host/index.ts';
 import type { KubeletConfig } from './config.ts';
-import { ConfigProblem } from './environment.ts';
-import { expand, expandAll } from './expansion.ts';
+import { ContainerConfigError } from './environment.ts';
+import { expandVariables, expandAll } from './expansion.ts';
 import type { MountedVolume, PodDisk } from './volumes.ts';
 import { limitsOf } from './resize.ts';
 
-/** The kubelet's note to itself on a container. */
+/** The container label in which the kubelet stores the termination message policy. */
 export const terminationMessagePolicy = 'io.kubernetes.container.terminationMessagePolicy';
 
-/** A Pod's host name: its spec's, or its name cut to what a host name may be. */
+/** Returns `spec.hostname`, or the Pod's name truncated to a valid host name. */
 export const hostnameOf = ({ metadata, spec }: Pod): string =>
   spec?.hostname ?? metadata.name.slice(0, 63).replace(/[.-]+$/, '');
 
-/** Puts together a container's configuration. Throws a ConfigProblem. */
+/** Builds a container's configuration. Throws a ContainerConfigError. */
 export function containerConfig(
   pod: Pod,
   container: Container,
@@ -74,8 +74,8 @@ export function containerConfig(
 }
 
 /**
- * Who goes first when the machine runs out of memory: those that asked for none, then those that
- * use more than they asked for. Upstream: pkg/kubelet/qos/policy.go.
+ * Returns the OOM score adjustment. The kernel first kills containers without a memory request,
+ * then those that use more than they requested. Upstream: pkg/kubelet/qos/policy.go.
  */
 export function oomScoreOf(pod: Pod, { resources }: Container, capacity: number): number {
   const qos = qosOf(pod);
@@ -88,7 +88,7 @@ export function oomScoreOf(pod: Pod, { resources }: Container, capacity: number)
 /** The priority of system-node-critical. */
 const nodeCritical = 2_000_001_000;
 
-/** Groups, beside those of the image's user. */
+/** Returns the groups to add to those of the image's user. */
 function groupsOf({ spec }: Pod, { securityContext: own }: Container): Partial<ContainerConfig> {
   const shared = spec?.securityContext;
   const group = own?.runAsGroup ?? shared?.runAsGroup;
@@ -127,22 +127,24 @@ function securityOf(
   };
 }
 
-/** Which part of the volume is mounted. An expression wants a value for each of its names. */
+/** Returns the subpath to mount. Every variable in `subPathExpr` must have a value. */
 function subPathOf({ subPath, subPathExpr }: VolumeMount, env: Readonly<Record<string, string>>) {
   if (subPathExpr === undefined) return subPath;
   const missing = new Set<string>();
-  const expanded = expand(subPathExpr, (key) => {
+  const expanded = expandVariables(subPathExpr, (key) => {
     if (!env[key]) missing.add(key);
     return env[key];
   });
   if (missing.size > 0) {
-    throw new ConfigProblem(`missing value for ${[...missing].toSorted().join(', ')}`);
+    throw new ContainerConfigError(`missing value for ${[...missing].toSorted().join(', ')}`);
   }
   if (expanded.startsWith('/')) {
-    throw new ConfigProblem(`error SubPath \`${expanded}\` must not be an absolute path`);
+    throw new ContainerConfigError(`error SubPath \`${expanded}\` must not be an absolute path`);
   }
   if (expanded.split('/').includes('..')) {
-    throw new ConfigProblem(`unable to provision SubPath \`${expanded}\`: must not contain '..'`);
+    throw new ContainerConfigError(
+      `unable to provision SubPath \`${expanded}\`: must not contain '..'`,
+    );
   }
   return expanded;
 }
@@ -157,13 +159,13 @@ function mountOf(
   const { mountPath, name, readOnly } = mount;
   const volume = volumes.get(name);
   if (volume === undefined) {
-    throw new ConfigProblem(`cannot find volume "${name}" to mount into container`);
+    throw new ContainerConfigError(`cannot find volume "${name}" to mount into container`);
   }
   const below = subPathOf(mount, env);
   const from = below === undefined || below === '' ? volume.path : `${volume.path}/${below}`;
   if (below !== undefined && volume.files.stat(from) === undefined)
     volume.files.makeDirectory(from);
-  // A file out of what the kubelet renews is mounted as it is now: it sees no later versions.
+  // A subPath file of a volume that the kubelet updates is a copy: it gets no later updates.
   const file = volume.isReadOnly && below ? volume.files.stat(from) : undefined;
   if (file?.type === 'file') {
     disk.files.makeDirectory(parentOf(own));
@@ -200,7 +202,7 @@ const standardFiles = [
   ['/etc/resolv.conf', 'resolv.conf'],
 ] as const;
 
-/** Writes those files before the first container starts. */
+/** Writes /etc/hosts, /etc/hostname and /etc/resolv.conf before the first container starts. */
 export function writePodFiles(
   pod: Pod,
   ip: string,

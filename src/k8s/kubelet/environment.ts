@@ -17,49 +17,51 @@ import type {
 } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
-import { expand } from './expansion.ts';
+import { expandVariables } from './expansion.ts';
 
-/** What an environment is made from, beside the Pod. */
-export interface EnvironmentFacts {
+/** The inputs of a container's environment, besides the Pod. */
+export interface EnvironmentInputs {
   readonly nodeName: string;
   readonly hostIp: string;
   readonly podIp: string;
-  /** Variables of the Services that the Pod may know. */
+  /** The variables of the Services that are visible to the Pod. */
   readonly services: Readonly<Record<string, string>>;
-  /** The node's own amounts: limits that a container has not. CPU in thousandths. */
+  /** The node's allocatable resources, the default for missing limits. CPU is in millicores. */
   readonly allocatable: Readonly<Record<string, number>>;
   configMap(namespace: string, name: string): Coroutine<ConfigMap | string>;
   secret(namespace: string, name: string): Coroutine<Secret | string>;
 }
 
-/** Thrown: why the container cannot be configured, as its status says. */
-export class ConfigProblem extends Error {
+/** Thrown when a container cannot be configured. The message appears in its status. */
+export class ContainerConfigError extends Error {
   override readonly name = 'ConfigProblem';
 }
 
-/** All variables. Throws a ConfigProblem when a reference leads nowhere. */
-export function* environmentOf(
+/**
+ * Returns all variables. Throws a ContainerConfigError if a referenced object or key is missing.
+ */
+export function* makeEnvironmentVariables(
   pod: Pod,
   container: Container,
-  facts: EnvironmentFacts,
+  inputs: EnvironmentInputs,
 ): Coroutine<Record<string, string>> {
   const namespace = pod.metadata.namespace ?? 'default';
-  const env: Record<string, string> = { ...facts.services };
+  const env: Record<string, string> = { ...inputs.services };
   for (const { prefix = '', configMapRef, secretRef } of container.envFrom ?? []) {
     const ref = configMapRef ?? secretRef;
     if (ref === undefined) continue;
     const data =
       configMapRef === undefined
-        ? secretData(yield* facts.secret(namespace, ref.name ?? ''))
-        : configMapData(yield* facts.configMap(namespace, ref.name ?? ''));
+        ? secretData(yield* inputs.secret(namespace, ref.name ?? ''))
+        : configMapData(yield* inputs.configMap(namespace, ref.name ?? ''));
     if (typeof data === 'string') {
       if (ref.optional) continue;
-      throw new ConfigProblem(data);
+      throw new ContainerConfigError(data);
     }
     for (const key in data) env[prefix + key] = data[key] ?? '';
   }
   for (const variable of container.env ?? []) {
-    const value = yield* valueOf(pod, container, variable, env, facts);
+    const value = yield* valueOf(pod, container, variable, env, inputs);
     if (value !== undefined) env[variable.name] = value;
   }
   return env;
@@ -70,48 +72,48 @@ function* valueOf(
   container: Container,
   { value, valueFrom }: EnvVar,
   env: Readonly<Record<string, string>>,
-  facts: EnvironmentFacts,
+  inputs: EnvironmentInputs,
 ): Coroutine<string | undefined> {
-  if (valueFrom === undefined) return expand(value ?? '', (name) => env[name]);
+  if (valueFrom === undefined) return expandVariables(value ?? '', (name) => env[name]);
   const { fieldRef, resourceFieldRef } = valueFrom;
-  if (fieldRef !== undefined) return fieldOf(pod, fieldRef.fieldPath, facts);
+  if (fieldRef !== undefined) return fieldOf(pod, fieldRef.fieldPath, inputs);
   if (resourceFieldRef !== undefined) {
-    return resourceOf(pod, container, resourceFieldRef, facts.allocatable);
+    return resourceOf(pod, container, resourceFieldRef, inputs.allocatable);
   }
-  return yield* keyOf(pod.metadata.namespace ?? 'default', valueFrom, facts);
+  return yield* keyOf(pod.metadata.namespace ?? 'default', valueFrom, inputs);
 }
 
 function* keyOf(
   namespace: string,
   { configMapKeyRef, secretKeyRef }: EnvVarSource,
-  facts: EnvironmentFacts,
+  inputs: EnvironmentInputs,
 ): Coroutine<string | undefined> {
   const ref = configMapKeyRef ?? secretKeyRef;
   if (ref === undefined) return '';
   const name = ref.name ?? '';
   const data =
     configMapKeyRef === undefined
-      ? secretData(yield* facts.secret(namespace, name))
-      : configMapData(yield* facts.configMap(namespace, name));
+      ? secretData(yield* inputs.secret(namespace, name))
+      : configMapData(yield* inputs.configMap(namespace, name));
   const kind = configMapKeyRef === undefined ? 'Secret' : 'ConfigMap';
   if (typeof data === 'string') {
     if (ref.optional) return undefined;
-    throw new ConfigProblem(data);
+    throw new ContainerConfigError(data);
   }
   const value = data[ref.key];
   if (value === undefined && !ref.optional) {
-    throw new ConfigProblem(`couldn't find key ${ref.key} in ${kind} ${namespace}/${name}`);
+    throw new ContainerConfigError(`couldn't find key ${ref.key} in ${kind} ${namespace}/${name}`);
   }
   return value;
 }
 
-/** A ConfigMap's texts; or why there are none. */
+/** Returns a ConfigMap's data, or passes an error message through. */
 export const configMapData = (
   object: ConfigMap | string,
 ): Readonly<Record<string, string>> | string =>
   typeof object === 'string' ? object : { ...object.data };
 
-/** A Secret's texts, decoded; or why there are none. */
+/** Returns a Secret's decoded data, or passes an error message through. */
 export function secretData(object: Secret | string): Readonly<Record<string, string>> | string {
   if (typeof object === 'string') return object;
   const data: Record<string, string> = {};
@@ -123,7 +125,7 @@ export function secretData(object: Secret | string): Readonly<Record<string, str
 export function fieldOf(
   pod: Pod,
   path: string,
-  facts: Pick<EnvironmentFacts, 'nodeName' | 'hostIp' | 'podIp'>,
+  inputs: Pick<EnvironmentInputs, 'nodeName' | 'hostIp' | 'podIp'>,
 ): string {
   const subscript = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path);
   if (subscript !== null) {
@@ -141,28 +143,28 @@ export function fieldOf(
     case 'metadata.annotations':
       return formatMap(pod.metadata.annotations);
     case 'spec.nodeName':
-      return facts.nodeName;
+      return inputs.nodeName;
     case 'spec.serviceAccountName':
       return pod.spec?.serviceAccountName ?? '';
     case 'status.hostIP':
     case 'status.hostIPs':
-      return facts.hostIp;
+      return inputs.hostIp;
     case 'status.podIP':
     case 'status.podIPs':
-      return pod.spec?.hostNetwork ? facts.hostIp : facts.podIp;
+      return pod.spec?.hostNetwork ? inputs.hostIp : inputs.podIp;
     default:
       return '';
   }
 }
 
-/** `a="b"` a line, keys in order. */
+/** Formats one `a="b"` per line, sorted by key. */
 const formatMap = (map: Readonly<Record<string, string>> = {}): string =>
   Object.keys(map)
     .sort()
     .map((key) => `${key}=${JSON.stringify(map[key])}`)
     .join('\n');
 
-/** A request or limit of a container, in the asked unit. */
+/** Returns a container's request or limit, in units of the divisor. */
 export function resourceOf(
   pod: Pod,
   own: Container,

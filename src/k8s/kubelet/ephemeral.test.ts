@@ -1,4 +1,4 @@
-/** Ephemeral containers: added to a running Pod, run once, seen in its status. */
+/** Ephemeral containers are added to a running Pod, run once, and appear in its status. */
 import { expect, test } from 'vitest';
 import { KubeletRig } from './testing.ts';
 

@@ -88,7 +88,7 @@ export const events = {
     warning('Rebooted', `Node ${node} has been rebooted, boot id: ${bootId}`),
 } as const;
 
-/** Whether a container of the Pod goes by this name. */
+/** Returns the Pod's regular, init or ephemeral container with this name. */
 export const findContainer = ({ spec }: Pod, name: string): Container | undefined =>
   spec?.containers.find((container) => container.name === name) ??
   spec?.initContainers?.find((container) => container.name === name) ??

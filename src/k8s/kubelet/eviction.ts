@@ -1,8 +1,10 @@
 /**
- * Pods that fill more of the disk than they may have to go. While there are any with a limit, they
- * are looked at every ten seconds. Upstream: pkg/kubelet/eviction/eviction_manager.go
- * (localStorageEviction). Simplified: logs do not count, and nobody goes because the node itself
- * runs out of memory or disk.
+ * Evicts Pods that exceed their ephemeral storage limits. While any Pod has such a limit, usage is
+ * checked every ten seconds. Upstream: pkg/kubelet/eviction/eviction_manager.go
+ * (localStorageEviction).
+ *
+ * Simplified: logs do not count towards ephemeral storage, and the kubelet evicts no Pods when the
+ * node itself runs out of memory or disk.
  */
 import { formatQuantity, quantityOf, quantityValue } from '../../api/quantity.ts';
 import { podLimits } from '../../api/kinds/pod/facts.ts';
@@ -26,11 +28,11 @@ export class EvictionManager {
     this.kubelet = kubelet;
   }
 
-  /** A Pod has come. */
+  /** Schedules the next check if the Pod has a storage limit. */
   watch(pod: Pod): void {
     if (this.isWatching || !isLimited(pod)) return;
     this.isWatching = true;
-    const { alarms } = this.kubelet;
+    const { timers: alarms } = this.kubelet;
     alarms.after(timing.evictionMonitoringPeriod, 'eviction manager', () => this.synchronize());
   }
 
@@ -38,14 +40,14 @@ export class EvictionManager {
     this.isWatching = false;
     for (const worker of this.kubelet.workers.values()) {
       if (worker.isTerminating || !isLimited(worker.pod)) continue;
-      const message = this.excessOf(worker);
+      const message = this.checkPodLimits(worker);
       if (message === undefined) this.watch(worker.pod);
       else worker.evict(message);
     }
   }
 
-  /** In upstream's words, which limit of the Pod is broken. */
-  private excessOf(worker: PodWorker): string | undefined {
+  /** Returns upstream's eviction message if the Pod exceeds a limit. */
+  private checkPodLimits(worker: PodWorker): string | undefined {
     const { pod, volumes } = worker;
     let used = 0;
     for (const { name, emptyDir } of pod.spec.volumes ?? []) {
@@ -66,18 +68,20 @@ export class EvictionManager {
       const limit = formatQuantity(quantityOf(most, 'BinarySI'));
       return `Pod ephemeral local storage usage exceeds the total limit of containers ${limit}. `;
     }
-    return running.map((container) => excessIn(pod, container)).find((one) => one !== undefined);
+    return running
+      .map((container) => checkContainerLimit(pod, container))
+      .find((one) => one !== undefined);
   }
 }
 
-function excessIn(pod: Pod, { config: { name }, files }: Container): string | undefined {
+function checkContainerLimit(pod: Pod, { config: { name }, files }: Container): string | undefined {
   const spec = pod.spec.containers.find((container) => container.name === name);
   const limit = spec?.resources?.limits?.[storage];
   if (limit === undefined || !isAbove(files.writtenBytes(), limit)) return undefined;
   return `Container ${name} exceeded its local ephemeral storage limit "${limit}". `;
 }
 
-/** No limit, and a limit of nothing, allow everything. */
+/** A limit of zero means no limit. */
 const isAbove = (bytes: number, limit: string): boolean =>
   quantityValue(limit) > 0 && bytes > quantityValue(limit);
 

@@ -2,7 +2,10 @@
  * `$(NAME)` in commands, arguments and values. Follows third_party/forked/golang/expansion:
  * `$$(NAME)` is `$(NAME)` literally, an unknown name stays as it is written.
  */
-export function expand(text: string, lookUp: (name: string) => string | undefined): string {
+export function expandVariables(
+  text: string,
+  lookUp: (name: string) => string | undefined,
+): string {
   if (!text.includes('$')) return text;
   let result = '';
   for (let i = 0; i < text.length; i++) {
@@ -29,8 +32,8 @@ export function expand(text: string, lookUp: (name: string) => string | undefine
   return result;
 }
 
-/** All words of a command. */
+/** Expands every argument of a command. */
 export const expandAll = (
   words: readonly string[],
   env: Readonly<Record<string, string>>,
-): readonly string[] => words.map((word) => expand(word, (name) => env[name]));
+): readonly string[] => words.map((word) => expandVariables(word, (name) => env[name]));

@@ -1,6 +1,6 @@
 /**
- * What probes and hooks do: run a command in a container, ask over HTTP, knock at a port.
- * Upstream: pkg/probe/{http,tcp,exec}; texts of failures are Go's.
+ * The actions of probes and hooks: run a command in a container, send an HTTP request, or open a
+ * TCP connection. Upstream: pkg/probe/{http,tcp,exec}. The error messages are Go's.
  */
 import type { Container as ContainerSpec, HTTPGetAction } from '../../api/types.gen.ts';
 import type { CloseReason } from '../../host/index.ts';
@@ -16,7 +16,7 @@ export interface ExecResult {
   readonly code: number;
   /** Standard output and error, mixed. */
   readonly output: string;
-  /** It could not be run at all, or took too long. */
+  /** The error if the command could not be run or timed out. */
   readonly problem: string | undefined;
 }
 
@@ -50,12 +50,12 @@ export function* execIn(
     const alarm =
       timeoutMs === undefined
         ? undefined
-        : kubelet.alarms.after(timeoutMs, `exec ${command.join(' ')}`, () => {
+        : kubelet.timers.after(timeoutMs, `exec ${command.join(' ')}`, () => {
             isLate = true;
             process.end(137, 'SIGKILL');
           });
     process.onExit(() => {
-      kubelet.alarms.cancel(alarm);
+      kubelet.timers.cancel(alarm);
       const problem = isLate
         ? `command timed out: "${command.join(' ')}" timed out after ${(timeoutMs ?? 0) / 1000}s`
         : undefined;
@@ -64,27 +64,27 @@ export function* execIn(
   });
 }
 
-/** A port by number, or by the name that the container gives it. */
+/** Resolves a port number, or the name of one of the container's ports. */
 export function portOf(port: number | string, spec: ContainerSpec): number | undefined {
   if (typeof port === 'number') return port;
   if (/^\d+$/.test(port)) return Number(port);
   return spec.ports?.find(({ name }) => name === port)?.containerPort;
 }
 
-export interface HttpAnswer {
+export interface HttpResult {
   readonly status: number;
   readonly body: string;
-  /** Set when no answer came; Go's words. */
+  /** Go's error message, if there was no response. */
   readonly error: string | undefined;
 }
 
 /**
- * Probes come every few seconds, from every kubelet, for ever: traced packet by packet but not hop
- * by hop. An idle world runs twice as fast for it.
+ * Every kubelet probes every few seconds for ever, so probes are traced per packet but not per hop.
+ * This makes an idle simulation twice as fast.
  */
 const detail = 'brief';
 
-/** One GET, over a connection of its own. */
+/** Sends one GET request on a new connection. */
 export function* httpGet(
   kubelet: NodeContext,
   action: HTTPGetAction,
@@ -92,11 +92,11 @@ export function* httpGet(
   port: number,
   timeoutMs: number,
   purpose: string,
-): Coroutine<HttpAnswer> {
+): Coroutine<HttpResult> {
   const { path = '/', httpHeaders = [], scheme = 'HTTP' } = action;
   const at = path.startsWith('/') ? path : `/${path}`;
   const url = `${scheme.toLowerCase()}://${host}:${port}${at}`;
-  const failed = (error: string): HttpAnswer => ({
+  const failed = (error: string): HttpResult => ({
     status: 0,
     body: '',
     error: `Get "${url}": ${error}`,
@@ -110,8 +110,8 @@ export function* httpGet(
   for (const { name, value } of httpHeaders) headers[name.toLowerCase()] = value;
   const request = httpRequest('GET', at, headers);
   const isSecure = scheme === 'HTTPS';
-  return yield* wait<HttpAnswer>((done) => {
-    const finish = once(
+  return yield* wait<HttpResult>((done) => {
+    const finish = withTimeout(
       kubelet,
       timeoutMs,
       url,
@@ -132,7 +132,7 @@ export function* httpGet(
           if (response === undefined) return;
           open.close();
           const { status, body } = response;
-          // A handshake that has failed has no status.
+          // Status 0 means that the TLS handshake failed.
           if (status === 0) return finish(failed(body));
           finish(
             isSecure && response === payload
@@ -149,8 +149,9 @@ export function* httpGet(
 }
 
 /**
- * Undefined when the port took the connection; else Go's words.
- * @param protocol with `grpc`, its server has to say that it is well.
+ * Connects to a port. Returns Go's error message, or undefined on success.
+ *
+ * @param protocol with `grpc`, the server must also report that it is serving.
  */
 export function* tcpConnect(
   kubelet: NodeContext,
@@ -161,7 +162,7 @@ export function* tcpConnect(
 ): Coroutine<string | undefined> {
   return yield* wait<string | undefined>((done) => {
     const late = dialError(host, port, 'timeout');
-    const finish = once<string | undefined>(
+    const finish = withTimeout<string | undefined>(
       kubelet,
       timeoutMs,
       `${host}:${port}`,
@@ -193,8 +194,8 @@ export function* tcpConnect(
   });
 }
 
-/** Whichever comes first: an answer, or the end of patience. */
-function once<T>(
+/** Returns a callback that races a timeout: only the first of the two takes effect. */
+function withTimeout<T>(
   kubelet: NodeContext,
   timeoutMs: number,
   what: string,
@@ -203,7 +204,7 @@ function once<T>(
   done: (value: T) => void,
 ): (value: T) => void {
   let isOver = false;
-  const alarm = kubelet.alarms.after(timeoutMs, what, () => {
+  const alarm = kubelet.timers.after(timeoutMs, what, () => {
     if (isOver) return;
     isOver = true;
     onLate(late);
@@ -211,7 +212,7 @@ function once<T>(
   return (value) => {
     if (isOver) return;
     isOver = true;
-    kubelet.alarms.cancel(alarm);
+    kubelet.timers.cancel(alarm);
     done(value);
   };
 }

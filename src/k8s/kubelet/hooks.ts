@@ -13,7 +13,7 @@ import type { NodeContext } from './context.ts';
 import { execIn, httpGet, portOf } from './handlers.ts';
 import { plainAnswer } from '../client/tls-port.ts';
 
-/** Undefined when the hook did its work; else what to say. */
+/** Runs a hook. Returns an error message, or undefined on success. */
 export function* runHook(
   kubelet: NodeContext,
   pod: Pod,
@@ -32,7 +32,7 @@ export function* runHook(
     const what =
       problem ?? `command '${(hook.exec.command ?? []).join(' ')}' exited with ${code}: ${output}`;
     return (
-      `Exec lifecycle hook (${listed(hook.exec.command)}) for Container "${spec.name}" in ` +
+      `Exec lifecycle hook (${formatGoList(hook.exec.command)}) for Container "${spec.name}" in ` +
       `Pod "${pod.metadata.name}" failed - error: ${what}`
     );
   }
@@ -44,7 +44,7 @@ export function* runHook(
     const ask = (action: HTTPGetAction) =>
       httpGet(kubelet, action, host, port, 60_000, 'lifecycle');
     let answer = yield* ask(hook.httpGet);
-    // Hooks once knew no TLS, and what was written then still works.
+    // Hooks used to ignore HTTPS, so fall back to HTTP to keep old manifests working.
     if (answer.error?.endsWith(plainAnswer))
       answer = yield* ask({ ...hook.httpGet, scheme: 'HTTP' });
     return (
@@ -53,9 +53,9 @@ export function* runHook(
     );
   }
   if (hook.sleep !== undefined) {
-    yield* kubelet.alarms.sleep(hook.sleep.seconds * 1000, `sleep hook ${spec.name}`);
+    yield* kubelet.timers.sleep(hook.sleep.seconds * 1000, `sleep hook ${spec.name}`);
   }
   return undefined;
 }
 
-const listed = (words: readonly string[] = []): string => `[${words.join(' ')}]`;
+const formatGoList = (words: readonly string[] = []): string => `[${words.join(' ')}]`;

@@ -1,7 +1,7 @@
 /**
- * Sees to it that a container's image is on the machine: pull policy, pulls one after the other
- * (serializeImagePulls), back-off after failures, and their Events.
- * Upstream: pkg/kubelet/images/image_manager.go, puller.go, types.go.
+ * Ensures that a container's image is on the node: pull policy, serialized pulls
+ * (serializeImagePulls), backoff after failures, and their Events. Upstream:
+ * pkg/kubelet/images/image_manager.go, puller.go, types.go.
  */
 import type { Container, Pod } from '../../api/types.gen.ts';
 import {
@@ -32,52 +32,52 @@ export class ImageManager {
     this.runtime = runtime;
   }
 
-  /** Undefined once the image is there; else why it is not. @param tell writes an Event. */
-  *ensure(
+  /** Pulls the image if needed. Returns the failure, or undefined once the image is present. */
+  *ensureImageExists(
     pod: Pod,
     container: Container,
-    tell: (draft: EventDraft) => void,
+    recordEvent: (draft: EventDraft) => void,
   ): Coroutine<StartFailure | undefined> {
     const { image = '', imagePullPolicy } = container;
     const parsed = parseReference(image);
     if (typeof parsed === 'string') {
       const draft = events.invalidImage(image, parsed);
-      tell(draft);
+      recordEvent(draft);
       return { reason: 'InvalidImageName', message: draft.message };
     }
     const isPresent = this.runtime.findImage(image) !== undefined;
     if (imagePullPolicy === 'Never' || (imagePullPolicy !== 'Always' && isPresent)) {
       if (isPresent) {
-        tell(events.alreadyPresent(image));
+        recordEvent(events.alreadyPresent(image));
         return undefined;
       }
       const draft = events.neverPull(image);
-      tell(draft);
+      recordEvent(draft);
       return { reason: 'ErrImageNeverPull', message: draft.message };
     }
-    return yield* this.pull(`${pod.metadata.uid}_${image}`, image, tell);
+    return yield* this.pull(`${pod.metadata.uid}_${image}`, image, recordEvent);
   }
 
   private *pull(
     key: string,
     image: string,
-    tell: (draft: EventDraft) => void,
+    recordEvent: (draft: EventDraft) => void,
   ): Coroutine<StartFailure | undefined> {
     const { site } = this.runtime.machine;
     if (this.backOff.isInBackOffSinceUpdate(key, site.now)) {
       const draft = events.pullBackOff(image);
-      tell(draft);
+      recordEvent(draft);
       const last = this.lastErrors.get(key);
       const message = last === undefined ? draft.message : `${draft.message}: ${last}`;
       return { reason: 'ImagePullBackOff', message };
     }
     this.lastErrors.delete(key);
-    tell(events.pulling(image));
+    recordEvent(events.pulling(image));
     const startedAt = site.now;
     const outcome = yield* wait<Outcome<Pulled>>((done) => this.enqueue(image, done));
     if (!outcome.ok) {
       const message = rpcText(outcome.error);
-      tell(events.pullFailed(image, message));
+      recordEvent(events.pullFailed(image, message));
       this.backOff.next(key, site.now, site.now);
       this.lastErrors.set(key, `ErrImagePull: ${message}`);
       return { reason: 'ErrImagePull', message };
@@ -87,7 +87,7 @@ export class ImageManager {
       tookMs,
       image: { sizeBytes },
     } = outcome.value;
-    tell(events.pulled(image, millis(tookMs), millis(site.now - startedAt), sizeBytes));
+    recordEvent(events.pulled(image, millis(tookMs), millis(site.now - startedAt), sizeBytes));
     return undefined;
   }
 

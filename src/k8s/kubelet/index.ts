@@ -3,15 +3,15 @@ import { goQuote } from '../../lib/go/text.ts';
 import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
-import { Alarms } from './alarms.ts';
-import { bootstrap } from './bootstrap.ts';
+import { DaemonTimers } from './daemon-timers.ts';
+import { bootstrapKubeconfig } from './bootstrap.ts';
 import type { KubeletConfig } from './config.ts';
 import { runTask } from './task.ts';
 import { Kubelet } from './kubelet.ts';
 import { type KubeletStart, readKubeletConfig } from './start-up.ts';
 
 export { type KubeletConfig, kubeletConfig, type NodeTaint } from './config.ts';
-export { endpointProblem } from './start-up.ts';
+export { runtimeEndpointProblem } from './start-up.ts';
 export { Kubelet } from './kubelet.ts';
 export { leaseChart, leaseMachine } from './lease-chart.ts';
 export { podWorkerChart, podWorkerMachine } from './pod-worker-chart.ts';
@@ -19,23 +19,25 @@ export { probeChart, probeMachine } from './probe-chart.ts';
 
 /**
  * The kubelet's program.
- * @param read what it finds when it starts, flags and files; or why it cannot start with them.
+ * @param read returns the configuration from flags and files, or an error.
  */
 export const kubeletProgram = (
   read: (process: Process) => KubeletStart = readKubeletConfig,
 ): Program => ({
   name: 'kubelet',
   start: (process) => {
-    if (process.args.includes('--version')) return tellVersion(process);
+    if (process.args.includes('--version')) return printVersion(process);
     const config = read(process);
     return typeof config !== 'string' && 'anonymous' in config
-      ? introduce(process, config.anonymous, read)
-      : work(process, config);
+      ? startWithBootstrap(process, config.anonymous, read)
+      : startKubelet(process, config);
   },
 });
 
-function work(process: Process, config: KubeletConfig | string): Daemon {
-  return typeof config === 'string' ? giveUp(process, config) : run(new Kubelet(process, config));
+function startKubelet(process: Process, config: KubeletConfig | string): Daemon {
+  return typeof config === 'string'
+    ? exitWithError(process, config)
+    : run(new Kubelet(process, config));
 }
 
 function run(kubelet: Kubelet): Daemon {
@@ -48,10 +50,10 @@ function run(kubelet: Kubelet): Daemon {
 }
 
 /**
- * A kubelet without a certificate asks for one first. Its static Pods do not wait for that: the API
- * server that it asks may be one of them.
+ * Starts a kubelet that must request its certificate first. Its static Pods do not wait for the
+ * certificate, because the API server may be one of them.
  */
-function introduce(
+function startWithBootstrap(
   process: Process,
   anonymous: KubeletConfig,
   read: (process: Process) => KubeletStart,
@@ -61,14 +63,14 @@ function introduce(
   const manifests = staticPodPath ? process.files.list(staticPodPath) : [];
   const hasPods = manifests?.some((name) => !name.startsWith('.'));
   const early = hasPods ? new Kubelet(process, anonymous) : undefined;
-  const alarms = early?.alarms ?? new Alarms(process);
+  const alarms = early?.timers ?? new DaemonTimers(process);
   let working = early && run(early);
-  const task = runTask(bootstrap(process, nodeName, alarms), () => {
+  const task = runTask(bootstrapKubeconfig(process, nodeName, alarms), () => {
     const config = read(process);
-    if (typeof config === 'string') working = giveUp(process, config);
+    if (typeof config === 'string') working = exitWithError(process, config);
     else if ('anonymous' in config || config.credential === undefined) process.end(1);
-    else if (early === undefined) working = work(process, config);
-    else early.identify(config.credential);
+    else if (early === undefined) working = startKubelet(process, config);
+    else early.useCredential(config.credential);
   });
   return {
     receive: (event) => (working === undefined ? alarms.receive(event) : working.receive?.(event)),
@@ -83,14 +85,14 @@ function introduce(
 const bootstrapping =
   '"Using bootstrap kubeconfig to generate TLS client cert, key and kubeconfig file"';
 
-function tellVersion(process: Process): Daemon {
+function printVersion(process: Process): Daemon {
   process.print(`Kubernetes ${releaseOf(process)}\n`);
   process.after(0, {});
   return { receive: () => process.end(0) };
 }
 
-/** A kubelet that cannot start says why and ends; systemd tries again and again. */
-function giveUp(process: Process, error: string): Daemon {
+/** Logs why the kubelet cannot start, and exits. systemd keeps restarting it. */
+function exitWithError(process: Process, error: string): Daemon {
   klog(process, 'E', 'run.go:72', `"command failed" err=${goQuote(error)}`);
   process.after(0, {});
   return { receive: () => process.end(1) };

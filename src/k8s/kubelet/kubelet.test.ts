@@ -33,7 +33,7 @@ test('a Pod from the API reaches Ready', () => {
   expect(rig.patches).toBe(2);
 });
 
-test('a static Pod gets a mirror, which is made anew when it is deleted', () => {
+test('a static Pod gets a mirror Pod, which is recreated when it is deleted', () => {
   const rig = new KubeletRig();
   rig.run(2_000);
   rig.machine.files.write(
@@ -60,7 +60,7 @@ test('a static Pod gets a mirror, which is made anew when it is deleted', () => 
   `);
 });
 
-test('a deleted Pod is stopped and then deleted for good', () => {
+test('a deleted Pod is stopped and then removed from the API', () => {
   const rig = started(nginx('web'));
   rig.delete('web');
   rig.run(5_000);
@@ -72,7 +72,7 @@ test('a deleted Pod is stopped and then deleted for good', () => {
   expect(rig.runtime.sandboxes.size).toBe(0);
 });
 
-test('what ignores SIGTERM is killed after the grace period', () => {
+test('a container that ignores SIGTERM is killed after the grace period', () => {
   const rig = started(
     one(
       'idle',
@@ -103,7 +103,7 @@ test('a killed container comes back with the same address', () => {
   `);
 });
 
-test('a killed pause process costs the Pod its sandbox, its address and its containers', () => {
+test('killing the pause process recreates the sandbox and containers, with a new address', () => {
   const rig = started(nginx('web'));
   [...rig.runtime.sandboxes.values()][0]?.pause?.kill('SIGKILL');
   rig.run(8_000);
@@ -117,7 +117,7 @@ test('a killed pause process costs the Pod its sandbox, its address and its cont
   `);
 });
 
-test('a crashing container is started again, later and later', () => {
+test('a crashing container is restarted with a growing backoff', () => {
   const rig = new KubeletRig();
   rig.run(2_000);
   rig.create(one('crash', { image: 'kubarium/crash:1.0' }));
@@ -293,7 +293,7 @@ test('a liveness probe that fails restarts the container', () => {
   `);
 });
 
-test('a readiness probe keeps a slow starter out until it answers', () => {
+test('a slow-starting Pod is not Ready until its readiness probe succeeds', () => {
   const rig = new KubeletRig();
   rig.run(2_000);
   rig.create(
@@ -327,7 +327,7 @@ test('a restarted kubelet leaves its Pods alone', () => {
 });
 
 test.each([0, 5, 40, 70])(
-  'seed 910000: a kubelet that dies %i ms into a start leaves no twin',
+  'a kubelet killed %i ms into a container start leaves no duplicate container',
   (ms) => {
     const rig = new KubeletRig();
     rig.run(2_000);
@@ -363,7 +363,7 @@ test('after a power cut the Pod gets a new sandbox', () => {
   `);
 });
 
-test('the documented 150 MB in 100 MiB: killed for its memory', () => {
+test('a container that allocates 150 MB with a 100 MiB limit is OOMKilled', () => {
   const rig = new KubeletRig();
   rig.run(2_000);
   rig.create(
@@ -392,7 +392,7 @@ test('a Pod that does not fit is rejected at admission', () => {
   `);
 });
 
-test('without a network plugin nothing but host network runs', () => {
+test('without a network plugin only hostNetwork Pods run', () => {
   const rig = new KubeletRig();
   rig.machine.files.write(
     '/etc/cni/net.d/10-bridge.conflist',
@@ -452,7 +452,7 @@ test('a sidecar runs before and beside the others', () => {
   `);
 });
 
-test('hooks: postStart that fails kills the container, preStop delays the end', () => {
+test('a failed postStart hook kills the container, and a preStop hook delays termination', () => {
   const rig = new KubeletRig();
   rig.run(2_000);
   rig.create(
@@ -493,7 +493,7 @@ test('hooks: postStart that fails kills the container, preStop delays the end', 
   `);
 });
 
-test('what the kubelet logs', () => {
+test('the kubelet logs its start-up and failed syncs', () => {
   const rig = new KubeletRig();
   rig.run(2_000);
   rig.create(one('typo', { image: 'nginx:1.161' }));

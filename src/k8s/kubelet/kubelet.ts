@@ -1,9 +1,10 @@
 /**
- * The kubelet: runs the Pods that are bound to its node, and says how they are. What the real one
- * does in many goroutines happens here in answer to events: Pods come from the API and from
- * manifests, changes of containers from the runtime (noticed once a second, as the PLEG does).
- * Upstream: pkg/kubelet/kubelet.go, pkg/kubelet/pleg/generic.go, pkg/kubelet/config.
- * Simplified: no device plugins, no cgroups, no checkpoints.
+ * The kubelet: runs the Pods that are bound to its node and reports their status. Where the real
+ * one has many goroutines, this one reacts to events: Pods come from the API and from manifests,
+ * and container changes from the runtime (noticed once a second, as the PLEG does). Upstream:
+ * pkg/kubelet/kubelet.go, pkg/kubelet/pleg/generic.go, pkg/kubelet/config.
+ *
+ * Simplified: the kubelet has no device plugins, cgroups or checkpoints.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { keyOf } from '../../api/object.ts';
@@ -18,19 +19,19 @@ import { type Informer, InformerFactory } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { resources } from '../client/resources.ts';
 import { admissionProblem } from './admission.ts';
-import { type AlarmEvent, Alarms } from './alarms.ts';
+import { type DaemonTimerEvent, DaemonTimers } from './daemon-timers.ts';
 import { BackOff } from './back-off.ts';
-import { rotate } from './bootstrap.ts';
+import { rotateCertificates } from './bootstrap.ts';
 import { stopPodsWithoutCgroup } from './cgroup-driver.ts';
 import { type KubeletConfig, timing } from './config.ts';
-import type { EnvironmentFacts } from './environment.ts';
+import type { EnvironmentInputs } from './environment.ts';
 import { findContainer, events } from './events.ts';
 import { EvictionManager } from './eviction.ts';
 import { ImageManager } from './image-manager.ts';
 import { ManifestFolder } from './manifest-folder.ts';
 import { MirrorPods } from './mirror-pods.ts';
 import { NodeStatusReporter } from './node-status-reporter.ts';
-import { allocatableOf, type NodeFacts, nodeLabels } from './node-status.ts';
+import { allocatableOf, type NodeStatusInputs, nodeLabels } from './node-status.ts';
 import { ObjectReader } from './object-reader.ts';
 import { type PendingResize, resizeProblem } from './resize.ts';
 import { type Eviction, PodWorker } from './pod-worker.ts';
@@ -48,7 +49,7 @@ export class Kubelet {
   readonly machine: Machine;
   readonly config: KubeletConfig;
   readonly runtime: ContainerRuntime;
-  readonly alarms: Alarms;
+  readonly timers: DaemonTimers;
   readonly images: ImageManager;
   readonly restartBackOff = new BackOff();
   readonly probes: ProbeManager;
@@ -68,10 +69,10 @@ export class Kubelet {
   private readonly changedPods = new Set<string>();
   private services: ServiceEnvironment | undefined;
   private pods: Informer<Pod> | undefined;
-  /** The node's own object: its labels decide which Pods may stay. */
+  /** Watches the kubelet's own Node, whose labels are used for admission. */
   private nodes: Informer<Node> | undefined;
   private manifests: ManifestFolder | undefined;
-  /** Its newest certificate. */
+  /** The kubelet's newest certificate. */
   private credential: KubeletConfig['credential'];
   private relist: number | undefined;
 
@@ -82,7 +83,7 @@ export class Kubelet {
     const runtime = runtimeOf(process.machine);
     assert(runtime, `${process.machine.name} has a container runtime`);
     this.runtime = runtime;
-    this.alarms = new Alarms(process);
+    this.timers = new DaemonTimers(process);
     this.images = new ImageManager(runtime);
     this.health = new RuntimeHealth(this);
     this.evictions = new EvictionManager(this);
@@ -107,20 +108,20 @@ export class Kubelet {
     this.mirrors = new MirrorPods(this, this.client);
     this.reader = new ObjectReader(this.client);
     this.disk = new PodDisk(this.machine, this.client);
-    this.statuses = new StatusManager(this.client, this.alarms);
+    this.statuses = new StatusManager(this.client, this.timers);
   }
 
   start(): void {
     const { runtime, config } = this;
     this.log('I', 'server.go:530', `"Kubelet version" kubeletVersion="${config.version}"`);
     this.log('I', 'kubelet.go:2446', '"Starting kubelet main sync loop"');
-    this.stops.push(runtime.onChange((uid) => this.noticed(uid)));
+    this.stops.push(runtime.onChange((uid) => this.onContainerChange(uid)));
     this.stops.push(
-      runtime.onUp(() => this.runtimeTurned()),
+      runtime.onUp(() => this.onRuntimeStateChange()),
       this.health.start(),
     );
     new KubeletServer(this).start();
-    this.run(stopPodsWithoutCgroup(runtime, config.cgroupDriver, this.alarms), () => undefined);
+    this.run(stopPodsWithoutCgroup(runtime, config.cgroupDriver, this.timers), () => undefined);
     if (config.staticPodPath !== undefined) {
       this.manifests = new ManifestFolder(this, config.staticPodPath);
       this.stops.push(this.manifests.start());
@@ -128,28 +129,33 @@ export class Kubelet {
     if (this.client === undefined) return;
     this.reporter?.start();
     this.watchApi(this.client);
-    if (config.credential !== undefined) this.identify(config.credential);
+    if (config.credential !== undefined) this.useCredential(config.credential);
   }
 
-  /** It has its certificate, though it may have begun as nobody; from now on it renews it. */
-  identify(credential: Credential): void {
+  /**
+   * Switches to the kubelet's certificate, which it may not have had at first, and starts renewing
+   * it.
+   */
+  useCredential(credential: Credential): void {
     this.credential = credential;
     if (this.client === undefined || !this.config.rotatesCertificates) return;
-    const node = { nodeName: this.config.nodeName, alarms: this.alarms };
+    const node = { nodeName: this.config.nodeName, alarms: this.timers };
     this.run(
-      rotate(this.client, node, (next) => (this.credential = next)),
+      rotateCertificates(this.client, node, (next) => (this.credential = next)),
       () => undefined,
     );
   }
 
-  /** In its journal, too: while the control plane's own Pods fail there is nobody to take an Event. */
+  /**
+   * Logs the error as well as recording it: if control plane Pods fail, no Event can be written.
+   */
   sandboxFailed(pod: Pod, error: string): void {
-    const facts = `err=${JSON.stringify(error)} pod="${keyOf(pod)}"`;
-    this.log('E', 'kuberuntime_sandbox.go:70', `"Failed to create sandbox for pod" ${facts}`);
-    this.tell(pod, events.sandboxFailed(error));
+    const fields = `err=${JSON.stringify(error)} pod="${keyOf(pod)}"`;
+    this.log('E', 'kuberuntime_sandbox.go:70', `"Failed to create sandbox for pod" ${fields}`);
+    this.recordEvent(pod, events.sandboxFailed(error));
   }
 
-  /** The process is ending: Pods go on without it. */
+  /** Stops the kubelet's work when its process ends. Pods keep running. */
   stop(): void {
     for (const stop of this.stops) stop();
     for (const worker of this.workers.values()) worker.stop();
@@ -161,8 +167,8 @@ export class Kubelet {
     this.services?.stop();
   }
 
-  receive(event: AlarmEvent): void {
-    this.alarms.receive(event);
+  receive(event: DaemonTimerEvent): void {
+    this.timers.receive(event);
   }
 
   /** Runs a coroutine that ends with the kubelet. @param begun as in `runTask`. */
@@ -182,23 +188,26 @@ export class Kubelet {
     );
   }
 
-  /** A line of the kubelet's own log. @param place `kubelet.go:2450`. */
-  log(severity: 'I' | 'W' | 'E', place: string, message: string): void {
-    klog(this.process, severity, place, message);
+  /**
+   * Writes a line to the kubelet's log.
+   * @param location such as `kubelet.go:2450`.
+   */
+  log(severity: 'I' | 'W' | 'E', location: string, message: string): void {
+    klog(this.process, severity, location, message);
   }
 
   /** Writes an Event about a Pod (about its mirror, if it is a static one). */
-  tell(pod: Pod, draft: EventDraft): void {
+  recordEvent(pod: Pod, draft: EventDraft): void {
     this.recorder?.record({ ...pod, apiVersion: 'v1', kind: 'Pod' }, draft);
   }
 
   /** Writes an Event about the node. */
-  tellNode(draft: EventDraft): void {
+  recordNodeEvent(draft: EventDraft): void {
     const { nodeName } = this.config;
     this.recorder?.recordAbout({ kind: 'Node', name: nodeName, uid: nodeName }, draft);
   }
 
-  /** Lets a Pod's worker look at it again. */
+  /** Triggers a sync of a Pod. */
   update(uid: string): void {
     this.workers.get(uid)?.update();
   }
@@ -209,7 +218,7 @@ export class Kubelet {
     return pod === undefined ? undefined : findContainer(pod, container.config.name);
   }
 
-  /** Why Pods with a network of their own cannot start; undefined when they can. */
+  /** Why Pods without hostNetwork cannot start; undefined if they can. */
   get networkProblem(): string | undefined {
     const { problem } = this.runtime.networks;
     return problem === undefined
@@ -218,7 +227,7 @@ export class Kubelet {
           `message:Network plugin returns error: ${problem}`;
   }
 
-  get nodeFacts(): NodeFacts {
+  get nodeStatusInputs(): NodeStatusInputs {
     const { config, machine, runtime } = this;
     return { config, machine, runtime, problem: this.health.problem ?? this.networkProblem };
   }
@@ -228,7 +237,7 @@ export class Kubelet {
     return this.pods?.hasSynced ? this.reporter?.node : undefined;
   }
 
-  environmentFacts(pod: Pod, podIp: string): EnvironmentFacts {
+  environmentInputs(pod: Pod, podIp: string): EnvironmentInputs {
     return {
       nodeName: this.config.nodeName,
       hostIp: this.config.nodeIp,
@@ -240,21 +249,21 @@ export class Kubelet {
     };
   }
 
-  /** The API knows the node now: static Pods get their mirrors. */
+  /** Creates the mirror Pods once the Node is registered. */
   nodeRegistered(): void {
     for (const worker of this.workers.values()) if (worker.isStatic) this.mirrors.ensure(worker);
-    this.lookAtNetwork();
+    this.waitForNetwork();
   }
 
-  /** The worker's: the Pod has ended here, and all is cleaned up. */
-  finished(worker: PodWorker): void {
+  /** Called by a Pod worker when its Pod has terminated and is cleaned up. */
+  onPodFinished(worker: PodWorker): void {
     const { uid } = worker;
     this.statuses.finish(uid);
     this.restartBackOff.drop(uid);
     this.images.backOff.drop(uid);
     if (worker.isStatic || !this.isKnown(worker.pod)) this.forget(worker);
-    // Another one of its name may have waited for that.
-    if (worker.isStatic) this.manifests?.lookSoon();
+    // A new static Pod with the same name may be waiting for this one to finish.
+    if (worker.isStatic) this.manifests?.readSoon();
   }
 
   traceBackOff(pod: Pod, name: string, dueAt: number, delayMs: number): void {
@@ -265,7 +274,7 @@ export class Kubelet {
     this.tracePod(pod, { type: 'probe', name, probe: probe.toLowerCase(), isSuccess });
   }
 
-  /** The Pod of that name, as its source has it. */
+  /** Returns the worker of the Pod with this name. */
   findPod(namespace: string, name: string): PodWorker | undefined {
     for (const worker of this.workers.values()) {
       const { metadata } = worker.pod;
@@ -298,48 +307,48 @@ export class Kubelet {
     // Pods start only when their Services are known: the environment depends on them.
     this.services = new ServiceEnvironment(factory.of('Service'));
     this.services.start(() => {
-      // While the runtime is down, what comes from the API waits.
+      // Changes from the API are queued while the runtime is down.
       pods.on({
-        added: (pod) => this.health.whenWell(() => this.added(pod)),
-        updated: (pod, old) => this.health.whenWell(() => this.updated(pod, old)),
-        deleted: (pod) => this.health.whenWell(() => this.deleted(pod)),
-        replaced: () => this.health.whenWell(() => this.listed()),
+        added: (pod) => this.health.whenHealthy(() => this.handlePodAddition(pod)),
+        updated: (pod, old) => this.health.whenHealthy(() => this.handlePodUpdate(pod, old)),
+        deleted: (pod) => this.health.whenHealthy(() => this.handlePodRemoval(pod)),
+        replaced: () => this.health.whenHealthy(() => this.handlePodList()),
       });
       pods.start();
     });
   }
 
-  private added(pod: Pod): void {
-    if (isMirror(pod)) return this.mirrors.seen(pod);
+  private handlePodAddition(pod: Pod): void {
+    if (isMirror(pod)) return this.mirrors.onMirrorUpdate(pod);
     const known = this.workers.get(pod.metadata.uid);
-    if (known !== undefined) return known.take(pod, false);
+    if (known !== undefined) return known.setPod(pod, false);
     this.reader.refreshFor(pod);
-    this.begin(pod, false, this.problemOf(pod));
+    this.startPodWorker(pod, false, this.checkAdmission(pod));
   }
 
-  private updated(pod: Pod, old: Pod): void {
-    if (isMirror(pod)) return this.mirrors.seen(pod);
+  private handlePodUpdate(pod: Pod, old: Pod): void {
+    if (isMirror(pod)) return this.mirrors.onMirrorUpdate(pod);
     const worker = this.workers.get(pod.metadata.uid);
-    if (worker === undefined) return this.added(pod);
+    if (worker === undefined) return this.handlePodAddition(pod);
     const isChanged =
       !isDeepEqual(old.spec, pod.spec) ||
       !isDeepEqual(old.metadata.labels, pod.metadata.labels) ||
       !isDeepEqual(old.metadata.annotations, pod.metadata.annotations) ||
       gatesChanged(pod, old);
-    worker.take(pod, isChanged);
+    worker.setPod(pod, isChanged);
     this.statuses.observe(pod.metadata.uid, pod);
   }
 
-  private deleted(pod: Pod): void {
-    if (isMirror(pod)) return this.mirrors.deleted(pod);
+  private handlePodRemoval(pod: Pod): void {
+    if (isMirror(pod)) return this.mirrors.onMirrorDeleted(pod);
     const worker = this.workers.get(pod.metadata.uid);
     if (worker === undefined) return;
     if (worker.isFinished) this.forget(worker);
     else worker.terminate();
   }
 
-  /** The first list is here: what runs without being on it has to go. */
-  private listed(): void {
+  /** After a list, removes the sandboxes of Pods that are no longer bound to this node. */
+  private handlePodList(): void {
     for (const worker of this.workers.values()) if (worker.isStatic) this.mirrors.ensure(worker);
     for (const uid of this.runtime.podUids) {
       if (!this.workers.has(uid)) this.removeOrphan(uid);
@@ -353,11 +362,11 @@ export class Kubelet {
     this.disk.remove(uid);
   }
 
-  /** Gives a Pod a worker of its own. */
-  begin(pod: Pod, isStatic: boolean, eviction: Eviction | undefined): void {
+  /** Starts a worker for a Pod. */
+  startPodWorker(pod: Pod, isStatic: boolean, eviction: Eviction | undefined): void {
     assert(!this.workers.has(pod.metadata.uid), 'a Pod has one worker:', pod.metadata.name);
     if (eviction !== undefined) {
-      this.tell(pod, events.rejected(eviction.reason, eviction.message));
+      this.recordEvent(pod, events.rejected(eviction.reason, eviction.message));
     }
     const rejected =
       eviction === undefined
@@ -366,11 +375,11 @@ export class Kubelet {
     const worker = new PodWorker(this, pod, isStatic, rejected);
     this.workers.set(pod.metadata.uid, worker);
     this.evictions.watch(pod);
-    worker.begin();
+    worker.start();
   }
 
-  /** Pods that run here already are not asked again. */
-  private problemOf(pod: Pod): Eviction | undefined {
+  /** Returns why a new Pod is rejected. Pods that already run here are not checked again. */
+  private checkAdmission(pod: Pod): Eviction | undefined {
     const { uid, deletionTimestamp } = pod.metadata;
     const isNew = this.runtime.recordsOf(uid).sandboxes.length === 0;
     if (
@@ -387,7 +396,7 @@ export class Kubelet {
     return admissionProblem(pod, others, allocatableOf(this), node ?? this.ownNode());
   }
 
-  /** Why a Pod cannot have other resources now. */
+  /** Returns why a Pod cannot be resized now, or undefined if it can. */
   resizeProblemOf(pod: Pod): PendingResize | undefined {
     const others = [...this.workers.values()].filter(
       (worker) =>
@@ -400,7 +409,7 @@ export class Kubelet {
     );
   }
 
-  /** Itself, before the API server knows of it. */
+  /** Returns a stand-in for the Node before it is registered. */
   private ownNode(): Node {
     const metadata = { name: this.config.nodeName, labels: nodeLabels(this.config) };
     return { apiVersion: 'v1', kind: 'Node', metadata, spec: {} } as unknown as Node;
@@ -420,29 +429,29 @@ export class Kubelet {
     this.changedPods.delete(uid);
   }
 
-  /** The manifests' alone: this one's is no more, or another. */
-  endStatic(worker: PodWorker): void {
+  /** Stops a static Pod whose manifest was removed or changed. */
+  stopStaticPod(worker: PodWorker): void {
     if (worker.isTerminating) return;
     worker.terminate();
     this.mirrors.drop(worker.pod);
   }
 
-  /** The runtime went away or came back: then what changed meanwhile is seen. */
-  private runtimeTurned(): void {
+  /** When the runtime comes back, processes the container changes that happened meanwhile. */
+  private onRuntimeStateChange(): void {
     if (this.runtime.isUp && this.changedPods.size > 0) this.relistSoon();
   }
 
-  private noticed(uid: string): void {
+  private onContainerChange(uid: string): void {
     this.changedPods.add(uid);
     this.relistSoon();
   }
 
-  /** The PLEG: changes are seen at the next full second of the kubelet's life. */
+  /** The PLEG: changes are noticed at the next full second of the kubelet's uptime. */
   private relistSoon(): void {
     if (this.relist !== undefined) return;
     const period = timing.genericPlegRelistPeriod;
     const age = this.machine.site.now - this.process.startedAt;
-    this.relist = this.alarms.after(period - (age % period), 'relist', () => {
+    this.relist = this.timers.after(period - (age % period), 'relist', () => {
       this.relist = undefined;
       if (!this.runtime.isUp) return;
       const changed = [...this.changedPods];
@@ -451,14 +460,14 @@ export class Kubelet {
     });
   }
 
-  /** Until the network plugin answers, the runtime's state is looked at every five seconds. */
-  private lookAtNetwork(): void {
+  /** Polls the runtime every five seconds until the network plugin is ready. */
+  private waitForNetwork(): void {
     if (this.networkProblem === undefined) return this.reporter?.refresh();
-    this.alarms.after(5_000, 'runtime status', () => this.lookAtNetwork());
+    this.timers.after(5_000, 'runtime status', () => this.waitForNetwork());
   }
 }
 
-/** Somebody set a condition that the Pod's readiness waits for. */
+/** Whether a condition that one of the Pod's readiness gates names has changed. */
 function gatesChanged(pod: Pod, old: Pod): boolean {
   const gates = pod.spec?.readinessGates ?? [];
   return gates.some(({ conditionType }) => {

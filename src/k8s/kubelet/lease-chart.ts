@@ -1,7 +1,7 @@
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
-/** Facts that a node lease's chart keeps. Times in ms. */
+/** The context of the node lease's statechart. Times are in ms. */
 export interface LeaseContext {
   readonly failures: number;
   readonly intervalMs: number;
@@ -10,11 +10,11 @@ export interface LeaseContext {
 export type LeaseEvent = { readonly type: 'renewed' } | { readonly type: 'failed' };
 export type LeaseEffect = { readonly type: 'renew' };
 
-/** How long it waits after a failure: 200 ms, doubled up to 7 s. */
+/** Returns the delay after a failure: 200 ms, doubling up to 7 s. */
 export const retryDelay = ({ failures }: LeaseContext): number =>
   Math.min(100 * 2 ** failures, 7_000);
 
-/** A node's sign of life: renewed every ten seconds, retried sooner when that fails. */
+/** The node's heartbeat: renewed every ten seconds, and retried sooner after a failure. */
 export const leaseMachine = setup({
   types: {
     context: {} as LeaseContext,

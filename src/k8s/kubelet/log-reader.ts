@@ -1,6 +1,7 @@
 /**
- * What `kubectl logs` asks of a container's log: tail, since, timestamps, a limit in bytes, follow.
- * Upstream: pkg/kubelet/kubelet_pods.go (validateContainerLogStatus), pkg/kubelet/kuberuntime/logs.
+ * Reads a container's log with the options of `kubectl logs`: tail, since, timestamps, byte limit
+ * and follow. Upstream: pkg/kubelet/kubelet_pods.go (validateContainerLogStatus),
+ * pkg/kubelet/kuberuntime/logs.
  */
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ContainerStatus, PodStatus } from '../../api/types.gen.ts';
@@ -19,37 +20,39 @@ export interface LogOptions {
 
 type Query = Readonly<Record<string, string | readonly string[]>>;
 
-/** One value of a query; the first, if there are several. */
-export function valueOf(query: Query | undefined, name: string): string | undefined {
+/** Returns the first value of a query parameter. */
+export function queryValue(query: Query | undefined, name: string): string | undefined {
   const value = query?.[name];
   return typeof value === 'string' || value === undefined ? value : value[0];
 }
 
-/** Go's strconv.ParseBool, where anything else is false. */
-export const flagOf = (query: Query | undefined, name: string): boolean =>
-  parseBool(valueOf(query, name) ?? '') === true;
+/** Parses a query parameter as Go's strconv.ParseBool does. Invalid values are false. */
+export const queryFlag = (query: Query | undefined, name: string): boolean =>
+  parseBool(queryValue(query, name) ?? '') === true;
 
 /** @param now ms since 1970. */
-export function logOptions(query: Query | undefined, now: number): LogOptions {
+export function parseLogOptions(query: Query | undefined, now: number): LogOptions {
   const number = (name: string) => {
-    const text = valueOf(query, name);
+    const text = queryValue(query, name);
     return text === undefined || text === '' ? undefined : Number(text);
   };
   const seconds = number('sinceSeconds');
   const tail = number('tailLines');
   return {
-    isPrevious: flagOf(query, 'previous'),
-    follows: flagOf(query, 'follow'),
-    hasTimestamps: flagOf(query, 'timestamps'),
+    isPrevious: queryFlag(query, 'previous'),
+    follows: queryFlag(query, 'follow'),
+    hasTimestamps: queryFlag(query, 'timestamps'),
     tailLines: tail === undefined || tail < 0 ? undefined : tail,
     since:
-      seconds === undefined ? parseTime(valueOf(query, 'sinceTime') ?? '') : now - seconds * 1000,
+      seconds === undefined
+        ? parseTime(queryValue(query, 'sinceTime') ?? '')
+        : now - seconds * 1000,
     limitBytes: number('limitBytes'),
   };
 }
 
-/** The id of the container whose log is meant; or why there is none. */
-export function loggedContainer(
+/** Returns the ID of the container whose log is requested, or an error. */
+export function findLogContainer(
   pod: string,
   name: string,
   status: PodStatus | undefined,
@@ -87,7 +90,7 @@ export function loggedContainer(
 
 const idOf = (text: string) => ({ id: text.replace(/^containerd:\/\//, '') });
 
-/** Reads a log from where one was. */
+/** Reads a log incrementally. */
 export class LogReader {
   private readonly log: ContainerLog;
   private readonly options: LogOptions;
@@ -104,12 +107,12 @@ export class LogReader {
       tailLines === undefined ? 0 : Math.max(0, log.dropped + log.lines.length - tailLines);
   }
 
-  /** There is nothing more to come. */
+  /** Whether the log has ended or the byte limit is reached. */
   get isOver(): boolean {
     return this.log.isEnded || this.bytesLeft <= 0;
   }
 
-  /** What has come since the last time. */
+  /** Returns the lines added since the last call. */
   read(): string {
     const { lines, dropped } = this.log;
     let text = '';

@@ -1,7 +1,7 @@
 /**
- * The folder of manifests: what lies there runs. A change is seen at once (inotify); a file that
- * cannot be read any more costs its Pod's life only when the whole folder is listed, every 20 s.
- * Upstream: pkg/kubelet/config/file.go, file_linux.go.
+ * Watches the directory of static Pod manifests. A change is noticed at once (inotify). If a
+ * manifest becomes invalid, its Pod is stopped only at the next full listing, every 20 s. Upstream:
+ * pkg/kubelet/config/file.go, file_linux.go.
  */
 import { goQuote } from '../../lib/go/text.ts';
 import { keyOf } from '../../api/object.ts';
@@ -15,10 +15,10 @@ import { allocatableOf } from './node-status.ts';
 
 interface ManifestContext extends NodeContext {
   readonly workers: ReadonlyMap<string, PodWorker>;
-  /** Gives a Pod a worker of its own. */
-  begin(pod: Pod, isStatic: true, eviction: undefined): void;
-  /** Its manifest is no more, or another. */
-  endStatic(worker: PodWorker): void;
+  /** Starts a worker for a Pod. */
+  startPodWorker(pod: Pod, isStatic: true, eviction: undefined): void;
+  /** Stops a static Pod whose manifest was removed or changed. */
+  stopStaticPod(worker: PodWorker): void;
 }
 
 export class ManifestFolder {
@@ -34,23 +34,25 @@ export class ManifestFolder {
     this.path = path;
   }
 
-  /** Returns the way to stop it. */
+  /** Starts watching. Returns a function that stops it. */
   start(): () => void {
     this.read(true);
     return this.kubelet.machine.files.watch((path) => {
-      if (path.startsWith(this.path)) this.lookSoon();
+      if (path.startsWith(this.path)) this.readSoon();
     });
   }
 
-  /** Half-written files are read a moment later. */
-  lookSoon(): void {
-    this.soon ??= this.kubelet.alarms.after(100, 'read manifests', () => {
+  /** Reads the directory after a short delay, so that half-written files are complete. */
+  readSoon(): void {
+    this.soon ??= this.kubelet.timers.after(100, 'read manifests', () => {
       this.soon = undefined;
       this.read(false);
     });
   }
 
-  /** @param isList what is broken is no Pod any more; else it is one for a while yet. */
+  /**
+   * @param isList whether this is a full listing, which also stops the Pods of invalid manifests.
+   */
   private read(isList: boolean): void {
     const { kubelet, known, path } = this;
     const { pods, problems } = readStaticPods(kubelet.machine, path, kubelet.config.nodeName);
@@ -70,25 +72,25 @@ export class ManifestFolder {
     }
     if (problems.size > 0) this.listLater();
     for (const worker of kubelet.workers.values()) {
-      if (worker.isStatic && !wanted.has(worker.uid)) kubelet.endStatic(worker);
+      if (worker.isStatic && !wanted.has(worker.uid)) kubelet.stopStaticPod(worker);
     }
     for (const pod of pods.values()) {
       const isKnown = kubelet.workers.has(pod.metadata.uid);
       if (!isKnown && !this.isBlocked(keyOf(pod)) && this.fits(pod))
-        kubelet.begin(pod, true, undefined);
+        kubelet.startPodWorker(pod, true, undefined);
     }
   }
 
-  /** Other Pods would have to make room for it. If even that is not enough, only the journal tells. */
+  /** Whether the Pod would fit if all other Pods were preempted. If not, this is only logged. */
   private fits(pod: Pod): boolean {
     const { kubelet } = this;
-    const room: Readonly<Record<string, number>> = allocatableOf(kubelet);
-    const asked: Readonly<Record<string, number>> = podRequests(pod);
-    const name = ['cpu', 'memory'].find((one) => (asked[one] ?? 0) > (room[one] ?? 0));
+    const allocatable: Readonly<Record<string, number>> = allocatableOf(kubelet);
+    const requests: Readonly<Record<string, number>> = podRequests(pod);
+    const name = ['cpu', 'memory'].find((one) => (requests[one] ?? 0) > (allocatable[one] ?? 0));
     if (name === undefined) return true;
     const problem =
       'preemption: error finding a set of pods to preempt: no set of running pods found to reclaim ' +
-      `resources: [(res: ${name}, q: ${(asked[name] ?? 0) - (room[name] ?? 0)}), ]`;
+      `resources: [(res: ${name}, q: ${(requests[name] ?? 0) - (allocatable[name] ?? 0)}), ]`;
     const message =
       'Failed to admit pod, unexpected error while attempting to recover from admission failure';
     kubelet.log('I', 'predicate.go:184', `"${message}" pod="${keyOf(pod)}" err="${problem}"`);
@@ -96,7 +98,7 @@ export class ManifestFolder {
   }
 
   private listLater(): void {
-    const { alarms, machine, process } = this.kubelet;
+    const { timers: alarms, machine, process } = this.kubelet;
     const period = timing.fileCheckFrequency;
     const age = machine.site.now - process.startedAt;
     this.list ??= alarms.after(period - (age % period), 'list manifests', () => {
@@ -105,7 +107,7 @@ export class ManifestFolder {
     });
   }
 
-  /** An edited manifest is another Pod of the same name: it waits until the old one is gone. */
+  /** An edited manifest is a new Pod with the same name, which waits until the old one is gone. */
   private isBlocked(key: string): boolean {
     return [...this.kubelet.workers.values()].some(
       (worker: PodWorker) => worker.isStatic && keyOf(worker.pod) === key,

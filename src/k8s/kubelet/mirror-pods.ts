@@ -1,5 +1,5 @@
 /**
- * The API's stand-ins of static Pods. Upstream: pkg/kubelet/pod/mirror_client.go.
+ * Mirror Pods, which represent static Pods in the API. Upstream: pkg/kubelet/pod/mirror_client.go.
  */
 import { keyOf } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
@@ -24,7 +24,7 @@ interface MirrorContext extends NodeContext {
 export class MirrorPods {
   private readonly kubelet: MirrorContext;
   private readonly client: ApiClient | undefined;
-  /** As the API has them, by key. */
+  /** The mirror Pods in the API, by key. */
   private readonly mirrors = new Map<string, Pod>();
 
   constructor(kubelet: MirrorContext, client: ApiClient | undefined) {
@@ -32,13 +32,13 @@ export class MirrorPods {
     this.client = client;
   }
 
-  /** Makes the mirror of a static Pod, if there is none, and takes one that is there already. */
+  /** Creates a static Pod's mirror, or adopts the existing one. */
   ensure(worker: PodWorker): void {
     const { pod } = worker;
     assert(worker.isStatic, 'only static Pods have mirrors:', pod.metadata.name);
     const known = this.mirrors.get(keyOf(pod));
     if (known !== undefined) {
-      if (worker.mirror === undefined) this.seen(known);
+      if (worker.mirror === undefined) this.onMirrorUpdate(known);
       return;
     }
     const node = this.kubelet.knownNode;
@@ -52,13 +52,13 @@ export class MirrorPods {
       },
       (response) => {
         if (isOk(response)) return;
-        this.kubelet.alarms.after(timing.backOffPeriod, 'mirror pod', () => worker.update());
+        this.kubelet.timers.after(timing.backOffPeriod, 'mirror pod', () => worker.update());
       },
     );
   }
 
-  /** The API shows a mirror, new or changed. */
-  seen(mirror: Pod): void {
+  /** Handles a new or changed mirror Pod from the API. */
+  onMirrorUpdate(mirror: Pod): void {
     this.mirrors.set(keyOf(mirror), mirror);
     const owner = this.ownerOf(mirror);
     const hash = mirror.metadata.annotations?.[annotations.mirror];
@@ -68,12 +68,12 @@ export class MirrorPods {
     if (owner === undefined || !isCurrent) return this.delete(mirror);
     const isNew = owner.mirror === undefined;
     owner.mirror = mirror;
-    if (isNew) owner.report(['the static Pod has its mirror']);
+    if (isNew) owner.reportStatus(['the static Pod has its mirror']);
     else this.kubelet.statuses.observe(owner.uid, mirror);
   }
 
-  /** A mirror is gone: its static Pod is not, so it gets another one. */
-  deleted(mirror: Pod): void {
+  /** Handles a deleted mirror Pod. If its static Pod still runs, the mirror is recreated. */
+  onMirrorDeleted(mirror: Pod): void {
     this.mirrors.delete(keyOf(mirror));
     const owner = this.ownerOf(mirror);
     if (owner === undefined) return;
@@ -81,16 +81,16 @@ export class MirrorPods {
     owner.update();
   }
 
-  /** The static Pod itself is gone. */
+  /** Deletes the mirror of a removed static Pod. */
   drop(pod: Pod): void {
     const mirror = this.mirrors.get(keyOf(pod));
     if (mirror !== undefined) this.delete(mirror);
   }
 
-  /** Somebody may have come meanwhile whose mirror it is. */
+  /** Checks an orphaned mirror again: its static Pod may have appeared in the meantime. */
   private tryAgain({ metadata }: Pod): void {
     for (const mirror of this.mirrors.values()) {
-      if (mirror.metadata.uid === metadata.uid) return this.seen(mirror);
+      if (mirror.metadata.uid === metadata.uid) return this.onMirrorUpdate(mirror);
     }
   }
 
@@ -117,7 +117,7 @@ export class MirrorPods {
       },
       (response) => {
         if (isOk(response) || response.status === 404 || response.status === 409) return;
-        this.kubelet.alarms.after(timing.backOffPeriod, 'orphaned mirror', () =>
+        this.kubelet.timers.after(timing.backOffPeriod, 'orphaned mirror', () =>
           this.tryAgain(mirror),
         );
       },

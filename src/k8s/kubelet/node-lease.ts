@@ -1,6 +1,6 @@
 /**
- * The node's sign of life: a lease that is renewed every ten seconds.
- * Upstream: component-helpers/apimachinery/lease/controller.go.
+ * The node's heartbeat: a Lease that is renewed every ten seconds. Upstream:
+ * component-helpers/apimachinery/lease/controller.go.
  */
 import { goQuote } from '../../lib/go/text.ts';
 import type { Json } from '../../lib/json.ts';
@@ -12,13 +12,13 @@ import { isOk } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
-import { failedCall } from './failed-call.ts';
+import { formatRequestError } from './request-error.ts';
 import { leaseChart, type leaseMachine, retryDelay } from './lease-chart.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 
 const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 const maxUpdateRetries = 5;
-const overErr = `err="failed ${maxUpdateRetries} attempts to update lease"`;
+const retriesExhaustedError = `err="failed ${maxUpdateRetries} attempts to update lease"`;
 
 export class NodeLease {
   private readonly kubelet: NodeContext;
@@ -26,7 +26,7 @@ export class NodeLease {
   private readonly path: string;
   private readonly owner: () => Node | undefined;
   private readonly actor: Actor<typeof leaseMachine>;
-  /** As the API last showed it. */
+  /** The Lease from the last response. */
   private latest: Json | undefined;
 
   constructor(kubelet: NodeContext, client: ApiClient, owner: () => Node | undefined) {
@@ -44,49 +44,55 @@ export class NodeLease {
     this.actor.stop();
   }
 
-  /** One that we know is renewed as we know it; else it is looked for first. */
+  /** Updates the cached Lease, or fetches it first if there is none. */
   private renew(): void {
     const { latest } = this;
     if (latest === undefined) return this.ensure(1);
     this.put(latest, 1, () => {
       const what = 'failed to update lease using latest lease, fallback to ensure lease';
-      this.kubelet.log('I', 'controller.go:115', `"${what}" ${overErr}`);
+      this.kubelet.log('I', 'controller.go:115', `"${what}" ${retriesExhaustedError}`);
       this.ensure(1);
     });
   }
 
-  /** Tries a few times at once. @param over what then, when it did not work. */
-  private put(lease: Json, attempt: number, over: () => void): void {
+  /**
+   * Updates the Lease, with a few immediate retries.
+   * @param onExhausted called if all fail.
+   */
+  private put(lease: Json, attempt: number, onExhausted: () => void): void {
     const body = { ...(lease as object), spec: this.spec() } as unknown as Json;
     this.client.request({ method: 'PUT', path: this.path, body }, (response) => {
       if (isOk(response)) return this.renewed(response);
-      const error = goQuote(failedCall(this.kubelet, 'Put', this.path, response));
+      const error = goQuote(formatRequestError(this.kubelet, 'Put', this.path, response));
       this.kubelet.log('E', 'controller.go:195', `"Failed to update lease" err=${error}`);
-      if (attempt === maxUpdateRetries) over();
+      if (attempt === maxUpdateRetries) onExhausted();
       else if (response.status === 409) this.ensure(attempt + 1);
-      else this.put(lease, attempt + 1, over);
+      else this.put(lease, attempt + 1, onExhausted);
     });
   }
 
-  /** Looks for it, and makes it when it is not there. @param attempt at renewing it. */
+  /**
+   * Fetches and renews the Lease, or creates it.
+   * @param attempt the number of the update attempt.
+   */
   private ensure(attempt: number): void {
     this.latest = undefined;
     this.client.request({ method: 'GET', path: this.path }, (found) => {
       if (isOk(found)) {
         return this.put(found.body, attempt, () =>
-          this.failed('controller.go:129', 'Will retry updating lease', overErr),
+          this.failed('controller.go:129', 'Will retry updating lease', retriesExhaustedError),
         );
       }
-      if (found.status !== 404) return this.unsure('Get', this.path, found);
+      if (found.status !== 404) return this.ensureFailed('Get', this.path, found);
       this.client.request({ method: 'POST', path: leases, body: this.create() }, (made) => {
         if (isOk(made)) this.renewed(made);
-        else this.unsure('Post', leases, made);
+        else this.ensureFailed('Post', leases, made);
       });
     });
   }
 
-  private unsure(verb: string, path: string, response: ApiResponse): void {
-    const error = goQuote(failedCall(this.kubelet, verb, path, response));
+  private ensureFailed(verb: string, path: string, response: ApiResponse): void {
+    const error = goQuote(formatRequestError(this.kubelet, verb, path, response));
     this.failed('controller.go:145', 'Failed to ensure lease exists, will retry', `err=${error}`);
   }
 
@@ -95,10 +101,10 @@ export class NodeLease {
     this.actor.send({ type: 'renewed' });
   }
 
-  private failed(place: string, what: string, error: string): void {
+  private failed(location: string, what: string, error: string): void {
     this.actor.send({ type: 'failed' });
     const interval = formatGoDuration(retryDelay(this.actor.context));
-    this.kubelet.log('E', place, `"${what}" ${error} interval="${interval}"`);
+    this.kubelet.log('E', location, `"${what}" ${error} interval="${interval}"`);
   }
 
   private spec(): object {

@@ -1,5 +1,5 @@
 /**
- * The node's own object: registered, then kept up to date. Upstream: pkg/kubelet/kubelet_node_status.go.
+ * Registers the Node and keeps its status up to date. Upstream: pkg/kubelet/kubelet_node_status.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { goQuote } from '../../lib/go/text.ts';
@@ -12,21 +12,21 @@ import type { ApiResponse } from '../client/wire.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
 import { events } from './events.ts';
-import { failedCall } from './failed-call.ts';
+import { formatRequestError } from './request-error.ts';
 import { NodeLease } from './node-lease.ts';
-import { newNode, type NodeFacts, nodeStatus } from './node-status.ts';
-import { messageOf } from './object-reader.ts';
+import { newNode, type NodeStatusInputs, nodeStatus } from './node-status.ts';
+import { responseErrorMessage } from './object-reader.ts';
 
 interface ReporterContext extends NodeContext {
-  readonly nodeFacts: NodeFacts;
+  readonly nodeStatusInputs: NodeStatusInputs;
   /** Writes an Event about the node. */
-  tellNode(draft: EventDraft): void;
-  /** The API knows the node now. */
+  recordNodeEvent(draft: EventDraft): void;
+  /** Called once the Node is registered. */
   nodeRegistered(): void;
 }
 
 export class NodeStatusReporter {
-  /** As the API last showed it. */
+  /** The Node from the last response. */
   node: Node | undefined;
   private readonly kubelet: ReporterContext;
   private readonly client: ApiClient;
@@ -52,14 +52,14 @@ export class NodeStatusReporter {
     this.lease?.stop();
   }
 
-  /** Looks at the node's state at once: something of it may have changed. */
+  /** Reports the status at once if it has changed. */
   refresh(): void {
     if (this.node !== undefined) this.reportStatus();
   }
 
   private register(): void {
     const { kubelet } = this;
-    const body = newNode(kubelet.nodeFacts) as unknown as Json;
+    const body = newNode(kubelet.nodeStatusInputs) as unknown as Json;
     this.client.request(
       { method: 'POST', path: '/api/v1/nodes', body, because: ['the kubelet started'] },
       (response) => {
@@ -67,11 +67,11 @@ export class NodeStatusReporter {
         if (response.status === 409) {
           this.client.request({ method: 'GET', path: this.path }, (existing) => {
             if (isOk(existing)) this.registered(existing);
-            else this.retry(messageOf(existing));
+            else this.retry(responseErrorMessage(existing));
           });
           return;
         }
-        this.retry(messageOf(response));
+        this.retry(responseErrorMessage(response));
       },
     );
   }
@@ -86,7 +86,7 @@ export class NodeStatusReporter {
       'kubelet_node_status.go:107',
       `"Unable to register node with API server" err=${goQuote(url)} node="${config.nodeName}"`,
     );
-    this.kubelet.alarms.after(this.retryMs, 'register node', () => this.register());
+    this.kubelet.timers.after(this.retryMs, 'register node', () => this.register());
     this.retryMs = Math.min(this.retryMs * 2, 7_000);
   }
 
@@ -98,15 +98,15 @@ export class NodeStatusReporter {
       'kubelet_node_status.go:78',
       `"Successfully registered node" node="${kubelet.config.nodeName}"`,
     );
-    kubelet.tellNode(events.starting());
-    kubelet.tellNode(events.node('NodeHasSufficientMemory', kubelet.config.nodeName));
-    kubelet.tellNode(events.node('NodeHasNoDiskPressure', kubelet.config.nodeName));
-    kubelet.tellNode(events.node('NodeHasSufficientPID', kubelet.config.nodeName));
-    kubelet.tellNode(events.allocatable());
+    kubelet.recordNodeEvent(events.starting());
+    kubelet.recordNodeEvent(events.node('NodeHasSufficientMemory', kubelet.config.nodeName));
+    kubelet.recordNodeEvent(events.node('NodeHasNoDiskPressure', kubelet.config.nodeName));
+    kubelet.recordNodeEvent(events.node('NodeHasSufficientPID', kubelet.config.nodeName));
+    kubelet.recordNodeEvent(events.allocatable());
     const { bootID } = this.node.status?.nodeInfo ?? {};
-    const now = nodeStatus(kubelet.nodeFacts, this.node.status);
+    const now = nodeStatus(kubelet.nodeStatusInputs, this.node.status);
     if (bootID !== undefined && bootID !== now.nodeInfo?.bootID) {
-      kubelet.tellNode(events.rebooted(kubelet.config.nodeName, now.nodeInfo?.bootID ?? ''));
+      kubelet.recordNodeEvent(events.rebooted(kubelet.config.nodeName, now.nodeInfo?.bootID ?? ''));
     }
     this.wasReady = readyOf(this.node.status);
     kubelet.nodeRegistered();
@@ -115,10 +115,10 @@ export class NodeStatusReporter {
   }
 
   private tickLater(): void {
-    this.kubelet.alarms.after(timing.nodeStatusUpdateFrequency, 'node status', () => this.tick());
+    this.kubelet.timers.after(timing.nodeStatusUpdateFrequency, 'node status', () => this.tick());
   }
 
-  /** The node is read first, as upstream does: the control plane may have given it up meanwhile. */
+  /** Reads the Node first, as upstream does: the control plane may have marked it unreachable. */
   private tick(): void {
     this.tickLater();
     if (!this.isUpdating) this.update(1);
@@ -126,7 +126,7 @@ export class NodeStatusReporter {
 
   private update(attempt: number): void {
     this.isUpdating = true;
-    // Only the first look may be answered out of a cache.
+    // Only the first attempt may be served from the API server's cache.
     const query = attempt === 1 ? { resourceVersion: '0' } : {};
     this.client.request({ method: 'GET', path: this.path, query }, (response) => {
       this.isUpdating = false;
@@ -135,7 +135,7 @@ export class NodeStatusReporter {
         return this.reportStatus();
       }
       const { kubelet } = this;
-      const problem = failedCall(
+      const problem = formatRequestError(
         kubelet,
         'Get',
         this.path,
@@ -151,17 +151,17 @@ export class NodeStatusReporter {
     });
   }
 
-  /** Posts what changed at once, and the rest every five minutes. */
+  /** Reports changes at once, and an unchanged status every five minutes. */
   private reportStatus(): void {
     const { kubelet } = this;
     const { now } = kubelet.machine.site;
     const old = this.node?.status;
-    const status = nodeStatus(kubelet.nodeFacts, old);
-    this.tellReadiness(status);
+    const status = nodeStatus(kubelet.nodeStatusInputs, old);
+    this.recordReadinessChange(status);
     const isDue = now - this.lastReportAt >= timing.nodeStatusReportFrequency;
     if (!isDue && !hasChanged(old, status)) return;
     this.lastReportAt = now;
-    // What is no longer advertised stays, unless the patch takes it away.
+    // A resource that is no longer advertised stays unless the patch removes it.
     const allocatable: Record<string, string | null> = { ...status.allocatable };
     for (const name in old?.allocatable) allocatable[name] ??= null;
     this.client.request(
@@ -179,11 +179,11 @@ export class NodeStatusReporter {
     );
   }
 
-  private tellReadiness(status: NodeStatus): void {
+  private recordReadinessChange(status: NodeStatus): void {
     const isReady = readyOf(status);
     if (isReady !== this.wasReady) {
       const reason = isReady ? 'NodeReady' : 'NodeNotReady';
-      this.kubelet.tellNode(events.node(reason, this.kubelet.config.nodeName));
+      this.kubelet.recordNodeEvent(events.node(reason, this.kubelet.config.nodeName));
     }
     this.wasReady = isReady;
   }
@@ -192,7 +192,7 @@ export class NodeStatusReporter {
 const readyOf = (status: NodeStatus | undefined): boolean =>
   status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
 
-/** Heartbeats do not count. */
+/** Whether the status has changed, ignoring heartbeat times. */
 function hasChanged(old: NodeStatus | undefined, status: NodeStatus): boolean {
   if (old === undefined) return true;
   for (const key of ['addresses', 'allocatable', 'capacity', 'images', 'nodeInfo'] as const) {

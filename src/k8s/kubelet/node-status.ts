@@ -1,6 +1,8 @@
 /**
  * The Node that a kubelet registers, and its status. Upstream: pkg/kubelet/kubelet_node_status.go,
- * pkg/kubelet/nodestatus/setters.go. Simplified: no pressure ever, one architecture.
+ * pkg/kubelet/nodestatus/setters.go.
+ *
+ * Simplified: nodes never report memory, disk or PID pressure, and all are amd64.
  */
 import { kernelRelease } from '../../host/kernel-facts/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
@@ -11,7 +13,7 @@ import { hexIdFrom, systemUuidOf, uuidFrom } from '../../host/machine-id.ts';
 import { type ContainerRuntime, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
 import type { KubeletConfig } from './config.ts';
 
-export interface NodeFacts {
+export interface NodeStatusInputs {
   readonly config: KubeletConfig;
   readonly machine: Machine;
   readonly runtime: ContainerRuntime;
@@ -23,21 +25,24 @@ const kibi = 1024;
 
 const kibibytes = (bytes: number): string => `${Math.floor(bytes / kibi)}Ki`;
 
-/** What Linux leaves of a machine's memory and disk for others. */
+/** The memory and disk capacity that remains after Linux's own overhead. */
 const memoryOf = ({ description: { memoryBytes } }: Machine): number =>
   Math.floor((memoryBytes * 0.957) / kibi) * kibi;
 const diskOf = ({ description: { diskBytes } }: Machine): number =>
   Math.floor((diskBytes * 0.965) / kibi) * kibi;
 
-/** Amounts for Pods: CPU in thousandths of a core, the rest in whole units. */
-export const allocatableOf = ({ machine, config }: Pick<NodeFacts, 'machine' | 'config'>) => ({
+/** Returns the resources available to Pods: CPU in millicores, the rest in whole units. */
+export const allocatableOf = ({
+  machine,
+  config,
+}: Pick<NodeStatusInputs, 'machine' | 'config'>) => ({
   cpu: machine.description.cpus * 1000,
   memory: memoryOf(machine) - config.evictionHardMemoryBytes,
   pods: config.maxPods,
   'ephemeral-storage': Math.floor(diskOf(machine) * 0.9),
 });
 
-/** What somebody has advertised for a node, as `example.com/dongle`: the kubelet only counts it. */
+/** Returns the extended resources, such as `example.com/dongle`. The kubelet only counts them. */
 export const extendedResources = (amounts: NodeStatus['capacity'] = {}): Record<string, string> =>
   Object.fromEntries(Object.entries(amounts).filter(([name]) => name.includes('/')));
 
@@ -55,8 +60,8 @@ export const nodeLabels = ({
 });
 
 /** The Node as it is first registered. */
-export function newNode(facts: NodeFacts): Node {
-  const { config } = facts;
+export function newNode(inputs: NodeStatusInputs): Node {
+  const { config } = inputs;
   const taints = config.registerWithTaints;
   return {
     apiVersion: 'v1',
@@ -67,15 +72,15 @@ export function newNode(facts: NodeFacts): Node {
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
     spec: taints.length === 0 ? {} : { taints },
-    status: nodeStatus(facts, undefined),
+    status: nodeStatus(inputs, undefined),
   } as unknown as Node;
 }
 
 /** The status now; conditions that did not change keep their times. */
-export function nodeStatus(facts: NodeFacts, old: NodeStatus | undefined): NodeStatus {
-  const { config, machine, runtime } = facts;
+export function nodeStatus(inputs: NodeStatusInputs, old: NodeStatus | undefined): NodeStatus {
+  const { config, machine, runtime } = inputs;
   const { cpus } = machine.description;
-  const allocatable = allocatableOf(facts);
+  const allocatable = allocatableOf(inputs);
   const extended = extendedResources(old?.capacity);
   const huge = { 'hugepages-1Gi': '0', 'hugepages-2Mi': '0' };
   return {
@@ -99,7 +104,7 @@ export function nodeStatus(facts: NodeFacts, old: NodeStatus | undefined): NodeS
       memory: kibibytes(memoryOf(machine)),
       pods: String(config.maxPods),
     },
-    conditions: conditionsOf(facts, old?.conditions),
+    conditions: conditionsOf(inputs, old?.conditions),
     daemonEndpoints: { kubeletEndpoint: { Port: config.port } },
     images: imagesOf(runtime),
     nodeInfo: {
@@ -122,7 +127,7 @@ export function nodeStatus(facts: NodeFacts, old: NodeStatus | undefined): NodeS
   };
 }
 
-/** The largest fifty, as upstream's nodeStatusMaxImages has it. */
+/** Returns the fifty largest images, as upstream's nodeStatusMaxImages allows. */
 function imagesOf(runtime: ContainerRuntime): NonNullable<NodeStatus['images']> {
   return [...runtime.localImages]
     .sort((a, b) => b.sizeBytes - a.sizeBytes || (referenceOf(a) < referenceOf(b) ? -1 : 1))
@@ -134,7 +139,7 @@ function imagesOf(runtime: ContainerRuntime): NonNullable<NodeStatus['images']> 
 }
 
 function conditionsOf(
-  { machine, problem }: NodeFacts,
+  { machine, problem }: NodeStatusInputs,
   old: readonly NodeCondition[] | undefined,
 ): readonly NodeCondition[] {
   const now = formatTime(machine.site.clock);
@@ -165,15 +170,15 @@ function conditionsOf(
   ];
 }
 
-/** What a machine is known by: the same at every boot. */
+/** Returns the machine ID, which is the same after every boot. */
 function machineIdOf({ name, description: { mac } }: Machine): string {
   return hexIdFrom(`${name}/${mac}`);
 }
 
-/** A new one at every boot. */
+/** Returns the boot ID, which changes with every boot. */
 export const bootIdOf = ({ name, bootedAt }: Machine): string =>
   uuidFrom(hexIdFrom(`${name}@${bootedAt}`));
 
-/** CPU in thousandths as a quantity. */
+/** Formats millicores as a quantity. */
 export const cpuText = (millis: number): string =>
   formatQuantity({ nanos: BigInt(millis) * 1_000_000n, format: 'DecimalSI' });

@@ -1,11 +1,11 @@
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
-/** Facts that a Pod worker's chart keeps. Times in ms. */
+/** The context of a Pod worker's statechart. Times are in ms. */
 export interface PodWorkerContext {
-  /** Something changed while a sync was under way. */
+  /** Whether something changed during the current sync. */
   readonly isDirty: boolean;
-  /** Until the next sync without a cause; Infinity for none. */
+  /** The time until the next periodic sync; Infinity for none. */
   readonly againMs: number;
 }
 
@@ -14,9 +14,9 @@ export type PodWorkerEvent =
   /** Its Pod, its containers or its probes changed. */
   | { readonly type: 'update' }
   | { readonly type: 'synced'; readonly againMs: number }
-  /** It shall end: deleted, finished, or evicted. */
+  /** The Pod must stop: it was deleted, has finished, or was evicted. */
   | { readonly type: 'terminate' }
-  /** It shall end sooner than it was told before. */
+  /** The Pod's grace period was shortened. */
   | { readonly type: 'hurry' }
   | { readonly type: 'stopped' }
   | { readonly type: 'cleaned' }
@@ -29,7 +29,9 @@ export type PodWorkerEffect =
   | { readonly type: 'cleanUp' }
   | { readonly type: 'tellFinished' };
 
-/** A Pod on its node: synced again and again until it is to end, then stopped, then cleaned up. */
+/**
+ * A Pod's life on its node: synced repeatedly until it must stop, then terminated and cleaned up.
+ */
 export const podWorkerMachine = setup({
   types: {
     context: {} as PodWorkerContext,
@@ -62,9 +64,9 @@ export const podWorkerMachine = setup({
         { target: 'resting' },
       ],
     },
-    /** As it should be, as far as one knows. */
+    /** The Pod is in sync, and no further sync is scheduled. */
     resting: { on: { update: 'syncing', terminate: 'terminating' } },
-    /** A failure or a mounted volume asks for another look. */
+    /** Another sync is scheduled, because of a failure or a volume that needs updates. */
     waiting: {
       after: { again: 'syncing' },
       on: { update: 'syncing', terminate: 'terminating' },

@@ -1,7 +1,7 @@
 /**
- * A Pod's worker: the statechart that says when the Pod is synced, stopped and cleaned up, and the
- * coroutines that do it. Upstream: pkg/kubelet/pod_workers.go, kubelet.go (SyncPod, SyncTerminatingPod,
- * SyncTerminatedPod).
+ * A Pod worker: the statechart that decides when the Pod is synced, stopped and cleaned up, and the
+ * coroutines that do the work. Upstream: pkg/kubelet/pod_workers.go, kubelet.go (SyncPod,
+ * SyncTerminatingPod, SyncTerminatedPod).
  */
 import { goQuote } from '../../lib/go/text.ts';
 import type { Pod, PodStatus } from '../../api/types.gen.ts';
@@ -12,23 +12,23 @@ import { timing } from './config.ts';
 import { events } from './events.ts';
 import { podWorkerChart, type podWorkerMachine, type PodWorkerEffect } from './pod-worker-chart.ts';
 import type { ProbeManager } from './prober.ts';
-import { asksOtherwise, type PendingResize, withResourcesOf } from './resize.ts';
+import { hasResourceChange, type PendingResize, withResourcesOf } from './resize.ts';
 import type { RuntimeHealth } from './runtime-health.ts';
 import type { StatusManager } from './status-manager.ts';
-import { podStatus, type StartFailure } from './status.ts';
+import { generatePodStatus, type StartFailure } from './status.ts';
 import { killPod, mountVolumes, type PodWork, syncContainers, type SyncContext } from './sync.ts';
 import type { Task } from './task.ts';
 import { PodView } from './view.ts';
 import { isLive, type MountedVolume } from './volumes.ts';
 
-/** Why a Pod was turned away, or thrown out: its final reason and message. */
+/** The final reason and message of a Pod that was rejected or evicted. */
 export interface Eviction {
   readonly reason: string;
   readonly message: string;
 }
 
-/** What a sync came to. */
-type Outcome = { readonly again: number } | 'finished';
+/** The result of a sync: the delay until the next one, or that the Pod has finished. */
+type SyncResult = { readonly again: number } | 'finished';
 
 const noVolumes: ReadonlyMap<string, MountedVolume> = new Map<string, MountedVolume>();
 
@@ -37,23 +37,23 @@ interface WorkerContext extends SyncContext {
   readonly statuses: StatusManager;
   readonly health: RuntimeHealth;
   readonly mirrors: { ensure(worker: PodWorker): void };
-  /** Why Pods with a network of their own cannot start; undefined when they can. */
+  /** Why Pods without hostNetwork cannot start; undefined if they can. */
   readonly networkProblem: string | undefined;
-  /** Why a Pod cannot have other resources now. */
+  /** Returns why a Pod cannot be resized now, or undefined if it can. */
   resizeProblemOf(pod: Pod): PendingResize | undefined;
-  /** The Pod has ended here, and all is cleaned up. */
-  finished(worker: PodWorker): void;
+  /** Called when the Pod has terminated and is cleaned up. */
+  onPodFinished(worker: PodWorker): void;
 }
 
 export class PodWorker {
   pod: Pod;
   readonly isStatic: boolean;
-  /** The API's stand-in of a static Pod. */
+  /** The mirror Pod, for a static Pod. */
   mirror: Pod | undefined;
   eviction: Eviction | undefined;
   private readonly kubelet: WorkerContext;
-  /** As its source has it; `pod` has the resources that it was given. */
-  private wanted: Pod;
+  /** The desired Pod from its source. `pod` has the resources that are actually allocated. */
+  private desired: Pod;
   private pendingResize: PendingResize | undefined;
   private readonly actor: Actor<typeof podWorkerMachine>;
   private readonly work: PodWork;
@@ -64,7 +64,7 @@ export class PodWorker {
   constructor(kubelet: WorkerContext, pod: Pod, isStatic: boolean, eviction: Eviction | undefined) {
     this.kubelet = kubelet;
     this.pod = pod;
-    this.wanted = pod;
+    this.desired = pod;
     this.isStatic = isStatic;
     this.eviction = eviction;
     const self = () => this.pod;
@@ -88,8 +88,8 @@ export class PodWorker {
     );
   }
 
-  /** Starts its work: once, when it can be found by its Pod's uid. */
-  begin(): void {
+  /** Starts the worker. Call it once, after the worker is registered under its Pod's UID. */
+  start(): void {
     const isOver = this.pod.metadata.deletionTimestamp !== undefined || this.eviction !== undefined;
     if (isOver) this.terminate();
     else this.actor.send({ type: 'begin' });
@@ -103,74 +103,80 @@ export class PodWorker {
     return this.actor.isDone;
   }
 
-  /** It is on its way out, or gone. */
+  /** Whether the Pod is terminating or has terminated. */
   get isTerminating(): boolean {
     const { value } = this.actor;
     return value === 'terminating' || value === 'terminated' || value === 'finished';
   }
 
-  /** What is mounted for it now, by the volume's name. */
+  /** The currently mounted volumes, by name. */
   get volumes(): ReadonlyMap<string, MountedVolume> {
     return this.work.volumes ?? noVolumes;
   }
 
-  /** When the next sync without a cause is due, in simulated ms. */
+  /** The simulated time of the next scheduled sync, in ms. */
   get dueAt(): number | undefined {
     return this.actor.value === 'waiting' ? [...this.actor.due.values()][0] : undefined;
   }
 
-  /** Its containers, its probes or its spec changed. */
+  /** Triggers a sync because the Pod's containers, probes or spec changed. */
   update(): void {
     if (!this.isTerminating) this.actor.send({ type: 'update' });
   }
 
-  /** Takes in a new version of the Pod from its source. */
-  take(pod: Pod, isChanged: boolean): void {
+  /** Accepts a new version of the Pod from its source. */
+  setPod(pod: Pod, isChanged: boolean): void {
     const before = this.pod.metadata.deletionGracePeriodSeconds;
-    this.wanted = pod;
+    this.desired = pod;
     this.allocate();
     if (pod.metadata.deletionTimestamp !== undefined) {
       const grace = pod.metadata.deletionGracePeriodSeconds ?? 30;
-      // Upstream takes zero for "nobody said": a forced deletion hurries nobody here.
-      if (this.isTerminating && grace > 0 && grace < (before ?? Infinity)) this.hurry(grace);
+      // Upstream treats zero as unset, so a forced deletion does not shorten the grace period.
+      if (this.isTerminating && grace > 0 && grace < (before ?? Infinity))
+        this.shortenGracePeriod(grace);
       else this.terminate();
     } else if (isChanged) {
       this.update();
     }
   }
 
-  /** Another wish for CPU and memory counts once the node has room for it. */
+  /** Applies a requested CPU or memory resize once the node has room for it. */
   private allocate(): void {
-    const { kubelet, pod, wanted } = this;
-    this.pendingResize = asksOtherwise(wanted, pod) ? kubelet.resizeProblemOf(wanted) : undefined;
+    const { kubelet, pod, desired: wanted } = this;
+    this.pendingResize = hasResourceChange(wanted, pod)
+      ? kubelet.resizeProblemOf(wanted)
+      : undefined;
     this.pod = this.pendingResize === undefined ? wanted : withResourcesOf(wanted, pod);
   }
 
-  /** Starts the end. @param graceSeconds instead of the Pod's own. */
+  /**
+   * Starts termination.
+   * @param graceSeconds overrides the Pod's own grace period.
+   */
   terminate(graceSeconds?: number): void {
     if (this.isTerminating) return;
     this.graceSeconds = graceSeconds;
     this.actor.send({ type: 'terminate' });
   }
 
-  /** Throws it out, at once: it has taken more than it may. */
+  /** Evicts the Pod without a grace period, because it exceeded a limit. */
   evict(message: string): void {
     this.eviction = { reason: 'Evicted', message };
-    this.kubelet.tell(this.pod, events.rejected('Evicted', message));
+    this.kubelet.recordEvent(this.pod, events.rejected('Evicted', message));
     this.terminate(0);
   }
 
-  /** Ends its coroutines and timers: the kubelet itself is ending. */
+  /** Cancels the worker's coroutines and timers when the kubelet stops. */
   stop(): void {
     this.cancelTasks();
     this.actor.stop();
   }
 
-  /** Writes the status that holds now. */
-  report(because: Reason): PodStatus {
+  /** Generates the Pod's current status and passes it to the status manager. */
+  reportStatus(because: Reason): PodStatus {
     const { kubelet, pod, work } = this;
     const view = new PodView(kubelet.runtime.recordsOf(this.uid));
-    const generated = podStatus(pod, view, kubelet.statuses.get(this.uid) ?? pod.status, {
+    const generated = generatePodStatus(pod, view, kubelet.statuses.get(this.uid) ?? pod.status, {
       hostIp: kubelet.config.nodeIp,
       now: kubelet.machine.site.clock,
       isTerminating: this.isTerminating,
@@ -180,13 +186,13 @@ export class PodWorker {
       isReady: (container) => kubelet.probes.isReady(container),
     });
     const status = this.eviction === undefined ? generated : this.evicted(generated);
-    const written = this.heldBack(status);
+    const written = this.delayTerminalPhase(status);
     kubelet.statuses.set(this.uid, this.isStatic ? this.mirror : pod, written, because);
     return status;
   }
 
-  /** A Pod has not ended for the API as long as one of its containers runs: a sidecar, mostly. */
-  private heldBack(status: PodStatus): PodStatus {
+  /** Delays a terminal phase while any container, usually a sidecar, still runs. */
+  private delayTerminalPhase(status: PodStatus): PodStatus {
     const { kubelet, pod } = this;
     const old = kubelet.statuses.get(this.uid) ?? pod.status;
     if (!isFinal(status.phase) || isFinal(old?.phase)) return status;
@@ -201,7 +207,7 @@ export class PodWorker {
     };
   }
 
-  /** A Pod that was turned away at the door has no containers to speak of. */
+  /** Marks the status as failed. A Pod that was rejected at admission has no container statuses. */
   private evicted(generated: PodStatus): PodStatus {
     const status = { ...generated, phase: 'Failed', ...this.eviction };
     if (this.kubelet.runtime.recordsOf(this.uid).containers.length > 0) return status;
@@ -209,8 +215,8 @@ export class PodWorker {
     return rest;
   }
 
-  private hurry(graceSeconds: number): void {
-    // Once the containers have stopped, there is nothing to hurry.
+  private shortenGracePeriod(graceSeconds: number): void {
+    // The grace period no longer matters once the containers have stopped.
     if (this.actor.value !== 'terminating') return;
     this.graceSeconds = graceSeconds;
     this.cancelTasks();
@@ -220,7 +226,7 @@ export class PodWorker {
   private readonly perform = (effect: PodWorkerEffect): void => {
     switch (effect.type) {
       case 'sync':
-        this.kubelet.run(this.sync(), (outcome) => this.synced(outcome), this.began);
+        this.kubelet.run(this.sync(), (outcome) => this.synced(outcome), this.trackTask);
         return;
       case 'cancelSync':
         this.cancelTasks();
@@ -229,22 +235,26 @@ export class PodWorker {
         this.kubelet.run(
           this.stopContainers(),
           () => this.actor.send({ type: 'stopped' }),
-          this.began,
+          this.trackTask,
         );
         return;
       case 'cleanUp':
-        this.kubelet.run(this.cleanUp(), () => this.actor.send({ type: 'cleaned' }), this.began);
+        this.kubelet.run(
+          this.cleanUp(),
+          () => this.actor.send({ type: 'cleaned' }),
+          this.trackTask,
+        );
         return;
       case 'tellFinished':
-        this.kubelet.finished(this);
+        this.kubelet.onPodFinished(this);
     }
   };
 
-  private readonly began = (task: Task): void => {
+  private readonly trackTask = (task: Task): void => {
     this.task = task;
   };
 
-  private synced(outcome: Outcome): void {
+  private synced(outcome: SyncResult): void {
     if (outcome === 'finished') this.terminate();
     else this.actor.send({ type: 'synced', againMs: outcome.again });
   }
@@ -254,26 +264,26 @@ export class PodWorker {
     for (const task of this.work.tasks.splice(0)) task.cancel();
   }
 
-  private *sync(): Coroutine<Outcome> {
+  private *sync(): Coroutine<SyncResult> {
     if (this.pendingResize !== undefined) this.allocate();
     const { kubelet, pod, work } = this;
     const { random: chance } = kubelet.machine.site;
     if (kubelet.health.problem !== undefined) return { again: timing.runtimeStatusPeriod };
-    const status = this.report(['the kubelet synced the Pod']);
+    const status = this.reportStatus(['the kubelet synced the Pod']);
     if (isFinal(status.phase)) return 'finished';
     const left = untilDeadline(pod, status, kubelet.machine.site.clock);
-    if (left === 0) return this.outlived();
+    if (left === 0) return this.failForDeadline();
     const problem = pod.spec?.hostNetwork ? undefined : kubelet.networkProblem;
     if (problem !== undefined) {
-      kubelet.tell(pod, events.networkNotReady(problem));
+      kubelet.recordEvent(pod, events.networkNotReady(problem));
       return { again: chance.jitter(1_000, 0.5) };
     }
     if (this.isStatic) kubelet.mirrors.ensure(this);
     if (!(yield* this.mount())) return { again: this.nextMountDelay() };
     kubelet.probes.update(pod, kubelet.runtime.recordsOf(this.uid).containers);
-    const isFine = yield* syncContainers(kubelet, work);
+    const isSuccess = yield* syncContainers(kubelet, work);
     work.tasks.length = 0;
-    if (!isFine) {
+    if (!isSuccess) {
       this.logFailures();
       return { again: chance.jitter(timing.backOffPeriod, 0.5) };
     }
@@ -282,11 +292,11 @@ export class PodWorker {
     return { again: Math.min(again, left, retry) };
   }
 
-  /** Its activeDeadlineSeconds are over. Upstream: pkg/kubelet/active_deadline.go. */
-  private outlived(): Outcome {
+  /** Fails a Pod that exceeded activeDeadlineSeconds. Upstream: pkg/kubelet/active_deadline.go. */
+  private failForDeadline(): SyncResult {
     const message = 'Pod was active on the node longer than the specified deadline';
     this.eviction = { reason: 'DeadlineExceeded', message };
-    this.kubelet.tell(this.pod, events.deadlineExceeded(message));
+    this.kubelet.recordEvent(this.pod, events.deadlineExceeded(message));
     return 'finished';
   }
 
@@ -302,14 +312,14 @@ export class PodWorker {
     }
   }
 
-  /** The volumes, once, or again when their content may have changed. */
+  /** Mounts the volumes at the first sync, and again when their content may have changed. */
   private *mount(): Coroutine<boolean> {
     const { kubelet, work } = this;
     const isFirst = work.volumes === undefined;
     if (!isFirst && !work.hasLiveVolumes) return true;
     const isRunning = kubelet.runtime.recordsOf(this.uid).containers.length > 0;
-    if (isFirst && !isRunning) yield* kubelet.alarms.sleep(timing.mountWait, 'mount volumes');
-    // What is mounted stays so when nobody can say whether its content has changed.
+    if (isFirst && !isRunning) yield* kubelet.timers.sleep(timing.mountWait, 'mount volumes');
+    // Mounted volumes stay mounted if their content cannot be refreshed.
     return (yield* mountVolumes(kubelet, work)) || !isFirst;
   }
 
@@ -322,26 +332,26 @@ export class PodWorker {
 
   private *stopContainers(): Coroutine {
     const { kubelet, work } = this;
-    this.report(['the Pod is to end']);
+    this.reportStatus(['the Pod is to end']);
     const { containers } = kubelet.runtime.recordsOf(this.uid);
-    kubelet.probes.stopKilling(containers);
+    kubelet.probes.stopLivenessAndStartup(containers);
     while (!(yield* killPod(kubelet, work, this.graceSeconds))) {
       const delay = kubelet.machine.site.random.jitter(timing.backOffPeriod, 0.5);
-      yield* kubelet.alarms.sleep(delay, 'kill again');
+      yield* kubelet.timers.sleep(delay, 'kill again');
     }
     kubelet.probes.remove(this.uid, containers);
-    this.report(['all containers have stopped']);
+    this.reportStatus(['all containers have stopped']);
   }
 
   private *cleanUp(): Coroutine {
     const { random: chance } = this.kubelet.machine.site;
-    yield* this.kubelet.alarms.sleep(chance.between(100, 300), 'unmount volumes');
+    yield* this.kubelet.timers.sleep(chance.between(100, 300), 'unmount volumes');
   }
 }
 
 const isFinal = (phase: string | undefined): boolean => phase === 'Succeeded' || phase === 'Failed';
 
-/** Milliseconds that a Pod may still run; Infinity without a deadline. */
+/** Returns the ms until the Pod's deadline, or Infinity if it has none. */
 function untilDeadline({ spec }: Pod, { startTime }: PodStatus, now: number): number {
   const seconds = spec?.activeDeadlineSeconds;
   if (seconds === undefined) return Infinity;

@@ -1,10 +1,10 @@
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
-/** Facts that a probe's chart keeps. Times in ms. */
+/** The context of a probe's statechart. Times are in ms. */
 export interface ProbeContext extends ProbeInput {
   readonly verdict: 'unknown' | 'success' | 'failure';
-  /** How often in a row the last outcome came. */
+  /** The number of consecutive times that the last result occurred. */
   readonly run: number;
   readonly last: 'none' | 'success' | 'failure';
 }
@@ -14,18 +14,18 @@ export interface ProbeInput {
   readonly periodMs: number;
   readonly failureThreshold: number;
   readonly successThreshold: number;
-  /** A failed startup or liveness probe rests until there is a new container. */
+  /** Whether probing stops after a failure, as for startup and liveness probes. */
   readonly endsOnFailure: boolean;
-  /** A container that has started is not asked again whether it has. */
+  /** Whether probing stops after a success, as for startup probes. */
   readonly endsOnSuccess: boolean;
-  /** While all is well it is not asked again, until there is reason to doubt that. */
+  /** Whether probing pauses after a success, until a `doubted` event resumes it. */
   readonly restsOnSuccess: boolean;
 }
 
 export type ProbeEvent =
   | { readonly type: 'succeeded' }
   | { readonly type: 'failed' }
-  /** Could not be probed: does not count. */
+  /** The probe could not be run. This counts as neither success nor failure. */
   | { readonly type: 'errored' }
   | { readonly type: 'doubted' };
 
@@ -36,7 +36,7 @@ const count = (context: ProbeContext, last: 'success' | 'failure') => ({
   run: context.last === last ? context.run + 1 : 1,
 });
 
-/** A probe: waits, asks, counts, and says so when its verdict changes. */
+/** A probe: waits, probes, counts consecutive results, and reports when its verdict changes. */
 export const probeMachine = setup({
   types: {
     context: {} as ProbeContext,

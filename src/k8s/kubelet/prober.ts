@@ -1,7 +1,9 @@
 /**
- * Probes: one statechart a probe and container. Upstream: pkg/kubelet/prober (worker.go,
- * prober.go, results/results_manager.go). Simplified: gRPC probes ask for no service by name; a readiness
- * probe of the control plane that has succeeded rests until another probe of that control plane fails.
+ * Runs probes, with one statechart per probe and container. Upstream: pkg/kubelet/prober
+ * (worker.go, prober.go, results/results_manager.go).
+ *
+ * Simplified: gRPC probes ignore the service name. A control plane Pod's readiness probe pauses
+ * after a success until another probe of that control plane fails.
  */
 import type { Container as ContainerSpec, Pod, Probe } from '../../api/types.gen.ts';
 import type { Container } from '../../host/runtime/index.ts';
@@ -17,7 +19,7 @@ export type ProbeType = 'Startup' | 'Liveness' | 'Readiness';
 
 interface ProbeResult {
   readonly isSuccess: boolean;
-  /** Thrown away, but told: it could not be probed at all. */
+  /** Whether the probe could not be run. The result is reported but not counted. */
   readonly isError?: boolean;
   readonly isWarning?: boolean;
   readonly output: string;
@@ -26,18 +28,21 @@ interface ProbeResult {
 interface ProbeContext extends PodContext {
   /** The container's part of its Pod's spec. */
   specOf(container: Container): ContainerSpec | undefined;
-  /** Lets a Pod's worker look at it again. */
+  /** Triggers a sync of a Pod. */
   update(uid: string): void;
   traceProbe(pod: Pod, name: string, probe: string, isSuccess: boolean): void;
 }
 
-/** Who hears of a probe. */
+/** Receives a probe's results. */
 interface ProbeListener {
   verdictChanged(): void;
   failed(): void;
 }
 
-/** Asked every second, its three readiness probes would be most of what an idle world does. */
+/**
+ * The control plane's three readiness probes run every second and would dominate an idle
+ * simulation.
+ */
 const isControlPlane = ({ metadata }: Pod): boolean =>
   metadata.namespace === 'kube-system' && metadata.labels?.['tier'] === 'control-plane';
 
@@ -78,9 +83,9 @@ class Prober {
     } = probe;
     const { clock } = kubelet.machine.site;
     const readyAt = (container.startedAt ?? 0) + initialDelaySeconds * 1000;
-    // Readiness is asked at once, and all else only when the Pod's own clock strikes next.
-    const isHasty = type === 'Readiness' && initialDelaySeconds === 0;
-    const firstAt = isHasty ? readyAt : nextStrike(since, periodSeconds * 1000, readyAt);
+    // Readiness is probed at once. Other probes wait for the next tick of the Pod's period.
+    const isImmediate = type === 'Readiness' && initialDelaySeconds === 0;
+    const firstAt = isImmediate ? readyAt : nextTick(since, periodSeconds * 1000, readyAt);
     const subject = `${type.toLowerCase()} ${pod.metadata.namespace ?? ''}/${pod.metadata.name}/${spec.name}`;
     this.actor = new Actor(
       kubelet.machine.site,
@@ -99,13 +104,13 @@ class Prober {
     );
   }
 
-  /** `unknown`, `success` or `failure`: what counts now. */
+  /** The current verdict, after the thresholds are applied. */
   get verdict(): 'unknown' | 'success' | 'failure' {
     return this.actor.context.verdict;
   }
 
-  /** One that rests is asked again. */
-  doubt(): void {
+  /** Resumes a paused probe. */
+  resume(): void {
     this.actor.send({ type: 'doubted' });
   }
 
@@ -122,9 +127,10 @@ class Prober {
   private finish({ isSuccess, isError, isWarning, output }: ProbeResult): void {
     const { kubelet, pod, spec, type } = this;
     const about = { fieldPath: fieldPathOf(pod, spec.name) };
-    if (isError) kubelet.tell(pod, { ...events.probeError(type, output), ...about });
-    else if (!isSuccess) kubelet.tell(pod, { ...events.unhealthy(type, output), ...about });
-    else if (isWarning) kubelet.tell(pod, { ...events.probeWarning(type, output), ...about });
+    if (isError) kubelet.recordEvent(pod, { ...events.probeError(type, output), ...about });
+    else if (!isSuccess) kubelet.recordEvent(pod, { ...events.unhealthy(type, output), ...about });
+    else if (isWarning)
+      kubelet.recordEvent(pod, { ...events.probeWarning(type, output), ...about });
     kubelet.traceProbe(pod, spec.name, type, isSuccess);
     this.actor.send(isError ? { type: 'errored' } : { type: isSuccess ? 'succeeded' : 'failed' });
     if (!isSuccess) this.listener.failed();
@@ -197,8 +203,8 @@ const noPort = (port: number | string): ProbeResult => ({
   output: `couldn't find port: ${port}`,
 });
 
-/** Of the moments that come every `period` from `since` on, the first one not before `at`. */
-const nextStrike = (since: number, period: number, at: number): number =>
+/** Returns the first time `since + n * period` that is not before `at`. */
+const nextTick = (since: number, period: number, at: number): number =>
   since + Math.ceil(Math.max(0, at - since) / period) * period;
 
 /** All probes of a node. */
@@ -206,14 +212,14 @@ export class ProbeManager {
   private readonly kubelet: ProbeContext;
   /** By container id, then by type. */
   private readonly probers = new Map<string, Map<ProbeType, Prober>>();
-  /** When each Pod was first looked at here, by uid, in ms since 1970. */
+  /** The time of each Pod's first sync, by UID, in ms since 1970. */
   private readonly since = new Map<string, number>();
 
   constructor(kubelet: ProbeContext) {
     this.kubelet = kubelet;
   }
 
-  /** Starts what is due to be probed, and stops what has ended. */
+  /** Starts the probes of running containers and stops those of exited ones. */
   update(pod: Pod, containers: readonly Container[]): void {
     const { uid } = pod.metadata;
     if (!this.since.has(uid)) this.since.set(uid, this.kubelet.machine.site.clock);
@@ -225,12 +231,12 @@ export class ProbeManager {
       }
       const spec = specOf(pod, container.config.name);
       if (spec === undefined || !hasProbes(spec)) continue;
-      this.watch(pod, spec, container, probers);
+      this.startProbers(pod, spec, container, probers);
     }
   }
 
-  /** Stops liveness and startup probes of a Pod that is on its way out. */
-  stopKilling(containers: readonly Container[]): void {
+  /** Stops the liveness and startup probes of a terminating Pod. */
+  stopLivenessAndStartup(containers: readonly Container[]): void {
     for (const { id } of containers) {
       for (const [type, prober] of this.probers.get(id) ?? []) {
         if (type === 'Readiness') continue;
@@ -240,7 +246,7 @@ export class ProbeManager {
     }
   }
 
-  /** The Pod has ended. */
+  /** Removes the probes of a terminated Pod. */
   remove(uid: string, containers: readonly Container[]): void {
     this.since.delete(uid);
     for (const { id } of containers) this.drop(id);
@@ -250,7 +256,7 @@ export class ProbeManager {
     for (const id of [...this.probers.keys()]) this.drop(id);
   }
 
-  /** The container failed its startup or liveness probe. */
+  /** Returns the probe that the container failed, if it is the startup or liveness probe. */
   failedProbe(containerId: string): 'liveness' | 'startup' | undefined {
     const probers = this.probers.get(containerId);
     if (probers?.get('Startup')?.verdict === 'failure') return 'startup';
@@ -270,7 +276,7 @@ export class ProbeManager {
     return this.probers.get(container.id)?.get('Readiness')?.verdict === 'success';
   }
 
-  private watch(
+  private startProbers(
     pod: Pod,
     spec: ContainerSpec,
     container: Container,
@@ -284,9 +290,9 @@ export class ProbeManager {
       probers.set(
         type,
         new Prober(this.kubelet, pod, spec, container, type, probe, since, {
-          verdictChanged: () => this.changed(pod, spec, container, type),
+          verdictChanged: () => this.onVerdictChanged(pod, spec, container, type),
           failed: () => {
-            if (type !== 'Readiness' && isControlPlane(pod)) this.doubtAll();
+            if (type !== 'Readiness' && isControlPlane(pod)) this.resumeReadinessProbes();
           },
         }),
       );
@@ -297,16 +303,21 @@ export class ProbeManager {
     start('Readiness', spec.readinessProbe);
   }
 
-  private doubtAll(): void {
-    for (const probers of this.probers.values()) probers.get('Readiness')?.doubt();
+  private resumeReadinessProbes(): void {
+    for (const probers of this.probers.values()) probers.get('Readiness')?.resume();
   }
 
-  private changed(pod: Pod, spec: ContainerSpec, container: Container, type: ProbeType): void {
+  private onVerdictChanged(
+    pod: Pod,
+    spec: ContainerSpec,
+    container: Container,
+    type: ProbeType,
+  ): void {
     const probers = this.probers.get(container.id);
     if (probers === undefined) return;
     if (probers.get('Startup')?.verdict === 'success') {
-      this.watch(pod, spec, container, probers);
-      // Its readiness is known in a moment: one status tells of both.
+      this.startProbers(pod, spec, container, probers);
+      // Readiness will be known shortly, so one status update can report both.
       if (type === 'Startup' && isControlPlane(pod) && probers.has('Readiness')) return;
     }
     this.kubelet.update(pod.metadata.uid);

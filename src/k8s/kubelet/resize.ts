@@ -1,13 +1,15 @@
 /**
- * Other requests and limits for containers that run already. Upstream: pkg/kubelet/allocation,
- * kuberuntime_manager.go (computePodResizeAction). Simplified: what fits counts in the same sync.
+ * In-place resizing: changes the requests and limits of running containers. Upstream:
+ * pkg/kubelet/allocation, kuberuntime_manager.go (computePodResizeAction).
+ *
+ * Simplified: a feasible in-place resize is applied at once.
  */
 import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/facts.ts';
 import { isDeepEqual } from '../../api/equal.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
 import type { Container, ContainerConfig } from '../../host/runtime/index.ts';
 
-/** Why a Pod goes on with what it had. */
+/** Why a resize has not been applied. */
 export interface PendingResize {
   readonly reason: 'Deferred' | 'Infeasible';
   readonly message: string;
@@ -15,7 +17,7 @@ export interface PendingResize {
 
 const resourcesIn = ({ spec }: Pod) => (spec?.containers ?? []).map(({ resources }) => resources);
 
-export const asksOtherwise = (next: Pod, before: Pod): boolean =>
+export const hasResourceChange = (next: Pod, before: Pod): boolean =>
   next.spec !== before.spec && !isDeepEqual(resourcesIn(next), resourcesIn(before));
 
 /** The new spec with the old resources. */
@@ -31,15 +33,18 @@ export const withResourcesOf = (next: Pod, before: Pod): Pod => ({
   },
 });
 
-/** Undefined when the node has room for it. @param others the Pods beside it. */
+/**
+ * Returns why the resize does not fit, or undefined.
+ * @param others the other Pods on the node.
+ */
 export function resizeProblem(
   pod: Pod,
   others: readonly Pod[],
   allocatable: Readonly<Record<string, number>>,
 ): PendingResize | undefined {
-  const asked: Readonly<Record<string, number>> = podRequests(pod);
+  const requests: Readonly<Record<string, number>> = podRequests(pod);
   for (const name of ['cpu', 'memory']) {
-    const requested = asked[name] ?? 0;
+    const requested = requests[name] ?? 0;
     const capacity = allocatable[name] ?? 0;
     if (requested > capacity) {
       const message = `Node didn't have enough capacity: ${name}, requested: ${requested}, capacity: ${capacity}`;
@@ -66,15 +71,15 @@ export function limitsOf({
   };
 }
 
-/** A container that wants to begin anew when such a limit changes. */
+/** Whether the container's resize policy requires a restart for a limit that has changed. */
 export function resizeNeedsRestart({ config }: Container, spec: ContainerSpec): boolean {
   const limits = limitsOf(spec);
-  const isOther = {
+  const isChanged = {
     cpu: config.cpuLimitMillis !== limits.cpuLimitMillis,
     memory: config.memoryLimitBytes !== limits.memoryLimitBytes,
   };
   return (spec.resizePolicy ?? []).some(
     ({ resourceName, restartPolicy }) =>
-      restartPolicy === 'RestartContainer' && isOther[resourceName as 'cpu' | 'memory'],
+      restartPolicy === 'RestartContainer' && isChanged[resourceName as 'cpu' | 'memory'],
   );
 }

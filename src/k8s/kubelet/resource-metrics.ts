@@ -1,14 +1,16 @@
 /**
- * What containers use, as a page of text for metrics-server: /metrics/resource.
- * Upstream: pkg/kubelet/metrics/collectors/resource_metrics.go. Simplified: no swap; a container
- * uses no more than its CPU limit, though nothing makes it slower.
+ * /metrics/resource: the CPU and memory usage of containers, as text for metrics-server. Upstream:
+ * pkg/kubelet/metrics/collectors/resource_metrics.go.
+ *
+ * Simplified: there are no swap metrics. Reported CPU usage is capped at a container's limit, but
+ * the container is not throttled.
  */
 import { amountOf } from '../../api/kinds/pod/facts.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { type Container, cpuMsOf } from '../../host/runtime/index.ts';
 import type { NodeContext } from './context.ts';
 
-/** What the system's own programs take: a machine is never quite idle. */
+/** The usage of the system's own programs: a machine is never quite idle. */
 const systemCpuMillis = 35;
 const systemMemoryBytes = 480_000_000;
 
@@ -22,20 +24,20 @@ interface MetricsContext extends NodeContext {
   readonly workers: ReadonlyMap<string, { readonly uid: string; readonly pod: Pod }>;
 }
 
-/** Adds up what was used, capped by the limits, from reading to reading. */
+/** Accumulates CPU usage between scrapes, capped by the limits. */
 export class ResourceMetrics {
   private readonly kubelet: MetricsContext;
   private readonly readings = new Map<string, Reading>();
-  private readonly beganAt: number;
+  private readonly startedAt: number;
   private goneMs = 0;
 
   constructor(kubelet: MetricsContext) {
     this.kubelet = kubelet;
-    this.beganAt = kubelet.machine.site.clock;
+    this.startedAt = kubelet.machine.site.clock;
   }
 
-  /** The page. Each line has the moment that it was read. */
-  page(): string {
+  /** Renders the metrics. Each line has the timestamp of the scrape. */
+  render(): string {
     const now = this.kubelet.machine.site.clock;
     const cpu: string[] = [];
     const memory: string[] = [];
@@ -56,7 +58,7 @@ export class ResourceMetrics {
       }
     }
     this.forget(seen);
-    nodeCpuMs += this.goneMs + ((now - this.beganAt) * systemCpuMillis) / 1000;
+    nodeCpuMs += this.goneMs + ((now - this.startedAt) * systemCpuMillis) / 1000;
     return [
       ...head(
         'container_cpu_usage_seconds_total',
@@ -96,7 +98,7 @@ export class ResourceMetrics {
     return cpuMs;
   }
 
-  /** A node's total goes on counting what containers used that are gone. */
+  /** The node's total still includes the usage of containers that are gone. */
   private forget(seen: ReadonlySet<string>): void {
     for (const [id, { cpuMs }] of this.readings) {
       if (seen.has(id)) continue;

@@ -1,7 +1,7 @@
 /**
- * What the kubelet knows of its container runtime: it asks every five seconds, and only after half
- * a minute without an answer says that the runtime is down. Until that is over, it leaves its Pods
- * alone. Upstream: pkg/kubelet/runtime.go, kubelet.go (updateRuntimeUp, syncLoop), pkg/kubelet/pleg.
+ * Tracks the health of the container runtime. The kubelet checks it every five seconds and reports
+ * it as down after 30 s without a response. It then syncs no Pods until the runtime is back.
+ * Upstream: pkg/kubelet/runtime.go, kubelet.go (updateRuntimeUp, syncLoop), pkg/kubelet/pleg.
  */
 import { goQuote } from '../../lib/go/text.ts';
 import { rpcText, unavailable } from '../../host/runtime/index.ts';
@@ -11,7 +11,7 @@ import { formatGoDuration } from '../../lib/go/duration.ts';
 
 export class RuntimeHealth {
   private readonly kubelet: NodeContext;
-  /** The last question that was answered, in simulated ms; undefined while all is well. */
+  /** The simulated time of the last successful check, in ms; undefined while the runtime is up. */
   private answeredAt: number | undefined;
   private readonly waiting: (() => void)[] = [];
 
@@ -19,16 +19,16 @@ export class RuntimeHealth {
     this.kubelet = kubelet;
   }
 
-  /** Returns the way to stop it. */
+  /** Starts monitoring. Returns a function that stops it. */
   start(): () => void {
     return this.kubelet.runtime.onUp((isUp) => {
       if (isUp || this.answeredAt !== undefined) return;
       this.answeredAt = this.now - this.sinceLastCheck;
-      this.askAgain();
+      this.scheduleCheck();
     });
   }
 
-  /** Why the node is not ready because of its runtime; undefined when it is not. */
+  /** The runtime error that makes the node NotReady, if any. */
   get problem(): string | undefined {
     if (this.answeredAt === undefined) return undefined;
     const silentMs = this.now - this.answeredAt;
@@ -44,8 +44,8 @@ export class RuntimeHealth {
     );
   }
 
-  /** Does it now, or in its turn when the runtime is found to answer again. */
-  whenWell(work: () => void): void {
+  /** Runs `work` now, or queues it until the runtime is healthy again. */
+  whenHealthy(work: () => void): void {
     if (this.waiting.length === 0 && this.problem === undefined) work();
     else this.waiting.push(work);
   }
@@ -58,12 +58,12 @@ export class RuntimeHealth {
     return (this.now - this.kubelet.process.startedAt) % timing.runtimeStatusPeriod;
   }
 
-  private askAgain(): void {
+  private scheduleCheck(): void {
     const left = timing.runtimeStatusPeriod - this.sinceLastCheck;
-    this.kubelet.alarms.after(left, 'runtime status', () => this.ask());
+    this.kubelet.timers.after(left, 'runtime status', () => this.check());
   }
 
-  private ask(): void {
+  private check(): void {
     const { kubelet } = this;
     if (kubelet.runtime.isUp) {
       this.answeredAt = undefined;
@@ -76,6 +76,6 @@ export class RuntimeHealth {
     if (problem !== undefined) {
       kubelet.log('E', 'kubelet.go:2473', `"Skipping pod synchronization" err=${goQuote(problem)}`);
     }
-    this.askAgain();
+    this.scheduleCheck();
   }
 }

@@ -12,7 +12,7 @@ function rigWith(container: object, spec: object = {}): KubeletRig {
   return rig;
 }
 
-/** Asks the kubelet's server; all that it says within `ms`. */
+/** Sends a request to the kubelet's server and returns all messages received within `ms`. */
 function ask(
   rig: KubeletRig,
   request: Partial<ApiRequest> & { path: string },
@@ -52,13 +52,13 @@ function ask(
 const bodyOf = ([message]: readonly ServerMessage[]) =>
   message?.type === 'response' ? message.response : undefined;
 
-/** What came over one channel. */
+/** Returns the text received on one channel. */
 const textOf = (messages: readonly ServerMessage[], channel: number): string =>
   messages
     .map((message) => (message.type === 'data' && message.channel === channel ? message.text : ''))
     .join('');
 
-test('tells of its Pods and its configuration', () => {
+test('serves /pods and /configz', () => {
   const rig = rigWith({ image: 'nginx:1.27' });
   rig.run(10_000);
   expect(bodyOf(ask(rig, { path: '/pods' }))).toMatchObject({
@@ -78,7 +78,7 @@ const printer = {
   command: ['sh', '-c', 'echo one; echo two; sleep 3; echo three; sleep 100'],
 };
 
-test('logs: all, the tail, with times, with a limit', () => {
+test('logs supports tailLines, timestamps and limitBytes', () => {
   const rig = rigWith(printer);
   rig.runUntil(() => rig.isReady('p'));
   expect(bodyOf(ask(rig, { path: logs }, [], 100))).toEqual({ status: 200, body: 'one\ntwo\n' });
@@ -91,7 +91,7 @@ test('logs: all, the tail, with times, with a limit', () => {
   );
 });
 
-test('logs: followed until the end', () => {
+test('logs with follow streams until the container exits', () => {
   const rig = rigWith(
     { image: 'busybox:1.36', command: ['sh', '-c', 'echo one; sleep 3; echo two'] },
     { restartPolicy: 'Never' },
@@ -102,7 +102,7 @@ test('logs: followed until the end', () => {
   expect(messages.at(-1)?.type).toBe('end');
 });
 
-test('logs of a container that was restarted', () => {
+test('logs with previous returns the log from before a restart', () => {
   const rig = rigWith({ image: 'kubarium/crash:1.0' });
   rig.runUntil(() => (rig.pod('p')?.status?.containerStatuses?.[0]?.restartCount ?? 0) > 0);
   const previous = bodyOf(ask(rig, { path: logs, query: { previous: 'true' } }, [], 100));
@@ -112,7 +112,7 @@ test('logs of a container that was restarted', () => {
 test.each([
   ['nginx:1.161', `container "c" in pod "p" is waiting to start: image can't be pulled`],
   ['nginx:1.25', 'container "c" in pod "p" is waiting to start: ContainerCreating'],
-])('logs of what has not started: %s', (image, message) => {
+])('logs fails for a container that has not started: %s', (image, message) => {
   const rig = rigWith({ image });
   rig.run(image === 'nginx:1.161' ? 3_000 : 500);
   expect(bodyOf(ask(rig, { path: logs }, [], 100))?.body).toMatchObject({
@@ -139,7 +139,7 @@ const exec = (command: readonly string[], rest: object = {}) => ({
   query: { command, stdout: 'true', ...rest },
 });
 
-test('exec: output, exit code, the container’s own files and environment', () => {
+test('exec returns output and exit code, with the container’s own files and environment', () => {
   const rig = rigWith({ image: 'nginx:1.25', env: [{ name: 'A', value: 'b' }] });
   rig.runUntil(() => rig.isReady('p'));
   const good = ask(rig, exec(['cat', '/etc/hostname']));
@@ -161,7 +161,7 @@ test('exec: output, exit code, the container’s own files and environment', () 
   );
 });
 
-test('port-forward carries a page', () => {
+test('port-forward carries an HTTP request and its response', () => {
   const rig = rigWith({ image: 'nginx:1.25' });
   rig.runUntil(() => rig.isReady('p'));
   const page = ask(rig, { path: '/portForward/default/p', query: { ports: '80' } }, [

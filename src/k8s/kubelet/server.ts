@@ -1,30 +1,32 @@
 /**
- * The kubelet's own server on port 10250: logs, exec, attach, port-forward, health. It speaks the
- * messages of client/wire.ts. Upstream: pkg/kubelet/server/server.go; the streams (streaming/) are
- * containerd's there. Simplified: whoever shows any certificate or token may do everything.
+ * The kubelet's server on port 10250: logs, exec, attach, port-forward and health. It uses the
+ * messages of client/wire.ts. Upstream: pkg/kubelet/server/server.go; there, containerd serves the
+ * streams (streaming/).
+ *
+ * Simplified: the kubelet's API allows everything to a client with any certificate or token.
  */
 import { badRequest, notFound } from '../../api/status.ts';
 import type { Connection } from '../../host/index.ts';
 import { healthResponse } from '../client/component.ts';
 import { type ApiRequest, channels, type ClientMessage } from '../client/wire.ts';
 import type { NodeContext } from './context.ts';
-import { loggedContainer, logOptions, LogReader } from './log-reader.ts';
-import { nodePage, type PagesContext } from './node-pages.ts';
+import { findLogContainer, parseLogOptions, LogReader } from './log-reader.ts';
+import { serveNodeInfo, type NodeInfoContext } from './node-info-endpoints.ts';
 import type { PodWorker } from './pod-worker.ts';
 import { ResourceMetrics } from './resource-metrics.ts';
 import { attach, exec } from './streaming/commands.ts';
 import { portForward } from './streaming/port-forward.ts';
-import { Reply, type Session } from './streaming/reply.ts';
+import { ResponseWriter, type StreamSession } from './streaming/response-writer.ts';
 import { refusePlain } from '../client/tls-port.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 
-/** What goes on with a namespace and a Pod's name. */
-const onPods = new Set(['containerLogs', 'exec', 'attach', 'portForward']);
+/** The paths that continue with a namespace and a Pod name. */
+const podPaths = new Set(['containerLogs', 'exec', 'attach', 'portForward']);
 
-interface ServerContext extends NodeContext, PagesContext {
+interface ServerContext extends NodeContext, NodeInfoContext {
   readonly workers: ReadonlyMap<string, PodWorker>;
-  /** The Pod of that name, as its source has it. */
+  /** Returns the worker of the Pod with this name. */
   findPod(namespace: string, name: string): PodWorker | undefined;
 }
 
@@ -38,20 +40,20 @@ export class KubeletServer {
 
   start(): void {
     const { process, config } = this.kubelet;
-    // Plain HTTP, for who is on the machine: `curl -sSL http://localhost:10248/healthz`.
+    // Plain HTTP on the loopback address: `curl -sSL http://localhost:10248/healthz`.
     const answer = ({ path }: HttpRequest) => {
       const { status, body } = healthResponse(path);
       return httpResponse(status, body, { 'Content-Type': 'text/plain; charset=utf-8' });
     };
     serveHttp(process, config.healthzPort, answer, '127.0.0.1');
     if (config.readOnlyPort !== undefined)
-      serveHttp(process, config.readOnlyPort, (request) => this.readOnly(request));
+      serveHttp(process, config.readOnlyPort, (request) => this.serveReadOnly(request));
     process.net.listen(process, config.port, (connection) => {
-      const sessions = new Map<number, Session>();
+      const sessions = new Map<number, StreamSession>();
       return {
         received: (payload) => {
           if (!refusePlain(payload, connection))
-            this.take(payload as ClientMessage, connection, sessions);
+            this.handleMessage(payload as ClientMessage, connection, sessions);
         },
         closed: () => {
           for (const session of sessions.values()) session.ended?.();
@@ -60,8 +62,8 @@ export class KubeletServer {
     });
   }
 
-  private readOnly({ path }: HttpRequest): HttpResponse {
-    const page = path === '/configz' ? undefined : nodePage(this.kubelet, path);
+  private serveReadOnly({ path }: HttpRequest): HttpResponse {
+    const page = path === '/configz' ? undefined : serveNodeInfo(this.kubelet, path);
     const { status, body } =
       page === undefined
         ? healthResponse(path)
@@ -69,8 +71,8 @@ export class KubeletServer {
     return httpResponse(status, body);
   }
 
-  /** What is said to who shows nothing, unless anybody may do anything. */
-  private refusalOf({ credential, path }: ApiRequest): readonly [number, string] | undefined {
+  /** Returns the error response for an anonymous request, unless such requests are allowed. */
+  private checkAuth({ credential, path }: ApiRequest): readonly [number, string] | undefined {
     const { isAnonymousAllowed, authorizationMode } = this.kubelet.config;
     if (credential !== undefined) return undefined;
     if (!isAnonymousAllowed) return [401, 'Unauthorized'];
@@ -83,14 +85,14 @@ export class KubeletServer {
     ];
   }
 
-  private take(
+  private handleMessage(
     message: ClientMessage,
     connection: Connection,
-    sessions: Map<number, Session>,
+    sessions: Map<number, StreamSession>,
   ): void {
     const { id } = message;
     if (message.type === 'request') {
-      const session = this.serve(message.request, new Reply(connection, id));
+      const session = this.serve(message.request, new ResponseWriter(connection, id));
       if (session !== undefined) sessions.set(id, session);
     } else if (message.type === 'cancel') {
       sessions.get(id)?.ended?.();
@@ -100,28 +102,28 @@ export class KubeletServer {
     }
   }
 
-  private serve(request: ApiRequest, reply: Reply): Session | undefined {
+  private serve(request: ApiRequest, reply: ResponseWriter): StreamSession | undefined {
     const [, what = '', namespace = '', name = '', container = ''] = request.path.split('/');
-    const refusal = this.refusalOf(request);
-    if (refusal !== undefined) return void reply.whole(...refusal);
+    const denial = this.checkAuth(request);
+    if (denial !== undefined) return void reply.respond(...denial);
     if (request.path === '/metrics/resource') {
       this.metrics ??= new ResourceMetrics(this.kubelet);
-      reply.whole(200, this.metrics.page());
+      reply.respond(200, this.metrics.render());
       return undefined;
     }
     if (what === 'healthz') {
-      reply.whole(200, 'ok');
+      reply.respond(200, 'ok');
       return undefined;
     }
-    const page = nodePage(this.kubelet, request.path);
-    if (page !== undefined || !onPods.has(what)) {
-      reply.whole(page === undefined ? 404 : 200, page ?? '404 page not found\n');
+    const page = serveNodeInfo(this.kubelet, request.path);
+    if (page !== undefined || !podPaths.has(what)) {
+      reply.respond(page === undefined ? 404 : 200, page ?? '404 page not found\n');
       return undefined;
     }
     const worker = this.kubelet.findPod(namespace, name);
     if (worker === undefined) {
       if (what === 'containerLogs') reply.status(notFound({ group: '', plural: 'pods' }, name));
-      else reply.whole(404, 'pod does not exist');
+      else reply.respond(404, 'pod does not exist');
       return undefined;
     }
     switch (what) {
@@ -140,11 +142,11 @@ export class KubeletServer {
     worker: PodWorker,
     name: string,
     { query }: ApiRequest,
-    reply: Reply,
-  ): Session | undefined {
-    const options = logOptions(query, this.kubelet.machine.site.clock);
+    reply: ResponseWriter,
+  ): StreamSession | undefined {
+    const options = parseLogOptions(query, this.kubelet.machine.site.clock);
     const status = this.kubelet.statuses.get(worker.uid) ?? worker.pod.status;
-    const chosen = loggedContainer(worker.pod.metadata.name, name, status, options.isPrevious);
+    const chosen = findLogContainer(worker.pod.metadata.name, name, status, options.isPrevious);
     const { runtime } = this.kubelet;
     const container =
       'id' in chosen && runtime.isUp ? runtime.containers.get(chosen.id) : undefined;
@@ -158,10 +160,10 @@ export class KubeletServer {
     }
     const reader = new LogReader(container.log, options);
     if (!options.follows) {
-      reply.whole(200, reader.read());
+      reply.respond(200, reader.read());
       return undefined;
     }
-    reply.begin(200);
+    reply.openStream(200);
     const pump = () => {
       const text = reader.read();
       if (text !== '') reply.data(channels.stdout, text);

@@ -5,13 +5,13 @@ import { serviceVariables } from './environment.ts';
 type Variables = Readonly<Record<string, string>>;
 
 /**
- * The variables of the Services that a Pod may know: those of its namespace and the API's own.
- * Upstream: pkg/kubelet/kubelet_pods.go (getServiceEnvVarMap).
+ * The environment variables of the Services visible to a Pod: those in its namespace, and
+ * `kubernetes`. Upstream: pkg/kubelet/kubelet_pods.go (getServiceEnvVarMap).
  */
 export class ServiceEnvironment {
   private readonly informer: Informer<Service>;
-  /** By namespace; forgotten when any Service changes. */
-  private readonly known = new Map<string, Variables>();
+  /** Cached by namespace, and cleared when any Service changes. */
+  private readonly cache = new Map<string, Variables>();
 
   constructor(informer: Informer<Service>) {
     this.informer = informer;
@@ -19,7 +19,7 @@ export class ServiceEnvironment {
 
   /** @param synced is called once, when all Services are known. */
   start(synced: () => void): void {
-    const forget = () => this.known.clear();
+    const forget = () => this.cache.clear();
     let isSynced = false;
     this.informer.on({
       added: forget,
@@ -40,13 +40,13 @@ export class ServiceEnvironment {
 
   variablesFor({ spec, metadata }: Pod): Variables {
     const namespace = spec?.enableServiceLinks === false ? '' : (metadata.namespace ?? '');
-    const known = this.known.get(namespace);
+    const known = this.cache.get(namespace);
     if (known !== undefined) return known;
     const { store } = this.informer;
     const master = store.get('default/kubernetes');
     const own = store.inNamespace(namespace).filter((service) => service !== master);
     const variables = serviceVariables(master === undefined ? own : [...own, master]);
-    this.known.set(namespace, variables);
+    this.cache.set(namespace, variables);
     return variables;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * What a kubelet reads when it starts: its flags, its configuration, its kubeconfig. Where something
- * is missing or wrong it says so in its journal and ends, and systemd starts it again: what every
- * administrator has seen. Upstream: cmd/kubelet/app/server.go.
+ * Reads the kubelet's flags, configuration file and kubeconfig at start-up. If something is missing
+ * or invalid, the kubelet logs the error and exits, and systemd restarts it. Upstream:
+ * cmd/kubelet/app/server.go.
  */
 import { quantityValue } from '../../api/quantity.ts';
 import type { Machine, Process } from '../../host/index.ts';
@@ -20,12 +20,12 @@ import { gatesProblem } from '../client/feature-gates.ts';
 
 type Flags = ReadonlyMap<string, string>;
 
-/** Why it cannot start. */
+/** Formats a start-up error. */
 const failed = (problem: string): string => `failed to run Kubelet: ${problem}`;
 
 /**
- * What a kubelet finds when it starts: its whole configuration; all but a certificate, and a token to ask for it;
- * or why it cannot start.
+ * The result of start-up: a complete configuration, a configuration that still needs TLS bootstrap,
+ * or an error message.
  */
 export type KubeletStart = KubeletConfig | { readonly anonymous: KubeletConfig } | string;
 
@@ -51,10 +51,10 @@ export function readKubeletConfig(process: Process): KubeletStart {
     const message = `"Using lenient decoding as strict decoding failed" err=${JSON.stringify(read.warning)}`;
     klog(process, 'I', 'codec.go:118', message);
   }
-  return missingFile(process, flags, read.file) ?? complete(process, flags, read.file);
+  return missingFile(process, flags, read.file) ?? buildConfig(process, flags, read.file);
 }
 
-/** The certificates that the configuration names. */
+/** Returns an error if the configured client CA file is missing. */
 function missingFile(
   { files }: Process,
   flags: Flags,
@@ -68,7 +68,7 @@ function missingFile(
   );
 }
 
-function complete(process: Process, flags: Flags, file: KubeletConfiguration): KubeletStart {
+function buildConfig(process: Process, flags: Flags, file: KubeletConfiguration): KubeletStart {
   const client = clientOf(process, flags);
   if (typeof client === 'object' && 'problem' in client) return failed(client.problem);
   const problem =
@@ -112,7 +112,7 @@ function complete(process: Process, flags: Flags, file: KubeletConfiguration): K
       taintsOf(flags.get('register-with-taints')) ?? file.registerWithTaints ?? [],
     ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),
   });
-  return client?.isUnknown ? { anonymous: config } : config;
+  return client?.needsBootstrap ? { anonymous: config } : config;
 }
 
 const pairs = (list = ''): [string, string][] =>
@@ -139,13 +139,13 @@ function memoryOf(flag: string | undefined, file: KubeletConfiguration): number 
 }
 
 /**
- * How it reaches the API server; undefined when it runs static Pods alone, `isUnknown` when it has only
- * a token yet.
+ * Returns the API client's configuration, or undefined in standalone mode. `needsBootstrap` is set
+ * if the kubelet has only a bootstrap token.
  */
 function clientOf(
   process: Process,
   flags: Flags,
-): (ClientConfig & { readonly isUnknown?: true }) | { readonly problem: string } | undefined {
+): (ClientConfig & { readonly needsBootstrap?: true }) | { readonly problem: string } | undefined {
   const { files } = process;
   const path = flags.get('kubeconfig') ?? '';
   if (path === '') return undefined;
@@ -160,14 +160,17 @@ function clientOf(
     if (first === '') return { problem: `invalid kubeconfig: ${missing(path)}` };
     const given = files.read(first);
     const found = given === undefined ? undefined : clientConfig(parseKubeconfig(given));
-    if (found !== undefined) return { ...found, credential: undefined, isUnknown: true };
+    if (found !== undefined) return { ...found, credential: undefined, needsBootstrap: true };
     const why = given === undefined ? missing(first) : 'invalid configuration';
     return { problem: `unable to load bootstrap kubeconfig: ${why}` };
   }
   return config;
 }
 
-/** A kubelet that was away when its certificate ended is as unknown as a new one, and says so. */
+/**
+ * Whether the client certificate has expired, which is logged. The kubelet must then bootstrap
+ * again.
+ */
 function isExpired(process: Process, path: string, config: ClientConfig | undefined): boolean {
   if (config?.credential?.type !== 'certificate') return false;
   const { notAfter } = validityOf(config.credential, process.site);
@@ -180,7 +183,7 @@ function isExpired(process: Process, path: string, config: ClientConfig | undefi
 
 const defaultEndpoint = 'unix:///run/containerd/containerd.sock';
 
-/** Why there is nobody to run containers. */
+/** Returns an error if the container runtime is unavailable. */
 function runtimeProblem(
   { machine }: Process,
   flags: Flags,
@@ -188,11 +191,11 @@ function runtimeProblem(
 ): string | undefined {
   const endpoint =
     flags.get('container-runtime-endpoint') || file.containerRuntimeEndpoint || defaultEndpoint;
-  return endpointProblem(machine, endpoint);
+  return runtimeEndpointProblem(machine, endpoint);
 }
 
-/** Why no container runtime answers there; undefined when one does. */
-export function endpointProblem(machine: Machine, endpoint: string): string | undefined {
+/** Returns an error if no container runtime responds at the endpoint. */
+export function runtimeEndpointProblem(machine: Machine, endpoint: string): string | undefined {
   const problem = callProblem(runtimeOf(machine), endpoint.replace(/^unix:\/\//, ''));
   if (problem === undefined) return undefined;
   return (
@@ -222,7 +225,7 @@ function cgroupProblem({ files }: Process): string | undefined {
   return `system validation failed - Following Cgroup subsystem not mounted: [${missing.join(' ')}]`;
 }
 
-/** /proc/swaps has a head line, and one for each device. */
+/** /proc/swaps has a header line, and one line per device. */
 function swapProblem(
   { files }: Process,
   flags: Flags,

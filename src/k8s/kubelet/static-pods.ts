@@ -21,7 +21,7 @@ export const annotations = {
 export const isMirror = ({ metadata }: Pod): boolean =>
   metadata.annotations?.[annotations.mirror] !== undefined;
 
-/** What lies in a directory of manifests, by path: Pods, and why the rest are none. */
+/** Reads a manifest directory. Returns the Pods, and the errors of invalid files, by path. */
 export function readStaticPods(machine: Machine, path: string, nodeName: string) {
   const pods = new Map<string, Pod>();
   const problems = new Map<string, string>();
@@ -73,7 +73,7 @@ function readManifest(text: string, machine: Machine, nodeName: string): Pod | s
   return freeze((podKind.defaults?.(pod) ?? pod) as Pod);
 }
 
-/** 32 hexadecimal digits, as an MD5 has; from FNV, four times over. */
+/** Returns 32 hexadecimal digits, like an MD5, from four rounds of FNV. */
 function hashOf(text: string): string {
   let hash = '';
   for (let round = 0; round < 4; round++) {
@@ -84,7 +84,10 @@ function hashOf(text: string): string {
   return hash;
 }
 
-/** The Pod that stands for a static one in the API. @param nodeUid of the Node that owns it. */
+/**
+ * Returns the mirror Pod of a static Pod.
+ * @param nodeUid the UID of the Node that owns it.
+ */
 export const mirrorOf = (pod: Pod, nodeUid: string): Pod => ({
   ...pod,
   metadata: {

@@ -1,7 +1,9 @@
 /**
- * Writes Pods' statuses to the API: what changed, when it changed; again when it failed; and the
- * final deletion of a Pod that has ended. Upstream: pkg/kubelet/status/status_manager.go.
- * Simplified: the patch names the fields that changed and all conditions that the kubelet owns.
+ * Writes Pod statuses to the API when they change, retries failed writes, and finally deletes
+ * terminated Pods. Upstream: pkg/kubelet/status/status_manager.go.
+ *
+ * Simplified: the kubelet's status patch contains the changed fields and all the conditions that it
+ * owns.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { freeze } from '../../api/freeze.ts';
@@ -10,14 +12,14 @@ import type { Pod, PodStatus } from '../../api/types.gen.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import { isOk } from '../client/network-failure.ts';
 import { objectPath, resources } from '../client/resources.ts';
-import type { Alarms } from './alarms.ts';
+import type { DaemonTimers } from './daemon-timers.ts';
 import type { Reason } from '../client/reason.ts';
 
 interface Entry {
-  /** Whom the API knows: a static Pod's mirror, else the Pod itself. */
+  /** The API object to write to: a static Pod's mirror, or else the Pod itself. */
   target: Pod | undefined;
   status: PodStatus;
-  /** What the API has, as far as we know. */
+  /** The last status known to be in the API. */
   written: PodStatus | undefined;
   /** The resourceVersion of `written`. */
   version: number;
@@ -32,10 +34,10 @@ const syncPeriodMs = 10_000;
 
 export class StatusManager {
   private readonly client: ApiClient | undefined;
-  private readonly alarms: Alarms;
+  private readonly alarms: DaemonTimers;
   private readonly entries = new Map<string, Entry>();
 
-  constructor(client: ApiClient | undefined, alarms: Alarms) {
+  constructor(client: ApiClient | undefined, alarms: DaemonTimers) {
     this.client = client;
     this.alarms = alarms;
   }
@@ -45,8 +47,10 @@ export class StatusManager {
   }
 
   /**
-   * Takes in a new status. @param target whom to write it to, if the API knows the Pod yet.
-   * @param because why it changed, for the trace.
+   * Sets a Pod's status.
+   *
+   * @param target the API object to write to, if it exists yet.
+   * @param because why the status changed, for the trace.
    */
   set(uid: string, target: Pod | undefined, status: PodStatus, because: Reason): void {
     const entry = this.entries.get(uid);
@@ -63,7 +67,7 @@ export class StatusManager {
         because,
       });
     } else {
-      this.aim(entry, target);
+      this.setTarget(entry, target);
       if (isDeepEqual(entry.status, status)) return this.write(uid);
       entry.status = freeze(status);
       entry.because = because;
@@ -71,33 +75,35 @@ export class StatusManager {
     this.write(uid);
   }
 
-  /** The API shows the Pod anew: what is written there now. */
+  /** Handles a new version of the Pod from the API. */
   observe(uid: string, target: Pod): void {
     const entry = this.entries.get(uid);
     if (entry === undefined) return;
-    this.aim(entry, target);
+    this.setTarget(entry, target);
     this.write(uid);
     this.reconcileLater(uid, entry);
   }
 
   private reconcileLater(uid: string, entry: Entry): void {
-    if (entry.reconcile !== undefined || readinessOf(entry) === undefined) return;
+    if (entry.reconcile !== undefined || conditionsToReconcile(entry) === undefined) return;
     entry.reconcile = this.alarms.after(syncPeriodMs, `reconcile ${uid}`, () => {
       entry.reconcile = undefined;
       this.reconcile(uid, entry);
     });
   }
 
-  /** Somebody else wrote what is the kubelet's to say (a node was given up): it says it again. */
+  /**
+   * Rewrites the conditions after another component changed them, such as for an unreachable node.
+   */
   private reconcile(uid: string, entry: Entry): void {
-    const conditions = readinessOf(entry);
+    const conditions = conditionsToReconcile(entry);
     if (conditions === undefined || entry.written === undefined) return;
     entry.written = { ...entry.written, conditions };
     entry.because = ['the kubelet knows better whether the Pod is ready'];
     this.write(uid);
   }
 
-  /** The Pod has ended on this node: when it is to be deleted, it can go. */
+  /** Marks the Pod as terminated on this node, so that a pending deletion can complete. */
   finish(uid: string): void {
     const entry = this.entries.get(uid);
     if (entry === undefined) return;
@@ -111,7 +117,7 @@ export class StatusManager {
     this.entries.delete(uid);
   }
 
-  private aim(entry: Entry, target: Pod | undefined): void {
+  private setTarget(entry: Entry, target: Pod | undefined): void {
     if (entry.target?.metadata.uid !== target?.metadata.uid) {
       entry.written = target?.status;
       entry.version = versionOf(target);
@@ -124,7 +130,7 @@ export class StatusManager {
     if (entry === undefined || entry.isWriting || entry.retry !== undefined) return;
     const { target, status } = entry;
     if (target === undefined || this.client === undefined) return;
-    const patch = difference(entry.written ?? {}, status);
+    const patch = statusPatch(entry.written ?? {}, status);
     if (patch === undefined) return this.remove(uid, entry);
     entry.isWriting = true;
     const { namespace = 'default', name } = target.metadata;
@@ -143,16 +149,16 @@ export class StatusManager {
           const { metadata } = response.body as { metadata?: { resourceVersion?: string } };
           entry.version = Number(metadata?.resourceVersion ?? 0);
         } else if (response.status === 404 || response.status === 409)
-          return this.lost(uid, response.status);
+          return this.onPodGone(uid, response.status);
         else this.retryLater(uid, entry);
         this.write(uid);
-        // What the watch brought while this was under way has not been looked at.
+        // Changes that the watch delivered during this request have not been checked yet.
         this.reconcileLater(uid, entry);
       },
     );
   }
 
-  /** Deleted and stopped: the last word is the kubelet's. */
+  /** Removes a deleted Pod from the API once its containers have stopped. */
   private remove(uid: string, entry: Entry): void {
     const { target } = entry;
     if (!entry.isFinished || target?.metadata.deletionTimestamp === undefined) return;
@@ -179,8 +185,8 @@ export class StatusManager {
     );
   }
 
-  /** No such Pod any more, or another one of that name. */
-  private lost(uid: string, status: number): void {
+  /** Handles a Pod that no longer exists, or was replaced by one with the same name. */
+  private onPodGone(uid: string, status: number): void {
     const entry = this.entries.get(uid);
     if (entry === undefined) return;
     if (status === 409) this.retryLater(uid, entry);
@@ -199,11 +205,16 @@ export class StatusManager {
 const versionOf = (pod: Pod | undefined): number => Number(pod?.metadata.resourceVersion ?? 0);
 
 /**
- * Our conditions as the API now has them, if somebody changed our word on readiness: after our
- * last write, or before one that said nothing of it.
- * Upstream: status_manager.go needsReconcile.
+ * Returns the kubelet's conditions as the API now has them, if another component changed readiness:
+ * after the last write, or before a write that did not include it. Upstream: status_manager.go
+ * needsReconcile.
  */
-function readinessOf({ target, written, version, isWriting }: Entry): PodStatus['conditions'] {
+function conditionsToReconcile({
+  target,
+  written,
+  version,
+  isWriting,
+}: Entry): PodStatus['conditions'] {
   const seen = versionOf(target);
   const own = written?.conditions;
   if (isWriting || seen < version || own === undefined) return undefined;
@@ -216,10 +227,10 @@ function readinessOf({ target, written, version, isWriting }: Entry): PodStatus[
 }
 
 /**
- * A strategic merge patch: the fields that differ, `null` for those that are gone. Undefined when
- * nothing differs. Lists with merge keys (conditions, podIPs) say themselves what leaves them.
+ * Returns a strategic merge patch, with `null` for removed fields, or undefined if nothing differs.
+ * Lists with merge keys (conditions, podIPs) use `$patch` directives to remove items.
  */
-function difference(from: PodStatus, to: PodStatus): Record<string, unknown> | undefined {
+function statusPatch(from: PodStatus, to: PodStatus): Record<string, unknown> | undefined {
   let patch: Record<string, unknown> | undefined;
   const old = from as Readonly<Record<string, unknown>>;
   const next = to as Readonly<Record<string, unknown>>;
@@ -227,7 +238,7 @@ function difference(from: PodStatus, to: PodStatus): Record<string, unknown> | u
     if (next[key] === undefined || isDeepEqual(old[key], next[key])) continue;
     patch ??= {};
     if (key === 'conditions') patch[key] = conditionPatch(from.conditions, to.conditions);
-    // The API may list an address that we know nothing of: one of a write whose answer was lost.
+    // The API may list an unknown address, from a write whose response was lost.
     else if (key === 'podIPs') patch[key] = [{ $patch: 'replace' }, ...(to.podIPs ?? [])];
     else patch[key] = next[key];
   }
@@ -241,7 +252,7 @@ function conditionPatch(
   from: PodStatus['conditions'] = [],
   to: PodStatus['conditions'] = [],
 ): readonly object[] {
-  // The one of the kubelet's conditions that goes again; others' are not its to delete.
+  // This is the only condition that the kubelet removes. It must not delete others' conditions.
   const type = 'PodResizePending';
   const isGone = from.some((one) => one.type === type) && !to.some((one) => one.type === type);
   const changed = to.map((condition) => {

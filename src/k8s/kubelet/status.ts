@@ -1,8 +1,9 @@
 /**
- * The status that a Pod's spec, its containers as the runtime knows them and the last status come
- * to. Pure. Upstream: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus, getPhase,
- * convertStatusToAPIStatus) and pkg/kubelet/status/generate.go. Simplified: no resizing,
- * one address family.
+ * Generates a Pod's status from its spec, its containers in the runtime, and the previous status.
+ * Pure. Upstream: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus, getPhase,
+ * convertStatusToAPIStatus) and pkg/kubelet/status/generate.go.
+ *
+ * Simplified: a Pod has only one IP address family.
  */
 import { formatTime } from '../../kernel/calendar.ts';
 import { isSidecar } from '../../api/kinds/pod/facts.ts';
@@ -28,26 +29,26 @@ export interface StartFailure {
   readonly message: string;
 }
 
-/** What the status depends on beside the Pod and its containers. */
-export interface StatusFacts {
+/** The inputs of the status, besides the Pod and its containers. */
+export interface PodStatusInputs {
   readonly hostIp: string;
   /** ms since 1970. */
   readonly now: number;
   failureOf(container: string): StartFailure | undefined;
   isStarted(container: Container): boolean;
-  /** The readiness probe's finding; true where there is none. */
+  /** The readiness probe's verdict; true if there is no probe. */
   isReady(container: Container): boolean;
-  /** Nothing will be started any more. */
+  /** Whether the Pod is terminating, so that no container will start again. */
   readonly isTerminating: boolean;
   readonly pendingResize?: PendingResize | undefined;
 }
 
 /** The status to report. @param old the last one, from this kubelet or from the API. */
-export function podStatus(
+export function generatePodStatus(
   pod: Pod,
   view: PodView,
   old: PodStatus | undefined,
-  facts: StatusFacts,
+  facts: PodStatusInputs,
 ): PodStatus {
   const { containers = [], initContainers = [], hostNetwork } = pod.spec ?? {};
   const hasInit = initContainers.length > 0;
@@ -61,7 +62,7 @@ export function podStatus(
     old,
     pod.status,
   );
-  // A Pod whose sandbox is gone keeps its last address: completed Pods show it for good.
+  // A Pod keeps its last address after its sandbox is gone, so completed Pods still show it.
   const lastIp = view.sandboxes.some(({ isReady }) => isReady) ? '' : (old?.podIP ?? '');
   const ip = hostNetwork ? facts.hostIp : (view.ip ?? lastIp);
   const isSamePhase = phase === old?.phase;
@@ -90,7 +91,7 @@ export function podStatus(
   };
 }
 
-/** They are never ready, and nothing probes whether they have started. */
+/** Ephemeral containers are never ready and have no `started` field. */
 function ephemeralStatus({ started: _, ...status }: ContainerStatus): ContainerStatus {
   return { ...status, ready: false };
 }
@@ -150,17 +151,17 @@ export function phaseOf(
   return restartPolicy === 'Never' ? 'Failed' : 'Running';
 }
 
-interface One {
+interface ContainerStatusInputs {
   readonly pod: Pod;
   readonly spec: ContainerSpec;
   readonly view: PodView;
   readonly old: PodStatus | undefined;
-  readonly facts: StatusFacts;
+  readonly facts: PodStatusInputs;
   readonly hasInit: boolean;
   readonly isInit: boolean;
 }
 
-function containerStatus(one: One): ContainerStatus {
+function containerStatus(one: ContainerStatusInputs): ContainerStatus {
   const { pod, spec, view, facts, isInit } = one;
   const lists = one.old;
   const list = isInit ? lists?.initContainerStatuses : lists?.containerStatuses;
@@ -168,7 +169,7 @@ function containerStatus(one: One): ContainerStatus {
   const isThis = ({ name }: ContainerStatus): boolean => name === spec.name;
   const old = list?.find(isThis) ?? added?.find(isThis);
   const last = view.find(spec.name);
-  if (last === undefined) return unseenStatus(one, old);
+  if (last === undefined) return missingContainerStatus(one, old);
   const before = view.findPrevious(spec.name);
   let state = stateOf(last);
   let lastState: ContainerState =
@@ -203,9 +204,9 @@ function containerStatus(one: One): ContainerStatus {
 const waitingState = ({ reason, message }: StartFailure) =>
   message === '' ? { reason } : { message, reason };
 
-/** Never started, or its record is gone. */
-function unseenStatus(
-  { spec, facts, hasInit }: One,
+/** Returns the status of a container that never started or whose record is gone. */
+function missingContainerStatus(
+  { spec, facts, hasInit }: ContainerStatusInputs,
   old: ContainerStatus | undefined,
 ): ContainerStatus {
   if (old?.state?.terminated !== undefined) return old;
@@ -246,8 +247,8 @@ function stateOf(container: Container): ContainerState {
   return { waiting: { reason: 'ContainerCreating' } };
 }
 
-/** What it wrote for the purpose; with the policy for that, else the end of its log. */
-function messageOf(container: Container): string {
+/** Returns the termination message or, with FallbackToLogsOnError, the end of the log. */
+function terminationMessageOf(container: Container): string {
   const { end, lastWords, log, config } = container;
   if (end?.message) return end.message;
   if (lastWords !== '' || end?.exitCode === 0) return lastWords;
@@ -261,7 +262,7 @@ function messageOf(container: Container): string {
 
 function terminated(container: Container): ContainerStateTerminated {
   const { id, startedAt, end } = container;
-  const message = messageOf(container);
+  const message = terminationMessageOf(container);
   return {
     containerID: `containerd://${id}`,
     exitCode: end?.exitCode ?? 0,
@@ -274,7 +275,7 @@ function terminated(container: Container): ContainerStateTerminated {
 
 const resourceLists = new WeakMap<ContainerSpec, object>();
 
-/** Requests are what the node set aside. */
+/** Reports the requests as the allocated resources. */
 function resourcesOf(spec: ContainerSpec, { state }: Container) {
   const { resources } = spec;
   if (resources === undefined || state !== 'running') return {};

@@ -15,11 +15,15 @@ import {
 import type { Coroutine } from '../../kernel/index.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
 import type { BackOff } from './back-off.ts';
-import { MountProblem } from './claims.ts';
+import { MountError } from './claims.ts';
 import { timing } from './config.ts';
 import { containerConfig, hostnameOf, oomScoreOf, writePodFiles } from './container-config.ts';
 import type { PodContext } from './context.ts';
-import { ConfigProblem, type EnvironmentFacts, environmentOf } from './environment.ts';
+import {
+  ContainerConfigError,
+  type EnvironmentInputs,
+  makeEnvironmentVariables,
+} from './environment.ts';
 import { events, fieldPathOf, findContainer, podText } from './events.ts';
 import { runHook } from './hooks.ts';
 import type { ImageManager } from './image-manager.ts';
@@ -38,7 +42,7 @@ export interface SyncContext extends PodContext {
   readonly probes: ProbeFindings;
   readonly disk: PodDisk;
   readonly reader: ObjectReader;
-  environmentFacts(pod: Pod, podIp: string): EnvironmentFacts;
+  environmentFacts(pod: Pod, podIp: string): EnvironmentInputs;
   sandboxFailed(pod: Pod, error: string): void;
   traceBackOff(pod: Pod, name: string, dueAt: number, delayMs: number): void;
 }
@@ -66,7 +70,7 @@ export function* syncContainers(kubelet: SyncContext, work: PodWork): Coroutine<
   // Whoever is killed below is started again at once, unless a run before it ended just now.
   const ended = view.containers.filter(({ state }) => state === 'exited');
   if (actions.createsSandbox && view.sandbox !== undefined) {
-    kubelet.tell(pod, events.sandboxChanged());
+    kubelet.recordEvent(pod, events.sandboxChanged());
   }
   if (actions.killsPod) {
     const isKilled = yield* killPod(kubelet, work, undefined);
@@ -116,7 +120,7 @@ function* createSandbox(
     }));
   const runtimeClass = yield* kubelet.reader.runtimeClassOf(pod);
   if (typeof runtimeClass === 'string') {
-    kubelet.tell(pod, events.sandboxFailed(runtimeClass));
+    kubelet.recordEvent(pod, events.sandboxFailed(runtimeClass));
     return undefined;
   }
   const config = {
@@ -197,7 +201,7 @@ function* createAndStart(
   tell: (draft: EventDraft) => void,
 ): Coroutine<StartFailure | undefined> {
   const { pod } = work;
-  const unpulled = yield* kubelet.images.ensure(pod, spec, tell);
+  const unpulled = yield* kubelet.images.ensureImageExists(pod, spec, tell);
   if (unpulled !== undefined) {
     tell(events.startError(unpulled.reason));
     return unpulled;
@@ -242,7 +246,7 @@ function* configure(
   const problem = nonRootProblem(kubelet, pod, spec);
   if (problem !== undefined) return problem;
   try {
-    const env = yield* environmentOf(
+    const env = yield* makeEnvironmentVariables(
       pod,
       spec,
       kubelet.environmentFacts(pod, sandbox.net?.ip ?? ''),
@@ -257,7 +261,7 @@ function* configure(
     const pidNamespace = pidNamespaceOf(kubelet, pod, spec, sandbox);
     return pidNamespace === undefined ? config : { ...config, pidNamespace };
   } catch (error) {
-    if (!(error instanceof ConfigProblem)) throw error;
+    if (!(error instanceof ContainerConfigError)) throw error;
     kubelet.reader.refreshFor(pod);
     return error.message;
   }
@@ -360,7 +364,7 @@ export function* killPod(
     if (!outcome.ok) failed('KillPodSandbox', uid, outcome);
   }
   if (problems.length === 0) return true;
-  kubelet.tell(pod, events.killFailed(aggregate(problems)));
+  kubelet.recordEvent(pod, events.killFailed(aggregate(problems)));
   return false;
 }
 
@@ -410,10 +414,10 @@ function* preStop(
     const over = () => {
       if (isOver) return;
       isOver = true;
-      kubelet.alarms.cancel(alarm);
+      kubelet.timers.cancel(alarm);
       done(undefined);
     };
-    const alarm = kubelet.alarms.after(leftMs, `preStop ${pod.metadata.name}/${spec.name}`, over);
+    const alarm = kubelet.timers.after(leftMs, `preStop ${pod.metadata.name}/${spec.name}`, over);
     work.tasks.push(
       kubelet.run(runHook(kubelet, pod, container, spec, hook), (problem) => {
         if (problem !== undefined) tellOf(kubelet, pod, spec.name, events.preStopFailed());
@@ -437,7 +441,7 @@ function* lookForPullSecrets(
     const found = yield* secret(pod.metadata.namespace ?? 'default', name);
     if (typeof found === 'string') missing.push(name);
   }
-  if (missing.length > 0) kubelet.tell(pod, events.pullSecretsMissing(missing.join(', ')));
+  if (missing.length > 0) kubelet.recordEvent(pod, events.pullSecretsMissing(missing.join(', ')));
 }
 
 /** Mounts all volumes; false when that did not work (an Event for each says why). */
@@ -450,8 +454,8 @@ export function* mountVolumes(kubelet: SyncContext, work: PodWork): Coroutine<bo
     try {
       mounted.set(volume.name, yield* kubelet.disk.mount(pod, volume, facts));
     } catch (error) {
-      if (!(error instanceof MountProblem)) throw error;
-      kubelet.tell(pod, events.mountFailed(error.message));
+      if (!(error instanceof MountError)) throw error;
+      kubelet.recordEvent(pod, events.mountFailed(error.message));
       kubelet.reader.refreshFor(pod);
     }
   }
@@ -461,7 +465,7 @@ export function* mountVolumes(kubelet: SyncContext, work: PodWork): Coroutine<bo
 }
 
 function tellOf(kubelet: SyncContext, pod: Pod, container: string, draft: EventDraft): void {
-  kubelet.tell(pod, { ...draft, fieldPath: fieldPathOf(pod, container) });
+  kubelet.recordEvent(pod, { ...draft, fieldPath: fieldPathOf(pod, container) });
 }
 
 /** A new sandbox starts initialisation anew: what ran before counts no more. */

@@ -8,7 +8,7 @@ import { parseTime } from '../../kernel/calendar.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import { isOk } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
-import { messageOf } from './object-reader.ts';
+import { responseErrorMessage } from './object-reader.ts';
 import { wait } from './task.ts';
 
 /** Simulated ms: an older token is renewed, however long it may live. */
@@ -89,7 +89,8 @@ export class Tokens {
     const response = yield* wait<ApiResponse>((done) =>
       client.request({ method: 'POST', path, body }, done),
     );
-    if (!isOk(response)) return { problem: `failed to fetch token: ${messageOf(response)}` };
+    if (!isOk(response))
+      return { problem: `failed to fetch token: ${responseErrorMessage(response)}` };
     return response.body as unknown as TokenRequest;
   }
 }

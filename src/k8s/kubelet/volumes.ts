@@ -18,10 +18,10 @@ import { Files, type Machine, normalizePath, parentOf } from '../../host/index.t
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { claimedVolume, MountProblem } from './claims.ts';
+import { getClaimedVolume, MountError } from './claims.ts';
 import {
   configMapData,
-  type EnvironmentFacts,
+  type EnvironmentInputs,
   fieldOf,
   resourceOf,
   secretData,
@@ -74,12 +74,12 @@ export class PodDisk {
   }
 
   /** Makes one volume, or brings it up to date. Throws a MountProblem. */
-  *mount(pod: Pod, volume: Volume, facts: EnvironmentFacts): Coroutine<MountedVolume> {
+  *mount(pod: Pod, volume: Volume, facts: EnvironmentInputs): Coroutine<MountedVolume> {
     const { name, emptyDir, hostPath, persistentVolumeClaim, ephemeral } = volume;
     if (hostPath !== undefined) return this.mountHostPath(volume);
     if (persistentVolumeClaim !== undefined || ephemeral !== undefined) {
       const claim = persistentVolumeClaim?.claimName ?? `${pod.metadata.name}-${name}`;
-      const source = yield* claimedVolume(this.client, pod, claim);
+      const source = yield* getClaimedVolume(this.client, pod, claim);
       const mounted = this.mountPersistent(source);
       return { ...mounted, isReadOnly: persistentVolumeClaim?.readOnly === true };
     }
@@ -106,14 +106,14 @@ export class PodDisk {
     if (spec.local !== undefined) {
       const { path } = spec.local;
       if (this.machine.files.stat(path) === undefined) {
-        throw new MountProblem(
+        throw new MountError(
           `MountVolume.NewMounter initialization failed for volume "${name}" : ` +
             `path "${path}" does not exist`,
         );
       }
       return { files: this.machine.files, path: normalizePath(path), isReadOnly: false };
     }
-    throw new MountProblem(
+    throw new MountError(
       `MountVolume.SetUp failed for volume "${name}" : ` +
         `kubarium has no volumes of this kind (${volumeSourcesOf(spec)[0] ?? 'unknown'})`,
     );
@@ -124,7 +124,7 @@ export class PodDisk {
     const { files } = this.machine;
     const entry = files.stat(path);
     const fail = (what: string) => {
-      throw new MountProblem(
+      throw new MountError(
         `MountVolume.SetUp failed for volume "${name}" : hostPath type check failed: ${path} is not ${what}`,
       );
     };
@@ -140,10 +140,10 @@ export class PodDisk {
     return { files, path: normalizePath(path), isReadOnly: false };
   }
 
-  private *payloadOf(pod: Pod, volume: Volume, facts: EnvironmentFacts): Coroutine<Payload> {
+  private *payloadOf(pod: Pod, volume: Volume, facts: EnvironmentInputs): Coroutine<Payload> {
     const { configMap, secret, projected, downwardAPI, name } = volume;
     const fail = (why: string): never => {
-      throw new MountProblem(`MountVolume.SetUp failed for volume "${name}" : ${why}`);
+      throw new MountError(`MountVolume.SetUp failed for volume "${name}" : ${why}`);
     };
     const namespace = pod.metadata.namespace ?? 'default';
     if (configMap !== undefined) return yield* configMapPayload(namespace, configMap, facts, fail);
@@ -156,7 +156,7 @@ export class PodDisk {
   private *projectedPayload(
     pod: Pod,
     { sources = [] }: ProjectedVolumeSource,
-    facts: EnvironmentFacts,
+    facts: EnvironmentInputs,
     fail: (why: string) => never,
   ): Coroutine<Payload> {
     const namespace = pod.metadata.namespace ?? 'default';
@@ -333,7 +333,7 @@ export const isLive = ({ configMap, secret, downwardAPI, projected }: Volume): b
 function* configMapPayload(
   namespace: string,
   source: Pick<ConfigMapVolumeSource, 'name' | 'items' | 'optional'>,
-  facts: EnvironmentFacts,
+  facts: EnvironmentInputs,
   fail: (why: string) => never,
 ): Coroutine<Payload> {
   const data = configMapData(yield* facts.configMap(namespace, source.name ?? ''));
@@ -343,7 +343,7 @@ function* configMapPayload(
 function* secretPayload(
   namespace: string,
   source: Pick<SecretVolumeSource, 'secretName' | 'items' | 'optional'>,
-  facts: EnvironmentFacts,
+  facts: EnvironmentInputs,
   fail: (why: string) => never,
 ): Coroutine<Payload> {
   const data = secretData(yield* facts.secret(namespace, source.secretName ?? ''));
@@ -370,7 +370,7 @@ function choose(
 function downwardPayload(
   pod: Pod,
   items: readonly DownwardAPIVolumeFile[],
-  facts: EnvironmentFacts,
+  facts: EnvironmentInputs,
 ): Payload {
   const payload: Payload = {};
   for (const { path, fieldRef, resourceFieldRef } of items) {

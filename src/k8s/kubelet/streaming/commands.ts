@@ -1,21 +1,22 @@
 /**
- * A command in a container (exec), and a container's own process (attach): standard streams over
- * channels. Upstream: pkg/kubelet/kubelet_pods.go (GetExec, GetAttach) and containerd's
- * internal/cri/server/container_{exec,attach}.go. Simplified: a terminal's lines come whole, edited
- * by whoever shows it.
+ * exec and attach: carries the standard streams of a command, or of a container's main process,
+ * over channels. Upstream: pkg/kubelet/kubelet_pods.go (GetExec, GetAttach) and containerd's
+ * internal/cri/server/container_{exec,attach}.go.
+ *
+ * Simplified: in exec and attach, the client edits terminal input and sends whole lines.
  */
 import { Inbox, type Tty, interrupt } from '../../../host/index.ts';
 import type { Container } from '../../../host/runtime/index.ts';
 import { type ApiRequest, channels } from '../../client/wire.ts';
 import type { NodeContext } from '../context.ts';
-import { flagOf } from '../log-reader.ts';
+import { queryFlag } from '../log-reader.ts';
 import type { PodWorker } from '../pod-worker.ts';
-import type { Reply, Session } from './reply.ts';
+import type { ResponseWriter, StreamSession } from './response-writer.ts';
 
-/** What may wait for a command that does not read; a real pipe would stop its writer instead. */
-const unreadMost = 64 * 1024 * 1024;
+/** The maximum unread input of a command. A real pipe would block its writer instead. */
+const maxUnreadBytes = 64 * 1024 * 1024;
 
-/** Who asks for what. */
+/** A streaming request and the container that it is for. */
 export interface StreamRequest {
   readonly worker: PodWorker;
   /** The container's name. */
@@ -33,22 +34,22 @@ function runningContainer(
 
 export function exec(
   kubelet: NodeContext,
-  asked: StreamRequest,
-  reply: Reply,
-): Session | undefined {
-  const container = runningContainer(kubelet, asked);
+  target: StreamRequest,
+  reply: ResponseWriter,
+): StreamSession | undefined {
+  const container = runningContainer(kubelet, target);
   if (container === undefined) {
-    reply.whole(500, `container not found ("${asked.name}")`);
+    reply.respond(500, `container not found ("${target.name}")`);
     return undefined;
   }
-  const { query } = asked.request;
+  const { query } = target.request;
   const words = query?.['command'] ?? [];
-  const hasTty = flagOf(query, 'tty');
+  const hasTty = queryFlag(query, 'tty');
   const tty: Tty | undefined = hasTty
     ? { columns: 80, rows: 24, foreground: [], isAtPrompt: false }
     : undefined;
   const stdin = new Inbox<string>();
-  if (!flagOf(query, 'stdin')) stdin.close();
+  if (!queryFlag(query, 'stdin')) stdin.close();
   const sink = (channel: number) => ({
     write: (text: string) => {
       if (text !== '') reply.data(channel, text);
@@ -57,7 +58,7 @@ export function exec(
     end: () => undefined,
   });
   const stdout = sink(channels.stdout);
-  reply.begin(101);
+  reply.openStream(101);
   const started = kubelet.runtime.exec(container.id, {
     command: typeof words === 'string' ? [words] : words,
     stdin,
@@ -76,7 +77,7 @@ export function exec(
   return {
     data: (channel, text, isEnd) => {
       unread = stdin.size === 0 ? text.length : unread + text.length;
-      if (unread > unreadMost) {
+      if (unread > maxUnreadBytes) {
         reply.error('error executing command in container: the command does not read its input');
         stdin.close();
       } else input({ stdin, tty }, channel, text, isEnd);
@@ -91,17 +92,17 @@ export function exec(
 
 export function attach(
   kubelet: NodeContext,
-  asked: StreamRequest,
-  reply: Reply,
-): Session | undefined {
-  const container = runningContainer(kubelet, asked);
-  const { name, namespace = '' } = asked.worker.pod.metadata;
+  target: StreamRequest,
+  reply: ResponseWriter,
+): StreamSession | undefined {
+  const container = runningContainer(kubelet, target);
+  const { name, namespace = '' } = target.worker.pod.metadata;
   if (container === undefined) {
-    reply.whole(500, `container ${asked.name} not found in pod ${name}_${namespace}`);
+    reply.respond(500, `container ${target.name} not found in pod ${name}_${namespace}`);
     return undefined;
   }
-  reply.begin(101);
-  const hasInput = flagOf(asked.request.query, 'stdin');
+  reply.openStream(101);
+  const hasInput = queryFlag(target.request.query, 'stdin');
   const unwatch = container.log.watch((stream, text) => reply.data(channels[stream], text));
   const unfollow = container.log.follow(() => {
     if (!container.log.isEnded) return;

@@ -1,57 +1,59 @@
 /**
- * Ports of a Pod for a client far away: each pair of channels (2i: data, 2i + 1: errors) is one
- * connection to 127.0.0.1 inside the sandbox's network namespace. A pair begins when its port is
- * named: in the query's `ports`, in their order, or as a text on the pair's error channel.
- * Upstream: kubelet/cri/streaming/portforward and containerd's
- * internal/cri/server/sandbox_portforward_linux.go. Simplified: connections carry HTTP or text.
+ * Port forwarding: each pair of channels (2i for data, 2i + 1 for errors) is one connection to
+ * 127.0.0.1 in the sandbox's network namespace. A pair opens when its port is named: in the query's
+ * `ports`, in order, or as text on the pair's error channel. Upstream:
+ * kubelet/cri/streaming/portforward and containerd's
+ * internal/cri/server/sandbox_portforward_linux.go.
+ *
+ * Simplified: forwarded ports carry only HTTP or text.
  */
 import type { Connection, NetNamespace, Process } from '../../../host/index.ts';
 import { RequestReader, textOfPayload } from '../../../host/net/http-text.ts';
 import { isHttpResponse } from '../../../host/net/http.ts';
 import type { Sandbox } from '../../../host/runtime/index.ts';
 import type { NodeContext } from '../context.ts';
-import { valueOf } from '../log-reader.ts';
+import { queryValue } from '../log-reader.ts';
 import type { StreamRequest } from './commands.ts';
-import type { Reply, Session } from './reply.ts';
+import type { ResponseWriter, StreamSession } from './response-writer.ts';
 
-/** How long the other direction has when one has ended. */
+/** How long a connection stays open after the client has closed its direction. */
 const graceMs = 1_000;
 
 export function portForward(
   kubelet: NodeContext,
   { worker, request }: StreamRequest,
-  reply: Reply,
-): Session | undefined {
+  reply: ResponseWriter,
+): StreamSession | undefined {
   const { sandboxes } = kubelet.runtime.recordsOf(worker.uid);
   const sandbox = sandboxes.findLast(({ isReady }) => isReady);
   if (sandbox?.net === undefined || sandbox.pause === undefined) {
     const { name, namespace = '' } = worker.pod.metadata;
-    reply.whole(500, `pod not found ("${name}_${namespace}")`);
+    reply.respond(500, `pod not found ("${name}_${namespace}")`);
     return undefined;
   }
-  reply.begin(101);
-  const session = new Forwarding(sandbox, sandbox.net, sandbox.pause, reply);
-  const ports = valueOf(request.query, 'ports') ?? '';
+  reply.openStream(101);
+  const session = new PortForwardSession(sandbox, sandbox.net, sandbox.pause, reply);
+  const ports = queryValue(request.query, 'ports') ?? '';
   if (ports !== '') ports.split(',').forEach((port, i) => session.open(i, Number(port)));
   return session;
 }
 
-class Forwarding implements Session {
+class PortForwardSession implements StreamSession {
   private readonly sandbox: Sandbox;
   private readonly net: NetNamespace;
   private readonly owner: Process;
-  private readonly reply: Reply;
+  private readonly reply: ResponseWriter;
   private readonly address: number;
   private readonly pairs = new Map<number, Pair>();
 
   // oxlint-disable-next-line max-params -- a sandbox with what is known to be there
-  constructor(sandbox: Sandbox, net: NetNamespace, owner: Process, reply: Reply) {
+  constructor(sandbox: Sandbox, net: NetNamespace, owner: Process, reply: ResponseWriter) {
     this.sandbox = sandbox;
     this.net = net;
     this.owner = owner;
     this.reply = reply;
     this.address = owner.site.register(this);
-    owner.onExit(() => this.lost());
+    owner.onExit(() => this.onSandboxGone());
   }
 
   data(channel: number, text: string, isEnd: boolean): void {
@@ -70,7 +72,7 @@ class Forwarding implements Session {
     if (isEnd) this.owner.site.after(graceMs, this.address, { id });
   }
 
-  /** Called by the kernel only: a pair's client has had nothing more to say for a while. */
+  /** Called by the kernel only: closes a pair whose grace period is over. */
   receive({ id }: { readonly id: number }): void {
     this.end(id);
   }
@@ -88,7 +90,7 @@ class Forwarding implements Session {
       {
         received: (payload) => this.received(id, payload),
         closed: (reason) => {
-          if (reason !== 'closed') this.reply.data(2 * id + 1, this.refusal(port, reason));
+          if (reason !== 'closed') this.reply.data(2 * id + 1, this.formatError(port, reason));
           this.end(id);
         },
       },
@@ -112,8 +114,8 @@ class Forwarding implements Session {
     this.reply.data(2 * id, '', true);
   }
 
-  /** The sandbox is gone, and with it whoever could have answered. */
-  private lost(): void {
+  /** Ends the stream when the sandbox is gone. */
+  private onSandboxGone(): void {
     this.reply.end();
     this.close();
   }
@@ -124,7 +126,7 @@ class Forwarding implements Session {
     this.owner.site.unregister(this.address);
   }
 
-  private refusal(port: number, reason: string): string {
+  private formatError(port: number, reason: string): string {
     const { id } = this.sandbox;
     const why = reason === 'refused' ? 'connection refused' : 'connection timed out';
     return (
@@ -139,7 +141,7 @@ class Forwarding implements Session {
 interface Pair {
   readonly connection: Connection;
   readonly reader: RequestReader;
-  /** The client wants no more after the next response. */
+  /** Whether to close the connection after the next response. */
   isLast: boolean;
 }
 

@@ -7,7 +7,7 @@ import { isInCidr, resolverConfig } from '../../../host/net/index.ts';
 import { type Outcome, type Pulled, rpcText, runtimeOf } from '../../../host/runtime/index.ts';
 import { systemdOf } from '../../../host/systemd.ts';
 import { kubernetesReleases, kubernetesVersion, releaseOf } from '../../../k8s/client/index.ts';
-import { endpointProblem } from '../../../k8s/kubelet/index.ts';
+import { runtimeEndpointProblem } from '../../../k8s/kubelet/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { findProgram } from '../../../shell/find-program.ts';
 import { ShellState } from '../../../shell/state.ts';
@@ -298,7 +298,7 @@ export function lookAt(call: Call, checks: readonly Check[]): void {
 
 /** Why nobody answers at the runtime's socket; undefined when it does. */
 export function runtimeProblem(call: Call): string | undefined {
-  const problem = endpointProblem(call.process.machine, criSocketOf(call));
+  const problem = runtimeEndpointProblem(call.process.machine, criSocketOf(call));
   return problem && `failed to create new CRI runtime service: ${problem}`;
 }
 

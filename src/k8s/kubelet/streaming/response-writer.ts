@@ -1,21 +1,21 @@
 /**
- * The kubelet's answer to one request: whole, or a stream with channels that ends with a Status on
- * the error channel. Upstream: kubelet/cri/streaming/remotecommand and apimachinery
+ * The kubelet's response to one request: either complete, or a stream with channels that ends with
+ * a Status on the error channel. Upstream: kubelet/cri/streaming/remotecommand and apimachinery
  * pkg/util/remotecommand; simplified: always the fourth version of that protocol.
  */
 import type { Json } from '../../../lib/json.ts';
 import type { Connection } from '../../../host/index.ts';
 import { channels, type ServerMessage } from '../../client/wire.ts';
 
-/** Takes what the client sends on a stream's channels. */
-export interface Session {
+/** Receives the data that the client sends on a stream's channels. */
+export interface StreamSession {
   data?(channel: number, text: string, isEnd: boolean): void;
   /** The client is gone. */
   ended?(): void;
 }
 
 /** Answers one request on its connection. */
-export class Reply {
+export class ResponseWriter {
   private readonly connection: Connection;
   private readonly id: number;
   private isOver = false;
@@ -25,17 +25,17 @@ export class Reply {
     this.id = id;
   }
 
-  whole(status: number, body: Json): void {
+  respond(status: number, body: Json): void {
     this.send({ type: 'response', id: this.id, response: { status, body } });
     this.isOver = true;
   }
 
-  /** A refusal, as a Status. */
+  /** Responds with an error Status. */
   status(status: { readonly code?: number }): void {
-    this.whole(status.code ?? 500, status as unknown as Json);
+    this.respond(status.code ?? 500, status as unknown as Json);
   }
 
-  begin(status: number): void {
+  openStream(status: number): void {
     this.send({ type: 'response', id: this.id, response: { status, body: null }, isStream: true });
   }
 
@@ -43,7 +43,7 @@ export class Reply {
     this.send({ type: 'data', id: this.id, channel, text, ...(isEnd ? { isEnd } : {}) });
   }
 
-  /** The command has ended: its exit code goes over the error channel. */
+  /** Sends the command's exit code on the error channel and ends the stream. */
   exit(code: number): void {
     const failure = {
       status: 'Failure',
@@ -53,12 +53,12 @@ export class Reply {
       reason: 'NonZeroExitCode',
       details: { causes: [{ reason: 'ExitCode', message: String(code) }] },
     };
-    this.verdict(code === 0 ? { status: 'Success' } : failure);
+    this.endWithStatus(code === 0 ? { status: 'Success' } : failure);
   }
 
-  /** It could not be run. */
+  /** Reports that the command could not be run. */
   error(message: string): void {
-    this.verdict({
+    this.endWithStatus({
       status: 'Failure',
       message: `Internal error occurred: ${message}`,
       reason: 'InternalError',
@@ -72,12 +72,12 @@ export class Reply {
     this.isOver = true;
   }
 
-  /** Nobody listens any more. */
+  /** Discards further output, because the client is gone. */
   mute(): void {
     this.isOver = true;
   }
 
-  private verdict(status: Readonly<Record<string, Json>>): void {
+  private endWithStatus(status: Readonly<Record<string, Json>>): void {
     this.data(channels.error, JSON.stringify({ metadata: {}, ...status }));
     this.end();
   }

@@ -1,14 +1,16 @@
 import { networkFailureOf } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import type { NodeContext } from './context.ts';
-import { messageOf } from './object-reader.ts';
+import { responseErrorMessage } from './object-reader.ts';
 
 /**
- * Why a sign of life did not arrive, as Go tells it: with the call, if nobody answered.
- * @param verb `Get`. @param query before the timeout, which all these calls have.
+ * Formats a failed heartbeat request as Go does, with the URL if there was no response.
+ *
+ * @param verb such as `Get`.
+ * @param query the parameters before `timeout`, which all these requests have.
  */
 // oxlint-disable-next-line max-params -- a call and its answer
-export function failedCall(
+export function formatRequestError(
   { config }: Pick<NodeContext, 'config'>,
   verb: string,
   path: string,
@@ -16,7 +18,7 @@ export function failedCall(
   query = '',
 ): string {
   const failure = networkFailureOf(response);
-  if (failure === undefined) return messageOf(response);
+  if (failure === undefined) return responseErrorMessage(response);
   const { ip = '', port = 0 } = config.server ?? {};
   return `${verb} "https://${ip}:${port}${path}?${query}timeout=10s": ${failure.body}`;
 }

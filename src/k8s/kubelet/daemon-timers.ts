@@ -2,34 +2,34 @@ import type { Process } from '../../host/index.ts';
 import type { Coroutine, TimerHandle } from '../../kernel/index.ts';
 import { wait } from './task.ts';
 
-/** An event of an alarm, as it lies in the kernel's queue: data. */
-export interface AlarmEvent {
+/** The event that a timer puts into the kernel's queue. Plain data. */
+export interface DaemonTimerEvent {
   readonly type: 'alarm';
   readonly id: number;
-  /** What it is for, for whoever looks at the queue. */
+  /** The timer's purpose, for anyone who inspects the queue. */
   readonly what: string;
 }
 
-interface Alarm {
-  readonly ring: () => void;
+interface Timer {
+  readonly callback: () => void;
   readonly ticket: TimerHandle;
 }
 
-/** Timers of a daemon; all are off when its process ends. */
-export class Alarms {
+/** A daemon's timers. All are cancelled when its process ends. */
+export class DaemonTimers {
   private readonly process: Process;
-  private readonly alarms = new Map<number, Alarm>();
+  private readonly alarms = new Map<number, Timer>();
   private lastId = 0;
 
   constructor(process: Process) {
     this.process = process;
   }
 
-  /** Calls `ring` after `ms`, unless it is called off with the number that comes back. */
+  /** Calls `callback` after `ms`. Returns an ID for `cancel`. */
   after(ms: number, what: string, ring: () => void): number {
     this.lastId += 1;
-    const event: AlarmEvent = { type: 'alarm', id: this.lastId, what };
-    this.alarms.set(this.lastId, { ring, ticket: this.process.after(ms, event) });
+    const event: DaemonTimerEvent = { type: 'alarm', id: this.lastId, what };
+    this.alarms.set(this.lastId, { callback: ring, ticket: this.process.after(ms, event) });
     return this.lastId;
   }
 
@@ -40,17 +40,17 @@ export class Alarms {
     this.alarms.delete(id as number);
   }
 
-  /** Lets `ms` pass in a coroutine. */
+  /** Suspends a coroutine for `ms`. */
   *sleep(ms: number, what: string): Coroutine {
     yield* wait<undefined>((done) => this.after(ms, what, () => done(undefined)));
   }
 
-  /** Called by the daemon only: an event of its process. */
-  receive({ id }: AlarmEvent): void {
+  /** Fires a timer. The daemon calls this with the events of its process. */
+  receive({ id }: DaemonTimerEvent): void {
     const alarm = this.alarms.get(id);
     if (alarm === undefined) return;
     this.alarms.delete(id);
     this.process.cancel(alarm.ticket);
-    alarm.ring();
+    alarm.callback();
   }
 }

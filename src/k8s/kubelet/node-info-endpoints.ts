@@ -1,5 +1,5 @@
 /**
- * What a kubelet tells of itself: its Pods, and its configuration as far as it follows one.
+ * The kubelet's /pods and /configz endpoints. /configz shows only the settings that are simulated.
  * Upstream: pkg/kubelet/server/server.go (getPods), component-base/configz.
  */
 import type { Json } from '../../lib/json.ts';
@@ -9,19 +9,19 @@ import type { NodeContext } from './context.ts';
 import type { StatusManager } from './status-manager.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 
-/** What the pages are about. */
-export interface PagesContext extends Pick<NodeContext, 'config'> {
+/** The kubelet state that these endpoints show. */
+export interface NodeInfoContext extends Pick<NodeContext, 'config'> {
   readonly workers: ReadonlyMap<string, { readonly uid: string; readonly pod: Pod }>;
   readonly statuses: Pick<StatusManager, 'get'>;
 }
 
-/** Undefined for a path that is none of these. */
-export function nodePage(kubelet: PagesContext, path: string): Json | undefined {
+/** Returns the endpoint's response body, or undefined for any other path. */
+export function serveNodeInfo(kubelet: NodeInfoContext, path: string): Json | undefined {
   if (path === '/pods' || path === '/pods/') return podList(kubelet);
   return path === '/configz' ? { kubeletconfig: configuration(kubelet) } : undefined;
 }
 
-function podList({ workers, statuses }: PagesContext): Json {
+function podList({ workers, statuses }: NodeInfoContext): Json {
   const items = [...workers.values()].map(({ pod, uid }) => ({
     ...pod,
     status: statuses.get(uid) ?? pod.status ?? {},
@@ -29,7 +29,7 @@ function podList({ workers, statuses }: PagesContext): Json {
   return { kind: 'PodList', apiVersion: 'v1', metadata: {}, items } as unknown as Json;
 }
 
-function configuration({ config }: PagesContext): Json {
+function configuration({ config }: NodeInfoContext): Json {
   return {
     ...(config.staticPodPath === undefined ? {} : { staticPodPath: config.staticPodPath }),
     syncFrequency: formatGoDuration(timing.resyncInterval),
