@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { bytesOf } from '../kernel/bytes.ts';
-import { parseSession, type SessionFile } from '../world/session-file.ts';
+import { parseSession, type SessionFile } from '../session/session-file.ts';
 import { asMeant } from './as-meant.ts';
 import { savedText } from './saved-text.ts';
 

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { SessionFile } from '../world/session-file.ts';
+import type { SessionFile } from '../session/session-file.ts';
 
 /** The exit code of a world that broke (EX_SOFTWARE of sysexits.h). */
 export const crashCode = 70;

@@ -12,8 +12,8 @@ import {
   suggestWorldNames,
   worldByName,
 } from '../world/index.ts';
-import { openingOf } from '../world/session-clock.ts';
-import { isRefusal, parseSession, type SessionFile } from '../world/session-file.ts';
+import { openingOf } from '../session/session-clock.ts';
+import { isRefusal, parseSession, type SessionFile } from '../session/session-file.ts';
 import { descriptions } from './descriptions.ts';
 import { readText, reasonOf } from './files.ts';
 import { Mistake, numberFlag, textFlag, type Words } from './command.ts';

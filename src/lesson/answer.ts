@@ -1,6 +1,6 @@
 /** Converts what a learner typed or clicked to the `answer` variable of expressions. */
 import type { ApiObject } from '../api/object.ts';
-import type { ToldObject } from '../world/session-file.ts';
+import type { ToldObject } from '../session/session-file.ts';
 import type { AnswerRule } from './lesson.ts';
 import { toCelObject } from './values.ts';
 

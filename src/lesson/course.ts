@@ -1,5 +1,5 @@
 /** Types for courses, the catalogue and the cheat sheet. */
-import type { ToldObject } from '../world/session-file.ts';
+import type { ToldObject } from '../session/session-file.ts';
 import type { Difficulty, Lesson, LessonKind, Topic } from './lesson.ts';
 import type { LessonWords, Recap, Span, Term } from './words.ts';
 

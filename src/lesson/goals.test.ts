@@ -1,8 +1,8 @@
 /** Tests each kind of goal: when it is met, and the reason given when it is not. */
 import { describe, expect, test } from 'vitest';
 import { ClusterState } from '../trace/cluster-state.ts';
-import { Player } from '../world/player.ts';
-import type { ToldObject } from '../world/session-file.ts';
+import { Player } from '../session/player.ts';
+import type { ToldObject } from '../session/session-file.ts';
 import type { Goal, GoalView, Lesson, Quiz, Step } from './lesson.ts';
 import { Progress } from './progress.ts';
 

@@ -1,5 +1,5 @@
 /** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
-export type { LessonMove } from '../world/session-file.ts';
+export type { LessonMove } from '../session/session-file.ts';
 export type * from './lesson-view.ts';
 
 /** A boolean over the cluster in the Common Expression Language: see `scope.ts`. */

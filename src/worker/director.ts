@@ -4,7 +4,7 @@
  */
 import { type TraceEntry, timeResolution } from '../kernel/index.ts';
 import { defaultWorld, worldByName } from '../world/bare.ts';
-import { isRefusal, readSession, unknownWorld } from '../world/session-file.ts';
+import { isRefusal, readSession, unknownWorld } from '../session/session-file.ts';
 import { Queries } from './queries/queries.ts';
 import { hitBreakpoint } from './playback/breakpoints.ts';
 import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';
@@ -44,12 +44,12 @@ import { replayTimeLimit } from './playback/replay-time-limit.ts';
 import { isOpening, DeferredCode } from './deferred/deferred-code.ts';
 import { isReading } from './playback/reading.ts';
 import { missingCode, meetMissingCode } from './deferred/missing-code.ts';
-import { keepRecord } from './session-migration/keep-record.ts';
-import { BranchMigration } from './session-migration/branch-migration.ts';
+import { keepRecord } from './sessions/keep-record.ts';
+import { BranchMigration } from './sessions/branch-migration.ts';
 import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
-import type { TimelineEntry } from './playback/timeline-entry.ts';
+import type { TimelineEntry } from '../session/timeline-entry.ts';
 import { budgetMs, frameMs, quietMs, seekMs, spareMs } from './playback/time-budgets.ts';
 import { Timeline } from './playback/timeline.ts';
 

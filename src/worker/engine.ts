@@ -9,7 +9,7 @@ import { type Progress, createProgress } from '../lesson/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
 import { type Answer, World, type WorldDefinition } from '../world/bare.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
-import { type TimelineEntry, isMove, isSameEntry } from './playback/timeline-entry.ts';
+import { type TimelineEntry, isMove, isSameEntry } from '../session/timeline-entry.ts';
 import { interestOf } from './playback/interest.ts';
 import {
   type MachineDetails,
@@ -17,7 +17,7 @@ import {
   runMachineQuery,
 } from './queries/machine-query.ts';
 import { Observer } from './observer/observer.ts';
-import { CommandOutcomes } from './session-migration/command-outcomes.ts';
+import { CommandOutcomes } from '../session/migration/command-outcomes.ts';
 import type { Mark, TimedMove } from './protocol.ts';
 
 /** Conditions that stop an advance early. */

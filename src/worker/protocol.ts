@@ -4,7 +4,7 @@
  */
 import type { Reason } from '../k8s/client/reason.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
-import type { Refusal, SessionFile } from '../world/session-file.ts';
+import type { Refusal, SessionFile } from '../session/session-file.ts';
 import type { Input } from '../world/inputs/input.ts';
 import type { BrowserView } from './queries/browser-view.ts';
 import type { Activity } from './activity.ts';
@@ -41,13 +41,13 @@ export type {
   SessionFile,
   SessionRecord,
   TimedMove,
-} from '../world/session-file.ts';
+} from '../session/session-file.ts';
 export type { Fault, Input, TimedInput } from '../world/inputs/input.ts';
 /** A proxy for a director behind a WebSocket. */
 export { remoteDirector } from './director-calls.ts';
 /** Parses a lesson's fault text (`power-off worker-1`) into a fault. */
 export { faultOf } from '../world/inputs/fault-words.ts';
-export { interruptionIn } from '../world/interruption.ts';
+export { interruptionIn } from '../session/interruption.ts';
 export { asMeant } from '../api/as-meant.ts';
 
 // ── The cluster view ──────────────────────────────────────────────────────────────────────────

@@ -6,7 +6,7 @@ import { InlineEngine } from '../../src/worker/engine.ts';
 import type { Port, ShardApi, ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
 import { playParallel } from '../../src/worker/shards/play-parallel.ts';
 import { worldByName } from '../../src/world/index.ts';
-import { replay } from '../../src/world/session-replay.ts';
+import { replay } from '../../src/session/replay.ts';
 import written from '../workers/session.hash?raw';
 import { session } from '../workers/session.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import { toFragment } from '../../src/app/session/share.ts';
-import type { SessionFile } from '../../src/world/session-file.ts';
+import type { SessionFile } from '../../src/session/session-file.ts';
 import type { BrowserStore } from '../../tools/sessions/browser-store.ts';
 import {
   advanceToCount,

@@ -8,7 +8,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Player } from '../../src/world/player.ts';
+import { Player } from '../../src/session/player.ts';
 import { isRewriting } from '../rewriting.ts';
 
 const path = join(import.meta.dirname, 'recorded.txt');

@@ -5,7 +5,7 @@
  */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../src/kernel/index.ts';
-import { migrateSession } from '../../src/worker/session-migration/migrate-session.ts';
+import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
 import { outcomeOf } from '../../tools/sessions/outcome.ts';
 import { comparable, readRecorded } from './recorded.ts';
 

@@ -13,10 +13,10 @@ import { sourceIn } from '../../src/cli/lesson/author/named-way.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
 import { solvedStepsOf, type ResultFile } from '../../src/lesson/result.ts';
 import { InlineEngine, unlimited } from '../../src/worker/engine.ts';
-import { mergeEntries } from '../../src/worker/playback/timeline-entry.ts';
+import { mergeEntries } from '../../src/session/timeline-entry.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 import { worldByName } from '../../src/world/index.ts';
-import type { SessionFile } from '../../src/world/session-file.ts';
+import type { SessionFile } from '../../src/session/session-file.ts';
 
 const folder = join(import.meta.dirname, 'cd656bc');
 const read = <T>(file: string): T => JSON.parse(readFileSync(join(folder, file), 'utf8')) as T;

@@ -1,7 +1,7 @@
 /** A recorded session, and what of it must come out again. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { isRefusal, parseSession, type SessionFile } from '../../src/world/session-file.ts';
+import { isRefusal, parseSession, type SessionFile } from '../../src/session/session-file.ts';
 import { type Outcome, readState } from '../../tools/sessions/outcome.ts';
 
 /** Folders of releases. */

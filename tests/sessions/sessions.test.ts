@@ -6,7 +6,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { migrateSession } from '../../src/worker/session-migration/migrate-session.ts';
+import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
 import { outcomeOf } from '../../tools/sessions/outcome.ts';
 import { comparable, readRecorded, releases, sessionsOf } from './recorded.ts';
 

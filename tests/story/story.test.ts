@@ -15,7 +15,7 @@ import { type Sentence, plain } from '../../src/app/words/story.ts';
 import { storyIn as chinese } from '../../src/app/words/story.zh.ts';
 import { Observer } from '../../src/worker/observer/observer.ts';
 import { worldByName } from '../../src/world/index.ts';
-import { Player, durationMs } from '../../src/world/player.ts';
+import { Player, durationMs } from '../../src/session/player.ts';
 import { Onlooker } from './onlooker.ts';
 import { isRewriting } from '../rewriting.ts';
 

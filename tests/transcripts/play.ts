@@ -13,7 +13,7 @@
  *
  * All else is output. A second passes before each command, as for somebody who types.
  */
-import { durationMs, Player } from '../../src/world/player.ts';
+import { durationMs, Player } from '../../src/session/player.ts';
 
 /** When the clock of a transcript's world begins: on a Monday morning in January 2026. */
 const epoch = 1_767_600_000_000;

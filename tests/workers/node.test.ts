@@ -9,7 +9,7 @@ import { InlineEngine } from '../../src/worker/engine.ts';
 import { threadsOf } from '../../src/cli/threads.ts';
 import { playParallel } from '../../src/worker/shards/play-parallel.ts';
 import { worldByName } from '../../src/world/index.ts';
-import { replay } from '../../src/world/session-replay.ts';
+import { replay } from '../../src/session/replay.ts';
 import { session } from './session.ts';
 
 const unlimited = { stopsAtInterest: false, isOver: () => false };

@@ -1,7 +1,7 @@
 /** A cluster that was built on bare machines by an article's commands is the one that worlds open with. */
 import { expect, test } from 'vitest';
 import type { Files } from '../../src/host/index.ts';
-import { Player } from '../../src/world/player.ts';
+import { Player } from '../../src/session/player.ts';
 
 const epoch = 1_767_600_000_000;
 const token = 'abcdef.0123456789abcdef';

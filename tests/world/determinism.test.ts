@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { historyHash, minute, runLockstep } from '../../src/kernel/index.ts';
 import { runChaos } from '../../src/verify/chaos/chaos.ts';
 import { World, worldByName } from '../../src/world/index.ts';
-import { replay } from '../../src/world/session-replay.ts';
-import type { SessionFile } from '../../src/world/session-file.ts';
+import { replay } from '../../src/session/replay.ts';
+import type { SessionFile } from '../../src/session/session-file.ts';
 
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
 const definition = worldByName('three-nodes')!;

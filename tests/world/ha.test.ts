@@ -5,7 +5,7 @@ import { type TraceEntry, historyHash, runLockstep } from '../../src/kernel/inde
 import { runChaos } from '../../src/verify/chaos/chaos.ts';
 import { ClusterState } from '../../src/trace/cluster-state.ts';
 import { World, worldByName } from '../../src/world/index.ts';
-import { Player } from '../../src/world/player.ts';
+import { Player } from '../../src/session/player.ts';
 import { recordOf } from '../../src/trace/records.ts';
 
 const epoch = 1_767_600_000_000;

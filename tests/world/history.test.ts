@@ -1,7 +1,7 @@
 /** The stage draws what history tells: a write that is missing there is a Pod that never goes. */
 import { expect, test } from 'vitest';
 import type { TraceEntry } from '../../src/kernel/index.ts';
-import { Player } from '../../src/world/player.ts';
+import { Player } from '../../src/session/player.ts';
 
 test('seed 700170: history has a write whose API server dies before it hears of it', () => {
   const written: unknown[] = [];

@@ -2,7 +2,7 @@
 import type { ClientMessage, ServerMessage } from '../../src/k8s/client/wire.ts';
 import { type TraceEntry, timeResolution } from '../../src/kernel/index.ts';
 import type { TimedInput } from '../../src/world/index.ts';
-import type { SessionFile } from '../../src/world/session-file.ts';
+import type { SessionFile } from '../../src/session/session-file.ts';
 
 interface Command {
   readonly at: number;

@@ -5,8 +5,8 @@
 import type { ApiObject } from '../../src/api/object.ts';
 import { descriptions } from '../../src/cli/descriptions.ts';
 import type { World } from '../../src/world/index.ts';
-import { replay } from '../../src/world/session-replay.ts';
-import type { SessionFile } from '../../src/world/session-file.ts';
+import { replay } from '../../src/session/replay.ts';
+import type { SessionFile } from '../../src/session/session-file.ts';
 import { ClusterState } from '../../src/trace/cluster-state.ts';
 import { CommandLog } from './command-log.ts';
 

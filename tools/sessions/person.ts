@@ -1,6 +1,6 @@
 /** Somebody at the page: reads what it shows, types, waits for prompts, breaks things. */
 import { faultOf } from '../../src/world/inputs/fault-words.ts';
-import { durationMs } from '../../src/world/player.ts';
+import { durationMs } from '../../src/session/player.ts';
 import type { Director, Input, ViewUpdate } from '../../src/worker/protocol.ts';
 import type { Step } from './scenario.ts';
 

@@ -1,5 +1,5 @@
 /** Plays a scenario on the page's own director, and exports its session as the page does. */
-import type { SessionFile } from '../../src/world/session-file.ts';
+import type { SessionFile } from '../../src/session/session-file.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 import { Person } from './person.ts';
 import type { Scenario } from './scenario.ts';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { parse } from 'yaml';
-import { durationMs } from '../../src/world/player.ts';
+import { durationMs } from '../../src/session/player.ts';
 import type { PageMessage, ServedMessage } from '../../src/worker/protocol.ts';
 import { Person } from './person.ts';
 import type { Step, Scenario } from './scenario.ts';

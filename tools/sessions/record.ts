@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { isRefusal, parseSession } from '../../src/world/session-file.ts';
+import { isRefusal, parseSession } from '../../src/session/session-file.ts';
 import { toFragment } from '../../src/app/session/share.ts';
 import { playScript } from './play-script.ts';
 import { playOnPage } from './play-on-page.ts';

@@ -1,8 +1,8 @@
 /** Measures seeking to any point in a ten-minute session. */
 import { performance } from 'node:perf_hooks';
 import type { TimedInput } from '../../world/index.ts';
-import { replay } from '../../world/session-replay.ts';
-import type { SessionFile } from '../../world/session-file.ts';
+import { replay } from '../../session/replay.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import '../../worker/deferred/late.ts';
 import { usualEpoch } from '../open-world.ts';

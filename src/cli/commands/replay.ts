@@ -4,10 +4,10 @@
  */
 import { timeResolution, type TraceSink } from '../../kernel/index.ts';
 import { playParallel } from '../../worker/shards/play-parallel.ts';
-import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
+import { migrateSession } from '../../worker/sessions/migrate-session.ts';
 import { type World, worldByName } from '../../world/index.ts';
-import { replay as replaySession } from '../../world/session-replay.ts';
-import type { SessionFile } from '../../world/session-file.ts';
+import { replay as replaySession } from '../../session/replay.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import { mainTerminal } from '../../world/inputs/input-handler.ts';
 import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';

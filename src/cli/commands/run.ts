@@ -1,7 +1,7 @@
 /** `kubarium run`: a script on the console of a fresh world, as fast as it will go. */
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { asMeant } from '../../api/as-meant.ts';
-import { withRecord } from '../../worker/session-migration/with-record.ts';
+import { withRecord } from '../../worker/sessions/with-record.ts';
 import type { TimedInput } from '../../world/index.ts';
 import { Mistake, textFlag, type Words } from '../command.ts';
 import { usages } from '../usages.ts';

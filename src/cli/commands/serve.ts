@@ -1,6 +1,6 @@
 /** `kubarium serve`: a world in real time, its API for real clients, and the app. */
-import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
-import { withRecord } from '../../worker/session-migration/with-record.ts';
+import { migrateSession } from '../../worker/sessions/migrate-session.ts';
+import { withRecord } from '../../worker/sessions/with-record.ts';
 import { roundTime, type TraceEntry } from '../../kernel/index.ts';
 import { serveApp } from '../bridge/app-server.ts';
 import type { KeyPair } from '../bridge/certificates.ts';

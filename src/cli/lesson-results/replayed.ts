@@ -2,10 +2,10 @@
 import type { Lesson } from '../../lesson/lesson.ts';
 import { solvedStepsOf } from '../../lesson/result.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
-import { mergeEntries } from '../../worker/playback/timeline-entry.ts';
-import { migrateSession } from '../../worker/session-migration/migrate-session.ts';
+import { mergeEntries } from '../../session/timeline-entry.ts';
+import { migrateSession } from '../../worker/sessions/migrate-session.ts';
 import { worldByName } from '../../world/index.ts';
-import type { SessionFile } from '../../world/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import { descriptions } from '../descriptions.ts';
 
 /** @returns the steps that were solved, by id; none when it was played in another world. */

@@ -2,12 +2,12 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { Lesson, LessonMove, LessonView } from '../../lesson/lesson.ts';
-import type { ToldObject, SessionFile } from '../../world/session-file.ts';
+import type { ToldObject, SessionFile } from '../../session/session-file.ts';
 import { type PlacedAction, namesIn, withNames, actionText } from '../../lesson/read/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
-import { openingOf } from '../../world/session-clock.ts';
-import { Player, stillRunning } from '../../world/player.ts';
+import { openingOf } from '../../session/session-clock.ts';
+import { Player, stillRunning } from '../../session/player.ts';
 import {
   setupInputs,
   stepSetupInputs,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TraceEntry } from '../../kernel/index.ts';
-import { Player } from '../../world/player.ts';
+import { Player } from '../../session/player.ts';
 import { partsOf } from './parts-of.ts';
 import { visitOf, type VisitRecord } from './record.ts';
 import { resolveUrl } from './resolve-url.ts';

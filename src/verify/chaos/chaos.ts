@@ -21,7 +21,7 @@ import {
   invariants,
   nameOf,
 } from '../invariants/index.ts';
-import type { SessionFile } from '../../world/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import type { TimedInput } from '../../world/inputs/input.ts';
 import { World } from '../../world/world.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Player } from '../../world/player.ts';
+import { Player } from '../../session/player.ts';
 import type { BrowserView } from '../protocol.ts';
 import { worldByName } from '../../world/index.ts';
 import { Observer } from './observer.ts';

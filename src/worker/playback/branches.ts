@@ -1,5 +1,5 @@
 /** Compares the branches of a session: where they diverge, and which inputs differ. */
-import { type TimelineEntry, inputsOf, isSameEntry } from './timeline-entry.ts';
+import { type TimelineEntry, inputsOf, isSameEntry } from '../../session/timeline-entry.ts';
 import type { Branch, Input } from '../protocol.ts';
 
 /** One branch: its inputs, and how far it has been played. */

@@ -3,7 +3,12 @@ import { type Ms, minute } from '../../kernel/index.ts';
 import { setupRun } from '../../lesson/progress.ts';
 import type { Engine } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
-import { isMove, mergeEntries, nextInputTime, type TimelineEntry } from './timeline-entry.ts';
+import {
+  isMove,
+  mergeEntries,
+  nextInputTime,
+  type TimelineEntry,
+} from '../../session/timeline-entry.ts';
 import { type Lesson, type LessonMove, type Setup, type TimedInput, faultOf } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
 

@@ -5,7 +5,7 @@
  */
 import type { Ms } from '../../kernel/index.ts';
 import { InlineEngine, type EngineOptions } from '../engine.ts';
-import type { TimelineEntry } from './timeline-entry.ts';
+import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import type { Lesson } from '../protocol.ts';
 import { missingCode } from '../deferred/missing-code.ts';
 

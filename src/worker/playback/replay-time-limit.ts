@@ -1,6 +1,6 @@
 /** Skips the idle time at the end of a session that is slow to open. */
 import type { Ms } from '../../kernel/index.ts';
-import type { TimelineEntry } from './timeline-entry.ts';
+import type { TimelineEntry } from '../../session/timeline-entry.ts';
 
 /** A replay may stop after `timeoutMs` of real time, if it is `idleMs` past the last input. */
 const timeoutMs = 4_000;

@@ -1,7 +1,7 @@
 /** The branches of a session: every history that was played. */
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
 import { worldByName } from '../../world/bare.ts';
-import { openingOf } from '../../world/session-clock.ts';
+import { openingOf } from '../../session/session-clock.ts';
 import { branchViews, isPrefixOf, divergenceTime, describeInput } from './branches.ts';
 import type { EngineOptions } from '../engine.ts';
 import {
@@ -14,7 +14,7 @@ import {
   nextInputTime,
   movesOf,
   scriptedTimes,
-} from './timeline-entry.ts';
+} from '../../session/timeline-entry.ts';
 import type {
   Branch,
   CrashReport,

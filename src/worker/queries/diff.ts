@@ -7,9 +7,9 @@ import type { Json, JsonObject } from '../../lib/json.ts';
 import { minute } from '../../kernel/index.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { worldByName } from '../../world/bare.ts';
-import type { SessionFile } from '../../world/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import { InlineEngine } from '../engine.ts';
-import { nextInputTime, type TimelineEntry } from '../playback/timeline-entry.ts';
+import { nextInputTime, type TimelineEntry } from '../../session/timeline-entry.ts';
 import type { DiffView } from '../protocol.ts';
 
 /** A script number that no script of the session has. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ClusterState } from '../../trace/cluster-state.ts';
-import { Player } from '../../world/player.ts';
+import { Player } from '../../session/player.ts';
 import { findStuckObject } from './stuck.ts';
 
 const epoch = Date.UTC(2026, 0, 5, 8);

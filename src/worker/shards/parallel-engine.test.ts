@@ -1,7 +1,7 @@
 /** Handing nodes over to shards in mid-session must not change the history. */
 import { describe, expect, it } from 'vitest';
 import { worldByName } from '../../world/index.ts';
-import { replay } from '../../world/session-replay.ts';
+import { replay } from '../../session/replay.ts';
 import { session } from '../../../tests/workers/session.ts';
 import { ShardWorkers } from './shard-workers.ts';
 import { InlineEngine } from '../engine.ts';

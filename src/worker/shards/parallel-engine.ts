@@ -19,7 +19,7 @@ import {
   runMachineQuery,
 } from '../queries/machine-query.ts';
 import type { Observer } from '../observer/observer.ts';
-import { type TimelineEntry, isMove } from '../playback/timeline-entry.ts';
+import { type TimelineEntry, isMove } from '../../session/timeline-entry.ts';
 import type { Mark, TimedMove } from '../protocol.ts';
 
 /** A shard that has taken over its machines. */

@@ -5,7 +5,7 @@ import { type InlineEngine, unlimited } from '../engine.ts';
 import type { ShardHandle } from './lockstep-protocol.ts';
 import { ParallelEngine } from './parallel-engine.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
-import { type TimelineEntry, inputsOf } from '../playback/timeline-entry.ts';
+import { type TimelineEntry, inputsOf } from '../../session/timeline-entry.ts';
 
 /** Starts a worker for a shard. */
 export type StartShard = () => Promise<ShardHandle>;

@@ -1,5 +1,5 @@
 /** Links that `lesson check` prints and `lesson preview` answers: a way through a lesson, on the page's timeline. */
-import type { SessionFile } from '../../../world/session-file.ts';
+import type { SessionFile } from '../../../session/session-file.ts';
 import type { Finding } from '../findings.ts';
 import { Learner } from '../learner.ts';
 import { sourceIn, wayCalled } from './named-way.ts';

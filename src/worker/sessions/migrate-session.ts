@@ -1,10 +1,10 @@
 /** Migrates a saved session on the command line: at once, from its beginning to its end. */
 import { worldByName } from '../../world/bare.ts';
-import type { SessionFile } from '../../world/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import { type EngineOptions, unlimited } from '../engine.ts';
-import { inputsOf } from '../playback/timeline-entry.ts';
-import { dependsOnHistory } from './depends-on-history.ts';
-import { replayHistory } from './replay-history.ts';
+import { inputsOf } from '../../session/timeline-entry.ts';
+import { dependsOnHistory } from '../../session/migration/depends-on-history.ts';
+import { replayHistory } from '../../session/migration/replay-history.ts';
 
 /** The same session, with all that this program must know to play it as it was. */
 export function migrateSession(

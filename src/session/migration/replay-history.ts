@@ -4,9 +4,9 @@
  * of choices assigns it to one, and the history is played once more.
  */
 import { type RecordedChoices, type Ms, timeResolution } from '../../kernel/index.ts';
-import { InlineEngine, type AdvanceLimits, type EngineOptions } from '../engine.ts';
-import { inputsOf, isMove, type TimelineEntry } from '../playback/timeline-entry.ts';
-import type { Mark } from '../protocol.ts';
+import { InlineEngine, type AdvanceLimits, type EngineOptions } from '../../worker/engine.ts';
+import { inputsOf, isMove, type TimelineEntry } from '../timeline-entry.ts';
+import type { Mark } from '../../worker/protocol.ts';
 import { InputAdapter } from './input-adapter.ts';
 import { NameAssignment } from './name-assignment.ts';
 import { dependsOnHistory } from './depends-on-history.ts';

@@ -5,9 +5,9 @@ import type { Seek } from '../playback/seek.ts';
 import type { DeferredCode } from '../deferred/deferred-code.ts';
 import type { SessionDifference } from '../protocol.ts';
 import type { ReplayCheckpoints } from '../playback/replay-checkpoints.ts';
-import { inputsOf } from '../playback/timeline-entry.ts';
+import { inputsOf } from '../../session/timeline-entry.ts';
 import type { Timeline } from '../playback/timeline.ts';
-import { dependsOnHistory } from './depends-on-history.ts';
+import { dependsOnHistory } from '../../session/migration/depends-on-history.ts';
 
 /** What a director plays with. */
 export interface MigrationContext {

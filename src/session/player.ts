@@ -1,7 +1,7 @@
 /** Somebody at the keyboard of a fresh cluster: types, waits for the prompt, reads what is printed. */
 import type { TraceSink } from '../kernel/index.ts';
-import { faultOf } from './inputs/fault-words.ts';
-import { type Input, type TimedInput, World, worldByName } from './index.ts';
+import { faultOf } from '../world/inputs/fault-words.ts';
+import { type Input, type TimedInput, World, worldByName } from '../world/index.ts';
 import { interruptionIn } from './interruption.ts';
 import { parseGoDuration } from '../lib/go/duration.ts';
 

@@ -2,12 +2,12 @@
 import { type Ms, minute } from '../../kernel/index.ts';
 import type { InlineEngine, AdvanceLimits, EngineOptions } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from '../playback/advance-in-slices.ts';
-import { inputsOf, nextInputTime } from '../playback/timeline-entry.ts';
+import { inputsOf, nextInputTime } from '../../session/timeline-entry.ts';
 import type { SessionDifference, ReplayProgress } from '../protocol.ts';
 import type { BranchState } from '../playback/timeline.ts';
-import { restoreInputs } from './restore-inputs.ts';
-import { replayHistory, type ReplayedHistory } from './replay-history.ts';
-import { differencesFrom } from './session-record.ts';
+import { restoreInputs } from '../../session/migration/restore-inputs.ts';
+import { replayHistory, type ReplayedHistory } from '../../session/migration/replay-history.ts';
+import { differencesFrom } from '../../session/migration/session-record.ts';
 
 /** Simulated: what was restored is there after so long, or does not come. */
 const longest: Ms = 2 * minute;

@@ -2,9 +2,9 @@
  * A session's moments count from the boot of its world, but what people did, they did to a world that
  * was open. When a later release opens it earlier or later, everything moves along.
  */
-import { worldByName } from './definition.ts';
+import { worldByName } from '../world/definition.ts';
 import type { SavedBranch, SessionFile, SessionRecord, TimedMove } from './session-file.ts';
-import type { TimedInput } from './inputs/input.ts';
+import type { TimedInput } from '../world/inputs/input.ts';
 
 /** When worlds opened before sessions said so. */
 const firstOpenAt = 120_000;

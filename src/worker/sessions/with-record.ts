@@ -1,8 +1,8 @@
 /** A session that is saved by the command line, with what it keeps of its history. */
 import { worldByName } from '../../world/bare.ts';
-import type { SessionFile } from '../../world/session-file.ts';
+import type { SessionFile } from '../../session/session-file.ts';
 import { InlineEngine, type EngineOptions, unlimited } from '../engine.ts';
-import { recordOf } from './session-record.ts';
+import { recordOf } from '../../session/migration/session-record.ts';
 
 /** @param engine one that has played it to its end; without one it is played once more. */
 export async function withRecord(

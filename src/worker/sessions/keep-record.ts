@@ -22,7 +22,7 @@ export async function keepRecord(
   if (!isOld && engine.now > last + soon) return;
   const mark = await markOf(engine);
   if (mark !== undefined && branch.inputs.at(-1)?.at === last) {
-    const { recordOf } = await import('./session-record.ts');
+    const { recordOf } = await import('../../session/migration/session-record.ts');
     branch.record = recordOf(engine, inputs, mark);
   }
 }

@@ -1,6 +1,6 @@
 /** The entries of a branch: inputs to its world and moves in its lesson, each with its time. */
-import { type Ms, timeResolution, roundTime } from '../../kernel/index.ts';
-import type { TimedInput, TimedMove } from '../protocol.ts';
+import { type Ms, timeResolution, roundTime } from '../kernel/index.ts';
+import type { TimedInput, TimedMove } from '../worker/protocol.ts';
 
 export type TimelineEntry = TimedInput | TimedMove;
 

@@ -1,8 +1,8 @@
 /** Replays a session file in a new world. */
 import type { Ms } from '../kernel/index.ts';
-import { worldByName } from './definition.ts';
+import { worldByName } from '../world/definition.ts';
 import type { SessionFile } from './session-file.ts';
-import { World, type WorldOptions } from './world.ts';
+import { World, type WorldOptions } from '../world/world.ts';
 
 /** Plays a session again, up to a moment. Undefined when there is no such world. */
 export function replay(

@@ -5,8 +5,8 @@
 import type { ApiObject } from '../../api/object.ts';
 import { openFiles } from '../../host/index.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
-import type { InlineEngine } from '../engine.ts';
-import type { Input } from '../protocol.ts';
+import type { InlineEngine } from '../../worker/engine.ts';
+import type { Input } from '../../worker/protocol.ts';
 
 /** Lines of a manifest that are the server's: the field without its value. */
 const served = new RegExp(

@@ -2,11 +2,11 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { RecordedChoices } from '../../kernel/index.ts';
 import { homeOf } from '../../host/home.ts';
-import type { Mark, SessionRecord } from '../../world/session-file.ts';
-import type { Engine } from '../engine.ts';
-import type { SessionDifference } from '../protocol.ts';
-import { inputsOf, type TimelineEntry } from '../playback/timeline-entry.ts';
-import { describeInput } from '../playback/branches.ts';
+import type { Mark, SessionRecord } from '../session-file.ts';
+import type { Engine } from '../../worker/engine.ts';
+import type { SessionDifference } from '../../worker/protocol.ts';
+import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
+import { describeInput } from '../../worker/playback/branches.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
 import { typedWords } from './typed-words.ts';
 

@@ -4,9 +4,9 @@ import type { ApiObject } from '../api/object.ts';
 import { savedJson } from '../api/saved-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
 import { asOpenedNow } from './session-clock.ts';
-import { recordProblem } from './session-record.ts';
-import { type TimedInput, isInput } from './inputs/input.ts';
-import { versionedWorldNames } from './definition.ts';
+import { recordProblem } from './record-validation.ts';
+import { type TimedInput, isInput } from '../world/inputs/input.ts';
+import { versionedWorldNames } from '../world/definition.ts';
 
 /** What a learner does in a lesson and not in the cluster. */
 export type LessonMove =
