@@ -1,3 +1,6 @@
+/** The command line of `kubarium`: what a command takes, and how its arguments are parsed. */
+import { type ParseArgsConfig, parseArgs } from 'node:util';
+
 /** What a command of `kubarium` takes. */
 export interface Usage {
   /** `run [FILE|-] [--world W]` */
@@ -11,11 +14,11 @@ export interface Usage {
 /** A command itself. */
 export interface CliCommand {
   /** @returns the exit code. */
-  run(words: Words): Promise<number>;
+  run(words: ParsedArguments): Promise<number>;
 }
 
-/** A command line, read. */
-export interface Words {
+/** A parsed command line. */
+export interface ParsedArguments {
   readonly positional: readonly string[];
   /** What follows `--`. */
   readonly rest: readonly string[];
@@ -24,8 +27,8 @@ export interface Words {
   readonly values: Readonly<Record<string, readonly string[]>>;
 }
 
-/** A mistake of whoever typed the command: told without a stack, exit code 2. */
-export class Mistake extends Error {
+/** An error in the user's input. It is printed without a stack trace; the default exit code is 2. */
+export class UsageError extends Error {
   readonly code: number;
   constructor(message: string, code = 2) {
     super(message);
@@ -33,54 +36,62 @@ export class Mistake extends Error {
   }
 }
 
-/** Reads flags (`--name value`, `--name=value`, `--switch`) and the rest. */
-export function readWords({ usage, flags: known }: Usage, argv: readonly string[]): Words {
+/**
+ * Parses flags (`--name value`, `--name=value`, `--switch`, each also with one dash) and arguments.
+ * @throws UsageError for an unknown flag or a missing value.
+ */
+export function parseArguments(
+  { usage, flags: known }: Usage,
+  argv: readonly string[],
+): ParsedArguments {
+  const options: ParseArgsConfig['options'] = {};
+  for (const [name, kind] of Object.entries(known)) {
+    options[name] = { type: kind === true ? 'boolean' : 'string' };
+  }
+  // parseArgs would read `-seed` as four one-letter flags. Values are taken from `argv` below.
+  const args = argv.map((arg) => arg.replace(/^-(?=[^-])/, '--'));
+  // Strict mode rejects values that start with a dash, and its errors do not show the usage.
+  const { tokens } = parseArgs({ args, options, strict: false, tokens: true });
+
   const positional: string[] = [];
   const flags: Record<string, string | true> = {};
   const values: Record<string, string[]> = {};
-  for (let at = 0; at < argv.length; at += 1) {
-    const word = argv[at] as string;
-    if (word === '--') return { positional, flags, values, rest: argv.slice(at + 1) };
-    if (!word.startsWith('-') || word === '-') {
-      positional.push(word);
+  for (const token of tokens) {
+    if (token.kind === 'option-terminator') {
+      return { positional, flags, values, rest: argv.slice(token.index + 1) };
+    }
+    if (token.kind === 'positional') {
+      positional.push(token.value);
       continue;
     }
-    const [name = '', given] = splitFlag(word);
-    const kind = known[name];
-    if (kind === undefined) {
-      throw new Mistake(`unknown flag ${word}\nusage: kubarium ${usage}`);
+    const { name, index } = token;
+    if (!Object.hasOwn(known, name)) {
+      throw new UsageError(`unknown flag ${argv[index]}\nusage: kubarium ${usage}`);
     }
-    if (kind === true) {
+    if (known[name] === true) {
       flags[name] = true;
       continue;
     }
-    if (given === undefined) at += 1;
-    const value = given ?? argv[at];
-    if (value === undefined) throw new Mistake(`--${name} needs a value: ${kind}`);
+    const value = token.inlineValue === true ? token.value : argv[index + 1];
+    if (value === undefined) throw new UsageError(`--${name} needs a value: ${known[name]}`);
     flags[name] = value;
     (values[name] ??= []).push(value);
   }
   return { positional, flags, values, rest: [] };
 }
 
-function splitFlag(word: string): [string, string | undefined] {
-  const bare = word.replace(/^--?/, '');
-  const at = bare.indexOf('=');
-  return at < 0 ? [bare, undefined] : [bare.slice(0, at), bare.slice(at + 1)];
-}
-
 /** A number among the flags. */
-export function numberFlag(words: Words, name: string, otherwise: number): number {
+export function numberFlag(words: ParsedArguments, name: string, otherwise: number): number {
   const given = words.flags[name];
   if (given === undefined) return otherwise;
   const value = Number(given);
   if (given === true || given === '' || !Number.isFinite(value) || value < 0) {
-    throw new Mistake(`--${name} must be a number, not ${JSON.stringify(given)}`);
+    throw new UsageError(`--${name} must be a number, not ${JSON.stringify(given)}`);
   }
   return value;
 }
 
-export function textFlag(words: Words, name: string): string | undefined {
+export function textFlag(words: ParsedArguments, name: string): string | undefined {
   const given = words.flags[name];
   return given === true ? undefined : given;
 }

@@ -2,13 +2,13 @@
 import { readFile } from 'node:fs/promises';
 import { noUnicode, savedText } from '../api/saved-text.ts';
 import { textOf } from '../kernel/bytes.ts';
-import { Mistake } from './command.ts';
+import { UsageError } from './command.ts';
 
 /** A file's text as it was meant to be saved, or standard input's for `-`. */
 export async function readText(file: string): Promise<string> {
   const text = savedText(await readBytes(file));
   if (typeof text === 'string') return text;
-  throw new Mistake(
+  throw new UsageError(
     `cannot read ${file === '-' ? 'standard input' : file}: line ${text.line}: ${noUnicode}`,
     1,
   );
@@ -26,7 +26,7 @@ async function readBytes(file: string): Promise<Uint8Array> {
   try {
     return await readFile(file);
   } catch (problem) {
-    throw new Mistake(`cannot read ${file}: ${reasonOf(problem)}`, 1);
+    throw new UsageError(`cannot read ${file}: ${reasonOf(problem)}`, 1);
   }
 }
 

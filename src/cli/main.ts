@@ -1,5 +1,5 @@
 /** The program `kubarium`. */
-import { type CliCommand, Mistake, readWords, type Usage } from './command.ts';
+import { type CliCommand, UsageError, parseArguments, type Usage } from './command.ts';
 import { usages } from './usages.ts';
 
 /** Loaded when asked for: who only wants help, or sends one request, need not wait for a simulation. */
@@ -27,16 +27,16 @@ async function main(argv: readonly string[]): Promise<number> {
     return 0;
   }
   try {
-    if (!isCommand(name)) throw new Mistake(`unknown command "${name}"\n\n${help()}`);
+    if (!isCommand(name)) throw new UsageError(`unknown command "${name}"\n\n${help()}`);
     if (isHelpAsked(rest)) {
       process.stdout.write(helpOf(usages[name]));
       return 0;
     }
-    const words = readWords(usages[name], rest);
+    const words = parseArguments(usages[name], rest);
     const command = await commands[name]();
     return await command.run(words);
   } catch (problem) {
-    if (!(problem instanceof Mistake)) throw problem;
+    if (!(problem instanceof UsageError)) throw problem;
     process.stderr.write(`kubarium: ${problem.message.trimEnd()}\n`);
     return problem.code;
   }

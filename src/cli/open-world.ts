@@ -16,27 +16,27 @@ import { openingOf } from '../session/session-clock.ts';
 import { isRefusal, parseSession, type SessionFile } from '../session/session-file.ts';
 import { descriptions } from './descriptions.ts';
 import { readText, reasonOf } from './files.ts';
-import { Mistake, numberFlag, textFlag, type Words } from './command.ts';
+import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
 
 /** The moment at which the clock of a world that nobody dates begins: its page opens at noon. */
 export const usualEpoch = 1_767_268_680_000;
 
 /** The world that the flags `--world`, `--rig` and `--seed` ask for. */
-export function worldOf(words: Words): { definition: WorldDefinition; seed: number } {
+export function worldOf(words: ParsedArguments): { definition: WorldDefinition; seed: number } {
   const isRig = words.flags['rig'] === true;
   const asked = textFlag(words, 'world');
   if (isRig && asked !== undefined && asked !== 'rig') {
-    throw new Mistake(`--rig is a world of its own: leave --world ${asked} out`);
+    throw new UsageError(`--rig is a world of its own: leave --world ${asked} out`);
   }
   const name = isRig ? 'rig' : (asked ?? defaultWorld);
   const definition = worldByName(name);
   if (definition === undefined) {
-    throw new Mistake(
+    throw new UsageError(
       `there is no world "${name}": there are ${suggestWorldNames(name).join(', ')}`,
     );
   }
   const seed = numberFlag(words, 'seed', 1);
-  if (!Number.isInteger(seed)) throw new Mistake(`--seed must be a whole number, not ${seed}`);
+  if (!Number.isInteger(seed)) throw new UsageError(`--seed must be a whole number, not ${seed}`);
   return { definition, seed };
 }
 
@@ -79,11 +79,11 @@ export async function readSessionFile(file: string): Promise<SessionFile> {
       'unknown-world': 'is of an unknown world',
       'too-large': 'is too large',
     };
-    throw new Mistake(`${file} ${what[error]}: ${detail}`, 1);
+    throw new UsageError(`${file} ${what[error]}: ${detail}`, 1);
   }
   if (worldByName(session.world) === undefined) {
     const known = suggestWorldNames(session.world).join(', ');
-    throw new Mistake(`${file} is of the world "${session.world}": there are ${known}`, 1);
+    throw new UsageError(`${file} is of the world "${session.world}": there are ${known}`, 1);
   }
   return session;
 }
@@ -96,6 +96,6 @@ export async function saveSession(file: string, session: SessionFile): Promise<v
   } catch (problem) {
     const other = path.join(tmpdir(), `kubarium-session-${process.pid}.json`);
     await writeFile(other, text, { mode: 0o600 });
-    throw new Mistake(`cannot write ${file}: ${reasonOf(problem)}; it is in ${other}`, 1);
+    throw new UsageError(`cannot write ${file}: ${reasonOf(problem)}; it is in ${other}`, 1);
   }
 }

@@ -7,7 +7,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import path from 'node:path';
 import * as x509 from '@peculiar/x509';
-import { Mistake } from '../command.ts';
+import { UsageError } from '../command.ts';
 
 /** A certificate and its key, as PEM. */
 export interface KeyPair {
@@ -55,13 +55,13 @@ async function readPair(files: KeyPair): Promise<KeyPair | undefined> {
       return await readFile(file, 'utf8');
     } catch (problem) {
       if ((problem as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-      throw new Mistake(`cannot read ${file}: ${(problem as Error).message}`, 1);
+      throw new UsageError(`cannot read ${file}: ${(problem as Error).message}`, 1);
     }
   };
   const [cert, key] = [await read(files.cert), await read(files.key)];
   if (cert === undefined && key === undefined) return undefined;
   if (cert !== undefined && key !== undefined) return { cert, key };
-  throw new Mistake(`--certs: of ${files.cert} and ${files.key} only one is there`, 1);
+  throw new UsageError(`--certs: of ${files.cert} and ${files.key} only one is there`, 1);
 }
 
 async function newAuthority(): Promise<KeyPair> {
@@ -124,7 +124,7 @@ async function readAuthority(pair: KeyPair): Promise<{
     ]);
     return { certificate, key };
   } catch {
-    throw new Mistake('--certs: ca.crt and ca.key there are none that kubarium has made', 1);
+    throw new UsageError('--certs: ca.crt and ca.key there are none that kubarium has made', 1);
   }
 }
 

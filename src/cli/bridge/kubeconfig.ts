@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { asMeant } from '../../api/as-meant.ts';
 import { readYaml } from '../../lib/yaml/index.ts';
-import { Mistake } from '../command.ts';
+import { UsageError } from '../command.ts';
 import { readText, reasonOf } from '../files.ts';
 import type { KeyPair } from './certificates.ts';
 
@@ -35,12 +35,15 @@ export async function saveKubeconfig(
   const at = file ?? path.join(await mkdtemp(path.join(tmpdir(), 'kubarium-')), 'kubeconfig');
   const existing = await readFile(at, 'utf8').catch(() => undefined);
   if (existing !== undefined && existing !== '' && !existing.startsWith(mark)) {
-    throw new Mistake(`${at} is not one that kubarium wrote: choose another with --kubeconfig`, 1);
+    throw new UsageError(
+      `${at} is not one that kubarium wrote: choose another with --kubeconfig`,
+      1,
+    );
   }
   try {
     await writeFile(at, textOf(config), { mode: 0o600 });
   } catch (problem) {
-    throw new Mistake(`cannot write ${at}: ${reasonOf(problem)}`, 1);
+    throw new UsageError(`cannot write ${at}: ${reasonOf(problem)}`, 1);
   }
   return at;
 }
@@ -103,7 +106,7 @@ export async function readAccess(file: string): Promise<ServerAccess> {
   const cluster = named(config, 'clusters', 'cluster', context['cluster']);
   const user = named(config, 'users', 'user', context['user']);
   const server = cluster['server'];
-  if (typeof server !== 'string') throw new Mistake(`${file} names no server`, 1);
+  if (typeof server !== 'string') throw new UsageError(`${file} names no server`, 1);
   const ca = decoded(cluster['certificate-authority-data']);
   const cert = decoded(user['client-certificate-data']);
   const key = decoded(user['client-key-data']);
@@ -121,7 +124,7 @@ async function readConfig(file: string): Promise<Fields> {
   try {
     return fieldsOf(readYaml(asMeant(text)));
   } catch (problem) {
-    throw new Mistake(`cannot read ${file}: ${reasonOf(problem)}`, 1);
+    throw new UsageError(`cannot read ${file}: ${reasonOf(problem)}`, 1);
   }
 }
 

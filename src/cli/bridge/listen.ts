@@ -1,5 +1,5 @@
 import type { Server } from 'node:net';
-import { Mistake } from '../command.ts';
+import { UsageError } from '../command.ts';
 import { reasonOf } from '../files.ts';
 
 /** An address to listen on. `flag` is the command-line flag that sets its port. */
@@ -19,7 +19,7 @@ export async function listen(server: Server, { host, port, flag }: ListenAddress
   return await new Promise((resolve, reject) => {
     server.once('error', (problem) => {
       const hint = `choose another with --${flag}`;
-      reject(new Mistake(`port ${port} cannot be had: it is ${reasonOf(problem)}; ${hint}`, 1));
+      reject(new UsageError(`port ${port} cannot be had: it is ${reasonOf(problem)}; ${hint}`, 1));
     });
     server.listen({ port, host, backlog: listenBacklog }, () => {
       const address = server.address();

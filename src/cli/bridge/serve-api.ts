@@ -8,7 +8,7 @@ import { listen } from './listen.ts';
 import { ApiPortMirror } from './api-port-mirror.ts';
 import { hostInUrl, isLoopback, certificateNames } from './host-names.ts';
 import { makeUsers, newToken } from './users.ts';
-import { Mistake } from '../command.ts';
+import { UsageError } from '../command.ts';
 
 export interface ApiOptions {
   readonly host: string;
@@ -36,7 +36,9 @@ export interface ServedApi {
 /** Throws if the options are invalid. Call it before starting anything. */
 export function validateApiOptions({ host, isHttp }: ApiOptions): void {
   if (!isHttp || isLoopback(host)) return;
-  throw new Mistake(`--http is for this machine alone: ${host} is served with TLS or not at all`);
+  throw new UsageError(
+    `--http is for this machine alone: ${host} is served with TLS or not at all`,
+  );
 }
 
 /** Starts listening, and writes the kubeconfig. */

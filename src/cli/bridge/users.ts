@@ -1,7 +1,7 @@
 /** The users of a served world: the administrator, and those given with `--user`. */
 import { randomBytes } from 'node:crypto';
 import type { Credential } from '../../k8s/client/wire.ts';
-import { Mistake } from '../command.ts';
+import { UsageError } from '../command.ts';
 import type { Authority, Subject } from './certificates.ts';
 import type { ConfigUser } from './kubeconfig.ts';
 
@@ -16,7 +16,7 @@ export function readUser(text: string): Subject {
           .slice(at + 1)
           .split(',')
           .filter((group) => group !== '');
-  if (commonName === '') throw new Mistake(`--user must be NAME[:GROUP,...], not "${text}"`);
+  if (commonName === '') throw new UsageError(`--user must be NAME[:GROUP,...], not "${text}"`);
   return { commonName, organizations };
 }
 

@@ -16,10 +16,10 @@ import { measureLessonChecks } from '../bench/lessons.ts';
 import { measureSeek } from '../bench/seek.ts';
 import { measureSlowLaptop } from '../bench/slow-laptop.ts';
 import { measureBoot, measureIdle, measureThousandPods } from '../bench/worlds.ts';
-import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
+import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 
 type Figures = Measurement | readonly Measurement[];
-type Benchmark = (bareMs: number, words: Words) => Figures | Promise<Figures>;
+type Benchmark = (bareMs: number, words: ParsedArguments) => Figures | Promise<Figures>;
 
 const benchmarks: Readonly<Record<string, Benchmark>> = {
   kernel: measureKernelEvents,
@@ -42,14 +42,14 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'slow laptop': () => measureSlowLaptop('dist'),
 };
 
-const watchersOf = (words: Words, fallback: number): number =>
+const watchersOf = (words: ParsedArguments, fallback: number): number =>
   numberFlag(words, 'watchers', fallback);
 
-export async function run(words: Words): Promise<number> {
+export async function run(words: ParsedArguments): Promise<number> {
   const only = textFlag(words, 'only') ?? '';
   const chosen = Object.entries(benchmarks).filter(([name]) => name.includes(only));
   if (chosen.length === 0) {
-    throw new Mistake(`no benchmark "${only}": there are ${Object.keys(benchmarks).join(', ')}`);
+    throw new UsageError(`no benchmark "${only}": there are ${Object.keys(benchmarks).join(', ')}`);
   }
   const isJson = words.flags['json'] === true;
   const bareMs = bareStepMs();

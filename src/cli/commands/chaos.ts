@@ -4,15 +4,15 @@ import { parseDurationMs } from '../../shell/command.ts';
 import { type ChaosOptions, runChaos } from '../../verify/chaos/chaos.ts';
 import type { Input } from '../../world/index.ts';
 import { breachText } from '../../verify/invariants/index.ts';
-import { Mistake, textFlag, type Words } from '../command.ts';
+import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { usualEpoch, worldOf } from '../open-world.ts';
 
-export async function run(words: Words): Promise<number> {
-  if (words.positional.length > 0) throw new Mistake(`usage: kubarium ${usages.chaos.usage}`);
+export async function run(words: ParsedArguments): Promise<number> {
+  if (words.positional.length > 0) throw new UsageError(`usage: kubarium ${usages.chaos.usage}`);
   const asked = textFlag(words, 'for') ?? '10m';
   const forMs = parseDurationMs(asked);
-  if (forMs === undefined) throw new Mistake(`--for must be a duration, not "${asked}"`);
+  if (forMs === undefined) throw new UsageError(`--for must be a duration, not "${asked}"`);
   const { definition, seed } = worldOf(words);
   const withFaults = words.flags['calm'] !== true;
   const options = { definition, seed, epoch: usualEpoch, forMs, withFaults, isSwarm: true };
@@ -44,10 +44,10 @@ export async function run(words: Words): Promise<number> {
 const calmMs = 100_000;
 
 /** Runs consecutive seeds, and prints one line for each. */
-function sweep(words: Words, options: ChaosOptions): number {
+function sweep(words: ParsedArguments, options: ChaosOptions): number {
   const asked = textFlag(words, 'seeds') ?? '';
-  if (!/^[1-9]\d*$/.test(asked)) throw new Mistake(`--seeds must be a count, not "${asked}"`);
-  if (textFlag(words, 'save') !== undefined) throw new Mistake('--save is for one seed');
+  if (!/^[1-9]\d*$/.test(asked)) throw new UsageError(`--seeds must be a count, not "${asked}"`);
+  if (textFlag(words, 'save') !== undefined) throw new UsageError('--save is for one seed');
   const count = Number(asked);
   let sound = 0;
   for (let seed = options.seed; seed < options.seed + count; seed++) {

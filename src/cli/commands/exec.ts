@@ -3,20 +3,20 @@ import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { type ServerAccess, readAccess } from '../bridge/kubeconfig.ts';
 import { execPath, type ExecBody, type ExecLine } from '../bridge/exec-path.ts';
-import { Mistake, textFlag, type Words } from '../command.ts';
+import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { readData, reasonOf } from '../files.ts';
 import { shellLine } from '../scripts.ts';
 
-export async function run(words: Words): Promise<number> {
+export async function run(words: ParsedArguments): Promise<number> {
   const command = [...words.positional, ...words.rest];
   const access = command.length === 0 ? undefined : await accessOf(words);
-  if (access === undefined) throw new Mistake(`usage: kubarium ${usages.exec.usage}`);
+  if (access === undefined) throw new UsageError(`usage: kubarium ${usages.exec.usage}`);
   // A single argument is a shell line; several are a command and its arguments.
   const script = command.length === 1 ? (command[0] as string) : shellLine(command);
   const stdin = words.flags['i'] === true ? { stdin: await readData() } : {};
   const response = await post(access, { script, ...stdin });
-  if (response.statusCode !== 200) throw new Mistake(await refusal(response), 1);
+  if (response.statusCode !== 200) throw new UsageError(await refusal(response), 1);
   return await follow(response);
 }
 
@@ -24,7 +24,7 @@ export async function run(words: Words): Promise<number> {
  * Returns the server and credentials from the flags or else the kubeconfig; undefined without a
  * server.
  */
-async function accessOf(words: Words): Promise<ServerAccess | undefined> {
+async function accessOf(words: ParsedArguments): Promise<ServerAccess | undefined> {
   const server = textFlag(words, 'server');
   const token = textFlag(words, 'token');
   const given = textFlag(words, 'kubeconfig');
@@ -41,7 +41,9 @@ function addressOf(server: string): URL {
   try {
     return new URL(execPath, server);
   } catch {
-    throw new Mistake(`--server must be an address such as http://127.0.0.1:6443, not ${server}`);
+    throw new UsageError(
+      `--server must be an address such as http://127.0.0.1:6443, not ${server}`,
+    );
   }
 }
 
@@ -63,7 +65,7 @@ async function post(
     request.on('error', (problem) => {
       const isUntrusted = /CERT/.test((problem as NodeJS.ErrnoException).code ?? '');
       const hint = isUntrusted ? '; --kubeconfig FILE says whom to trust' : '';
-      reject(new Mistake(`cannot reach ${url.origin}: ${reasonOf(problem)}${hint}`, 1));
+      reject(new UsageError(`cannot reach ${url.origin}: ${reasonOf(problem)}${hint}`, 1));
     });
     request.end(JSON.stringify(body));
   });
@@ -95,5 +97,5 @@ async function follow(response: IncomingMessage): Promise<number> {
       process[line.stream].write(line.text);
     }
   }
-  throw new Mistake('the server ended before the command did', 1);
+  throw new UsageError('the server ended before the command did', 1);
 }

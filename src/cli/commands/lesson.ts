@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Problem, formatProblem } from '../../lesson/read/index.ts';
-import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
+import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { checkAll } from '../lesson/check-all.ts';
 import { checkFolder } from '../lesson/check-folder.ts';
@@ -25,7 +25,7 @@ import { readSessionFile } from '../open-world.ts';
 /** Of each solution, when everything is asked for. */
 const allSeeds = 20;
 
-export async function run(words: Words): Promise<number> {
+export async function run(words: ParsedArguments): Promise<number> {
   const [what = '', ...asked] = words.positional;
   const given = textFlag(words, 'folder');
   const folder = given ?? 'lessons';
@@ -56,7 +56,7 @@ export async function run(words: Words): Promise<number> {
       process.stdout.write(draftOf(await readSessionFile(asked[0] ?? '-')));
       return 0;
     case 'results': {
-      if (asked.length === 0) throw new Mistake(`usage: kubarium ${usages.lesson.usage}`);
+      if (asked.length === 0) throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
       const { printResults } = await import('../lesson-results/results.ts');
       const own = given ?? (existsSync(folder) ? folder : ownLessons());
       return printResults(asked, own, words.flags['verify'] === true);
@@ -68,7 +68,7 @@ export async function run(words: Words): Promise<number> {
         numberFlag(words, 'port', previewPort),
       );
     default:
-      throw new Mistake(`usage: kubarium ${usages.lesson.usage}`);
+      throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
   }
 }
 
@@ -78,10 +78,17 @@ function known(folder: string, asked: readonly string[]): readonly string[] {
   const all = [...lessons, ...broken];
   const unknown = asked.find((id) => !all.includes(id));
   if (unknown === undefined) return asked.length === 0 ? all : asked;
-  throw new Mistake(`there is no lesson "${unknown}" in ${folder}: there are ${all.join(', ')}`, 1);
+  throw new UsageError(
+    `there is no lesson "${unknown}" in ${folder}: there are ${all.join(', ')}`,
+    1,
+  );
 }
 
-async function check(words: Words, folder: string, asked: readonly string[]): Promise<number> {
+async function check(
+  words: ParsedArguments,
+  folder: string,
+  asked: readonly string[],
+): Promise<number> {
   const ids = known(folder, asked);
   const seeds = words.flags['all'] === true ? allSeeds : numberFlag(words, 'seeds', 0);
   const port = numberFlag(words, 'port', previewPort);
@@ -123,6 +130,6 @@ function contents(folder: string): Contents {
   try {
     return contentsOf(folder);
   } catch (problem) {
-    throw new Mistake(`cannot read ${folder}: ${reasonOf(problem)}`, 1);
+    throw new UsageError(`cannot read ${folder}: ${reasonOf(problem)}`, 1);
   }
 }

@@ -9,28 +9,30 @@ import { type World, worldByName } from '../../world/index.ts';
 import { replay as replaySession } from '../../session/replay.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { mainTerminal } from '../../world/inputs/input-handler.ts';
-import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
+import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { descriptions } from '../descriptions.ts';
 import { readSessionFile } from '../open-world.ts';
 import { Scripts } from '../scripts.ts';
 import { startThread } from '../threads.ts';
 
-export async function run(words: Words): Promise<number> {
+export async function run(words: ParsedArguments): Promise<number> {
   const [file, ...more] = words.positional;
   if (file === undefined || more.length > 0)
-    throw new Mistake(`usage: kubarium ${usages.replay.usage}`);
+    throw new UsageError(`usage: kubarium ${usages.replay.usage}`);
   const session = migrateSession(await readSessionFile(file), descriptions);
   const until = numberFlag(words, 'until', session.until);
   const workers = numberFlag(words, 'workers', 0);
   const machines = worldByName(session.world)?.machines.length ?? 0;
   if (!Number.isInteger(workers) || workers > machines) {
-    throw new Mistake(`--workers must be a whole number up to ${machines}, the world's machines`);
+    throw new UsageError(
+      `--workers must be a whole number up to ${machines}, the world's machines`,
+    );
   }
   const command = textFlag(words, 'then');
   const isConsoleShown = words.flags['console'] === true;
   if (command !== undefined || isConsoleShown) {
-    if (workers > 0) throw new Mistake('--workers is only for the hash: leave it out');
+    if (workers > 0) throw new UsageError('--workers is only for the hash: leave it out');
     return lookAfter(session, until, { command, isConsoleShown });
   }
   const hash =
@@ -54,7 +56,7 @@ function replayed(session: SessionFile, until: number, sink?: TraceSink): World 
     descriptions,
     ...(sink === undefined ? {} : { sink }),
   });
-  if (world === undefined) throw new Mistake(`there is no world "${session.world}"`, 1);
+  if (world === undefined) throw new UsageError(`there is no world "${session.world}"`, 1);
   return world;
 }
 

@@ -3,7 +3,7 @@ import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { asMeant } from '../../api/as-meant.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
 import type { TimedInput } from '../../world/index.ts';
-import { Mistake, textFlag, type Words } from '../command.ts';
+import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { crashed } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
@@ -14,8 +14,8 @@ import { Scripts } from '../scripts.ts';
 /** Simulated ms between two looks at whether the script has ended. */
 const sliceMs = 100;
 
-export async function run(words: Words): Promise<number> {
-  if (words.positional.length > 1) throw new Mistake(`usage: kubarium ${usages.run.usage}`);
+export async function run(words: ParsedArguments): Promise<number> {
+  if (words.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
   const script = asMeant(await readText(words.positional[0] ?? '-'));
   const inputs: TimedInput[] = [];
   const sink = (entry: TraceEntry) => scripts.take(entry);

@@ -7,7 +7,7 @@ import type { KeyPair } from '../bridge/certificates.ts';
 import { execPaths } from '../bridge/serve-exec.ts';
 import { type ApiOptions, validateApiOptions, serveApi } from '../bridge/serve-api.ts';
 import { readUser } from '../bridge/users.ts';
-import { Mistake, numberFlag, textFlag, type Words } from '../command.ts';
+import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { crashed } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
@@ -18,9 +18,9 @@ import { PacedWorld } from '../paced-world.ts';
 import { lastRunIn, Scripts } from '../scripts.ts';
 import { type WorldDefinition, worldByName } from '../../world/index.ts';
 
-export async function run(words: Words): Promise<number> {
+export async function run(words: ParsedArguments): Promise<number> {
   const [saved, ...more] = words.positional;
-  if (more.length > 0) throw new Mistake(`usage: kubarium ${usages.serve.usage}`);
+  if (more.length > 0) throw new UsageError(`usage: kubarium ${usages.serve.usage}`);
   const options = apiOptions(words);
   validateApiOptions(options);
   const past = saved === undefined ? undefined : await readPast(saved, words);
@@ -76,9 +76,9 @@ export async function run(words: Words): Promise<number> {
 }
 
 /** The history that a served world goes on with. */
-async function readPast(file: string, words: Words) {
+async function readPast(file: string, words: ParsedArguments) {
   const other = ['world', 'rig', 'seed'].find((flag) => words.flags[flag] !== undefined);
-  if (other !== undefined) throw new Mistake(`${file} has its own world: leave --${other} out`);
+  if (other !== undefined) throw new UsageError(`${file} has its own world: leave --${other} out`);
   const session = migrateSession(await readSessionFile(file), descriptions);
   const { world, seed, epoch, inputs, until, book } = session;
   const definition = worldByName(world) as WorldDefinition;
@@ -86,7 +86,7 @@ async function readPast(file: string, words: Words) {
   return { definition, seed, epoch, inputs, until: end, book };
 }
 
-function apiOptions(words: Words): ApiOptions {
+function apiOptions(words: ParsedArguments): ApiOptions {
   return {
     host: textFlag(words, 'host') ?? '127.0.0.1',
     port: numberFlag(words, 'api-port', 6443),

@@ -3,7 +3,7 @@ import { editionOf, stepsOfEdition } from '../../lesson/editions.ts';
 import type { LessonSource } from '../../lesson/read/index.ts';
 import { readLesson } from '../../lesson/read/index.ts';
 import { resultOf } from '../../lesson/result.ts';
-import { Mistake } from '../command.ts';
+import { UsageError } from '../command.ts';
 import { readerOf } from '../lesson/folder.ts';
 import { readSessionFile } from '../open-world.ts';
 import { replayed } from './replayed.ts';
@@ -26,12 +26,12 @@ export async function printResults(
       const id = session.lesson?.id;
       const result = resultOf(session);
       if (id === undefined || result === undefined) {
-        throw new Mistake(`${file} is a session, but no result of a lesson`, 1);
+        throw new UsageError(`${file} is a session, but no result of a lesson`, 1);
       }
       if (!lessons.has(id)) lessons.set(id, readLesson(read, id).value);
       const lesson = lessons.get(id)?.lesson;
       if (isVerified && lesson === undefined) {
-        throw new Mistake(`${file}: there is no lesson "${plain(id)}" in ${folder}`, 1);
+        throw new UsageError(`${file}: there is no lesson "${plain(id)}" in ${folder}`, 1);
       }
       const { edition = 1 } = result;
       const steps = lesson ? stepsOfEdition(lesson, edition) : result.reached;
@@ -63,7 +63,7 @@ export async function printResults(
         notes.join('; '),
       ]);
     } catch (problem) {
-      if (!(problem instanceof Mistake)) throw problem;
+      if (!(problem instanceof UsageError)) throw problem;
       problems.push(problem.message);
     }
   }

@@ -1,15 +1,15 @@
 /** `lesson new`: a small lesson that works, to be changed into another one. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Mistake } from '../../command.ts';
+import { UsageError } from '../../command.ts';
 import { firstFiles } from './first-lesson.ts';
 
 export function makeLesson(folder: string, id: string): number {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id)) {
-    throw new Mistake(`a lesson needs an id of small letters, digits and hyphens: like-this`);
+    throw new UsageError(`a lesson needs an id of small letters, digits and hyphens: like-this`);
   }
   const own = join(folder, id);
-  if (existsSync(own)) throw new Mistake(`there is a folder ${own} already`, 1);
+  if (existsSync(own)) throw new UsageError(`there is a folder ${own} already`, 1);
   mkdirSync(own, { recursive: true });
   for (const [name, text] of Object.entries(firstFiles(id))) writeFileSync(join(own, name), text);
   console.log(`${own} is there, and works. Change it, and let it be checked whenever you save:`);

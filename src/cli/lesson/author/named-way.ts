@@ -1,6 +1,6 @@
 /** The ways through a lesson by the names that findings give them, played as `lesson check` plays them. */
 import { type LessonSource, formatProblem, readLesson } from '../../../lesson/read/index.ts';
-import { Mistake } from '../../command.ts';
+import { UsageError } from '../../command.ts';
 import { readerOf } from '../folder.ts';
 import { offeredWays } from '../gates/rejects.ts';
 import type { Learner } from '../learner.ts';
@@ -20,7 +20,10 @@ export interface NamedWay {
 export function sourceIn(folder: string, id: string): LessonSource {
   const { value, problems } = readLesson(readerOf(folder), id);
   if (value !== undefined) return value;
-  throw new Mistake(problems.map((problem) => formatProblem(problem, `${folder}/`)).join('\n'), 1);
+  throw new UsageError(
+    problems.map((problem) => formatProblem(problem, `${folder}/`)).join('\n'),
+    1,
+  );
 }
 
 /**
@@ -43,5 +46,5 @@ export function wayCalled(source: LessonSource, asked?: string): NamedWay {
   const way = others.get(asked);
   if (way !== undefined) return { chance: 0, play: (learner) => playAlone(source, way, learner) };
   const known = [...solutions.map((each) => `solutions/${each}`), ...others.keys()];
-  throw new Mistake(`there is no "${asked}" to play: there are ${known.join(', ')}`, 1);
+  throw new UsageError(`there is no "${asked}" to play: there are ${known.join(', ')}`, 1);
 }

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { Mistake } from '../../command.ts';
+import { UsageError } from '../../command.ts';
 import { pageThatOpens, replayPath, sessionAt } from './replay-link.ts';
 
 /** Answers the links that `lesson check` prints. */
@@ -14,7 +14,7 @@ const replays = (folder: string): Plugin => ({
         const page = pageThatOpens(sessionAt(folder, url));
         response.writeHead(200, { 'content-type': 'text/html' }).end(page);
       } catch (problem) {
-        if (!(problem instanceof Mistake)) throw problem;
+        if (!(problem instanceof UsageError)) throw problem;
         response
           .writeHead(404, { 'content-type': 'text/plain; charset=utf-8' })
           .end(problem.message);
@@ -27,7 +27,10 @@ const replays = (folder: string): Plugin => ({
 export async function previewLesson(folder: string, id: string, port: number): Promise<never> {
   const root = resolve(folder, '..');
   if (!existsSync(resolve(root, 'vite.config.ts'))) {
-    throw new Mistake(`${folder} is not in a clone of Kubarium: its page cannot be built here`, 1);
+    throw new UsageError(
+      `${folder} is not in a clone of Kubarium: its page cannot be built here`,
+      1,
+    );
   }
   const { createServer } = await import('vite');
   const server = await createServer({
@@ -41,7 +44,7 @@ export async function previewLesson(folder: string, id: string, port: number): P
     await server.listen();
   } catch (problem) {
     await server.close();
-    throw new Mistake(
+    throw new UsageError(
       `${(problem as Error).message}: give preview and check another with --port`,
       1,
     );
