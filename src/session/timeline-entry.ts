@@ -1,6 +1,7 @@
 /** The entries of a branch: inputs to its world and moves in its lesson, each with its time. */
 import { type Ms, timeResolution, roundTime } from '../kernel/index.ts';
-import type { TimedInput, TimedMove } from '../worker/protocol.ts';
+import type { TimedInput } from '../world/inputs/input.ts';
+import type { TimedMove } from './session-file.ts';
 
 export type TimelineEntry = TimedInput | TimedMove;
 

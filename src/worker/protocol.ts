@@ -9,6 +9,7 @@ import type { Input } from '../world/inputs/input.ts';
 import type { BrowserView } from './queries/browser-view.ts';
 import type { Activity } from './activity.ts';
 import type { MachineView, Wait } from './machine-views.ts';
+import type { SessionDifference } from '../session/migration/difference.ts';
 
 /** Re-exported so that the page's texts use the controller's real value. */
 export { nodeMonitorGracePeriodMs } from '../k8s/controllers/node-lifecycle/grace-period.ts';
@@ -23,6 +24,7 @@ export type {
   LessonModule,
   Solutions,
 } from '../lesson/course.ts';
+export type { SessionDifference };
 export type * from './queries/browser-view.ts';
 export type * from './activity.ts';
 export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
@@ -406,17 +408,6 @@ export interface StuckObject {
   /** Kubernetes' message. May be empty. */
   readonly message: string;
 }
-
-/** A difference that appears when this release replays a session saved by another release. */
-export type SessionDifference =
-  /** A command that used to succeed and now fails. */
-  | { readonly what: 'fails'; readonly command: string }
-  /** A typed name that no object has now. */
-  | { readonly what: 'unassigned'; readonly word: string }
-  /** An object, such as `Deployment default/web`, that is now missing, changed or extra. */
-  | { readonly what: 'missing' | 'changed' | 'extra'; readonly object: string }
-  /** The path of a file whose content differs. */
-  | { readonly what: 'file'; readonly object: string };
 
 export interface Director {
   /** Opens a world or a session. Resumes playing, unless it was saved while showing the past. */

@@ -1,5 +1,5 @@
 /** Which inputs need the history that they were typed in. */
-import type { TimedInput } from '../../worker/protocol.ts';
+import type { TimedInput } from '../../world/inputs/input.ts';
 import { typedWords } from './typed-words.ts';
 
 /** Whether it gives back what was on the screen, or what a program had read. */

@@ -5,8 +5,8 @@
 import type { ApiObject } from '../../api/object.ts';
 import { openFiles } from '../../host/index.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
-import type { InlineEngine } from '../../worker/engine.ts';
-import type { Input } from '../../worker/protocol.ts';
+import type { Input } from '../../world/inputs/input.ts';
+import type { ReplayEngine } from './replay-engine.ts';
 
 /** Lines of a manifest that are the server's: the field without its value. */
 const served = new RegExp(
@@ -19,11 +19,11 @@ const served = new RegExp(
 const farthest = 300;
 
 export class InputAdapter {
-  private readonly engine: InlineEngine;
+  private readonly engine: ReplayEngine;
   /** The versions that each object has had, by uid. */
   private readonly versions = new Map<string, number[]>();
 
-  constructor(engine: InlineEngine) {
+  constructor(engine: ReplayEngine) {
     this.engine = engine;
     engine.onEntry = (entry) => this.take(entry);
   }
@@ -79,7 +79,7 @@ export class InputAdapter {
   private objectAt(path: string): ApiObject | undefined {
     const [, namespace, plural = '', name] =
       /^\/apis?\/.*?(?:\/namespaces\/([^/]+))?\/([^/]+)\/([^/?]+)/.exec(path) ?? [];
-    for (const object of this.engine.observer.objects.values()) {
+    for (const object of this.engine.observer.cluster.objects.values()) {
       const { kind, metadata } = object;
       const isOf = metadata.name === name && metadata.namespace === namespace;
       if (isOf && plural.startsWith(kind.toLowerCase().slice(0, -1))) return object;

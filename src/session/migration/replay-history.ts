@@ -4,20 +4,20 @@
  * of choices assigns it to one, and the history is played once more.
  */
 import { type RecordedChoices, type Ms, timeResolution } from '../../kernel/index.ts';
-import { InlineEngine, type AdvanceLimits, type EngineOptions } from '../../worker/engine.ts';
 import { inputsOf, isMove, type TimelineEntry } from '../timeline-entry.ts';
-import type { Mark } from '../../worker/protocol.ts';
+import type { Mark } from '../session-file.ts';
 import { InputAdapter } from './input-adapter.ts';
 import { NameAssignment } from './name-assignment.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
 import { isTypo, stemOf, typedWords } from './typed-words.ts';
+import type { ReplayDriver, ReplayEngine } from './replay-engine.ts';
 
 /** More often than this no history is played: what is missing then stays missing. */
 const mostRounds = 40;
 
-export interface ReplayedHistory {
+export interface ReplayedHistory<Engine> {
   /** It has come to the end. */
-  readonly engine: InlineEngine;
+  readonly engine: Engine;
   /** As they are given in this world: what programs had read is other than it was. */
   readonly inputs: readonly TimelineEntry[];
   /** The choices of the other program; undefined: this one makes the same by itself. */
@@ -32,8 +32,8 @@ interface Typed {
   readonly word: string;
 }
 
-interface Round {
-  readonly engine: InlineEngine;
+interface Round<Engine> {
+  readonly engine: Engine;
   readonly inputs: readonly TimelineEntry[];
   /** What the book must say, too; then the round has ended there. */
   readonly more: RecordedChoices | undefined;
@@ -45,29 +45,27 @@ interface Round {
 
 /**
  * Each `next` goes on for as long as its limits allow, and gives the moment that it has come to.
- * @param past its book is that of the first time, if one was kept.
  * @param mark the hash of the history as it was: who reaches it needs no book.
  */
-export function* replayHistory(
-  past: EngineOptions,
+export function* replayHistory<Engine extends ReplayEngine>(
+  driver: ReplayDriver<Engine>,
   until: Ms,
-  limits: () => AdvanceLimits,
   mark?: Mark,
-): Generator<Ms, ReplayedHistory> {
-  const { book: kept, ...plain } = past;
+): Generator<Ms, ReplayedHistory<Engine>> {
+  const kept = driver.book;
   if (mark !== undefined && mark.at <= until) {
-    const engine = new InlineEngine(plain);
-    yield* goTo(engine, mark.at, limits);
+    const engine = driver.open(undefined);
+    yield* goTo(driver, engine, mark.at);
     if (engine.world.hash === mark.hash) {
-      yield* goTo(engine, until, limits);
-      return { engine, inputs: past.inputs, book: undefined, unassigned: [] };
+      yield* goTo(driver, engine, until);
+      return { engine, inputs: driver.inputs, book: undefined, unassigned: [] };
     }
   }
   let book: RecordedChoices = kept ?? {};
   // Whoever finds the names that were typed has had the same chance up to there.
   let proven = 0;
   for (let turn = 1; ; turn++) {
-    const round: Round = yield* play({ ...plain, book }, until, limits, proven);
+    const round: Round<Engine> = yield* play(driver, book, until, proven);
     const isFirst = turn === 1 && kept === undefined && mark === undefined;
     if (round.more === undefined || turn === mostRounds) {
       const { engine, inputs, unassigned } = round;
@@ -81,32 +79,31 @@ export function* replayHistory(
   }
 }
 
-// oxlint-disable-next-line max-params -- a history, how far it goes, and what is looked for in it
-function* play(
-  past: EngineOptions,
+function* play<Engine extends ReplayEngine>(
+  driver: ReplayDriver<Engine>,
+  book: RecordedChoices,
   until: Ms,
-  limits: () => AdvanceLimits,
   from: number,
-): Generator<Ms, Round> {
-  const engine = new InlineEngine(past);
+): Generator<Ms, Round<Engine>> {
+  const engine = driver.open(book);
   const { shard } = engine.world;
-  const names = new NameAssignment(engine.observer.cluster, shard.choices, past.book);
+  const names = new NameAssignment(engine.observer.cluster, shard.choices, book);
   const adapter = new InputAdapter(engine);
-  const isPlain = Object.keys(past.book ?? {}).length === 0 && from === 0;
-  const typed = inputsOf(past.inputs).flatMap(({ at, input }) =>
+  const isPlain = Object.keys(book).length === 0 && from === 0;
+  const typed = inputsOf(driver.inputs).flatMap(({ at, input }) =>
     typedWords(input).map((word) => ({ at, word })),
   );
   const words = new Set(typed.map(({ word }) => word));
-  const inputs = [...past.inputs];
+  const inputs = [...driver.inputs];
   let proven = from;
   let more: RecordedChoices | undefined;
   const unassigned: string[] = [];
-  for (const [i, played] of past.inputs.entries()) {
+  for (const [i, played] of driver.inputs.entries()) {
     if (isMove(played) || played.at > until) continue;
     const { at, input } = played;
     const mine = typedWords(input);
     if (!dependsOnHistory(played)) continue;
-    yield* goTo(engine, at - timeResolution, limits);
+    yield* goTo(driver, engine, at - timeResolution);
     for (const word of mine) {
       const place = names.indexOf(word);
       if (place !== undefined) proven = Math.max(proven, place + 1);
@@ -123,13 +120,17 @@ function* play(
     inputs[i] = { at, input: adapted };
     engine.setInputs(inputs);
   }
-  if (more === undefined || isPlain) yield* goTo(engine, until, limits);
+  if (more === undefined || isPlain) yield* goTo(driver, engine, until);
   engine.onEntry = undefined;
   return { engine, inputs, more, proven: isPlain ? proven : from, unassigned };
 }
 
-function* goTo(engine: InlineEngine, until: Ms, limits: () => AdvanceLimits): Generator<Ms, void> {
-  while (!engine.advance(Math.max(until, engine.now), limits())) yield engine.now;
+function* goTo<Engine extends ReplayEngine>(
+  driver: ReplayDriver<Engine>,
+  engine: Engine,
+  until: Ms,
+): Generator<Ms, void> {
+  while (!driver.advance(engine, Math.max(until, engine.now))) yield engine.now;
 }
 
 /** Of two words that differ in a letter the one is right that was typed more often, or last. */

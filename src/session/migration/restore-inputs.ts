@@ -1,7 +1,8 @@
 /** What was there and is not there when another program plays the history: made once more. */
 import type { ApiObject } from '../../api/object.ts';
 import type { SessionRecord } from '../session-file.ts';
-import type { SessionDifference, Input } from '../../worker/protocol.ts';
+import type { SessionDifference } from './difference.ts';
+import type { Input } from '../../world/inputs/input.ts';
 import { nameOf } from './session-record.ts';
 
 /** No script of the command line or of a lesson has this number. */

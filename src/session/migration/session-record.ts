@@ -3,12 +3,12 @@ import type { ApiObject } from '../../api/object.ts';
 import type { RecordedChoices } from '../../kernel/index.ts';
 import { homeOf } from '../../host/home.ts';
 import type { Mark, SessionRecord } from '../session-file.ts';
-import type { Engine } from '../../worker/engine.ts';
-import type { SessionDifference } from '../../worker/protocol.ts';
+import type { SessionDifference } from './difference.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
-import { describeInput } from '../../worker/playback/branches.ts';
+import { describeInput } from '../../world/inputs/input.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
 import { typedWords } from './typed-words.ts';
+import type { ObservedWorld } from './replay-engine.ts';
 
 /** Choices that are kept although nobody has typed them: more are not worth their room. */
 const mostChoices = 400;
@@ -17,7 +17,7 @@ const mostText = 200_000;
 
 /** What an engine shows at its moment. */
 export function recordOf(
-  engine: Pick<Engine, 'definition' | 'epoch' | 'observer' | 'machines' | 'outcomes'>,
+  engine: ObservedWorld,
   inputs: readonly TimelineEntry[],
   mark: Mark,
 ): SessionRecord {
@@ -31,7 +31,7 @@ export function recordOf(
 
 /** Everything that was typed, and what else the user's own objects were given. */
 function bookOf(
-  { machines }: Pick<Engine, 'machines'>,
+  { machines }: Pick<ObservedWorld, 'machines'>,
   inputs: readonly TimelineEntry[],
 ): RecordedChoices {
   const [machine] = machines.values();
@@ -67,7 +67,7 @@ function usersObjects({
   definition,
   epoch,
   observer,
-}: Pick<Engine, 'definition' | 'epoch' | 'observer'>) {
+}: Pick<ObservedWorld, 'definition' | 'epoch' | 'observer'>) {
   const opened = Math.floor((epoch + definition.openAt) / 1000) * 1000;
   return [...observer.cluster.objects.values()].filter(({ kind, metadata }) => {
     const { name, creationTimestamp = '', ownerReferences = [], deletionTimestamp } = metadata;
@@ -93,7 +93,7 @@ function usersFiles({
   definition,
   epoch,
   machines,
-}: Pick<Engine, 'definition' | 'epoch' | 'machines'>) {
+}: Pick<ObservedWorld, 'definition' | 'epoch' | 'machines'>) {
   const laptop = definition.machines.find(({ role }) => role === 'workstation')?.name ?? '';
   const files = machines.get(laptop)?.files;
   const home = homeOf('workstation');
@@ -112,7 +112,7 @@ function usersFiles({
 /** How what an engine shows differs from what was kept of this moment. */
 export function differencesFrom(
   kept: SessionRecord,
-  engine: Parameters<typeof recordOf>[0],
+  engine: ObservedWorld,
   inputs: readonly TimelineEntry[],
 ): SessionDifference[] {
   const now = recordOf(engine, inputs, kept.mark);

@@ -1,6 +1,6 @@
 /** Words of what was typed that may be a name, an address or a port which chance once chose. */
 import { suffixAlphabet } from '../../api/names.ts';
-import type { Input } from '../../worker/protocol.ts';
+import type { Input } from '../../world/inputs/input.ts';
 
 /** `web-7f8c-` and `x2k9p`. */
 const generated = new RegExp(`^(.+-)[${suffixAlphabet}]{5}$`);

@@ -1,6 +1,7 @@
 /** Compares the branches of a session: where they diverge, and which inputs differ. */
 import { type TimelineEntry, inputsOf, isSameEntry } from '../../session/timeline-entry.ts';
-import type { Branch, Input } from '../protocol.ts';
+import type { Branch } from '../protocol.ts';
+import { describeInput } from '../../world/inputs/input.ts';
 
 /** One branch: its inputs, and how far it has been played. */
 export interface BranchHistory {
@@ -71,23 +72,4 @@ function firstDifference(one: readonly TimelineEntry[], other: readonly Timeline
   let first = 0;
   while (first < most && isSameEntry(one[first] as TimelineEntry, other[first])) first += 1;
   return first;
-}
-
-/** Describes an input by its typed text or its fault. Returns '' if it has no description. */
-export function describeInput(input: Input): string {
-  switch (input.type) {
-    case 'line':
-      return `${input.text}`.trim().slice(0, 200);
-    case 'file':
-    case 'edited':
-      return `> ${input.path}`;
-    case 'visit':
-      return input.url.slice(0, 200);
-    case 'fault': {
-      const { do: what, ...target } = input.fault;
-      return [what.replaceAll('-', ' '), ...Object.values(target).toReversed()].join(' ');
-    }
-    default:
-      return '';
-  }
 }

@@ -2,7 +2,8 @@
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
 import { worldByName } from '../../world/bare.ts';
 import { openingOf } from '../../session/session-clock.ts';
-import { branchViews, isPrefixOf, divergenceTime, describeInput } from './branches.ts';
+import { branchViews, isPrefixOf, divergenceTime } from './branches.ts';
+import { describeInput } from '../../world/inputs/input.ts';
 import type { EngineOptions } from '../engine.ts';
 import {
   type TimelineEntry,

@@ -1,6 +1,6 @@
 /** Migrates a saved branch to this program: the first time that it is shown. */
 import { type Ms, minute } from '../../kernel/index.ts';
-import type { InlineEngine, AdvanceLimits, EngineOptions } from '../engine.ts';
+import type { InlineEngine, EngineOptions } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from '../playback/advance-in-slices.ts';
 import { inputsOf, nextInputTime } from '../../session/timeline-entry.ts';
 import type { SessionDifference, ReplayProgress } from '../protocol.ts';
@@ -8,6 +8,7 @@ import type { BranchState } from '../playback/timeline.ts';
 import { restoreInputs } from '../../session/migration/restore-inputs.ts';
 import { replayHistory, type ReplayedHistory } from '../../session/migration/replay-history.ts';
 import { differencesFrom } from '../../session/migration/session-record.ts';
+import { inlineDriver } from './inline-driver.ts';
 
 /** Simulated: what was restored is there after so long, or does not come. */
 const longest: Ms = 2 * minute;
@@ -32,14 +33,9 @@ export async function migrateBranch(
 ): Promise<MigratedBranch | undefined> {
   const { record, inputs } = branch;
   const until = Math.max(inputs.at(-1)?.at ?? 0, record?.mark.at ?? 0);
-  const limits: () => AdvanceLimits = going.limits;
-  const replay = replayHistory(
-    { ...past, book: branch.book ?? record?.book },
-    until,
-    limits,
-    record?.mark,
-  );
-  let replayed: ReplayedHistory | undefined;
+  const driver = inlineDriver({ ...past, book: branch.book ?? record?.book }, going.limits);
+  const replay = replayHistory(driver, until, record?.mark);
+  let replayed: ReplayedHistory<InlineEngine> | undefined;
   while (replayed === undefined) {
     const next = replay.next();
     if (next.done === true) replayed = next.value;

@@ -5,6 +5,7 @@ import { type EngineOptions, unlimited } from '../engine.ts';
 import { inputsOf } from '../../session/timeline-entry.ts';
 import { dependsOnHistory } from '../../session/migration/depends-on-history.ts';
 import { replayHistory } from '../../session/migration/replay-history.ts';
+import { inlineDriver } from './inline-driver.ts';
 
 /** The same session, with all that this program must know to play it as it was. */
 export function migrateSession(
@@ -24,7 +25,8 @@ export function migrateSession(
     book: kept,
     ...(descriptions && { descriptions }),
   };
-  for (const replay = replayHistory(past, until, () => unlimited, record?.mark); ;) {
+  const driver = inlineDriver(past, () => unlimited);
+  for (const replay = replayHistory(driver, until, record?.mark); ;) {
     const { done, value } = replay.next();
     if (done !== true) continue;
     const { book: _, ...plain } = session;

@@ -97,3 +97,22 @@ function hasShape(input: Record<string, unknown>): boolean {
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Describes an input by its typed text or its fault. Returns '' if it has no description. */
+export function describeInput(input: Input): string {
+  switch (input.type) {
+    case 'line':
+      return `${input.text}`.trim().slice(0, 200);
+    case 'file':
+    case 'edited':
+      return `> ${input.path}`;
+    case 'visit':
+      return input.url.slice(0, 200);
+    case 'fault': {
+      const { do: what, ...target } = input.fault;
+      return [what.replaceAll('-', ' '), ...Object.values(target).toReversed()].join(' ');
+    }
+    default:
+      return '';
+  }
+}
