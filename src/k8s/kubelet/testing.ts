@@ -2,6 +2,8 @@
  * For tests: one machine with its network, runtime and kubelet, and beside them the least API
  * server (client/testing.ts). What happens to a Pod is written down as a transcript.
  */
+import type { JsonObject } from '../../api/object.ts';
+import { strategicMerge } from '../../api/patch/index.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { pod as podKind } from '../../api/kinds/pod.ts';
 import type { Machine, Process, Program } from '../../host/index.ts';
@@ -252,14 +254,9 @@ export class KubeletRig {
     const key = path.replace(/\/status$/, '');
     const pod = this.server.objects.get(key) as Pod | undefined;
     if (pod === undefined) return { status: 404, body: { message: 'not found' } };
-    const patch = (body as unknown as { status: Record<string, unknown> }).status;
-    const status: Record<string, unknown> = { ...pod.status };
-    for (const field in patch) {
-      if (patch[field] === null) delete status[field];
-      else status[field] = merged(patch[field]);
-    }
+    const patched = strategicMerge('core.v1.Pod', pod as unknown as JsonObject, body as JsonObject);
     this.patches += 1;
-    return { status: 200, body: this.server.put(key, { ...pod, status }) as never };
+    return { status: 200, body: this.server.put(key, patched) as never };
   }
 
   private pathOf(name: string): string {
@@ -310,17 +307,4 @@ function describe(path: string, object: Record<string, unknown>): string | undef
     ...(status?.podIP === undefined ? [] : [status.podIP]),
     ...containers,
   ].join(' ');
-}
-
-/** Takes a patch's directives out of what it patches with. */
-function merged(value: unknown): unknown {
-  if (!Array.isArray(value)) return value;
-  const items = value as readonly Record<string, unknown>[];
-  return items
-    .filter((item) => item['$patch'] !== 'delete')
-    .map((item) =>
-      Object.fromEntries(
-        Object.entries(item).filter(([key, field]) => field !== null || key === 'lastProbeTime'),
-      ),
-    );
 }
