@@ -71,6 +71,32 @@ describe('TCP between machines', () => {
     shard.runUntil(6_050);
     expect(got).toEqual(Array.from({ length: 60 }, (_, count) => count));
   });
+
+  // The retransmission timeout doubled with every probe, even an answered one: after a minute of
+  // one-way traffic, a cut of two seconds stalled the connection for another minute.
+  it('retransmits within seconds after a long time of one-way traffic', () => {
+    const { machines, stacks, shard } = network(2);
+    const [a, b] = machines;
+    let received = 0;
+    run(b!, function* (process, net) {
+      net.listen(process, 80, () => ({ received: () => void (received += 1) }));
+      yield* forever();
+    });
+    run(a!, function* (process, net) {
+      const to = { ip: b!.description.ip, port: 80 };
+      const connection = net.connect(process, to, { received() {} }, { detail: 'brief' });
+      for (;;) {
+        yield { op: 'sleep', ms: 500 };
+        connection.send('data');
+      }
+    });
+    shard.runUntil(64_250);
+    stacks[1]!.nic.cut(true);
+    shard.runUntil(66_250);
+    stacks[1]!.nic.cut(false);
+    shard.runUntil(72_250);
+    expect(received).toBe(144);
+  });
 });
 
 function* forever() {
