@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { ApiObject } from '../../api/object.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { World, worldByName } from '../../world/index.ts';
@@ -41,23 +41,24 @@ const lease = (name: string) =>
 const onN = { nodeName: 'n' };
 const needs = (cpu: string) => ({ containers: [{ name: 'a', resources: { requests: { cpu } } }] });
 
+/** Running machines for the invariants to read. Each test makes up the contents of etcd. */
+const healthyWorld = new World({ definition, seed: 1, epoch });
+beforeAll(() => healthyWorld.runUntil(60_000));
+
 /** Tells a watchdog of writes, and then lets time go by in which nothing happens. */
 class Coroutine {
   readonly watchdog = new Watchdog({ invariants });
   private at = 1_000_000;
-  private readonly world = new World({ definition, seed: 1, epoch });
 
   constructor() {
-    // A sound cluster to look at: its machines run, and what etcd holds is up to the test.
-    this.world.runUntil(60_000);
-    this.watchdog.attach(this.world);
+    this.watchdog.attach(healthyWorld);
     this.write(object('Namespace', 'default', {}, { namespace: undefined }));
     this.write(object('Namespace', 'kube-node-lease', {}, { namespace: undefined }));
   }
 
   /** The uid of a Pod that runs on the world's machine. */
   get someUid(): string {
-    const machine = this.world.machines.get('control-plane')!;
+    const machine = healthyWorld.machines.get('control-plane')!;
     return [...runtimeOf(machine)!.containers.values()][0]!.sandbox.config.uid;
   }
 
@@ -86,6 +87,13 @@ class Coroutine {
       revision: 5,
     };
     const record = { type: 'raft', machine: member, member, ...usual, ...belief };
+    this.watchdog.sink({ at: this.at, site: 0, record });
+    return this;
+  }
+
+  /** Reports that the API server's process has started or stopped. */
+  setApiServer(isRunning: boolean): this {
+    const record = { type: 'daemon', name: 'kube-apiserver', isRunning };
     this.watchdog.sink({ at: this.at, site: 0, record });
     return this;
   }
@@ -319,6 +327,46 @@ describe('the watchdog', () => {
       record: { type: 'cable', machine: 'laptop', isCut: true },
     });
     expect(ofSets(coroutine.wait(300_000))).toEqual([]);
+  });
+});
+
+/** Each of these is correct behaviour that an invariant once reported as a violation. */
+describe('no false alarms', () => {
+  const messagesOf = (breaches: readonly Breach[]) => breaches.map(({ what }) => what).join('\n');
+
+  it('controllers get time for two back-offs when the API server has started twice', () => {
+    const coroutine = new Coroutine().setApiServer(true);
+    coroutine.wait(30_000);
+    coroutine.setApiServer(false).setApiServer(true);
+    coroutine.write(object('ReplicaSet', 'web', { spec: { replicas: 1 }, status: {} }));
+    expect(messagesOf(coroutine.wait(170_000))).not.toContain('ReplicaSet default/web');
+    expect(messagesOf(coroutine.wait(10_000))).toContain('ReplicaSet default/web');
+  });
+
+  it('the scheduler may miss a taint after an API server outage between two health checks', () => {
+    const coroutine = new Coroutine().setApiServer(false).setApiServer(true);
+    coroutine.write(node('n', { taints: [{ key: 'k', effect: 'NoSchedule' }] }));
+    bind(coroutine, 'early', {}, 'n').wait(60_000);
+    const messages = messagesOf(bind(coroutine, 'late', {}, 'n').wait(0));
+    expect(messages).not.toContain('Pod default/early is bound to n');
+    expect(messages).toContain('Pod default/late is bound to n');
+  });
+
+  it('a status patch of the kubelet may complete a forced deletion while containers run', () => {
+    const coroutine = new Coroutine();
+    const running = pod('a', {}, {}, { uid: coroutine.someUid });
+    coroutine.write(running).write(running, 'patch', true, 'system:node:control-plane');
+    expect(messagesOf(coroutine.wait(0))).not.toContain('Pod default/a is gone');
+  });
+
+  it('a Pod keeps its address when its Node is re-created and another Node gets the old range', () => {
+    const status = { podIP: '10.244.1.2', podIPs: [{ ip: '10.244.1.2' }] };
+    const coroutine = new Coroutine()
+      .write(node('n', { podCIDR: '10.244.2.0/24' }))
+      .write(pod('old', onN, status))
+      .write(node('m', { podCIDR: '10.244.1.0/24' }))
+      .write(pod('new', { nodeName: 'm' }, status));
+    expect(messagesOf(coroutine.wait(60_000))).not.toContain('both have 10.244.1.2');
   });
 });
 
