@@ -1,18 +1,41 @@
-import { describe, it } from 'vitest';
-import { chaos } from './chaos-run.ts';
+/**
+ * Runs chaos with arbitrary fixed seeds. Any change to the simulation gives a seed another history,
+ * so a seed is no regression test: when one finds a bug, write a scripted test for that bug.
+ * Another seed or duration: `SEED=7 MINUTES=10 npx vitest run --project unit tests/world/chaos`.
+ */
+import { describe, expect, it } from 'vitest';
+import { minute } from '../../src/kernel/index.ts';
+import { runChaos } from '../../src/world/chaos/chaos.ts';
+import { worldByName } from '../../src/world/index.ts';
+import { breachText } from '../../src/world/invariants/index.ts';
 
-/** A seed of one's own: `SEED=7 npx vitest run --project unit tests/world/chaos.test.ts`. */
-const own = process.env['SEED'] === undefined ? undefined : [Number(process.env['SEED'])];
+const { SEED, MINUTES = '2' } = process.env;
+const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
+/** As in `kubarium chaos --seeds`: longer than a reflector's back-off after an outage. */
+const calmMs = 100_000;
 
-describe('people at work', () => {
-  it.each(own ?? [2, 3])('SEED=%i', (seed) => chaos(seed, { withFaults: false }));
-});
+/** In a swarm run, as in `kubarium chaos`, the seed also selects which actions and faults can occur. */
+const kinds = {
+  'user actions': { withFaults: false },
+  'user actions and faults': { withFaults: true },
+  swarm: { withFaults: true, isSwarm: true },
+};
 
-describe('people at work while things break', () => {
-  it.each(own ?? [11, 12, 13])('SEED=%i', (seed) => chaos(seed, { withFaults: true }));
-});
-
-/** As `kubarium chaos --seed N` does it. */
-describe('everything that can break, a part of it for each seed', () => {
-  it.each(own ?? [1, 5])('SEED=%i', (seed) => chaos(seed, { withFaults: true, isSwarm: true }));
+describe.each<[string, keyof typeof kinds, number[]]>([
+  ['one-node', 'swarm', [1]],
+  ['three-nodes', 'user actions', [2]],
+  ['three-nodes', 'user actions and faults', [11]],
+  ['three-nodes', 'swarm', [1, 2, 5]],
+  ['ha', 'swarm', [1]],
+])('%s, %s', (world, kind, seeds) => {
+  it.each(SEED === undefined ? seeds : [Number(SEED)])(
+    'seed %i breaks no invariant, and the cluster recovers',
+    (seed) => {
+      const definition = worldByName(world)!;
+      const forMs = Number(MINUTES) * minute;
+      const report = runChaos({ definition, seed, epoch, forMs, calmMs, ...kinds[kind] });
+      expect(report.breaches.map(breachText).join('\n')).toBe('');
+      expect(report.unsettled).toEqual([]);
+    },
+  );
 });

@@ -1,6 +1,5 @@
 /** Three control planes, as history tells of them. What people see of them is in the transcripts. */
 import { expect, test } from 'vitest';
-import { usualEpoch } from '../../src/cli/open-world.ts';
 import { type TraceEntry, historyHash, runLockstep } from '../../src/kernel/index.ts';
 import { runChaos } from '../../src/verify/chaos/chaos.ts';
 import { ClusterState } from '../../src/trace/cluster-state.ts';
@@ -114,14 +113,4 @@ test('servers agree on who has an address, and mend that though etcd is slow', {
   setDisks(1);
   player.advance(30_000);
   expect(writes).toEqual(['create', 'delete', 'create']);
-});
-
-test.each([
-  [1195, 1, 'a heartbeat beside each probe kept a gap of TCP open for ever'],
-  [5841, 2, 'a status that was written in the midst of a forced deletion counted as a deletion'],
-  [5449, 2, 'a kubelet overlooked that its Pod was marked unready while it wrote something else'],
-])('seed %i (%i min): %s', { timeout }, (seed, minutes) => {
-  const options = { definition, epoch: usualEpoch, calmMs: 20_000, isSwarm: true };
-  const { breaches, unsettled } = runChaos({ ...options, seed, forMs: minutes * 60_000 });
-  expect([...breaches, ...unsettled]).toEqual([]);
 });
