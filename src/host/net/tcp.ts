@@ -18,8 +18,8 @@ export interface ConnectionHome extends RoutedNamespace {
 export interface ConnectionStack {
   readonly site: Site;
   /** Gives it a number of its own on this machine, never used again. */
-  adopt(connection: TcpConnection): number;
-  dismiss(connection: TcpConnection): void;
+  addConnection(connection: TcpConnection): number;
+  removeConnection(connection: TcpConnection): void;
   timer(connection: number, id: string, ms: number): TimerHandle;
   sendSegment(connection: TcpConnection, segment: Outgoing): void;
 }
@@ -92,7 +92,7 @@ export class TcpConnection implements Connection, TcpBook {
   constructor(namespace: ConnectionHome, owner: Process, ends: Ends, isBrief: boolean) {
     this.namespace = namespace;
     this.owner = owner;
-    this.id = namespace.stack.adopt(this);
+    this.id = namespace.stack.addConnection(this);
     this.local = ends.local;
     this.remote = ends.remote;
     this.isBrief = isBrief;
@@ -325,7 +325,7 @@ export class TcpConnection implements Connection, TcpBook {
   private finish(): void {
     this.cancelTimers();
     this.namespace.disown(this.owner, this);
-    this.namespace.stack.dismiss(this);
+    this.namespace.stack.removeConnection(this);
   }
 
   private cancelTimers(): void {
