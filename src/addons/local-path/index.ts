@@ -1,9 +1,11 @@
 /**
- * local-path-provisioner: makes a volume for each claim of its class, a directory of the node that
- * the scheduler chose for the claim's first Pod, and deletes volumes whose claims are gone.
+ * local-path-provisioner: creates a volume for each claim of its class, as a directory on the node
+ * that the scheduler chose for the claim's first Pod, and deletes volumes whose claims are gone.
  * Upstream: github.com/rancher/local-path-provisioner (provisioner.go), and the library
- * kubernetes-sigs/sig-storage-lib-external-provisioner (controller.go). Simplified: no helper Pods;
- * the kubelet makes the directory, and nobody empties it.
+ * kubernetes-sigs/sig-storage-lib-external-provisioner (controller.go).
+ *
+ * Simplified: local-path-provisioner runs no helper Pods. The kubelet creates a volume's directory,
+ * and it is never cleaned up.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
 import { keyOf } from '../../api/object.ts';
@@ -30,7 +32,7 @@ export const localPathProvisioner: Program = { name: 'local-path-provisioner', s
 const driver = 'rancher.io/local-path';
 const provisionerAnnotation = 'volume.kubernetes.io/storage-provisioner';
 const nodeAnnotation = 'volume.kubernetes.io/selected-node';
-const madeBy = 'pv.kubernetes.io/provisioned-by';
+const provisionedByAnnotation = 'pv.kubernetes.io/provisioned-by';
 
 function start(process: Process): Daemon {
   const config = inClusterConfig(process);
@@ -83,14 +85,14 @@ function provision(view: View, key: string, directory: string): ReconcileResult 
   if (storageClass?.provisioner !== driver) return nothingToDo;
   const node = annotations[nodeAnnotation];
   if (node === undefined && waitsForConsumer(storageClass)) return nothingToDo;
-  const refusal = refusalOf(claim);
-  if (refusal !== undefined) return failed(claim, refusal);
+  const error = validateClaim(claim);
+  if (error !== undefined) return failed(claim, error);
   if (node === undefined) return failed(claim, 'configuration error, no node was specified');
   const name = `pvc-${claim.metadata.uid}`;
   if (view.get('PersistentVolume', name) !== undefined) return nothingToDo;
-  const begun = `External provisioner is provisioning volume for claim "${keyOf(claim)}"`;
+  const message = `External provisioner is provisioning volume for claim "${keyOf(claim)}"`;
   return {
-    events: [told(claim, 'Normal', 'Provisioning', begun)],
+    events: [claimEvent(claim, 'Normal', 'Provisioning', message)],
     writes: [
       {
         verb: 'create',
@@ -100,14 +102,19 @@ function provision(view: View, key: string, directory: string): ReconcileResult 
         accepts: [409],
         because: ['{} needs a volume on {}', claim.metadata.name, node],
         done: () =>
-          told(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`),
+          claimEvent(
+            claim,
+            'Normal',
+            'ProvisioningSucceeded',
+            `Successfully provisioned volume ${name}`,
+          ),
       },
     ],
   };
 }
 
-/** What a directory of one node cannot be. */
-function refusalOf({ spec }: PersistentVolumeClaim): string | undefined {
+/** Returns an error if a directory on one node cannot satisfy the claim. */
+function validateClaim({ spec }: PersistentVolumeClaim): string | undefined {
   if (spec.volumeMode === 'Block') return `${driver} does not support block volume provisioning`;
   if (spec.selector !== undefined) return 'claim.Spec.Selector is not supported';
   const isOfOneNode = (spec.accessModes ?? []).every((mode) => /^ReadWriteOnce(Pod)?$/.test(mode));
@@ -119,7 +126,7 @@ function refusalOf({ spec }: PersistentVolumeClaim): string | undefined {
 const failed = (claim: PersistentVolumeClaim, why: string): ReconcileResult => ({
   writes: [],
   events: [
-    told(
+    claimEvent(
       claim,
       'Warning',
       'ProvisioningFailed',
@@ -128,14 +135,14 @@ const failed = (claim: PersistentVolumeClaim, why: string): ReconcileResult => (
   ],
 });
 
-const told = (
+const claimEvent = (
   about: PersistentVolumeClaim,
   type: 'Normal' | 'Warning',
   reason: string,
   message: string,
 ): ObjectEvent => ({ about, draft: { type, reason, message } });
 
-interface Place {
+interface VolumeLocation {
   readonly name: string;
   readonly node: string;
   readonly directory: string;
@@ -144,17 +151,20 @@ interface Place {
 function volumeFor(
   { metadata, spec }: PersistentVolumeClaim,
   storageClass: StorageClass,
-  place: Place,
+  location: VolumeLocation,
 ): object {
   const { namespace, name, uid, resourceVersion } = metadata;
-  const path = `${place.directory}/${place.name}_${namespace}_${name}`;
-  const isThere = { key: 'kubernetes.io/hostname', operator: 'In', values: [place.node] };
+  const path = `${location.directory}/${location.name}_${namespace}_${name}`;
+  const isThere = { key: 'kubernetes.io/hostname', operator: 'In', values: [location.node] };
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
     metadata: {
-      name: place.name,
-      annotations: { 'local.path.provisioner/selected-node': place.node, [madeBy]: driver },
+      name: location.name,
+      annotations: {
+        'local.path.provisioner/selected-node': location.node,
+        [provisionedByAnnotation]: driver,
+      },
     },
     spec: {
       accessModes: spec.accessModes ?? [],
@@ -178,7 +188,7 @@ function volumeFor(
 
 function remove(view: View, name: string): ReconcileResult {
   const volume = view.get('PersistentVolume', name);
-  if (volume?.metadata.annotations?.[madeBy] !== driver) return nothingToDo;
+  if (volume?.metadata.annotations?.[provisionedByAnnotation] !== driver) return nothingToDo;
   if (volume.status?.phase !== 'Released' || volume.metadata.deletionTimestamp !== undefined) {
     return nothingToDo;
   }

@@ -9,10 +9,10 @@ import type { Node, Pod } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Lister } from '../../k8s/client/index.ts';
 import type { ApiRequest, ApiResponse } from '../../k8s/client/wire.ts';
-import type { Samples, Usage } from './samples.ts';
+import type { MetricsStorage, Usage } from './samples.ts';
 
-export interface Facts {
-  readonly samples: Samples;
+export interface MetricsSources {
+  readonly samples: MetricsStorage;
   readonly pods: Lister<Pod>;
   readonly nodes: Lister<Node>;
 }
@@ -20,25 +20,25 @@ export interface Facts {
 const root = '/apis/metrics.k8s.io/v1beta1';
 const apiVersion = 'metrics.k8s.io/v1beta1';
 
-/** As objects, or (for `kubectl get`) as a Table. */
-export function answer(request: ApiRequest, facts: Facts): ApiResponse {
-  const response = objectsFor(request, facts);
+/** Responds with objects or, for `kubectl get`, with a Table. */
+export function serveMetricsApi(request: ApiRequest, sources: MetricsSources): ApiResponse {
+  const response = objectsFor(request, sources);
   const isTable = request.headers?.['accept']?.includes('as=Table') === true;
   return isTable && response.status === 200
     ? { ...response, body: tableOf(response.body) }
     : response;
 }
 
-function objectsFor({ path, query }: ApiRequest, facts: Facts): ApiResponse {
+function objectsFor({ path, query }: ApiRequest, sources: MetricsSources): ApiResponse {
   const parts = path.slice(root.length + 1).split('/');
   const selector = parseSelector(String(query?.['labelSelector'] ?? ''));
   const [first, second, third, fourth] = parts;
   if (first === 'nodes') {
-    if (second !== undefined) return one('nodes', second, nodeMetrics(facts, second));
-    const nodes = facts.nodes.list().filter(({ metadata }) => matches(selector, metadata.labels));
+    if (second !== undefined) return one('nodes', second, nodeMetrics(sources, second));
+    const nodes = sources.nodes.list().filter(({ metadata }) => matches(selector, metadata.labels));
     return list(
       'NodeMetricsList',
-      nodes.map(({ metadata }) => nodeMetrics(facts, metadata.name)),
+      nodes.map(({ metadata }) => nodeMetrics(sources, metadata.name)),
     );
   }
   const isNamespaced = first === 'namespaces' && third === 'pods';
@@ -46,15 +46,15 @@ function objectsFor({ path, query }: ApiRequest, facts: Facts): ApiResponse {
     return one(
       'pods',
       `${second}/${fourth}`,
-      podMetrics(facts, facts.pods.get(`${second}/${fourth}`)),
+      podMetrics(sources, sources.pods.get(`${second}/${fourth}`)),
     );
   }
   if (!isNamespaced && first !== 'pods') return { status: 404, body: '404 page not found\n' };
-  const all = isNamespaced ? facts.pods.inNamespace(second ?? '') : facts.pods.list();
+  const all = isNamespaced ? sources.pods.inNamespace(second ?? '') : sources.pods.list();
   const pods = all.filter(({ metadata }) => matches(selector, metadata.labels));
   return list(
     'PodMetricsList',
-    pods.map((pod) => podMetrics(facts, pod)),
+    pods.map((pod) => podMetrics(sources, pod)),
   );
 }
 
@@ -99,7 +99,7 @@ const meta = ({ metadata }: Node | Pod): JsonObject => ({
   ...(metadata.labels === undefined ? {} : { labels: metadata.labels }),
 });
 
-function nodeMetrics({ samples, nodes }: Facts, name: string): JsonObject | undefined {
+function nodeMetrics({ samples, nodes }: MetricsSources, name: string): JsonObject | undefined {
   const node = nodes.get(name);
   const usage = samples.node(name);
   if (node === undefined || usage === undefined) return undefined;
@@ -113,8 +113,8 @@ function nodeMetrics({ samples, nodes }: Facts, name: string): JsonObject | unde
   };
 }
 
-/** Only when all of its containers can be told of. */
-function podMetrics({ samples }: Facts, pod: Pod | undefined): JsonObject | undefined {
+/** Returns a Pod's metrics only if all of its containers have usage data. */
+function podMetrics({ samples }: MetricsSources, pod: Pod | undefined): JsonObject | undefined {
   const node = pod?.spec.nodeName;
   if (pod === undefined || !node || pod.status?.phase !== 'Running') return undefined;
   const { namespace, name } = pod.metadata;
@@ -145,7 +145,7 @@ const columns = ['Name', 'cpu', 'memory', 'Window'].map((name) => ({
   priority: 0,
 }));
 
-interface Measured {
+interface MetricsItem {
   readonly metadata: JsonObject;
   readonly window: string;
   readonly usage?: Readonly<Record<string, string>>;
@@ -154,7 +154,7 @@ interface Measured {
 
 function tableOf(body: Json): JsonObject {
   const { items = [body] } = body as { items?: readonly Json[] };
-  const rows = (items as unknown as readonly Measured[]).map((item) => {
+  const rows = (items as unknown as readonly MetricsItem[]).map((item) => {
     const usages =
       item.usage === undefined ? (item.containers ?? []).map(({ usage }) => usage) : [item.usage];
     const sum = (name: string) =>

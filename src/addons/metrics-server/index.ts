@@ -1,10 +1,11 @@
 /**
- * metrics-server: asks every kubelet each 15 s what its containers use, and serves the difference of
- * the last two answers as metrics.k8s.io. It remembers nothing longer. The API server passes requests
- * of that group on to it.
- * Upstream: github.com/kubernetes-sigs/metrics-server (pkg/server, pkg/scraper, pkg/storage).
- * Simplified: who asks is not checked again; kubelets' certificates are not looked at, so it works without
- * the `--kubelet-insecure-tls` that a real cluster of kubeadm's needs.
+ * metrics-server: scrapes every kubelet each 15 s, and serves the difference between the last two
+ * scrapes as metrics.k8s.io. It keeps no older data. The API server proxies requests for that group
+ * to it. Upstream: github.com/kubernetes-sigs/metrics-server (pkg/server, pkg/scraper,
+ * pkg/storage).
+ *
+ * Simplified: metrics-server does not authorize requests itself and does not verify kubelet
+ * certificates, so it works without the `--kubelet-insecure-tls` that a real kubeadm cluster needs.
  */
 import {
   type Connection,
@@ -20,13 +21,13 @@ import type { Node } from '../../api/types.gen.ts';
 import { ApiClient, InformerFactory, isOk, klog, parseFlags } from '../../k8s/client/index.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import type { ClientMessage, Credential } from '../../k8s/client/wire.ts';
-import { answer } from './api.ts';
-import { Samples } from './samples.ts';
+import { serveMetricsApi } from './api.ts';
+import { MetricsStorage } from './samples.ts';
 import { refusePlain } from '../../k8s/client/tls-port.ts';
 
 const kubeletPort = 10_250;
 const defaultPort = 10_250;
-/** Copies that people made of this world's earlier manifest probe here, without TLS. */
+/** Users' copies of an earlier version of the manifest probe this port, without TLS. */
 const healthPort = 10_251;
 const defaultResolutionMs = 60_000;
 const userAgent = 'metrics-server/v0.7.2';
@@ -43,7 +44,7 @@ function start(process: Process): Daemon {
   const flags = parseFlags(process.args);
   const { server, credential } = config;
   const client = new ApiClient(process, { server, credential, userAgent });
-  new MetricsServer(client, credential, flags).begin();
+  new MetricsServer(client, credential, flags).start();
   return { signal: endOnSignal(process) };
 }
 
@@ -51,7 +52,7 @@ class MetricsServer {
   private readonly client: ApiClient;
   private readonly credential: Credential | undefined;
   private readonly informers: InformerFactory;
-  private readonly samples = new Samples();
+  private readonly samples = new MetricsStorage();
   private readonly kubelets = new Map<string, ApiClient>();
   private readonly port: number;
   private readonly resolutionMs: number;
@@ -73,7 +74,7 @@ class MetricsServer {
     process.onExit(() => process.site.unregister(this.address));
   }
 
-  begin(): void {
+  start(): void {
     const { process } = this.client;
     for (const kind of ['Node', 'Pod'] as const) this.informers.of(kind);
     this.informers.start();
@@ -88,12 +89,12 @@ class MetricsServer {
     process.site.after(1_000, this.address, {});
   }
 
-  /** The kernel alone calls it: time to ask the kubelets again. */
+  /** Called by the kernel only: scrapes the kubelets. */
   receive(): void {
     const { process } = this.client;
     process.site.after(this.resolutionMs, this.address, {});
     const nodes = this.informers.of('Node').store.list();
-    this.samples.keep(new Set(nodes.map(({ metadata }) => metadata.name)));
+    this.samples.retainNodes(new Set(nodes.map(({ metadata }) => metadata.name)));
     for (const node of nodes) this.scrape(node);
   }
 
@@ -102,7 +103,7 @@ class MetricsServer {
     const ip = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
     if (ip === undefined) return;
     this.kubelet(ip).request({ method: 'GET', path: '/metrics/resource' }, (response) => {
-      if (isOk(response)) this.samples.take(name, String(response.body));
+      if (isOk(response)) this.samples.store(name, String(response.body));
       else {
         klog(
           this.client.process,
@@ -132,7 +133,7 @@ class MetricsServer {
     const nodes = this.informers.of('Node').store;
     const response = /^\/(healthz|livez|readyz)/.test(request.path)
       ? this.healthAt(request.path)
-      : answer(request, { samples: this.samples, pods, nodes });
+      : serveMetricsApi(request, { samples: this.samples, pods, nodes });
     connection.send({ type: 'response', id, response });
   }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { Store } from '../../k8s/client/index.ts';
-import { answer } from './api.ts';
-import { Samples } from './samples.ts';
+import { serveMetricsApi } from './api.ts';
+import { MetricsStorage } from './samples.ts';
 
 const at = 1_735_819_200_000;
 const labels = 'container="c",namespace="x",pod="p"';
@@ -27,23 +27,23 @@ const nodes = new Store<Node>();
 nodes.put({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'n', uid: 'n' } } as unknown as Node);
 
 const root = '/apis/metrics.k8s.io/v1beta1';
-function ask(samples: Samples, path: string, labelSelector = '') {
+function ask(samples: MetricsStorage, path: string, labelSelector = '') {
   const query = { labelSelector };
-  return answer({ method: 'GET', path: root + path, query }, { samples, pods, nodes });
+  return serveMetricsApi({ method: 'GET', path: root + path, query }, { samples, pods, nodes });
 }
 const itemsOf = (body: unknown) => (body as { items: object[] }).items;
 
-it('one reading is none', () => {
-  const samples = new Samples();
-  samples.take('n', page(0, 1));
+it('serves no metrics after only one scrape', () => {
+  const samples = new MetricsStorage();
+  samples.store('n', page(0, 1));
   expect(samples.isReady).toBe(false);
   expect(itemsOf(ask(samples, '/nodes').body)).toEqual([]);
 });
 
-it('two readings are a rate', () => {
-  const samples = new Samples();
-  samples.take('n', page(0, 1));
-  samples.take('n', page(15, 4));
+it('computes usage from the last two scrapes', () => {
+  const samples = new MetricsStorage();
+  samples.store('n', page(0, 1));
+  samples.store('n', page(15, 4));
   expect(itemsOf(ask(samples, '/nodes').body)).toMatchObject([
     { kind: 'NodeMetrics', window: '15s', usage: { cpu: '2000000000n', memory: '1024Ki' } },
   ]);
@@ -53,31 +53,31 @@ it('two readings are a rate', () => {
   });
   expect(itemsOf(ask(samples, '/pods', 'app=web').body)).toHaveLength(1);
   expect(itemsOf(ask(samples, '/pods', 'app=other').body)).toHaveLength(0);
-  samples.take('n', page(90, 5));
+  samples.store('n', page(90, 5));
   expect(itemsOf(ask(samples, '/nodes').body)).toMatchObject([{ window: '1m15s' }]);
 });
 
-it('a container that began anew has no rate yet', () => {
-  const samples = new Samples();
-  samples.take('n', page(0, 4));
-  samples.take('n', page(15, 1));
+it('has no metrics for a container that just restarted', () => {
+  const samples = new MetricsStorage();
+  samples.store('n', page(0, 4));
+  samples.store('n', page(15, 1));
   expect(ask(samples, '/namespaces/x/pods/p').status).toBe(404);
 });
 
-it('who is not there', () => {
-  const { status, body } = ask(new Samples(), '/namespaces/x/pods/nope');
+it('returns 404 for an unknown Pod', () => {
+  const { status, body } = ask(new MetricsStorage(), '/namespaces/x/pods/nope');
   expect([status, (body as { message: string }).message]).toEqual([
     404,
     'podmetrics.metrics.k8s.io "x/nope" not found',
   ]);
 });
 
-it('rows for kubectl get', () => {
-  const samples = new Samples();
-  samples.take('n', page(0, 1));
-  samples.take('n', page(15, 4));
+it('returns a Table for kubectl get', () => {
+  const samples = new MetricsStorage();
+  samples.store('n', page(0, 1));
+  samples.store('n', page(15, 4));
   const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
-  const { body } = answer(
+  const { body } = serveMetricsApi(
     { method: 'GET', path: `${root}/pods`, headers },
     { samples, pods, nodes },
   );

@@ -1,23 +1,23 @@
 /**
- * The last two readings of every node: a rate needs two.
- * Upstream: metrics-server pkg/storage (node.go, pod.go), pkg/scraper/client/resource/decode.go.
+ * Stores the last two scrapes of every node, because a rate needs two. Upstream: metrics-server
+ * pkg/storage (node.go, pod.go), pkg/scraper/client/resource/decode.go.
  */
 
-/** One line of a kubelet's page: `name{labels} value time`. */
+/** One line of a kubelet's metrics: `name{labels} value time`. */
 const line = /^([a-z_]+)(?:\{(.*)\})? ([\d.eE+-]+) (\d+)$/;
 const label = /([a-z_]+)="([^"]*)"/g;
 
 interface Point {
   readonly at: number;
-  /** Core-seconds since the beginning. */
+  /** Cumulative CPU time, in core-seconds. */
   readonly cpu: number;
   readonly memory: number;
 }
 
-/** `namespace/pod/container` → its reading; the node itself is ''. */
-type Page = ReadonlyMap<string, Point>;
+/** The readings by `namespace/pod/container`. The node's own key is ''. */
+type Scrape = ReadonlyMap<string, Point>;
 
-/** CPU in thousandths of a core over a window that ends at a moment; memory in bytes. */
+/** CPU usage in nanocores over a window that ends at `at`, and memory in bytes. */
 export interface Usage {
   readonly at: number;
   readonly windowMs: number;
@@ -25,23 +25,23 @@ export interface Usage {
   readonly memory: number;
 }
 
-export class Samples {
-  private readonly last = new Map<string, Page>();
-  private readonly before = new Map<string, Page>();
+export class MetricsStorage {
+  private readonly last = new Map<string, Scrape>();
+  private readonly before = new Map<string, Scrape>();
 
-  /** Something can be said of some node. */
+  /** Whether any node has been scraped twice. */
   get isReady(): boolean {
     return this.before.size > 0;
   }
 
-  take(node: string, text: string): void {
+  store(node: string, text: string): void {
     const known = this.last.get(node);
     if (known !== undefined) this.before.set(node, known);
     this.last.set(node, parse(text));
   }
 
-  /** Forgets nodes that are no more. */
-  keep(nodes: ReadonlySet<string>): void {
+  /** Removes the data of all nodes but these. */
+  retainNodes(nodes: ReadonlySet<string>): void {
     for (const readings of [this.last, this.before]) {
       for (const node of readings.keys()) if (!nodes.has(node)) readings.delete(node);
     }
@@ -67,7 +67,7 @@ export class Samples {
   }
 }
 
-function parse(text: string): Page {
+function parse(text: string): Scrape {
   const page = new Map<string, { at: number; cpu: number; memory: number }>();
   for (const one of text.split('\n')) {
     const [, name = '', labels = '', value, time] = line.exec(one) ?? [];

@@ -1,19 +1,20 @@
 /**
- * kube-network-policies: holds a node's Pods to the NetworkPolicies, beside a network that does not
- * care for them, as flannel. Upstream: github.com/kubernetes-sigs/kube-network-policies.
- * Simplified: upstream looks at each connection's first packet itself, through a queue of the kernel's;
- * here the packet filter has the rules.
+ * kube-network-policies: enforces NetworkPolicies for a node's Pods, alongside a network plugin
+ * that does not, such as flannel. Upstream: github.com/kubernetes-sigs/kube-network-policies.
+ *
+ * Simplified: NetworkPolicies are enforced by packet filter rules. The real program inspects the
+ * first packet of each connection itself, through a kernel queue.
  */
 import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
 import { stackOf } from '../../host/net/stack.ts';
 import { ApiClient, InformerFactory, klog, parseFlags } from '../../k8s/client/index.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
-import { chainsFor, isOwn, root } from './rules.ts';
+import { buildPolicyChains, isPolicyChain, rootChain } from './rules.ts';
 
 export const networkPolicies: Program = { name: 'netpol', start };
 
 const watched = ['Pod', 'Namespace', 'NetworkPolicy'] as const;
-const jump = { comment: 'NetworkPolicies', target: { type: 'jump', chain: root } } as const;
+const jump = { comment: 'NetworkPolicies', target: { type: 'jump', chain: rootChain } } as const;
 
 function start(process: Process): Daemon {
   const config = inClusterConfig(process);
@@ -43,7 +44,7 @@ function start(process: Process): Daemon {
   klog(process, 'I', 'controller.go:279', '"Syncing nftables rules"');
   const clear = (wanted: ReadonlyMap<string, unknown> = new Map()) => {
     for (const name of [...tables.table('filter').keys()]) {
-      if (isOwn(name) && !wanted.has(name)) tables.removeChain('filter', name);
+      if (isPolicyChain(name) && !wanted.has(name)) tables.removeChain('filter', name);
     }
   };
   return {
@@ -54,7 +55,7 @@ function start(process: Process): Daemon {
         informers.of('Namespace').store.list(),
         informers.of('NetworkPolicy').store.list(),
       ];
-      const chains = chainsFor({ pods, namespaces, policies }, node);
+      const chains = buildPolicyChains({ pods, namespaces, policies }, node);
       for (const [name, rules] of chains) {
         if (JSON.stringify(tables.chain('filter', name)?.rules) !== JSON.stringify(rules))
           tables.setChain('filter', name, rules);

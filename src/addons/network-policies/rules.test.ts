@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { NetworkPolicy, Pod } from '../../api/types.gen.ts';
-import { chainsFor } from './rules.ts';
+import { buildPolicyChains } from './rules.ts';
 
 const pod = (name: string, podIP: string, labels: Record<string, string>): Pod =>
   ({
@@ -18,13 +18,13 @@ const pods = [
   pod('friend', '10.244.1.3', { app: 'friend' }),
 ];
 
-/** What the chain of the Pod `web` allows, by words. */
+/** Returns the rules of the policy chains for the Pod `web`, as text. */
 function allowed(spec: object): string[] {
   const policy = {
     metadata: { name: 'p', namespace: 'default' },
     spec: { podSelector: { matchLabels: { app: 'web' } }, ...spec },
   };
-  const chains = chainsFor(
+  const chains = buildPolicyChains(
     { pods, namespaces: [], policies: [policy as unknown as NetworkPolicy] },
     'worker-1',
   );
@@ -47,9 +47,9 @@ function allowed(spec: object): string[] {
 }
 
 it.each([
-  ['nobody', {}, ['IN-10.244.1.2 DROP', 'IN-10.244.1.2 MARK']],
+  ['no traffic', {}, ['IN-10.244.1.2 DROP', 'IN-10.244.1.2 MARK']],
   [
-    'everybody',
+    'all ingress traffic',
     { ingress: [{}] },
     ['IN-10.244.1.2 MARK', 'IN-10.244.1.2 DROP', 'IN-10.244.1.2 MARK'],
   ],
@@ -82,7 +82,7 @@ it.each([
     ],
   ],
   [
-    'to ask only',
+    'egress to one port only',
     {
       policyTypes: ['Egress'],
       egress: [{ to: [{ podSelector: {} }], ports: [{ port: 53, protocol: 'UDP' }] }],

@@ -1,7 +1,7 @@
 /**
- * NetworkPolicies as rules of the packet filter: a chain for each Pod of the node that some policy
- * selects, one for what it may hear and one for what it may ask. What is allowed gets a mark there, and
- * what has none at the chain's end is dropped.
+ * Converts NetworkPolicies into packet filter rules: an ingress and an egress chain for each Pod on
+ * the node that a policy selects. Allowed packets are marked, and unmarked packets are dropped at
+ * the end of the chain.
  */
 import type { IptablesRule } from '../../host/net/rule.ts';
 import type {
@@ -14,14 +14,15 @@ import type {
 } from '../../api/types.gen.ts';
 import { selectorMatches } from '../../k8s/client/index.ts';
 
-export interface Cluster {
+export interface PolicySources {
   readonly pods: readonly Pod[];
   readonly namespaces: readonly Namespace[];
   readonly policies: readonly NetworkPolicy[];
 }
 
-export const root = 'KUBE-NETWORK-POLICIES';
-export const isOwn = (chain: string): boolean => chain === root || chain.startsWith('KNP-');
+export const rootChain = 'KUBE-NETWORK-POLICIES';
+export const isPolicyChain = (chain: string): boolean =>
+  chain === rootChain || chain.startsWith('KNP-');
 
 const allowedBit = 0x20000;
 const allow: IptablesRule['target'] = { type: 'MARK', op: 'or', bits: allowedBit };
@@ -36,16 +37,16 @@ const hasNetwork = (pod: Pod): boolean =>
   pod.status?.phase !== 'Succeeded' &&
   pod.status?.phase !== 'Failed';
 
-const isOf = (side: Side, { spec }: NetworkPolicy): boolean =>
+const appliesTo = (side: Side, { spec }: NetworkPolicy): boolean =>
   spec.policyTypes?.includes(side) ?? (side === 'Ingress' || spec.egress !== undefined);
 
 /** Chains by name, for the Pods of one node. */
-export function chainsFor(
-  cluster: Cluster,
+export function buildPolicyChains(
+  cluster: PolicySources,
   nodeName: string,
 ): Map<string, readonly IptablesRule[]> {
   const chains = new Map<string, readonly IptablesRule[]>();
-  // Only who begins is asked.
+  // Only new connections are checked.
   const first: IptablesRule[] = [
     { states: ['ESTABLISHED', 'RELATED'], target: { type: 'RETURN' } },
   ];
@@ -57,7 +58,7 @@ export function chainsFor(
         selectorMatches(spec.podSelector)(pod.metadata.labels),
     );
     for (const side of ['Egress', 'Ingress'] as const) {
-      const policies = here.filter((policy) => isOf(side, policy));
+      const policies = here.filter((policy) => appliesTo(side, policy));
       if (policies.length === 0) continue;
       const chain = `KNP-${side === 'Ingress' ? 'IN' : 'OUT'}-${ipOf(pod)}`;
       const comment = `${pod.metadata.namespace}/${pod.metadata.name}`;
@@ -68,22 +69,22 @@ export function chainsFor(
         target: { type: 'jump', chain },
       });
       chains.set(chain, [
-        ...policies.flatMap((policy) => allowed(cluster, policy, side, pod, chains)),
+        ...policies.flatMap((policy) => allowRules(cluster, policy, side, pod, chains)),
         {
           comment: 'no policy allows it',
           mark: { ...mark, isNot: true },
           target: { type: 'DROP' },
         },
-        // The next chain begins anew.
+        // Clear the mark for the next chain.
         { target: { type: 'MARK', op: 'xor', bits: allowedBit } },
       ]);
     }
   }
-  return chains.set(root, first);
+  return chains.set(rootChain, first);
 }
 
-function allowed(
-  cluster: Cluster,
+function allowRules(
+  cluster: PolicySources,
   { metadata, spec }: NetworkPolicy,
   side: Side,
   pod: Pod,
@@ -114,7 +115,7 @@ function allowed(
       }
       const { cidr, except = [] } = ipBlock;
       if (except.length === 0) return to(at(cidr));
-      // Exceptions turn back before anything is allowed.
+      // Excepted ranges return before any rule allows them.
       const chain = `KNP-BLOCK-${chains.size}`;
       chains.set(chain, [
         ...except.map((one): IptablesRule => ({ ...at(one), target: { type: 'RETURN' } })),
@@ -126,7 +127,7 @@ function allowed(
 }
 
 function podsOf(
-  { pods, namespaces }: Cluster,
+  { pods, namespaces }: PolicySources,
   peer: NetworkPolicyPeer,
   own: string,
 ): readonly Pod[] {
@@ -146,10 +147,10 @@ function podsOf(
   );
 }
 
-/** One match a port; a name means the port that the Pod who is asked calls so. */
+/** Returns one match per port. A named port is resolved on the destination Pod. */
 function portsOf(
   ports: readonly NetworkPolicyPort[],
-  asked: Pod | undefined,
+  destination: Pod | undefined,
 ): Pick<IptablesRule, 'protocol' | 'destinationPort'>[] {
   if (ports.length === 0) return [{}];
   return ports.flatMap(({ port, endPort, protocol = 'TCP' }) => {
@@ -158,7 +159,7 @@ function portsOf(
     const from =
       typeof port === 'number'
         ? port
-        : asked?.spec?.containers
+        : destination?.spec?.containers
             .flatMap((container) => container.ports ?? [])
             .find(({ name }) => name === port)?.containerPort;
     if (from === undefined) return [];

@@ -26,7 +26,7 @@ import {
   validityOf,
 } from '../client/index.ts';
 import type { DaemonTimers } from './daemon-timers.ts';
-import { wait } from './task.ts';
+import { waitFor } from './task.ts';
 
 /** The interval at which the CertificateSigningRequest is polled. */
 const pollMs = 1_000;
@@ -86,7 +86,7 @@ export function* rotateCertificates(
 function* obtainCertificate(client: ApiClient, nodeName: string, alarms: DaemonTimers): Coroutine {
   const { files, site } = client.process;
   const send = (request: ApiRequest): Coroutine<ApiResponse> =>
-    wait<ApiResponse>((done) => void client.request(request, done));
+    waitFor<ApiResponse>((done) => void client.request(request, done));
   const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
   const request = {
     apiVersion: 'certificates.k8s.io/v1',

@@ -7,7 +7,7 @@ import type { ContainerRuntime } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { DaemonTimers } from './daemon-timers.ts';
 import { timing } from './config.ts';
-import { wait } from './task.ts';
+import { waitFor } from './task.ts';
 
 const graceMs = 30_000;
 
@@ -25,7 +25,7 @@ export function* stopPodsWithoutCgroup(
     for (const { id, config } of runtime.untoldCgroupDriver === driver ? [] : old) {
       for (const container of runtime.recordsOf(config.uid).containers) {
         if (container.state !== 'running') continue;
-        yield* wait((done) => runtime.stopContainer(container.id, graceMs, done));
+        yield* waitFor((done) => runtime.stopContainer(container.id, graceMs, done));
       }
       runtime.stopPodSandbox(id, () => undefined);
     }

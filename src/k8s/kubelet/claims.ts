@@ -9,7 +9,7 @@ import { isOk } from '../client/network-failure.ts';
 import { objectPath, type Resource, resources } from '../client/resources.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { responseErrorMessage } from './object-reader.ts';
-import { wait } from './task.ts';
+import { waitFor } from './task.ts';
 
 /** Thrown when a volume cannot be mounted. */
 export class MountError extends Error {
@@ -43,7 +43,7 @@ export function* getClaimedVolume(
 
 function* read<T>(client: ApiClient, resource: Resource, key: string): Coroutine<T | string> {
   const path = objectPath(resource, key);
-  const response = yield* wait<ApiResponse>((done) =>
+  const response = yield* waitFor<ApiResponse>((done) =>
     client.request({ method: 'GET', path }, done),
   );
   return isOk(response) ? (response.body as unknown as T) : responseErrorMessage(response);

@@ -1,6 +1,6 @@
 import type { Process } from '../../host/index.ts';
 import type { Coroutine, TimerHandle } from '../../kernel/index.ts';
-import { wait } from './task.ts';
+import { waitFor } from './task.ts';
 
 /** The event that a timer puts into the kernel's queue. Plain data. */
 export interface DaemonTimerEvent {
@@ -18,7 +18,7 @@ interface Timer {
 /** A daemon's timers. All are cancelled when its process ends. */
 export class DaemonTimers {
   private readonly process: Process;
-  private readonly alarms = new Map<number, Timer>();
+  private readonly timers = new Map<number, Timer>();
   private lastId = 0;
 
   constructor(process: Process) {
@@ -26,31 +26,31 @@ export class DaemonTimers {
   }
 
   /** Calls `callback` after `ms`. Returns an ID for `cancel`. */
-  after(ms: number, what: string, ring: () => void): number {
+  after(ms: number, what: string, callback: () => void): number {
     this.lastId += 1;
     const event: DaemonTimerEvent = { type: 'alarm', id: this.lastId, what };
-    this.alarms.set(this.lastId, { callback: ring, ticket: this.process.after(ms, event) });
+    this.timers.set(this.lastId, { callback: callback, ticket: this.process.after(ms, event) });
     return this.lastId;
   }
 
   cancel(id: number | undefined): void {
-    const alarm = id === undefined ? undefined : this.alarms.get(id);
-    if (alarm === undefined) return;
-    this.process.cancel(alarm.ticket);
-    this.alarms.delete(id as number);
+    const timer = id === undefined ? undefined : this.timers.get(id);
+    if (timer === undefined) return;
+    this.process.cancel(timer.ticket);
+    this.timers.delete(id as number);
   }
 
   /** Suspends a coroutine for `ms`. */
   *sleep(ms: number, what: string): Coroutine {
-    yield* wait<undefined>((done) => this.after(ms, what, () => done(undefined)));
+    yield* waitFor<undefined>((done) => this.after(ms, what, () => done(undefined)));
   }
 
   /** Fires a timer. The daemon calls this with the events of its process. */
   receive({ id }: DaemonTimerEvent): void {
-    const alarm = this.alarms.get(id);
-    if (alarm === undefined) return;
-    this.alarms.delete(id);
-    this.process.cancel(alarm.ticket);
-    alarm.callback();
+    const timer = this.timers.get(id);
+    if (timer === undefined) return;
+    this.timers.delete(id);
+    this.process.cancel(timer.ticket);
+    timer.callback();
   }
 }

@@ -8,7 +8,7 @@ import { httpRequest, isHttpResponse } from '../../host/net/http.ts';
 import type { Container } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { NodeContext } from './context.ts';
-import { wait } from './task.ts';
+import { waitFor } from './task.ts';
 import { fromTls, overTls, plainAnswer } from '../client/tls-port.ts';
 import { grpcPreface, isServing } from '../../host/net/grpc.ts';
 
@@ -27,7 +27,7 @@ export function* execIn(
   command: readonly string[],
   timeoutMs: number | undefined,
 ): Coroutine<ExecResult> {
-  return yield* wait<ExecResult>((done) => {
+  return yield* waitFor<ExecResult>((done) => {
     let output = '';
     const sink = {
       write: (text: string) => {
@@ -110,7 +110,7 @@ export function* httpGet(
   for (const { name, value } of httpHeaders) headers[name.toLowerCase()] = value;
   const request = httpRequest('GET', at, headers);
   const isSecure = scheme === 'HTTPS';
-  return yield* wait<HttpResult>((done) => {
+  return yield* waitFor<HttpResult>((done) => {
     const finish = withTimeout(
       kubelet,
       timeoutMs,
@@ -160,7 +160,7 @@ export function* tcpConnect(
   timeoutMs: number,
   protocol: 'tcp' | 'grpc',
 ): Coroutine<string | undefined> {
-  return yield* wait<string | undefined>((done) => {
+  return yield* waitFor<string | undefined>((done) => {
     const late = dialError(host, port, 'timeout');
     const finish = withTimeout<string | undefined>(
       kubelet,

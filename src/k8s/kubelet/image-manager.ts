@@ -16,7 +16,7 @@ import type { EventDraft } from '../client/event-recorder.ts';
 import { BackOff } from './back-off.ts';
 import { events } from './events.ts';
 import type { StartFailure } from './status.ts';
-import { wait } from './task.ts';
+import { waitFor } from './task.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 
 type Done = (outcome: Outcome<Pulled>) => void;
@@ -74,7 +74,7 @@ export class ImageManager {
     this.lastErrors.delete(key);
     recordEvent(events.pulling(image));
     const startedAt = site.now;
-    const outcome = yield* wait<Outcome<Pulled>>((done) => this.enqueue(image, done));
+    const outcome = yield* waitFor<Outcome<Pulled>>((done) => this.enqueue(image, done));
     if (!outcome.ok) {
       const message = rpcText(outcome.error);
       recordEvent(events.pullFailed(image, message));

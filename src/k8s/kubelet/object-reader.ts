@@ -11,7 +11,7 @@ import type { ApiClient } from '../client/api-client.ts';
 import { isOk } from '../client/network-failure.ts';
 import { objectPath, resources } from '../client/resources.ts';
 import type { ApiResponse } from '../client/wire.ts';
-import { wait } from './task.ts';
+import { waitFor } from './task.ts';
 
 const ttlMs = 60_000;
 
@@ -71,7 +71,7 @@ export class ObjectReader {
     const cached = this.cache.get(path);
     const { now } = client.process.site;
     if (cached !== undefined && now - cached.at < ttlMs) return cached.object;
-    const response = yield* wait<ApiResponse>((done) =>
+    const response = yield* waitFor<ApiResponse>((done) =>
       client.request({ method: 'GET', path }, done),
     );
     if (isOk(response)) {

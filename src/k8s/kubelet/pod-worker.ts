@@ -16,10 +16,16 @@ import { hasResourceChange, type PendingResize, withResourcesOf } from './resize
 import type { RuntimeHealth } from './runtime-health.ts';
 import type { StatusManager } from './status-manager.ts';
 import { generatePodStatus, type StartFailure } from './status.ts';
-import { killPod, mountVolumes, type PodWork, syncContainers, type SyncContext } from './sync.ts';
+import {
+  killPod,
+  mountVolumes,
+  type PodSyncState,
+  syncContainers,
+  type SyncContext,
+} from './sync.ts';
 import type { Task } from './task.ts';
-import { PodView } from './view.ts';
-import { isLive, type MountedVolume } from './volumes.ts';
+import { PodView } from './pod-actions.ts';
+import { isUpdatable, type MountedVolume } from './volumes.ts';
 
 /** The final reason and message of a Pod that was rejected or evicted. */
 export interface Eviction {
@@ -56,7 +62,7 @@ export class PodWorker {
   private desired: Pod;
   private pendingResize: PendingResize | undefined;
   private readonly actor: Actor<typeof podWorkerMachine>;
-  private readonly work: PodWork;
+  private readonly work: PodSyncState;
   private task: Task | undefined;
   private graceSeconds: number | undefined;
   private mountDelay = 500;
@@ -76,7 +82,7 @@ export class PodWorker {
       attempts: new Map(),
       tasks: [],
       volumes: undefined,
-      hasLiveVolumes: (pod.spec?.volumes ?? []).some(isLive),
+      hasLiveVolumes: (pod.spec?.volumes ?? []).some(isUpdatable),
     };
     const { namespace = '', name } = pod.metadata;
     this.actor = new Actor(

@@ -19,7 +19,7 @@ import type {
 import { type Container, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
 import { podConditions } from './conditions.ts';
 import { terminationMessagePolicy } from './container-config.ts';
-import { type PodView, ephemeralOf, shouldRestart } from './view.ts';
+import { type PodView, ephemeralContainersOf, shouldRestart } from './pod-actions.ts';
 import type { PendingResize } from './resize.ts';
 
 /** Why a container could not be started at the last try. */
@@ -56,7 +56,7 @@ export function generatePodStatus(
     specs.map((spec) => containerStatus({ pod, spec, view, old, facts, hasInit, isInit }));
   const initStatuses = statusesOf(initContainers, true);
   const statuses = statusesOf(containers, false);
-  const added = statusesOf(ephemeralOf(pod), false);
+  const added = statusesOf(ephemeralContainersOf(pod), false);
   const phase = finalPhase(
     phaseOf(pod, statuses, initStatuses, facts.isTerminating),
     old,

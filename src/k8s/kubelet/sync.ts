@@ -1,6 +1,6 @@
 /**
- * Making a Pod's containers as its spec wants them: one pass, told as upstream tells it.
- * Upstream: pkg/kubelet/kubelet.go (SyncPod, SyncTerminatingPod) and
+ * Brings a Pod's containers in line with its spec, in one pass with upstream's steps. Upstream:
+ * pkg/kubelet/kubelet.go (SyncPod, SyncTerminatingPod) and
  * pkg/kubelet/kuberuntime/kuberuntime_manager.go (SyncPod), kuberuntime_container.go.
  */
 import { goQuote } from '../../lib/go/text.ts';
@@ -30,44 +30,49 @@ import type { ImageManager } from './image-manager.ts';
 import type { ObjectReader } from './object-reader.ts';
 import { limitsOf } from './resize.ts';
 import type { StartFailure } from './status.ts';
-import { all, type Task, wait } from './task.ts';
-import { type ContainerKill, podActions, PodView, type ProbeFindings } from './view.ts';
+import { runAll, type Task, waitFor } from './task.ts';
+import {
+  type ContainerKill,
+  computePodActions,
+  PodView,
+  type ProbeResults,
+} from './pod-actions.ts';
 import type { MountedVolume, PodDisk } from './volumes.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 
-/** What a sync asks of the kubelet. */
+/** The parts of the kubelet that a sync uses. */
 export interface SyncContext extends PodContext {
   readonly images: ImageManager;
   readonly restartBackOff: BackOff;
-  readonly probes: ProbeFindings;
+  readonly probes: ProbeResults;
   readonly disk: PodDisk;
   readonly reader: ObjectReader;
-  environmentFacts(pod: Pod, podIp: string): EnvironmentInputs;
+  environmentInputs(pod: Pod, podIp: string): EnvironmentInputs;
   sandboxFailed(pod: Pod, error: string): void;
   traceBackOff(pod: Pod, name: string, dueAt: number, delayMs: number): void;
 }
 
-/** What a worker hands to its sync, and what the sync leaves there. */
-export interface PodWork {
+/** The state that a Pod worker shares with its syncs. */
+export interface PodSyncState {
   readonly pod: Pod;
   /** Why containers could not be started, by name. */
   readonly failures: Map<string, StartFailure>;
-  /** How often a container was run whose records are gone. */
+  /** The next attempt number by container name, for when the runtime's records are gone. */
   readonly attempts: Map<string, number>;
-  /** Coroutines that run beside the sync, to be cancelled with it. */
+  /** Coroutines that run alongside the sync and are cancelled with it. */
   readonly tasks: Task[];
   volumes: ReadonlyMap<string, MountedVolume> | undefined;
-  /** Something has been mounted that may change. */
+  /** Whether the content of a mounted volume may change. */
   hasLiveVolumes: boolean;
 }
 
-/** `true` when everything is as it should be; false asks for another try. */
-export function* syncContainers(kubelet: SyncContext, work: PodWork): Coroutine<boolean> {
+/** Syncs a Pod's containers. Returns false if something failed and must be retried. */
+export function* syncContainers(kubelet: SyncContext, work: PodSyncState): Coroutine<boolean> {
   const { pod } = work;
   const { runtime } = kubelet;
   const view = new PodView(runtime.recordsOf(pod.metadata.uid));
-  const actions = podActions(pod, view, kubelet.probes);
-  // Whoever is killed below is started again at once, unless a run before it ended just now.
+  const actions = computePodActions(pod, view, kubelet.probes);
+  // A container killed below restarts at once, unless an earlier run exited just now.
   const ended = view.containers.filter(({ state }) => state === 'exited');
   if (actions.createsSandbox && view.sandbox !== undefined) {
     kubelet.recordEvent(pod, events.sandboxChanged());
@@ -75,37 +80,37 @@ export function* syncContainers(kubelet: SyncContext, work: PodWork): Coroutine<
   if (actions.killsPod) {
     const isKilled = yield* killPod(kubelet, work, undefined);
     if (!isKilled || !actions.createsSandbox) return isKilled;
-    purgeInit(kubelet, work);
+    purgeInitContainers(kubelet, work);
   } else {
-    for (const kill of actions.kills) yield* killUnfit(kubelet, work, kill);
+    for (const kill of actions.kills) yield* killForReason(kubelet, work, kill);
     for (const spec of pod.spec?.containers ?? []) {
       const running = view.find(spec.name);
       if (running?.state === 'running') running.config = { ...running.config, ...limitsOf(spec) };
     }
   }
   const { imagePullSecrets = [] } = pod.spec ?? {};
-  if (imagePullSecrets.length > 0) yield* lookForPullSecrets(kubelet, pod, imagePullSecrets);
+  if (imagePullSecrets.length > 0) yield* checkPullSecrets(kubelet, pod, imagePullSecrets);
   const sandbox = actions.createsSandbox
     ? yield* createSandbox(kubelet, work, actions.attempt)
     : view.sandbox;
   if (sandbox === undefined) return false;
-  let isFine = true;
+  let isOk = true;
   for (const spec of actions.ephemeralStarts) {
-    isFine = (yield* startContainer(kubelet, work, sandbox, spec, ended)) && isFine;
+    isOk = (yield* startContainer(kubelet, work, sandbox, spec, ended)) && isOk;
   }
   for (const spec of actions.initStarts) {
-    isFine = (yield* startContainer(kubelet, work, sandbox, spec, ended)) && isFine;
-    if (!isFine) return false;
+    isOk = (yield* startContainer(kubelet, work, sandbox, spec, ended)) && isOk;
+    if (!isOk) return false;
   }
   for (const spec of actions.starts) {
-    isFine = (yield* startContainer(kubelet, work, sandbox, spec, ended)) && isFine;
+    isOk = (yield* startContainer(kubelet, work, sandbox, spec, ended)) && isOk;
   }
-  return isFine;
+  return isOk;
 }
 
 function* createSandbox(
   kubelet: SyncContext,
-  work: PodWork,
+  work: PodSyncState,
   attempt: number,
 ): Coroutine<Sandbox | undefined> {
   const { pod } = work;
@@ -134,7 +139,7 @@ function* createSandbox(
     hostPorts: spec?.hostNetwork ? [] : hostPorts,
     ...(runtimeClass === undefined ? {} : { runtimeHandler: runtimeClass.handler }),
   };
-  const outcome = yield* wait<Outcome<Sandbox>>((done) =>
+  const outcome = yield* waitFor<Outcome<Sandbox>>((done) =>
     kubelet.runtime.runPodSandbox(config, done),
   );
   if (!outcome.ok) {
@@ -149,40 +154,40 @@ function* createSandbox(
 
 function* startContainer(
   kubelet: SyncContext,
-  work: PodWork,
+  work: PodSyncState,
   sandbox: Sandbox,
   spec: ContainerSpec,
   ended: readonly Container[],
 ): Coroutine<boolean> {
   const { pod, failures } = work;
-  const tell = (draft: EventDraft) => tellOf(kubelet, pod, spec.name, draft);
+  const record = (draft: EventDraft) => recordFor(kubelet, pod, spec.name, draft);
   const last = ended.find(({ config }) => config.name === spec.name);
   const failure =
-    backOffOf(kubelet, pod, spec, last, tell) ??
-    (yield* createAndStart(kubelet, work, sandbox, spec, tell));
+    doBackOff(kubelet, pod, spec, last, record) ??
+    (yield* createAndStart(kubelet, work, sandbox, spec, record));
   if (failure === undefined) failures.delete(spec.name);
   else failures.set(spec.name, failure);
   return failure === undefined;
 }
 
-/** Whether it ended too lately to be started again. */
-function backOffOf(
+/** Returns CrashLoopBackOff if the container exited too recently to be restarted. */
+function doBackOff(
   kubelet: SyncContext,
   pod: Pod,
   spec: ContainerSpec,
   last: Container | undefined,
-  tell: (draft: EventDraft) => void,
+  record: (draft: EventDraft) => void,
 ): StartFailure | undefined {
   if (last?.end === undefined) return undefined;
   const { site } = kubelet.machine;
   const endedAt = site.now - (site.clock - last.end.finishedAt);
-  // Another image is another container: it does not pay for the last one's crashes.
+  // The key includes the image, so that a new image starts with a fresh backoff.
   const key = `${pod.metadata.uid}/${spec.name}/${spec.image ?? ''}`;
   if (!kubelet.restartBackOff.isInBackOffSince(key, endedAt, site.now)) {
     kubelet.restartBackOff.next(key, endedAt, site.now);
     return undefined;
   }
-  tell(events.backOffRestart(spec.name, pod));
+  record(events.backOffRestart(spec.name, pod));
   const delay = kubelet.restartBackOff.get(key);
   kubelet.traceBackOff(pod, spec.name, endedAt + delay, delay);
   return {
@@ -195,47 +200,47 @@ function backOffOf(
 
 function* createAndStart(
   kubelet: SyncContext,
-  work: PodWork,
+  work: PodSyncState,
   sandbox: Sandbox,
   spec: ContainerSpec,
-  tell: (draft: EventDraft) => void,
+  record: (draft: EventDraft) => void,
 ): Coroutine<StartFailure | undefined> {
   const { pod } = work;
-  const unpulled = yield* kubelet.images.ensureImageExists(pod, spec, tell);
+  const unpulled = yield* kubelet.images.ensureImageExists(pod, spec, record);
   if (unpulled !== undefined) {
-    tell(events.startError(unpulled.reason));
+    record(events.startError(unpulled.reason));
     return unpulled;
   }
   const failed = (reason: string, message: string): StartFailure => {
-    tell(events.startError(message));
+    record(events.startError(message));
     return { reason, message };
   };
   const configured = yield* configure(kubelet, work, sandbox, spec);
   if (typeof configured === 'string') return failed('CreateContainerConfigError', configured);
-  // An earlier kubelet may have died while it started one: the runtime has gone on with that.
+  // A previous kubelet may have died while starting a container, which the runtime then started.
   const last = new PodView(kubelet.runtime.recordsOf(pod.metadata.uid)).find(spec.name);
   if (last?.state === 'running') return undefined;
   if (last?.state === 'created')
-    yield* wait((done) => kubelet.runtime.stopContainer(last.id, 0, done));
-  const created = yield* wait<Outcome<Container>>((done) =>
+    yield* waitFor((done) => kubelet.runtime.stopContainer(last.id, 0, done));
+  const created = yield* waitFor<Outcome<Container>>((done) =>
     kubelet.runtime.createContainer(sandbox.id, configured, done),
   );
   if (!created.ok) return failed('CreateContainerError', created.error.message);
   work.attempts.set(spec.name, configured.attempt + 1);
   const { id } = created.value;
-  tell(events.created(spec.name));
-  const started = yield* wait<Outcome<Container>>((done) =>
+  record(events.created(spec.name));
+  const started = yield* waitFor<Outcome<Container>>((done) =>
     kubelet.runtime.startContainer(id, done),
   );
   if (!started.ok) return failed('RunContainerError', started.error.message);
-  tell(events.started(spec.name));
+  record(events.started(spec.name));
   collectGarbage(kubelet, work);
-  return yield* postStart(kubelet, work, started.value, spec, tell);
+  return yield* postStart(kubelet, work, started.value, spec, record);
 }
 
 function* configure(
   kubelet: SyncContext,
-  work: PodWork,
+  work: PodSyncState,
   sandbox: Sandbox,
   spec: ContainerSpec,
 ): Coroutine<ContainerConfig | string> {
@@ -249,7 +254,7 @@ function* configure(
     const env = yield* makeEnvironmentVariables(
       pod,
       spec,
-      kubelet.environmentFacts(pod, sandbox.net?.ip ?? ''),
+      kubelet.environmentInputs(pod, sandbox.net?.ip ?? ''),
     );
     const volumes = work.volumes ?? new Map<string, MountedVolume>();
     const { memoryBytes } = kubelet.machine.description;
@@ -267,7 +272,7 @@ function* configure(
   }
 }
 
-/** Whose processes a container sees when not its own: the host's, its Pod's, its target's. */
+/** Returns the PID namespace to join, if any: the host's, the Pod's or the debug target's. */
 function pidNamespaceOf(
   kubelet: SyncContext,
   pod: Pod,
@@ -281,15 +286,15 @@ function pidNamespaceOf(
   return new PodView(kubelet.runtime.recordsOf(pod.metadata.uid)).find(target)?.id;
 }
 
-/** runAsNonRoot, checked before the container is made. */
+/** Checks runAsNonRoot before the container is created. */
 function nonRootProblem(kubelet: SyncContext, pod: Pod, spec: ContainerSpec): string | undefined {
   const own = spec.securityContext;
   const shared = pod.spec?.securityContext;
   if (!(own?.runAsNonRoot ?? shared?.runAsNonRoot)) return undefined;
   const about = `(pod: "${podText(pod)}", container: ${spec.name})`;
-  const asked = own?.runAsUser ?? shared?.runAsUser;
-  if (asked !== undefined) {
-    return asked === 0 ? `container's runAsUser breaks non-root policy ${about}` : undefined;
+  const runAsUser = own?.runAsUser ?? shared?.runAsUser;
+  if (runAsUser !== undefined) {
+    return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${about}` : undefined;
   }
   const user = kubelet.runtime.findImage(spec.image ?? '')?.user ?? '';
   const [name = ''] = user.split(':');
@@ -305,21 +310,21 @@ function nonRootProblem(kubelet: SyncContext, pod: Pod, spec: ContainerSpec): st
 
 function* postStart(
   kubelet: SyncContext,
-  work: PodWork,
+  work: PodSyncState,
   container: Container,
   spec: ContainerSpec,
-  tell: (draft: EventDraft) => void,
+  record: (draft: EventDraft) => void,
 ): Coroutine<StartFailure | undefined> {
   const hook = spec.lifecycle?.postStart;
   if (hook === undefined) return undefined;
   const problem = yield* runHook(kubelet, work.pod, container, spec, hook);
   if (problem === undefined) return undefined;
-  tell(events.postStartFailed());
+  record(events.postStartFailed());
   yield* killContainer(kubelet, work, container, 'FailedPostStartHook', undefined);
   return { reason: 'PostStartHookError', message: problem };
 }
 
-function* killUnfit(kubelet: SyncContext, work: PodWork, kill: ContainerKill): Coroutine {
+function* killForReason(kubelet: SyncContext, work: PodSyncState, kill: ContainerKill): Coroutine {
   const spec = findContainer(work.pod, kill.container.config.name);
   const { [kill.reason]: probe } = {
     liveness: spec?.livenessProbe,
@@ -331,13 +336,10 @@ function* killUnfit(kubelet: SyncContext, work: PodWork, kill: ContainerKill): C
   yield* killContainer(kubelet, work, kill.container, kill.message, grace);
 }
 
-/**
- * Stops all containers and the sandbox; false when the runtime did not (an Event says why).
- * @param graceSeconds instead of the Pod's own.
- */
+/** Stops all containers and the sandbox. On failure, records an Event and returns false. */
 export function* killPod(
   kubelet: SyncContext,
-  work: PodWork,
+  work: PodSyncState,
   graceSeconds: number | undefined,
 ): Coroutine<boolean> {
   const { pod } = work;
@@ -349,7 +351,7 @@ export function* killPod(
     problems.push(
       `failed to "${what}" for "${target}" with ${what}Error: ${goQuote(rpcText(error))}`,
     );
-  yield* all(
+  yield* runAll(
     running.map(function* (container): Coroutine {
       const outcome = yield* killContainer(kubelet, work, container, undefined, graceSeconds);
       if (!outcome.ok) failed('KillContainer', container.config.name, outcome);
@@ -358,7 +360,7 @@ export function* killPod(
   );
   for (const { id, state } of sandboxes) {
     if (state === 'stopped' || state === 'failed') continue;
-    const outcome = yield* wait<Outcome<undefined>>((done) =>
+    const outcome = yield* waitFor<Outcome<undefined>>((done) =>
       kubelet.runtime.stopPodSandbox(id, done),
     );
     if (!outcome.ok) failed('KillPodSandbox', uid, outcome);
@@ -368,13 +370,13 @@ export function* killPod(
   return false;
 }
 
-/** Several errors as Go's clients print them together. */
+/** Formats several errors as Go's aggregate error does. */
 const aggregate = (problems: readonly string[]): string =>
   problems.length === 1 ? (problems[0] as string) : `[${problems.join(', ')}]`;
 
 function* killContainer(
   kubelet: SyncContext,
-  work: PodWork,
+  work: PodSyncState,
   container: Container,
   message: string | undefined,
   graceSeconds: number | undefined,
@@ -382,7 +384,7 @@ function* killContainer(
   const { pod } = work;
   const { name } = container.config;
   const spec = findContainer(pod, name);
-  tellOf(kubelet, pod, name, events.killing(message ?? `Stopping container ${name}`));
+  recordFor(kubelet, pod, name, events.killing(message ?? `Stopping container ${name}`));
   const { deletionGracePeriodSeconds } = pod.metadata;
   const grace =
     graceSeconds ?? (deletionGracePeriodSeconds || pod.spec?.terminationGracePeriodSeconds) ?? 30;
@@ -392,15 +394,15 @@ function* killContainer(
     leftMs -= yield* preStop(kubelet, work, container, spec, leftMs);
   }
   const graceMs = Math.max(leftMs, timing.minimumGracePeriod);
-  return yield* wait<Outcome<undefined>>((done) =>
+  return yield* waitFor<Outcome<undefined>>((done) =>
     kubelet.runtime.stopContainer(container.id, graceMs, done),
   );
 }
 
-/** Runs the hook for as long as the grace period lasts; returns what it took, in ms. */
+/** Runs the preStop hook for at most the grace period. Returns the time taken, in ms. */
 function* preStop(
   kubelet: SyncContext,
-  work: PodWork,
+  work: PodSyncState,
   container: Container,
   spec: ContainerSpec,
   leftMs: number,
@@ -409,7 +411,7 @@ function* preStop(
   const hook = spec.lifecycle?.preStop;
   if (hook === undefined) return 0;
   const startedAt = kubelet.machine.site.now;
-  yield* wait<undefined>((done) => {
+  yield* waitFor<undefined>((done) => {
     let isOver = false;
     const over = () => {
       if (isOver) return;
@@ -420,7 +422,7 @@ function* preStop(
     const alarm = kubelet.timers.after(leftMs, `preStop ${pod.metadata.name}/${spec.name}`, over);
     work.tasks.push(
       kubelet.run(runHook(kubelet, pod, container, spec, hook), (problem) => {
-        if (problem !== undefined) tellOf(kubelet, pod, spec.name, events.preStopFailed());
+        if (problem !== undefined) recordFor(kubelet, pod, spec.name, events.preStopFailed());
         over();
       }),
     );
@@ -428,13 +430,13 @@ function* preStop(
   return Math.floor((kubelet.machine.site.now - startedAt) / 1000) * 1000;
 }
 
-/** Says which secrets for registries are not there; the pulls may work without them. */
-function* lookForPullSecrets(
+/** Records an Event for missing image pull Secrets. The pulls may still succeed. */
+function* checkPullSecrets(
   kubelet: SyncContext,
   pod: Pod,
   secrets: readonly { readonly name?: string }[],
 ): Coroutine {
-  const { secret } = kubelet.environmentFacts(pod, '');
+  const { secret } = kubelet.environmentInputs(pod, '');
   const missing: string[] = [];
   for (const { name = '' } of secrets) {
     if (name === '') continue;
@@ -444,15 +446,15 @@ function* lookForPullSecrets(
   if (missing.length > 0) kubelet.recordEvent(pod, events.pullSecretsMissing(missing.join(', ')));
 }
 
-/** Mounts all volumes; false when that did not work (an Event for each says why). */
-export function* mountVolumes(kubelet: SyncContext, work: PodWork): Coroutine<boolean> {
+/** Mounts all volumes. Records an Event for each failure and then returns false. */
+export function* mountVolumes(kubelet: SyncContext, work: PodSyncState): Coroutine<boolean> {
   const { pod } = work;
   const volumes = pod.spec?.volumes ?? [];
-  const facts = kubelet.environmentFacts(pod, pod.status?.podIP ?? '');
+  const inputs = kubelet.environmentInputs(pod, pod.status?.podIP ?? '');
   const mounted = new Map<string, MountedVolume>();
   for (const volume of volumes) {
     try {
-      mounted.set(volume.name, yield* kubelet.disk.mount(pod, volume, facts));
+      mounted.set(volume.name, yield* kubelet.disk.mount(pod, volume, inputs));
     } catch (error) {
       if (!(error instanceof MountError)) throw error;
       kubelet.recordEvent(pod, events.mountFailed(error.message));
@@ -464,12 +466,12 @@ export function* mountVolumes(kubelet: SyncContext, work: PodWork): Coroutine<bo
   return true;
 }
 
-function tellOf(kubelet: SyncContext, pod: Pod, container: string, draft: EventDraft): void {
+function recordFor(kubelet: SyncContext, pod: Pod, container: string, draft: EventDraft): void {
   kubelet.recordEvent(pod, { ...draft, fieldPath: fieldPathOf(pod, container) });
 }
 
-/** A new sandbox starts initialisation anew: what ran before counts no more. */
-function purgeInit(kubelet: SyncContext, { pod }: PodWork): void {
+/** Removes the init containers, which must run again in a new sandbox. */
+function purgeInitContainers(kubelet: SyncContext, { pod }: PodSyncState): void {
   const names = new Set((pod.spec?.initContainers ?? []).map(({ name }) => name));
   if (names.size === 0) return;
   for (const { id, config } of kubelet.runtime.recordsOf(pod.metadata.uid).containers) {
@@ -477,8 +479,8 @@ function purgeInit(kubelet: SyncContext, { pod }: PodWork): void {
   }
 }
 
-/** Keeps one dead container a name, and the sandboxes that something is left of. */
-function collectGarbage(kubelet: SyncContext, { pod }: PodWork): void {
+/** Keeps one dead container per name, and only the old sandboxes that still have containers. */
+function collectGarbage(kubelet: SyncContext, { pod }: PodSyncState): void {
   const { runtime } = kubelet;
   const { containers, sandboxes } = runtime.recordsOf(pod.metadata.uid);
   if (containers.length > 1) {

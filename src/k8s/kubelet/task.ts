@@ -1,6 +1,7 @@
 /**
- * Coroutines of the kubelet: a Pod's sync reads as upstream's does, one step after the other, though
- * each step takes simulated time. (Upstream: a goroutine a Pod worker, pkg/kubelet/pod_workers.go.)
+ * The kubelet's coroutines. They let a Pod's sync read sequentially, like upstream's, although each
+ * step takes simulated time. Upstream uses one goroutine per Pod worker
+ * (pkg/kubelet/pod_workers.go).
  */
 import {
   blocked,
@@ -14,16 +15,16 @@ interface Wait extends CoroutineRequest {
   readonly begin: (done: (value: unknown) => void) => void;
 }
 
-/** Begins something and waits for what it comes to; `begin` may call `done` at once. */
-export function* wait<T>(begin: (done: (value: T) => void) => void): Coroutine<T> {
+/** Starts an operation and waits for its result. `begin` may call `done` at once. */
+export function* waitFor<T>(begin: (done: (value: T) => void) => void): Coroutine<T> {
   const request: Wait = { op: 'wait', begin: begin as Wait['begin'] };
   return (yield request) as T;
 }
 
-/** Runs coroutines side by side until all have ended. */
-export function* all(coroutines: readonly Coroutine<unknown>[], tasks: Task[] = []): Coroutine {
+/** Runs coroutines concurrently until all have finished. */
+export function* runAll(coroutines: readonly Coroutine<unknown>[], tasks: Task[] = []): Coroutine {
   if (coroutines.length === 0) return;
-  yield* wait<undefined>((done) => {
+  yield* waitFor<undefined>((done) => {
     let open = coroutines.length;
     for (const coroutine of coroutines) {
       tasks.push(
@@ -36,23 +37,24 @@ export function* all(coroutines: readonly Coroutine<unknown>[], tasks: Task[] = 
   });
 }
 
-/** A coroutine under way. */
+/** A running coroutine. */
 export interface Task {
   readonly isDone: boolean;
-  /** Ends it where it waits. */
+  /** Ends the coroutine at the point where it waits. */
   cancel(): void;
 }
 
 /**
- * Runs a coroutine; `ended` gets what it comes to, unless it is cancelled.
- * @param begun gets the task before its first step, since it may end at once.
+ * Runs a coroutine and passes its result to `ended`, unless it is cancelled.
+ *
+ * @param begun receives the task before its first step, because it may finish at once.
  */
 export function runTask<R>(
   coroutine: Coroutine<R>,
   ended: (result: R) => void,
   begun?: (task: Task) => void,
 ): Task {
-  const runner = new CoroutineRunner(coroutine, answer, ended as (result: unknown) => void);
+  const runner = new CoroutineRunner(coroutine, handleWait, ended as (result: unknown) => void);
   const task: Task = {
     get isDone() {
       return runner.done;
@@ -64,7 +66,7 @@ export function runTask<R>(
   return task;
 }
 
-function answer(request: CoroutineRequest, runner: CoroutineRunner): unknown {
+function handleWait(request: CoroutineRequest, runner: CoroutineRunner): unknown {
   let isWaiting = false;
   let early: { readonly value: unknown } | undefined;
   (request as Wait).begin((value) => {

@@ -1,6 +1,6 @@
 /**
- * For tests: one machine with its network, runtime and kubelet, and beside them the least API
- * server (client/testing.ts). What happens to a Pod is written down as a transcript.
+ * A test rig: one machine with its network, runtime and kubelet, and a minimal API server
+ * (client/testing.ts). It records what happens to Pods as a transcript.
  */
 import type { JsonObject } from '../../api/object.ts';
 import { strategicMerge } from '../../api/patch/index.ts';
@@ -23,7 +23,7 @@ import { kubeletConfig, type KubeletConfig, kubeletProgram } from './index.ts';
 
 const node = 'm1';
 
-/** The few commands that tests need of a shell's user land. */
+/** The few shell commands that the tests need. */
 const commands: Readonly<Record<string, Program>> = {
   sleep: {
     name: 'sleep',
@@ -79,7 +79,7 @@ const commands: Readonly<Record<string, Program>> = {
   },
 };
 
-/** `sh -c 'exit N'` and nothing else. */
+/** A minimal `sh -c` that knows `exit`, `sleep` and `echo`. */
 const sh: Program = {
   name: 'sh',
   *main(process) {
@@ -100,9 +100,9 @@ export class KubeletRig {
   readonly runtime: ContainerRuntime;
   readonly server: ToyServer;
   kubelet: Process | undefined;
-  /** What kubelets logged so far. */
+  /** The kubelet's log so far. */
   journal = '';
-  /** Status patches of Pods so far. */
+  /** The number of Pod status patches so far. */
   patches = 0;
   private readonly overrides: Partial<KubeletConfig>;
   private readonly history: string[] = [];
@@ -185,7 +185,7 @@ export class KubeletRig {
     });
   }
 
-  /** Runs for so long and notes what statuses and Events came, with their times. */
+  /** Runs for `ms` and records the status changes and Events with their times. */
   run(ms: number): void {
     const until = this.now + ms;
     while (this.now < until) {
@@ -194,7 +194,7 @@ export class KubeletRig {
     }
   }
 
-  /** Runs until something holds; fails the test when it does not come. */
+  /** Runs until a condition holds. Throws after `limitMs`. */
   runUntil(holds: () => boolean, limitMs = 120_000): void {
     const limit = this.now + limitMs;
     while (!holds()) {
@@ -243,12 +243,14 @@ export class KubeletRig {
     );
   }
 
-  /** Events and statuses so far, a line each; clears them. */
+  /** Returns and clears the recorded Events and statuses, one per line. */
   transcript(): string {
     return this.history.splice(0).join('\n');
   }
 
-  /** The toy server would drop a deleted Pod at the first patch. */
+  /**
+   * Handles status patches, because the fake server would remove a deleted Pod at the first one.
+   */
   private patchStatus({ method, path, body }: ApiRequest): ApiResponse | undefined {
     if (method !== 'PATCH' || !path.includes('/pods/')) return undefined;
     const key = path.replace(/\/status$/, '');

@@ -1,8 +1,10 @@
 /**
- * A Pod's volumes as trees of files on the node's disk, under /var/lib/kubelet/pods as upstream has
- * them. Upstream: pkg/kubelet/volumemanager, pkg/volume/{configmap,secret,projected,downwardapi,
- * emptydir,hostpath,local}. Simplified: of claims' volumes hostPath and local; no other kinds of
- * storage; the time of mounting is one delay for all.
+ * A Pod's volumes, as directories under /var/lib/kubelet/pods on the node. Upstream:
+ * pkg/kubelet/volumemanager, pkg/volume/{configmap,secret,projected,downwardapi,
+ * emptydir,hostpath,local}.
+ *
+ * Simplified: only hostPath and local PersistentVolumes can be mounted, and mounting a Pod's
+ * volumes takes one fixed delay.
  */
 import type {
   ConfigMapVolumeSource,
@@ -26,21 +28,21 @@ import {
   resourceOf,
   secretData,
 } from './environment.ts';
-import { Tokens } from './tokens.ts';
+import { TokenManager } from './token-manager.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import { volumeSourcesOf } from '../../api/storage.ts';
 
-/** Where a volume's files lie. */
+/** The location of a volume's files. */
 export interface MountedVolume {
   readonly files: Files;
   readonly path: string;
   readonly isReadOnly: boolean;
-  /** It is kept in memory, and may take so much of it. */
+  /** The size limit in bytes, if the volume is kept in memory. */
   readonly memoryBytes?: number;
 }
 
 type Payload = Record<string, string>;
-/** Modes of files that a volume's source gives them, by their path. */
+/** The file modes that a volume source sets, by path. */
 type Modes = Record<string, number>;
 interface FileModes {
   readonly modes: Modes;
@@ -52,16 +54,16 @@ export class PodDisk {
   readonly files: Files;
   private readonly machine: Machine;
   private readonly client: ApiClient | undefined;
-  private readonly tokens: Tokens;
+  private readonly tokens: TokenManager;
 
   constructor(machine: Machine, client: ApiClient | undefined) {
     this.machine = machine;
     this.client = client;
-    this.tokens = new Tokens(machine.site, client);
+    this.tokens = new TokenManager(machine.site, client);
     this.files = diskOf(machine);
   }
 
-  /** Writes a file of the Pod's own: `etc-hosts`. */
+  /** Writes a file into the Pod's directory, such as `etc-hosts`. */
   write(uid: string, name: string, text: string): void {
     const path = `/${uid}/${name}`;
     this.files.makeDirectory(parentOf(path));
@@ -73,8 +75,8 @@ export class PodDisk {
     this.files.remove(`/${uid}`);
   }
 
-  /** Makes one volume, or brings it up to date. Throws a MountProblem. */
-  *mount(pod: Pod, volume: Volume, facts: EnvironmentInputs): Coroutine<MountedVolume> {
+  /** Creates or updates one volume. Throws a MountError. */
+  *mount(pod: Pod, volume: Volume, inputs: EnvironmentInputs): Coroutine<MountedVolume> {
     const { name, emptyDir, hostPath, persistentVolumeClaim, ephemeral } = volume;
     if (hostPath !== undefined) return this.mountHostPath(volume);
     if (persistentVolumeClaim !== undefined || ephemeral !== undefined) {
@@ -86,15 +88,15 @@ export class PodDisk {
     const kind = kindOf(volume);
     const path = `/${pod.metadata.uid}/volumes/kubernetes.io~${kind}/${name}`;
     if (emptyDir !== undefined) {
-      if (this.files.makeDirectory(path) === undefined) this.own(pod, path, 0o777);
+      if (this.files.makeDirectory(path) === undefined) this.setOwnership(pod, path, 0o777);
       if (emptyDir.medium !== 'Memory') return { files: this.files, path, isReadOnly: false };
       const most = this.machine.description.memoryBytes;
       const memoryBytes = Math.min(most, sizeLimitOf(emptyDir.sizeLimit));
       return { files: this.files, path, isReadOnly: false, memoryBytes };
     }
-    const payload = yield* this.payloadOf(pod, volume, facts);
-    this.update(pod, path, payload, modesOf(pod, volume));
-    // What may be secret never comes to the disk.
+    const payload = yield* this.payloadOf(pod, volume, inputs);
+    this.writeAtomically(pod, path, payload, modesOf(pod, volume));
+    // Content that may be secret is kept in memory, never on disk.
     const isInMemory = volume.configMap === undefined;
     const { memoryBytes } = this.machine.description;
     return { files: this.files, path, isReadOnly: true, ...(isInMemory ? { memoryBytes } : {}) };
@@ -140,40 +142,40 @@ export class PodDisk {
     return { files, path: normalizePath(path), isReadOnly: false };
   }
 
-  private *payloadOf(pod: Pod, volume: Volume, facts: EnvironmentInputs): Coroutine<Payload> {
+  private *payloadOf(pod: Pod, volume: Volume, inputs: EnvironmentInputs): Coroutine<Payload> {
     const { configMap, secret, projected, downwardAPI, name } = volume;
     const fail = (why: string): never => {
       throw new MountError(`MountVolume.SetUp failed for volume "${name}" : ${why}`);
     };
     const namespace = pod.metadata.namespace ?? 'default';
-    if (configMap !== undefined) return yield* configMapPayload(namespace, configMap, facts, fail);
-    if (secret !== undefined) return yield* secretPayload(namespace, secret, facts, fail);
-    if (downwardAPI !== undefined) return downwardPayload(pod, downwardAPI.items ?? [], facts);
-    if (projected !== undefined) return yield* this.projectedPayload(pod, projected, facts, fail);
+    if (configMap !== undefined) return yield* configMapPayload(namespace, configMap, inputs, fail);
+    if (secret !== undefined) return yield* secretPayload(namespace, secret, inputs, fail);
+    if (downwardAPI !== undefined) return downwardPayload(pod, downwardAPI.items ?? [], inputs);
+    if (projected !== undefined) return yield* this.projectedPayload(pod, projected, inputs, fail);
     return fail(`kubarium has no volumes of this kind (${kindOf(volume)})`);
   }
 
   private *projectedPayload(
     pod: Pod,
     { sources = [] }: ProjectedVolumeSource,
-    facts: EnvironmentInputs,
+    inputs: EnvironmentInputs,
     fail: (why: string) => never,
   ): Coroutine<Payload> {
     const namespace = pod.metadata.namespace ?? 'default';
     const payload: Payload = {};
     for (const { configMap, secret, downwardAPI, serviceAccountToken } of sources) {
       if (configMap !== undefined) {
-        Object.assign(payload, yield* configMapPayload(namespace, configMap, facts, fail));
+        Object.assign(payload, yield* configMapPayload(namespace, configMap, inputs, fail));
       }
       if (secret !== undefined) {
         const source = { ...secret, secretName: secret.name ?? '' };
-        Object.assign(payload, yield* secretPayload(namespace, source, facts, fail));
+        Object.assign(payload, yield* secretPayload(namespace, source, inputs, fail));
       }
       if (downwardAPI !== undefined) {
-        Object.assign(payload, downwardPayload(pod, downwardAPI.items ?? [], facts));
+        Object.assign(payload, downwardPayload(pod, downwardAPI.items ?? [], inputs));
       }
       if (serviceAccountToken !== undefined) {
-        const token = yield* this.tokens.of(pod, serviceAccountToken);
+        const token = yield* this.tokens.getToken(pod, serviceAccountToken);
         if (typeof token !== 'string') return fail(token.problem);
         payload[serviceAccountToken.path] = token;
       }
@@ -181,18 +183,23 @@ export class PodDisk {
     return payload;
   }
 
-  /** Gives a directory to the Pod's fsGroup (pkg/volume/volume_linux.go), or to all. */
-  private own({ spec }: Pod, path: string, mode: number): void {
+  /** Sets a directory's mode, and its group to the Pod's fsGroup (pkg/volume/volume_linux.go). */
+  private setOwnership({ spec }: Pod, path: string, mode: number): void {
     const group = spec?.securityContext?.fsGroup;
     if (group === undefined) this.files.setAttributes(path, { mode });
     else this.files.setAttributes(path, { mode: mode | 0o2770, owner: 0, group });
   }
 
   /**
-   * Makes a directory of its own for each version, and lets `..data` point to it: a reader never sees
-   * half of one (pkg/volume/util/atomic_writer.go).
+   * Writes each version into a new directory and points `..data` to it, so that a reader never sees
+   * a partial update (pkg/volume/util/atomic_writer.go).
    */
-  private update({ spec }: Pod, path: string, payload: Payload, fileModes: FileModes): void {
+  private writeAtomically(
+    { spec }: Pod,
+    path: string,
+    payload: Payload,
+    fileModes: FileModes,
+  ): void {
     const { files } = this;
     const data = files.entry(`${path}/..data`);
     const old = data?.type === 'link' ? data.target : undefined;
@@ -209,7 +216,7 @@ export class PodDisk {
     }
     files.makeDirectory(`${path}/${version}`);
     for (const key in payload)
-      this.place(`${path}/${version}`, key, payload[key] ?? '', group, fileModes);
+      this.writeFile(`${path}/${version}`, key, payload[key] ?? '', group, fileModes);
     files.link(`${path}/..data`, version);
     const names = new Set(Object.keys(payload).map(topOf));
     for (const name of names) {
@@ -228,7 +235,9 @@ export class PodDisk {
     return this.keysIn(path).length === new Set(Object.keys(payload).map(topOf)).size;
   }
 
-  /** What stands for a key: a link. A subPath that is not there has left a directory. */
+  /**
+   * Returns the names that are links, one per key. A missing subPath leaves a directory instead.
+   */
   private keysIn(path: string): readonly string[] {
     const { files } = this;
     return (files.list(path) ?? []).filter(
@@ -236,7 +245,7 @@ export class PodDisk {
     );
   }
 
-  private place(
+  private writeFile(
     folder: string,
     key: string,
     text: string,
@@ -249,26 +258,26 @@ export class PodDisk {
     files.write(file, text);
     const mode = modes[key] ?? modes['*'] ?? 0o644;
     const owner = owners[key] ?? 0;
-    // The group may read what it owns.
+    // The owning group can always read the file.
     if (group !== undefined) files.setAttributes(file, { mode: mode | 0o440, owner, group });
     else if (mode !== 0o644) files.setAttributes(file, { mode, owner });
   }
 }
 
-/** No limit is all that there is. */
+/** Returns the limit in bytes; Infinity if there is none. */
 const sizeLimitOf = (limit: string | undefined): number =>
   limit === undefined ? Infinity : quantityValue(limit);
 
 const topOf = (path: string): string => path.split('/')[0] ?? '';
 
-/** `..2026_01_05_08_02_05.1234567890`: the time, and a number that upstream leaves to chance. */
+/** Returns a name like `..2026_01_05_08_02_05.1234567890`. Upstream's last number is random. */
 function versionName(clock: number, path: string): string {
   let number = Math.floor(clock) % 1_000_003;
   for (let i = 0; i < path.length; i++) number = (number * 31 + path.charCodeAt(i)) % 4_294_967_291;
   return `..${formatTime(clock).replaceAll(/[-T:]/g, '_').replace('Z', '')}.${number}`;
 }
 
-/** What a source says of its files' modes; `*` for all that it does not name. */
+/** Returns the file modes of a volume source. `*` is the default mode. */
 function modesOf({ spec }: Pod, { configMap, secret, downwardAPI, projected }: Volume): FileModes {
   const source = configMap ?? secret ?? downwardAPI ?? projected;
   const modes: Modes = {};
@@ -278,7 +287,7 @@ function modesOf({ spec }: Pod, { configMap, secret, downwardAPI, projected }: V
   for (const one of items as { items?: readonly { path: string; mode?: number }[] }[]) {
     for (const { path, mode } of one.items ?? []) if (mode !== undefined) modes[path] = mode;
   }
-  // A token is for the one user that the Pod's containers are.
+  // If all containers run as the same user, only that user can read the token.
   const users = new Set(
     [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].map(
       ({ securityContext }) => securityContext?.runAsUser ?? spec?.securityContext?.runAsUser,
@@ -320,7 +329,7 @@ function kindOf({ configMap, secret, projected, downwardAPI, emptyDir, ...rest }
 }
 
 /** Whether a volume's content may change while the Pod runs. */
-export const isLive = ({ configMap, secret, downwardAPI, projected }: Volume): boolean =>
+export const isUpdatable = ({ configMap, secret, downwardAPI, projected }: Volume): boolean =>
   configMap !== undefined ||
   secret !== undefined ||
   downwardAPI !== undefined ||
@@ -333,24 +342,24 @@ export const isLive = ({ configMap, secret, downwardAPI, projected }: Volume): b
 function* configMapPayload(
   namespace: string,
   source: Pick<ConfigMapVolumeSource, 'name' | 'items' | 'optional'>,
-  facts: EnvironmentInputs,
+  inputs: EnvironmentInputs,
   fail: (why: string) => never,
 ): Coroutine<Payload> {
-  const data = configMapData(yield* facts.configMap(namespace, source.name ?? ''));
-  return choose(data, source.items, source.optional, fail);
+  const data = configMapData(yield* inputs.configMap(namespace, source.name ?? ''));
+  return selectItems(data, source.items, source.optional, fail);
 }
 
 function* secretPayload(
   namespace: string,
   source: Pick<SecretVolumeSource, 'secretName' | 'items' | 'optional'>,
-  facts: EnvironmentInputs,
+  inputs: EnvironmentInputs,
   fail: (why: string) => never,
 ): Coroutine<Payload> {
-  const data = secretData(yield* facts.secret(namespace, source.secretName ?? ''));
-  return choose(data, source.items, source.optional, fail);
+  const data = secretData(yield* inputs.secret(namespace, source.secretName ?? ''));
+  return selectItems(data, source.items, source.optional, fail);
 }
 
-function choose(
+function selectItems(
   data: Readonly<Record<string, string>> | string,
   items: readonly KeyToPath[] | undefined,
   isOptional: boolean | undefined,
@@ -370,14 +379,14 @@ function choose(
 function downwardPayload(
   pod: Pod,
   items: readonly DownwardAPIVolumeFile[],
-  facts: EnvironmentInputs,
+  inputs: EnvironmentInputs,
 ): Payload {
   const payload: Payload = {};
   for (const { path, fieldRef, resourceFieldRef } of items) {
-    if (fieldRef !== undefined) payload[path] = fieldOf(pod, fieldRef.fieldPath, facts);
+    if (fieldRef !== undefined) payload[path] = fieldOf(pod, fieldRef.fieldPath, inputs);
     const [container] = pod.spec?.containers ?? [];
     if (resourceFieldRef !== undefined && container !== undefined) {
-      payload[path] = resourceOf(pod, container, resourceFieldRef, facts.allocatable);
+      payload[path] = resourceOf(pod, container, resourceFieldRef, inputs.allocatable);
     }
   }
   return payload;

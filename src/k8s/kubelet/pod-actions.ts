@@ -1,8 +1,9 @@
 /**
- * A Pod as the container runtime knows it (upstream: kubecontainer.PodStatus), newest first, and
- * the decision what to do about it (upstream: computePodActions in
- * pkg/kubelet/kuberuntime/kuberuntime_manager.go). Pure. Simplified: no resizing in place; a
- * sidecar whose image changes goes on as it is.
+ * The runtime's view of a Pod (upstream: kubecontainer.PodStatus), and the decision which
+ * containers to start and kill (upstream: computePodActions in
+ * pkg/kubelet/kuberuntime/kuberuntime_manager.go). Pure.
+ *
+ * Simplified: a sidecar container is not restarted when its image changes.
  */
 import { isSidecar, restartPolicyOf } from '../../api/kinds/pod/facts.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
@@ -43,16 +44,16 @@ export class PodView {
     return this.sandbox?.ip;
   }
 
-  /** Whether its network has to be made (anew): upstream's PodSandboxChanged. */
+  /** Whether a new sandbox must be created: upstream's PodSandboxChanged. */
   get needsSandbox(): boolean {
     const ready = this.sandboxes.filter(({ isReady }) => isReady);
     return ready.length !== 1 || !(this.sandbox?.isReady ?? false);
   }
 }
 
-/** What the probes found, as the decision needs it. */
-export interface ProbeFindings {
-  /** Failed its startup or liveness probe. */
+/** The probe results that `computePodActions` needs. */
+export interface ProbeResults {
+  /** Returns the probe that the container failed, if it is the startup or liveness probe. */
   failedProbe(containerId: string): 'liveness' | 'startup' | undefined;
   isStarted(container: Container): boolean;
 }
@@ -63,24 +64,24 @@ export interface ContainerKill {
   readonly reason: KillReason;
 }
 
-/** The probe that failed, or what was changed under the container: its image, its limits. */
+/** The probe that failed, or what changed in the spec: the image or the limits. */
 type KillReason = 'liveness' | 'startup' | 'definition' | 'resize';
 
-/** What one sync shall do, in this order. */
+/** The actions of one sync, in this order. */
 export interface PodActions {
-  /** Kill everything, the sandbox too. */
+  /** Whether to kill all containers and the sandbox. */
   readonly killsPod: boolean;
   readonly createsSandbox: boolean;
   readonly attempt: number;
   readonly kills: readonly ContainerKill[];
-  /** Init containers (sidecars too) to start now: one, or sidecars that ended. */
+  /** The init containers to start now: the next one, or sidecars that exited. */
   readonly initStarts: readonly ContainerSpec[];
   readonly starts: readonly ContainerSpec[];
   /** Ephemeral containers that have not run yet; they run once. */
   readonly ephemeralStarts: readonly ContainerSpec[];
 }
 
-const nothing: PodActions = {
+const noActions: PodActions = {
   killsPod: false,
   createsSandbox: false,
   attempt: 0,
@@ -90,22 +91,22 @@ const nothing: PodActions = {
   ephemeralStarts: [],
 };
 
-export function podActions(pod: Pod, view: PodView, probes: ProbeFindings): PodActions {
+export function computePodActions(pod: Pod, view: PodView, probes: ProbeResults): PodActions {
   if (view.needsSandbox) return newSandboxActions(pod, view);
   const init = initActions(pod, view, probes);
   const actions = init.isDone ? containerActions(pod, view, probes, init.actions) : init.actions;
-  const added = ephemeralOf(pod);
+  const added = ephemeralContainersOf(pod);
   if (added.length === 0) return actions;
   return { ...actions, ephemeralStarts: added.filter(({ name }) => view.find(name) === undefined) };
 }
 
 /** The containers that `kubectl debug` added. */
-export const ephemeralOf = ({ spec }: Pod): readonly ContainerSpec[] =>
+export const ephemeralContainersOf = ({ spec }: Pod): readonly ContainerSpec[] =>
   (spec?.ephemeralContainers ?? none) as readonly ContainerSpec[];
 
 const none: readonly ContainerSpec[] = [];
 
-/** Whether the container may run again, by its own rule and its last end. */
+/** Whether a container must be started, given its restart policy and its last exit. */
 export function shouldRestart(pod: Pod, spec: ContainerSpec, last: Container | undefined): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false;
   if (last === undefined || last.state === 'created') return true;
@@ -118,7 +119,7 @@ export function shouldRestart(pod: Pod, spec: ContainerSpec, last: Container | u
 function newSandboxActions(pod: Pod, view: PodView): PodActions {
   const { containers = [], initContainers = [], restartPolicy } = pod.spec ?? {};
   const attempt = view.sandbox === undefined ? 0 : view.sandbox.config.attempt + 1;
-  const base = { ...nothing, killsPod: true, attempt };
+  const base = { ...noActions, killsPod: true, attempt };
   if (restartPolicy === 'Never' && attempt !== 0 && view.containers.length > 0) return base;
   const starts = containers.filter(
     ({ name }) => restartPolicy !== 'OnFailure' || view.find(name)?.end?.exitCode !== 0,
@@ -135,14 +136,14 @@ interface InitActions {
   readonly actions: PodActions;
 }
 
-function initActions(pod: Pod, view: PodView, probes: ProbeFindings): InitActions {
+function initActions(pod: Pod, view: PodView, probes: ProbeResults): InitActions {
   const { containers = [], initContainers = [] } = pod.spec ?? {};
   const hasInitialized = containers.some(({ name }) => view.find(name) !== undefined);
   const initStarts: ContainerSpec[] = [];
   const kills: ContainerKill[] = [];
   const result = (isDone: boolean): InitActions => ({
     isDone,
-    actions: { ...nothing, initStarts, kills },
+    actions: { ...noActions, initStarts, kills },
   });
   for (const spec of initContainers) {
     const last = view.find(spec.name);
@@ -161,7 +162,7 @@ function initActions(pod: Pod, view: PodView, probes: ProbeFindings): InitAction
     if (last?.state === 'exited' && last.end?.exitCode === 0) continue;
     if (last?.state === 'running') return result(false);
     if (last?.state === 'exited' && pod.spec?.restartPolicy === 'Never') {
-      return { isDone: false, actions: { ...nothing, killsPod: true } };
+      return { isDone: false, actions: { ...noActions, killsPod: true } };
     }
     initStarts.push(spec);
     return result(false);
@@ -172,7 +173,7 @@ function initActions(pod: Pod, view: PodView, probes: ProbeFindings): InitAction
 function containerActions(
   pod: Pod,
   view: PodView,
-  probes: ProbeFindings,
+  probes: ProbeResults,
   before: PodActions,
 ): PodActions {
   const kills = [...before.kills];
@@ -195,7 +196,7 @@ function containerActions(
     if (restarts) starts.push(spec);
     kills.push(killFor(last, failed, restarts));
   }
-  if (kept === 0 && starts.length === 0) return { ...nothing, killsPod: true };
+  if (kept === 0 && starts.length === 0) return { ...noActions, killsPod: true };
   return { ...before, kills, starts };
 }
 

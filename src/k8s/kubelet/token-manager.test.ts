@@ -3,13 +3,13 @@ import type { Pod } from '../../api/types.gen.ts';
 import type { Site } from '../../kernel/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { Tokens } from './tokens.ts';
+import { TokenManager } from './token-manager.ts';
 
 const pod = { metadata: { name: 'web', namespace: 'x', uid: 'u1' }, spec: {} } as Pod;
 const minutes = 60_000;
 
-/** An API server that answers at once, with a number for a token; and a clock that one sets. */
-function bench() {
+/** Sets up a settable clock and an API server that responds at once with numbered tokens. */
+function setUp() {
   const site = { clock: 0 };
   let count = 0;
   let isAway = false;
@@ -21,10 +21,10 @@ function bench() {
     };
     done(isAway ? { status: 500, body: { message: 'away' } } : { status: 201, body: { status } });
   };
-  const tokens = new Tokens(site as unknown as Site, { request } as unknown as ApiClient);
+  const tokens = new TokenManager(site as unknown as Site, { request } as unknown as ApiClient);
   const at = (minute: number, seconds = 3600): unknown => {
     site.clock = minute * minutes;
-    const coroutine = tokens.of(pod, { expirationSeconds: seconds });
+    const coroutine = tokens.getToken(pod, { expirationSeconds: seconds });
     let step = coroutine.next();
     while (step.done !== true) {
       let answer: unknown;
@@ -39,15 +39,15 @@ function bench() {
 }
 
 it('refreshes a token after 80 percent of its lifetime', () => {
-  const { at, tokens } = bench();
+  const { at, tokens } = setUp();
   expect([0, 10, 47, 49, 60].map((minute) => at(minute))).toEqual(['1', '1', '1', '2', '2']);
   expect(at(60, 7200)).toBe('3');
   tokens.forget('u1');
   expect(at(61)).toBe('4');
 });
 
-it('keeps the old token until it expires when the API server is away', () => {
-  const { at, leave } = bench();
+it('keeps the old token until it expires while the API server is down', () => {
+  const { at, leave } = setUp();
   at(0);
   leave();
   expect(at(55)).toBe('1');

@@ -1,6 +1,8 @@
 /**
- * Tokens of the Pods' service accounts: asked for once, and again when most of their time is over.
- * Upstream: pkg/kubelet/token/token_manager.go. Simplified: no jitter.
+ * Requests and caches the service account tokens of Pods, and renews them when most of their
+ * lifetime has passed. Upstream: pkg/kubelet/token/token_manager.go.
+ *
+ * Simplified: service account tokens are renewed without jitter.
  */
 import type { Pod, TokenRequest } from '../../api/types.gen.ts';
 import type { Site, Coroutine } from '../../kernel/index.ts';
@@ -9,30 +11,30 @@ import type { ApiClient } from '../client/api-client.ts';
 import { isOk } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { responseErrorMessage } from './object-reader.ts';
-import { wait } from './task.ts';
+import { waitFor } from './task.ts';
 
-/** Simulated ms: an older token is renewed, however long it may live. */
-const oldestMs = 24 * 3_600_000;
-/** Renewed when so much of its life is left. */
-const restOfLife = 0.2;
+/** A token older than this is renewed, whatever its lifetime. In simulated ms. */
+const maxTtlMs = 24 * 3_600_000;
+/** A token is renewed when this fraction of its lifetime remains. */
+const remainingFraction = 0.2;
 
 export interface TokenSource {
   readonly audience?: string;
   readonly expirationSeconds?: number;
 }
 
-interface Kept {
+interface CachedToken {
   readonly token: string;
   /** Ms since 1970. */
   readonly expiresAt: number;
   readonly renewAt: number;
 }
 
-export class Tokens {
+export class TokenManager {
   private readonly site: Site;
   private readonly client: ApiClient | undefined;
-  /** By the Pod's uid and what was asked for. */
-  private readonly kept = new Map<string, Map<string, Kept>>();
+  /** By Pod UID, then by audience and lifetime. */
+  private readonly cache = new Map<string, Map<string, CachedToken>>();
 
   constructor(site: Site, client: ApiClient | undefined) {
     this.site = site;
@@ -40,15 +42,15 @@ export class Tokens {
   }
 
   forget(uid: string): void {
-    this.kept.delete(uid);
+    this.cache.delete(uid);
   }
 
-  /** The token, or why there is none. */
-  *of(pod: Pod, source: TokenSource): Coroutine<string | { readonly problem: string }> {
+  /** Returns a token for the Pod, or an error. */
+  *getToken(pod: Pod, source: TokenSource): Coroutine<string | { readonly problem: string }> {
     const { uid } = pod.metadata;
     const { audience = '', expirationSeconds = 3600 } = source;
-    const own = this.kept.get(uid) ?? new Map<string, Kept>();
-    this.kept.set(uid, own);
+    const own = this.cache.get(uid) ?? new Map<string, CachedToken>();
+    this.cache.set(uid, own);
     const key = `${audience} ${expirationSeconds}`;
     const known = own.get(key);
     if (known !== undefined && this.site.clock < known.renewAt) return known.token;
@@ -57,13 +59,13 @@ export class Tokens {
       const isStillGood = known !== undefined && this.site.clock < known.expiresAt;
       return isStillGood ? known.token : answer;
     }
-    own.set(key, this.keep(answer, expirationSeconds * 1_000));
+    own.set(key, this.toCacheEntry(answer, expirationSeconds * 1_000));
     return answer.status?.token ?? '';
   }
 
-  private keep({ status }: TokenRequest, lifeMs: number): Kept {
+  private toCacheEntry({ status }: TokenRequest, lifeMs: number): CachedToken {
     const expiresAt = parseTime(status?.expirationTimestamp ?? '') ?? this.site.clock;
-    const renewAt = Math.min(expiresAt - lifeMs + oldestMs, expiresAt - lifeMs * restOfLife);
+    const renewAt = Math.min(expiresAt - lifeMs + maxTtlMs, expiresAt - lifeMs * remainingFraction);
     return { token: status?.token ?? '', expiresAt, renewAt };
   }
 
@@ -86,7 +88,7 @@ export class Tokens {
         expirationSeconds,
       },
     };
-    const response = yield* wait<ApiResponse>((done) =>
+    const response = yield* waitFor<ApiResponse>((done) =>
       client.request({ method: 'POST', path, body }, done),
     );
     if (!isOk(response))
