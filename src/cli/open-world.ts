@@ -18,9 +18,6 @@ import { descriptions } from './descriptions.ts';
 import { readText, reasonOf } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
 
-/** The moment at which the clock of a world that nobody dates begins: its page opens at noon. */
-export const usualEpoch = 1_767_268_680_000;
-
 /** The world that the flags `--world`, `--rig` and `--seed` ask for. */
 export function worldOf(words: ParsedArguments): { definition: WorldDefinition; seed: number } {
   const isRig = words.flags['rig'] === true;

@@ -16,7 +16,8 @@ import { Handover, isSingleThreadPace, isSteadyPace } from './shards/handover.ts
 import { enterFaults } from './playback/scripted-faults.ts';
 import { Seek } from './playback/seek.ts';
 import { ConvergenceCheck } from './observer/convergence.ts';
-import { hasStartedLesson, playMove, setUpLesson, setupInputs } from './playback/lesson-setup.ts';
+import { hasStartedLesson, playMove, setUpLesson } from './playback/lesson-setup.ts';
+import { setupInputs } from '../lesson/setup-inputs.ts';
 import { advanceToNextSentence } from './playback/next-sentence.ts';
 import { Pacer } from './playback/pacer.ts';
 import type {

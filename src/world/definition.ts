@@ -1,5 +1,6 @@
 import type { MachineDescription } from '../host/index.ts';
 import { kubernetesReleases, kubernetesVersion } from '../k8s/client/index.ts';
+import { defaultWorld, type WorldDefinition, suggestWorldNames, worldByName } from './index.ts';
 
 /** A world before anything has happened: its machines, and what kubeadm has left on their disks. */
 export interface WorldDefinition {
@@ -141,3 +142,6 @@ export function suggestWorldNames(name: string): readonly string[] {
 }
 
 export const defaultWorld = 'three-nodes';
+
+/** The moment at which the clock of a world that nobody dates begins: its page opens at noon. */
+export const usualEpoch = 1_767_268_680_000;

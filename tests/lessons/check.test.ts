@@ -11,7 +11,7 @@ const told = (problems: readonly Problem[]): string[] =>
 
 it('finds nothing in a good one', { timeout: 600_000 }, () => {
   // Mutants are for the tests of the gates.
-  const options = { seeds: 0, hasMutants: false, isKept: false };
+  const options = { seeds: 0, hasMutants: false };
   expect(checkLesson(readSample, sample, options)).toEqual({
     problems: [],
     solutions: 2,
@@ -145,7 +145,7 @@ function play(changes: Changes, { solutions, rejects }: Ways = {}, file = 'lesso
     solutions: only(proofs.solutions, solutions),
     rejects: only(proofs.rejects, rejects),
   };
-  const options = { seeds: 0, hasMutants: false, isKept: false };
+  const options = { seeds: 0, hasMutants: false };
   playLesson({ ...value, proofs: some }, findings, options);
   return told(findings.found);
 }

@@ -9,7 +9,7 @@ import { checkIntroduced } from '../../src/cli/lesson/gates/introduced.ts';
 import { checkOwnTask } from '../../src/cli/lesson/gates/own-task.ts';
 import { wayOfReject } from '../../src/cli/lesson/gates/rejects.ts';
 import { lockProblem } from '../../src/cli/lesson/gates/translation.ts';
-import { PlayCache } from '../../src/cli/lesson/kept.ts';
+import { noCache } from '../../src/cli/lesson/play-cache.ts';
 import { mutantsOf } from '../../src/cli/lesson/mutants.ts';
 import { checkPlays } from '../../src/cli/lesson/play.ts';
 import { playWays } from '../../src/cli/lesson/play-ways.ts';
@@ -43,7 +43,7 @@ for (const [name, text] of Object.entries(firstFiles('basics'))) {
 for (const [name, text] of Object.entries(firstFiles('later'))) {
   besideIt[`later/${name}`] = text.replace('minutes: 3', 'minutes: 3\nrequires: [basics]');
 }
-const builtIn = { seeds: 0, hasMutants: true, isKept: true, isBuiltIn: true };
+const builtIn = { seeds: 0, hasMutants: true, isBuiltIn: true };
 
 /** What `lesson new` writes, with pieces replaced. */
 function lesson(changes: Changes = [], lock?: unknown): ReadFile {
@@ -281,7 +281,7 @@ it(
     const source = sourceOf(lesson());
     const rejects = Object.values(source.proofs.rejects).map((each) => wayOfReject(source, each));
     const ways: Way[] = [...rejects, ...mutantsOf(source).map(({ way }) => way)];
-    const plays = rehearse(source, ways, 3, new PlayCache(id));
+    const plays = rehearse(source, ways, 3, noCache);
     expect([...plays.solutions.keys()]).toEqual([
       ...['with-a-command', 'with-the-file', 'with-a-command, seed + 2'],
     ]);

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { TimedVerdict } from '../../src/cli/lesson/check.ts';
+import type { TimedVerdict } from '../../src/cli/lesson/timed-check.ts';
 import { contentsOf } from '../../src/cli/lesson/folder.ts';
 import type { Task } from '../../src/cli/lesson/thread.ts';
 import { formatProblem } from '../../src/lesson/read/index.ts';

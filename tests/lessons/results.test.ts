@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
-import { usualEpoch } from '../../src/cli/open-world.ts';
+import { usualEpoch } from '../../src/world/definition.ts';
 import type { ResultFile } from '../../src/lesson/result.ts';
 import { worldByName } from '../../src/world/index.ts';
 

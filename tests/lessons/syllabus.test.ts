@@ -39,6 +39,6 @@ it.each([
   ['a-small-shop', 'minutes:', 'solutions: {}\nminutes:', 'a sandbox has no "solutions"'],
   ['a-small-shop', '--tail', '--tale', 'unknown flag: --tale'],
 ])('%s: %j becomes %j', (id, old, by, cause) => {
-  const options = { seeds: 0, hasMutants: false, isKept: false };
+  const options = { seeds: 0, hasMutants: false };
   expect(checkLesson(changed(id, old, by), id, options).problems[0]?.cause).toContain(cause);
 });

@@ -1,5 +1,5 @@
 /** Measures how fast lessons are checked, and how many words come before the first action. */
-import { timedCheck } from '../lesson/check.ts';
+import { timedCheck } from '../lesson/timed-check.ts';
 import { contentsOf, readerOf } from '../lesson/folder.ts';
 import { readsBefore } from '../lesson/wording.ts';
 import { readLesson } from '../../lesson/read/index.ts';

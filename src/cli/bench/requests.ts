@@ -7,7 +7,7 @@ import { timeResolution } from '../../kernel/index.ts';
 import { World, worldByName } from '../../world/index.ts';
 import { createBridge } from '../bridge/bridge.ts';
 import { admin } from '../bridge/authenticator.ts';
-import { usualEpoch } from '../open-world.ts';
+import { usualEpoch } from '../../world/definition.ts';
 import { PacedWorld } from '../paced-world.ts';
 import { type Measurement, median } from './measure.ts';
 

@@ -5,7 +5,7 @@ import { replay } from '../../session/replay.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { SessionDirector } from '../../worker/director.ts';
 import '../../worker/deferred/late.ts';
-import { usualEpoch } from '../open-world.ts';
+import { usualEpoch } from '../../world/definition.ts';
 import { type Measurement, median, medianMs } from './measure.ts';
 import { definitionOf, deployment, deployments, request } from './worlds.ts';
 

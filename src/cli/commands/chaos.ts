@@ -6,7 +6,8 @@ import type { Input } from '../../world/index.ts';
 import { breachText } from '../../verify/invariants/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
-import { usualEpoch, worldOf } from '../open-world.ts';
+import { worldOf } from '../open-world.ts';
+import { usualEpoch } from '../../world/definition.ts';
 
 export async function run(words: ParsedArguments): Promise<number> {
   if (words.positional.length > 0) throw new UsageError(`usage: kubarium ${usages.chaos.usage}`);

@@ -7,7 +7,7 @@ import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../comma
 import { usages } from '../usages.ts';
 import { checkAll } from '../lesson/check-all.ts';
 import { checkFolder } from '../lesson/check-folder.ts';
-import type { TimedVerdict } from '../lesson/check.ts';
+import type { TimedVerdict } from '../lesson/timed-check.ts';
 import { type Contents, contentsOf } from '../lesson/folder.ts';
 import { coverageOf } from '../lesson/author/coverage.ts';
 import { makeLesson } from '../lesson/author/make.ts';

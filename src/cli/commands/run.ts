@@ -8,7 +8,8 @@ import { usages } from '../usages.ts';
 import { crashed } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { readText } from '../files.ts';
-import { openWorld, saveSession, sessionOf, usualEpoch, worldOf } from '../open-world.ts';
+import { openWorld, saveSession, sessionOf, worldOf } from '../open-world.ts';
+import { usualEpoch } from '../../world/definition.ts';
 import { Scripts } from '../scripts.ts';
 
 /** Simulated ms between two looks at whether the script has ended. */

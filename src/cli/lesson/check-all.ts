@@ -3,8 +3,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { timedCheck, type TimedVerdict } from './check.ts';
-import type { CheckOptions } from './play.ts';
+import { timedCheck, type TimedVerdict, type FolderCheckOptions } from './timed-check.ts';
 import type { Task } from './thread.ts';
 
 /** Built beside the program. */
@@ -14,7 +13,7 @@ const thread = path.join(path.dirname(fileURLToPath(import.meta.url)), 'lesson-t
 export async function checkAll(
   folder: string,
   ids: readonly string[],
-  options: CheckOptions,
+  options: FolderCheckOptions,
   tell: (id: string, verdict: TimedVerdict) => void,
 ): Promise<void> {
   const threads = Math.min(ids.length, availableParallelism());

@@ -1,10 +1,8 @@
 /** All that must hold of a lesson: its files, its expressions, its words, and that it can be played. */
 import type { LessonKind } from '../../lesson/lesson.ts';
 import { type ReadFile, readLesson } from '../../lesson/read/index.ts';
-import { isInBuiltInCourse } from './built-in.ts';
 import { checkExpressions } from './expressions.ts';
 import { type Finding, Findings } from './findings.ts';
-import { contentsOf, readerOf } from './folder.ts';
 import { checkIntroduced } from './gates/introduced.ts';
 import { checkOwnTask } from './gates/own-task.ts';
 import { checkPermissions } from './gates/permissions.ts';
@@ -20,11 +18,6 @@ export interface Verdict {
   readonly rejects: number;
 }
 
-/** A verdict, and the real seconds that it took. */
-export interface TimedVerdict extends Verdict {
-  readonly seconds: number;
-}
-
 /** Each has at least so many. A demo is played in one way, by whoever shows it. */
 const fewestOf = {
   lesson: { solutions: 2, rejects: 3 },
@@ -36,7 +29,7 @@ const fewestOf = {
 export function checkLesson(
   read: ReadFile,
   id: string,
-  options: CheckOptions = { seeds: 0, hasMutants: true, isKept: true },
+  options: CheckOptions = { seeds: 0, hasMutants: true },
 ): Verdict {
   const { value: source, problems: mistakes } = readLesson(read, id);
   if (source === undefined) return { problems: mistakes, solutions: 0, rejects: 0 };
@@ -82,13 +75,4 @@ export function checkLesson(
     if (options.hasMutants && problems.found.length === 0) problems.checkWaivers();
   }
   return { problems: problems.all, solutions, rejects };
-}
-
-/** Checks a lesson of a folder, whose courses say whether it is built in. */
-export function timedCheck(folder: string, id: string, options: CheckOptions): TimedVerdict {
-  const begun = performance.now();
-  const read = readerOf(folder);
-  const isBuiltIn = isInBuiltInCourse(read, contentsOf(folder).courses, id);
-  const verdict = checkLesson(read, id, { ...options, isBuiltIn });
-  return { ...verdict, seconds: (performance.now() - begun) / 1_000 };
 }

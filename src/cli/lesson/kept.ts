@@ -2,20 +2,11 @@
  * Plays that were kept: whoever changes a goal, a hint or a word has the answer at once. A play is known
  * by all that decides what happens in it: the simulation's program, the world, the setup, the actions.
  */
-import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Tape } from './tape.ts';
-
-export interface KeptTape {
-  /** The lesson as it was when this was played: of the same one, it is the last word. */
-  readonly judged: string;
-  readonly tape: Tape;
-  /** Of a solution that was played twice: the hashes of both histories. */
-  readonly twins?: readonly [string, string];
-}
+import type { KeptTape, PlayCache } from './play-cache.ts';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 
@@ -31,12 +22,8 @@ function folderOf(): string {
   return path.join(modules, '.kubarium', 'lessons');
 }
 
-export const digest = (...parts: readonly unknown[]): string =>
-  createHash('sha256').update(JSON.stringify(parts)).digest('base64url').slice(0, 22);
-
 /** The plays of one lesson. */
-export class PlayCache {
-  private readonly isKept: boolean;
+export class FilePlayCache implements PlayCache {
   private readonly file: string;
   private readonly before: ReadonlyMap<string, readonly KeptTape[]>;
   /** Those that are still of use. */
@@ -44,10 +31,9 @@ export class PlayCache {
   private isChanged = false;
 
   /** @param name of the lesson, and of whatever else sets its plays apart. */
-  constructor(name: string, isKept = true) {
-    this.isKept = isKept && simulation !== undefined;
+  constructor(name: string) {
     this.file = path.join(folderOf(), `${name}.json.gz`);
-    this.before = this.isKept ? this.read() : new Map();
+    this.before = simulation === undefined ? new Map() : this.read();
   }
 
   find(key: string): readonly KeptTape[] {
@@ -63,7 +49,7 @@ export class PlayCache {
 
   /** Writes what was kept; where nothing can be written, the next one plays again. */
   save(): void {
-    if (!this.isChanged || !this.isKept) return;
+    if (!this.isChanged || simulation === undefined) return;
     const text = JSON.stringify({ simulation, plays: [...this.used] });
     const beside = `${this.file}.${process.pid}`;
     try {

@@ -8,12 +8,8 @@ import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
 import { openingOf } from '../../session/session-clock.ts';
 import { Player, stillRunning } from '../../session/player.ts';
-import {
-  setupInputs,
-  stepSetupInputs,
-  stepSetupLimit,
-} from '../../worker/playback/lesson-setup.ts';
-import { usualEpoch } from '../open-world.ts';
+import { setupInputs, stepSetupInputs, stepSetupLimit } from '../../lesson/setup-inputs.ts';
+import { usualEpoch } from '../../world/definition.ts';
 import { busyUntil, isHeartbeat, quietMs } from './quiet.ts';
 import { isForLessons, newTape, type Seen, type Tape } from './tape.ts';
 import { Witness } from './witness.ts';

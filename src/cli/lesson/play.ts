@@ -9,7 +9,7 @@ import { checkCues, checkProven } from './gates/proven.ts';
 import { checkClicks, checkRejects, offeredWays } from './gates/rejects.ts';
 import { checkSandbox } from './gates/sandbox.ts';
 import { checkSolutions } from './gates/solutions.ts';
-import { PlayCache } from './kept.ts';
+import { noCache, type PlayCache } from './play-cache.ts';
 import { mutantsOf } from './mutants.ts';
 import { type Plays, rehearse } from './rehearse.ts';
 
@@ -19,8 +19,8 @@ export interface CheckOptions {
   readonly seeds: number;
   /** Whether mutants are played, and all that needs them. */
   readonly hasMutants: boolean;
-  /** Whether plays of earlier checks count, and these are kept. */
-  readonly isKept: boolean;
+  /** Plays of earlier checks. Without it, everything is played. */
+  readonly cache?: PlayCache;
   /** Whether the lesson is in a built-in course. */
   readonly isBuiltIn?: boolean;
 }
@@ -28,7 +28,7 @@ export interface CheckOptions {
 export function playLesson(
   source: LessonSource,
   findings: Findings,
-  { seeds, isKept, ...options }: CheckOptions,
+  { seeds, cache = noCache, ...options }: CheckOptions,
 ): void {
   if (source.lesson.kind === 'sandbox') return checkSandbox(source, findings);
   // Nobody can make a mistake in what plays itself.
@@ -39,7 +39,6 @@ export function playLesson(
     ...mutants.map(({ way }) => way),
     ...(options.isBuiltIn === true ? clickingWays(source) : []),
   ];
-  const cache = new PlayCache(source.lesson.id, isKept);
   // A broken cluster is a command or two: the lessons show better whether histories repeat.
   const least = hasMutants && source.lesson.kind !== 'challenge' ? 1 : 0;
   const plays = rehearse(source, ways, Math.max(seeds, least), cache);

@@ -2,7 +2,7 @@
 import { compileLesson } from '../../lesson/compiled.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { LessonSource } from '../../lesson/read/index.ts';
-import { digest, type PlayCache } from './kept.ts';
+import { digest, type PlayCache } from './play-cache.ts';
 import { Learner } from './learner.ts';
 import { clicksAfter, isWhole, lookAtSetup, type Pace, playSolution } from './play-solution.ts';
 import { playWays } from './play-ways.ts';

@@ -1,12 +1,11 @@
 /** A thread that checks whole lessons, one after the other: its worlds open sooner each time. */
 import { parentPort } from 'node:worker_threads';
-import { timedCheck } from './check.ts';
-import type { CheckOptions } from './play.ts';
+import { timedCheck, type FolderCheckOptions } from './timed-check.ts';
 
 export interface Task {
   readonly folder: string;
   readonly id: string;
-  readonly options: CheckOptions;
+  readonly options: FolderCheckOptions;
 }
 
 parentPort?.on('message', ({ folder, id, options }: Task) => {

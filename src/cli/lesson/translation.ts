@@ -3,7 +3,7 @@
  * both. When only the English has changed since, the Chinese is stale (gate G7).
  */
 import { type SourceLocation, type ReadFile } from '../../lesson/read/index.ts';
-import { digest } from './kept.ts';
+import { digest } from './play-cache.ts';
 
 export interface Piece {
   readonly text: string;

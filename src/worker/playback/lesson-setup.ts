@@ -1,58 +1,16 @@
 /** Runs the setup of a lesson or step. Setup consists of ordinary inputs, so sessions replay it. */
 import { type Ms, minute } from '../../kernel/index.ts';
-import { setupRun } from '../../lesson/progress.ts';
 import type { Engine } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
-import {
-  isMove,
-  mergeEntries,
-  nextInputTime,
-  type TimelineEntry,
-} from '../../session/timeline-entry.ts';
-import { type Lesson, type LessonMove, type Setup, type TimedInput, faultOf } from '../protocol.ts';
+import { isMove, mergeEntries, type TimelineEntry } from '../../session/timeline-entry.ts';
+import type { Lesson, LessonMove } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
+import { stepSetupLimit, stepSetupInputs } from '../../lesson/setup-inputs.ts';
 
 /** The timeout for a lesson's setup, in simulated time. */
 const lessonSetupLimit: Ms = 15 * minute;
-/** The timeout for a step's setup. The step then starts anyway: the cluster may be broken. */
-export const stepSetupLimit: Ms = 10 * minute;
 /** The interval for checking whether setup has finished. */
 const pollInterval: Ms = 100;
-
-/**
- * Returns the inputs that set up a lesson: its files, and a script that runs in a separate shell so
- * that it stays out of the console's history.
- */
-export const setupInputs = ({ setup }: Lesson, from: Ms): TimedInput[] =>
-  inputsOfSetup(setup, nextInputTime(from), false);
-
-/** Returns the inputs that set up a step. They keep a copy of any file that they replace. */
-export const stepSetupInputs = (setup: Setup, at: Ms): TimedInput[] =>
-  inputsOfSetup(setup, at, true);
-
-function inputsOfSetup(setup: Setup, at: Ms, isStep: boolean): TimedInput[] {
-  const { apply, run: actions = [], files: starters = [] } = setup;
-  const files = [...starters, ...apply].map((file): TimedInput => ({
-    at,
-    input: { type: 'file', ...file, ...(isStep && { keepsBackup: true }) },
-  }));
-  const script: string[] = [];
-  if (apply.length > 0)
-    script.push(`kubectl apply ${apply.map(({ path }) => `-f ${path}`).join(' ')}`);
-  const faults: TimedInput[] = [];
-  let waited: Ms = 0;
-  for (const action of actions) {
-    if ('command' in action) script.push(action.command);
-    else if ('waitMs' in action) {
-      script.push(`sleep ${action.waitMs / 1000}`);
-      waited += action.waitMs;
-    } else faults.push({ at: at + waited, input: { type: 'fault', fault: faultOf(action.fault) } });
-  }
-  // A step always gets a script, because its exit signals that the setup has run.
-  if (script.length === 0 && !isStep) return [...files, ...faults];
-  const input = { type: 'script', run: setupRun, script: script.join('\n') || 'true' } as const;
-  return [...files, { at, input }, ...faults];
-}
 
 /** Whether the learner has started a step that still exists in this version of the lesson. */
 export const hasStartedLesson = (inputs: readonly TimelineEntry[], { steps }: Lesson): boolean =>

@@ -1,7 +1,7 @@
 /** `lesson par`: the least that any solution needs for each step, in each measure. */
 import type { StepCost } from '../../../lesson/lesson.ts';
 import type { LessonSource } from '../../../lesson/read/index.ts';
-import { PlayCache } from '../kept.ts';
+import { noCache } from '../play-cache.ts';
 import { lookAt } from '../play-solution.ts';
 import { rehearse } from '../rehearse.ts';
 
@@ -15,7 +15,7 @@ const measures: readonly (readonly [string, keyof StepCost])[] = [
 /** A table; a step that no solution solves has dashes. */
 export function parTable(source: LessonSource): string {
   const { id: lesson, steps } = source.lesson;
-  const { solutions } = rehearse(source, [], 0, new PlayCache(lesson, false));
+  const { solutions } = rehearse(source, [], 0, noCache);
   const width = Math.max(4, ...steps.map(({ id }) => id.length));
   const rows = steps.map(({ id }) => {
     const costs = [...solutions.values()].flatMap(

@@ -1,0 +1,30 @@
+/** The cache of recorded plays, which lets a changed goal or hint be checked without playing again. */
+import { base64UrlOfBytes } from '../../lib/base64.ts';
+import { sha256 } from '../../lib/sha256.ts';
+import type { Tape } from './tape.ts';
+
+export interface KeptTape {
+  /** The lesson as it was when this was played: of the same one, it is the last word. */
+  readonly judged: string;
+  readonly tape: Tape;
+  /** Of a solution that was played twice: the hashes of both histories. */
+  readonly twins?: readonly [string, string];
+}
+
+/** The recorded plays of one lesson, by a digest of everything that decides what happens in them. */
+export interface PlayCache {
+  find(key: string): readonly KeptTape[];
+  keep(key: string, tapes: readonly KeptTape[]): void;
+  /** Stores the plays that were found or added, and drops the others. */
+  save(): void;
+}
+
+/** A cache that stores nothing, so everything is played. */
+export const noCache: PlayCache = { find: () => [], keep: () => undefined, save: () => undefined };
+
+/** Returns 22 characters of the SHA-256 of the arguments' JSON. Translation locks store these. */
+export function digest(...parts: readonly unknown[]): string {
+  const words = [...sha256(JSON.stringify(parts))];
+  const bytes = words.flatMap((word) => [24, 16, 8, 0].map((shift) => (word >>> shift) & 255));
+  return base64UrlOfBytes(Uint8Array.from(bytes)).slice(0, 22);
+}

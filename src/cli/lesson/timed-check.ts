@@ -1,0 +1,32 @@
+/** Checks one lesson of a folder, with the play cache on disk, and measures how long it takes. */
+import { isInBuiltInCourse } from './built-in.ts';
+import { contentsOf, readerOf } from './folder.ts';
+import type { CheckOptions } from './play.ts';
+import { checkLesson, type Verdict } from './check.ts';
+import { FilePlayCache } from './kept.ts';
+import { noCache } from './play-cache.ts';
+
+/** The options of a check as plain data, which can be sent to another thread. */
+export interface FolderCheckOptions extends Pick<CheckOptions, 'seeds' | 'hasMutants'> {
+  /** Whether plays are read from the cache on disk and written to it. */
+  readonly isKept: boolean;
+}
+
+/** A verdict, and the real seconds that it took. */
+export interface TimedVerdict extends Verdict {
+  readonly seconds: number;
+}
+
+/** Checks a lesson of a folder, whose courses say whether it is built in. */
+export function timedCheck(
+  folder: string,
+  id: string,
+  { isKept, ...options }: FolderCheckOptions,
+): TimedVerdict {
+  const begun = performance.now();
+  const read = readerOf(folder);
+  const isBuiltIn = isInBuiltInCourse(read, contentsOf(folder).courses, id);
+  const cache = isKept ? new FilePlayCache(id) : noCache;
+  const verdict = checkLesson(read, id, { ...options, isBuiltIn, cache });
+  return { ...verdict, seconds: (performance.now() - begun) / 1_000 };
+}
