@@ -10,7 +10,7 @@ import { coredns } from '../src/k8s/coredns/index.ts';
 import { flanneld, installConf } from '../src/k8s/flannel/index.ts';
 import { kubeProxy } from '../src/k8s/kube-proxy/index.ts';
 import { ToyServer } from '../src/k8s/client/testing.ts';
-import { network as commands } from '../src/shell/commands/net/index.ts';
+import { networkCommands as commands } from '../src/shell/commands/net/index.ts';
 
 const corefile = `.:53 {
     errors

@@ -1,14 +1,14 @@
-/** bash's `compgen`: the names of a kind that begin with a word. */
+/** bash's `compgen`: lists the completions of a prefix. */
 import { normalizePath, Process, type Sink } from '../host/index.ts';
 import { parseArgs } from './command.ts';
 import { ShellState } from './state.ts';
 
-/** What it needs of the shell. */
+/** The part of the interpreter that `compgen` uses. */
 interface Shell {
   readonly process: Process;
   readonly state: ShellState;
   readonly streams: { readonly stdout: Sink };
-  complain(message: string): void;
+  printError(message: string): void;
 }
 
 /** @param builtins the names of the shell's own commands. */
@@ -31,7 +31,7 @@ export function compgen(
     (files.list(normalizePath(folder || '.', cwd)) ?? []).map((name) => folder + name);
   const programs = () =>
     (state.variables.get('PATH') ?? '').split(':').flatMap((path) => files.list(path) ?? []);
-  // An action's option is its first letter.
+  // The option for an action is the action's first letter.
   const actions: readonly (readonly [string, () => readonly string[]])[] = [
     ['alias', () => [...state.aliases.keys()].sort()],
     ['builtin', () => builtins.toSorted()],
@@ -54,7 +54,7 @@ export function compgen(
       option === 'A' ? name === value('A') : name[0] === option,
     );
     if (action === undefined) {
-      shell.complain(`compgen: ${value(option) || `-${option}`} is not simulated in Kubarium`);
+      shell.printError(`compgen: ${value(option) || `-${option}`} is not simulated in Kubarium`);
       return 2;
     }
     for (const name of action[1]().filter((one) => one.startsWith(start))) {

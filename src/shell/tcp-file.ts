@@ -2,7 +2,7 @@
 import { type Connection, Inbox, type Process, type Sink, take } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { Client, isPort, textOf } from './commands/net/nc.ts';
+import { TextClient, isPort, payloadToText } from './commands/net/nc.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   refused: 'Connection refused',
@@ -13,7 +13,7 @@ const reasons: Readonly<Record<string, string>> = {
 /** A TCP connection that is read and written like a file. */
 export class TcpFile extends Inbox<string> implements Sink {
   private readonly connection: Connection;
-  private readonly client: Client;
+  private readonly client: TextClient;
   /** Closes when the connection opens, or yields the reason why it failed. */
   readonly opening = new Inbox<string>();
 
@@ -25,8 +25,8 @@ export class TcpFile extends Inbox<string> implements Sink {
       {
         opened: () => this.opening.close(),
         received: (payload) => {
-          this.push(textOf(payload));
-          this.client.heard(payload);
+          this.push(payloadToText(payload));
+          this.client.receive(payload);
           if (this.client.isDone) this.disconnect();
         },
         closed: (reason) => {
@@ -35,11 +35,11 @@ export class TcpFile extends Inbox<string> implements Sink {
         },
       },
     );
-    this.client = new Client(this.connection);
+    this.client = new TextClient(this.connection);
   }
 
   write(text: string): boolean {
-    if (this.connection.isOpen) this.client.say(text);
+    if (this.connection.isOpen) this.client.write(text);
     return this.connection.isOpen;
   }
 

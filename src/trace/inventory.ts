@@ -6,7 +6,7 @@ import type { Machine } from '../host/index.ts';
 import { forwardingPath } from '../host/kernel-facts/forwarding.ts';
 import { loadedModules, swapsInFstab, swapsOf } from '../host/kernel-facts/index.ts';
 import { containerdConfigPath, readContainerdConfig } from '../host/runtime/containerd-config.ts';
-import { installedOn } from '../shell/commands/packages/machine/database.ts';
+import { installedPackages } from '../shell/commands/packages/machine/database.ts';
 import type { InventoryRecord } from './setup-records.ts';
 
 /** Where all that an inventory says is read. */
@@ -26,7 +26,7 @@ function inventoryOf({ name, files }: Machine): InventoryRecord {
     ...(enforces === undefined ? {} : { selinux: enforces === '1' ? 'enforcing' : 'permissive' }),
     hasCri: typeof containerd === 'string' || containerd.hasCri,
     modules: loadedModules(files),
-    packages: [...installedOn(files)].map(([name, { version, isHeld }]) => ({
+    packages: [...installedPackages(files)].map(([name, { version, isHeld }]) => ({
       name,
       version,
       isHeld,

@@ -26,7 +26,7 @@ import { commands } from '../shell/commands/index.ts';
 import { dockerPrograms } from '../shell/commands/machine/docker.ts';
 import { machineCommands, redHatCommands, unitPrograms } from '../shell/commands/machine/index.ts';
 import { startUfw } from '../shell/commands/machine/ufw.ts';
-import { network } from '../shell/commands/net/index.ts';
+import { networkCommands } from '../shell/commands/net/index.ts';
 import { apk } from '../shell/commands/packages/apk.ts';
 import { rpmTools } from '../shell/commands/packages/machine/dnf.ts';
 import { packageTools } from '../shell/commands/packages/machine/tools.ts';
@@ -54,7 +54,7 @@ const userPrograms: readonly Program[] = [
   shell('sh'),
   shell('bash'),
   ...commands,
-  ...network,
+  ...networkCommands,
   ...machineCommands,
   ...packageTools,
   ...systemdPrograms,

@@ -6,7 +6,11 @@ import { hostPortText } from '../../host/net/packet.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { fetchOutside } from '../../shell/commands/net/outside.ts';
-import { responseOf, requestTo, isPlainAnswer } from '../../shell/commands/net/secure.ts';
+import {
+  responseOf,
+  requestTo,
+  isPlainResponseToTls,
+} from '../../shell/commands/net/http-messages.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
 import type { PageProblem, Received } from './record.ts';
 
@@ -49,7 +53,8 @@ export function* fetched(
     opened: (local) => asked(hostPortText(local), note),
   });
   if (result.type === 'failure') return { url, problem: problemOf(result) };
-  if (isPlainAnswer(address, result.payload)) return { url, problem: 'ERR_SSL_PROTOCOL_ERROR' };
+  if (isPlainResponseToTls(address, result.payload))
+    return { url, problem: 'ERR_SSL_PROTOCOL_ERROR' };
   if (scheme === 'https' && !process.args.slice(2).includes(host))
     return { url, problem: 'ERR_CERT_AUTHORITY_INVALID' };
   const response = responseOf(result.payload);

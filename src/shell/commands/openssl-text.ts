@@ -1,24 +1,24 @@
-/** How `openssl x509` writes what a certificate says. */
+/** Formats a certificate's subject as `openssl x509` does. */
 import { isIp } from '../../host/net/address.ts';
 import { type Certificate, type CertificateSubject, validityOf } from '../../k8s/client/index.ts';
 import type { Site } from '../../kernel/index.ts';
 import { formatDate } from './date-format.ts';
 
-export const namesOf = ({ organizations, commonName, written }: CertificateSubject): string =>
+export const formatSubject = ({ organizations, commonName, written }: CertificateSubject): string =>
   written
     ?.split('/')
     .filter(Boolean)
     .map((part) => part.replace('=', ' = '))
     .join(', ') ?? [...organizations.map((one) => `O = ${one}`), `CN = ${commonName}`].join(', ');
 
-/** What each option prints. */
+/** Returns the output of each `openssl x509` option. */
 export function certificateParts(
   certificate: Certificate,
   site: Site,
 ): ReadonlyMap<string, string> {
   const { notBefore, notAfter } = validityOf(certificate, site);
   const [from, to] = [notBefore, notAfter].map((ms) => formatDate(ms, '%b %e %H:%M:%S %Y GMT'));
-  const subject = namesOf(certificate);
+  const subject = formatSubject(certificate);
   const issuer = certificate.issuer === undefined ? subject : `CN = ${certificate.issuer}`;
   const names = certificate.names
     ?.map((name) => `${isIp(name) || name.includes(':') ? 'IP Address' : 'DNS'}:${name}`)

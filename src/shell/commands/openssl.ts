@@ -19,20 +19,20 @@ import {
 } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { readInput } from '../command.ts';
-import { certificateParts, namesOf } from './openssl-text.ts';
+import { certificateParts, formatSubject } from './openssl-text.ts';
 
-const block = (name: string, body: string): string => {
+const pemBlock = (name: string, body: string): string => {
   const lines = encodeBase64(body).match(/.{1,64}/g) ?? [];
   return [`-----BEGIN ${name}-----`, ...lines, `-----END ${name}-----`, ''].join('\n');
 };
 
-const letters = ({ site: { random: chance } }: Process, count: number): string =>
+const randomText = ({ site: { random: chance } }: Process, count: number): string =>
   Array.from({ length: count }, () => String.fromCharCode(33 + chance.below(94))).join('');
 
 const keyText = (process: Process, bits: number): string =>
-  block('PRIVATE KEY', letters(process, Math.floor(bits * 0.58)));
+  pemBlock('PRIVATE KEY', randomText(process, Math.floor(bits * 0.58)));
 
-/** `/CN=jane/O=dev`. */
+/** Parses a subject such as `/CN=jane/O=dev`. */
 function subjectOf(text: string): CertificateSubject {
   const parts = text.split('/').filter((part) => part !== '');
   const values = (name: string) =>
@@ -40,7 +40,7 @@ function subjectOf(text: string): CertificateSubject {
   return { commonName: values('CN=')[0] ?? '', organizations: values('O='), written: text };
 }
 
-class Call {
+class Invocation {
   readonly process: Process;
   private readonly args: readonly string[];
 
@@ -58,14 +58,14 @@ class Call {
     return at < 0 ? undefined : this.args[at + 1];
   }
 
-  /** The last word that is no option. */
+  /** The last argument, unless it is an option. */
   get last(): string | undefined {
     const last = this.args.at(-1);
     return last?.startsWith('-') ? undefined : last;
   }
 
-  /** Writes to `-out`'s file, or to the terminal. */
-  put(text: string, option = '-out'): number {
+  /** Writes to the file that the option names, or to standard output. */
+  write(text: string, option = '-out'): number {
     const path = this.value(option);
     if (path === undefined) this.process.print(text);
     else if (this.process.files.write(normalizePath(path, this.process.cwd), text) !== undefined) {
@@ -89,7 +89,7 @@ class Call {
   }
 }
 
-/** The names in a file that `-config` gives: `CN = jane`, `organizationName = dev`. */
+/** Reads the subject from a `-config` file: `CN = jane`, `organizationName = dev`. */
 function subjectIn(text: string): CertificateSubject {
   const values = (pattern: RegExp) =>
     [...text.matchAll(pattern)].map(([, value = '']) => value.trim());
@@ -109,8 +109,8 @@ const questions: readonly (readonly [string, string])[] = [
   ['Email Address', ''],
 ];
 
-/** Asks for a subject; undefined when nobody answers. */
-function* asked(process: Process): Coroutine<CertificateSubject | undefined> {
+/** Prompts for a subject. Returns undefined at the end of the input. */
+function* promptForSubject(process: Process): Coroutine<CertificateSubject | undefined> {
   process.print(
     'You are about to be asked to enter information that will be incorporated\n' +
       'into your certificate request.\nWhat you are about to enter is what is called a Distinguished Name or a DN.\n' +
@@ -118,31 +118,33 @@ function* asked(process: Process): Coroutine<CertificateSubject | undefined> {
       "For some fields there will be a default value,\nIf you enter '.', the field will be left blank.\n-----\n",
   );
   const answers: string[] = [];
-  for (const [question, usual] of questions) {
-    process.print(`${question} [${usual}]:`);
+  for (const [question, defaultValue] of questions) {
+    process.print(`${question} [${defaultValue}]:`);
     const line = (yield* take(process.stdin))?.split('\n')[0];
     if (line === undefined) return undefined;
-    answers.push(line === '' ? usual : line === '.' ? '' : line);
+    answers.push(line === '' ? defaultValue : line === '.' ? '' : line);
   }
   const [, , , organization = '', , commonName = ''] = answers;
   return { commonName, organizations: organization === '' ? [] : [organization] };
 }
 
-/** `openssl req -in`: a look into a request. */
-function showRequest(call: Call): number {
+/** `openssl req -in`: prints a certificate request. */
+function showRequest(call: Invocation): number {
   const text = call.read('-in');
   if (text === undefined) return 1;
   const subject = subjectOfRequest(text);
   if (subject === undefined)
     return call.fail(`Could not read certificate request from ${call.value('-in')}`);
   if (call.has('-text'))
-    call.process.print(`Certificate Request:\n    Data:\n        Subject: ${namesOf(subject)}\n`);
-  if (call.has('-subject')) call.process.print(`subject=${namesOf(subject)}\n`);
-  return call.has('-noout') ? 0 : call.put(text);
+    call.process.print(
+      `Certificate Request:\n    Data:\n        Subject: ${formatSubject(subject)}\n`,
+    );
+  if (call.has('-subject')) call.process.print(`subject=${formatSubject(subject)}\n`);
+  return call.has('-noout') ? 0 : call.write(text);
 }
 
-/** A certificate for `-days`, signed by `-CA` or else with its own key. */
-function issued(call: Call, subject: CertificateSubject): string {
+/** Issues a certificate valid for `-days`, signed by `-CA` or self-signed. */
+function issueCertificate(call: Invocation, subject: CertificateSubject): string {
   const { files, cwd, site } = call.process;
   const file = (option: string) => files.read(normalizePath(call.value(option) ?? '', cwd)) ?? '';
   const secret = ['-in', '-key', '-keyout', '-signkey'].map(file).join('');
@@ -153,8 +155,8 @@ function issued(call: Call, subject: CertificateSubject): string {
   return encodeCertificate({ ...own, issuerKey: own.key, ...signatureOf(authority) });
 }
 
-/** `openssl x509 -req`: who has an authority's key signs for whoever asks. */
-function sign(call: Call): number {
+/** `openssl x509 -req`: signs a certificate request with a CA's key. */
+function sign(call: Invocation): number {
   const text = call.read('-in');
   if (text === undefined) return 1;
   const subject = subjectOfRequest(text);
@@ -166,17 +168,19 @@ function sign(call: Call): number {
       'We need a private key to sign with, use -signkey or -CAkey or -CA <file> with private key',
     );
   if (signers.some((option) => call.read(option) === undefined)) return 1;
-  call.process.printError(`Certificate request self-signature ok\nsubject=${namesOf(subject)}\n`);
-  return call.put(issued(call, subject));
+  call.process.printError(
+    `Certificate request self-signature ok\nsubject=${formatSubject(subject)}\n`,
+  );
+  return call.write(issueCertificate(call, subject));
 }
 
-function* request(call: Call): Coroutine<number> {
+function* request(call: Invocation): Coroutine<number> {
   const { process } = call;
   if (call.has('-in')) return showRequest(call);
   const bits = Number(/rsa:(\d+)/.exec(call.value('-newkey') ?? '')?.[1] ?? 2048);
   if (call.has('-newkey')) {
     process.printError('-----\n');
-    const code = call.put(keyText(process, bits), '-keyout');
+    const code = call.write(keyText(process, bits), '-keyout');
     if (code !== 0) return code;
   } else if (call.has('-key') && call.read('-key') === undefined) return 1;
   const config = call.has('-config') && !call.has('-subj') ? call.read('-config') : '';
@@ -185,13 +189,15 @@ function* request(call: Call): Coroutine<number> {
     ? subjectOf(call.value('-subj') ?? '')
     : config !== ''
       ? subjectIn(config)
-      : yield* asked(process);
+      : yield* promptForSubject(process);
   if (subject === undefined)
     return call.fail('\nkubarium: give the subject with -subj "/CN=name/O=group"');
-  return call.put(call.has('-x509') ? issued(call, subject) : encodeCertificateRequest(subject));
+  return call.write(
+    call.has('-x509') ? issueCertificate(call, subject) : encodeCertificateRequest(subject),
+  );
 }
 
-function* show(call: Call): Coroutine<number> {
+function* show(call: Invocation): Coroutine<number> {
   const { process } = call;
   const text = call.has('-in') ? call.read('-in') : yield* readInput(process);
   if (text === undefined) return 1;
@@ -199,31 +205,33 @@ function* show(call: Call): Coroutine<number> {
   if (certificate === undefined) {
     return call.fail(`Could not read certificate from ${call.value('-in') ?? '<stdin>'}`);
   }
-  if (call.has('-pubkey')) process.print(block('PUBLIC KEY', publicKeyOf(certificate)));
+  if (call.has('-pubkey')) process.print(pemBlock('PUBLIC KEY', publicKeyOf(certificate)));
   const parts = certificateParts(certificate, process.site);
   process.print(process.args.map((word) => parts.get(word) ?? '').join(''));
   const seconds = call.value('-checkend');
-  if (seconds === undefined) return call.has('-noout') ? 0 : call.put(text);
+  if (seconds === undefined) return call.has('-noout') ? 0 : call.write(text);
   const { notAfter } = validityOf(certificate, process.site);
   const isOver = process.site.clock + Number(seconds) * 1000 >= notAfter;
   process.print(isOver ? 'Certificate will expire\n' : 'Certificate will not expire\n');
   return isOver ? 1 : 0;
 }
 
-/** `openssl rsa -pubin`: a public key, as text or as its bytes. */
-function* publicKey(call: Call): Coroutine<number> {
+/** `openssl rsa -pubin`: converts a public key to PEM or DER. */
+function* publicKey(call: Invocation): Coroutine<number> {
   const text = call.has('-in') ? call.read('-in') : yield* readInput(call.process);
   if (text === undefined) return 1;
   const body = /-----BEGIN PUBLIC KEY-----([^-]*)-----END/.exec(text)?.[1];
-  if (!call.has('-pubin')) return call.has('-noout') ? 0 : call.put(text);
+  if (!call.has('-pubin')) return call.has('-noout') ? 0 : call.write(text);
   if (body === undefined) return call.fail('Could not find public key from <stdin>');
   call.process.printError('writing RSA key\n');
   const bytes = decodeBase64(body.replaceAll(/\s/g, '')) ?? '';
-  return call.put(/^der$/i.test(call.value('-outform') ?? '') ? bytes : block('PUBLIC KEY', bytes));
+  return call.write(
+    /^der$/i.test(call.value('-outform') ?? '') ? bytes : pemBlock('PUBLIC KEY', bytes),
+  );
 }
 
-/** `openssl dgst -sha256`: the fingerprint of a file, or of what comes in. */
-function* digest(call: Call): Coroutine<number> {
+/** `openssl dgst -sha256`: prints the digest of a file or of standard input. */
+function* digest(call: Invocation): Coroutine<number> {
   const path = call.last;
   const { process } = call;
   const text =
@@ -233,35 +241,35 @@ function* digest(call: Call): Coroutine<number> {
   if (text === undefined)
     return call.fail(`Can't open "${path}" for reading, No such file or directory`);
   const hex = [...sha256(text)].map((word) => word.toString(16).padStart(8, '0')).join('');
-  return call.put(
+  return call.write(
     call.has('-r') ? `${hex} *${path ?? 'stdin'}\n` : `SHA2-256(${path ?? 'stdin'})= ${hex}\n`,
   );
 }
 
-function random(call: Call): number {
+function random(call: Invocation): number {
   const count = Number(call.last ?? 16);
   const bytes = Array.from({ length: count }, () => call.process.site.random.below(256));
   if (call.has('-hex')) {
-    return call.put(`${bytes.map((one) => one.toString(16).padStart(2, '0')).join('')}\n`);
+    return call.write(`${bytes.map((one) => one.toString(16).padStart(2, '0')).join('')}\n`);
   }
   const length = Math.ceil((count * 8) / 6);
   const text = Array.from({ length }, () => base64Letters[call.process.site.random.below(64)]).join(
     '',
   );
-  return call.put(`${text.padEnd(Math.ceil(count / 3) * 4, '=')}\n`);
+  return call.write(`${text.padEnd(Math.ceil(count / 3) * 4, '=')}\n`);
 }
 
 function* main(process: Process): Coroutine<number> {
-  const call = new Call(process);
+  const call = new Invocation(process);
   switch (process.args[1]) {
     case 'version':
       process.print('OpenSSL 3.0.16 11 Feb 2025 (Library: OpenSSL 3.0.16 11 Feb 2025)\n');
       return 0;
     case 'genrsa':
     case 'genpkey':
-      // Looking for primes takes its time.
+      // Generating primes takes time.
       yield* sleep(Number(call.last) > 2048 ? 1_500 : 200);
-      return call.put(keyText(process, Number(call.last ?? 2048)));
+      return call.write(keyText(process, Number(call.last ?? 2048)));
     case 'req':
       return yield* request(call);
     case 'x509':

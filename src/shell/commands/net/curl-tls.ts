@@ -3,7 +3,7 @@ import { decodeCertificate, isKeyOf } from '../../../lib/x509/certificate.ts';
 import { publicCaVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { normalizePath, type Process } from '../../../host/index.ts';
 import type { CurlOptions } from './curl-options.ts';
-import type { Handshake } from './secure.ts';
+import type { Handshake } from './http-messages.ts';
 
 /** curl's exit code and error message. */
 export interface CurlFailure {

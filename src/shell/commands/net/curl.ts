@@ -1,7 +1,7 @@
 /**
- * curl 7.88 for HTTP: the messages are its own (lib/connect.c, lib/multi.c, src/tool_operate.c).
- * HTTPS reaches the API server, which speaks its own messages. Its certificate and etcd's are checked;
- * for other servers any --cacert will do.
+ * curl 7.88 for HTTP, with its messages (lib/connect.c, lib/multi.c, src/tool_operate.c). HTTPS
+ * requests to the API server use its own message format. The certificates of the API server and
+ * etcd are verified; for other servers, any --cacert is accepted.
  */
 import { type Process, type Program, normalizePath, sleep } from '../../../host/index.ts';
 import type { ExchangeResult } from '../../../host/net/exchange.ts';
@@ -14,11 +14,11 @@ import { type CurlOptions, parseCurlOptions } from './curl-options.ts';
 import { formatProgressMeter } from './curl-progress.ts';
 import { type CurlFailure, handshakeFailure, curlHandshake } from './curl-tls.ts';
 import { parseUrl, type WebAddress } from './url.ts';
-import { type Handshake, requestTo, responseOf } from './secure.ts';
+import { type Handshake, requestTo, responseOf } from './http-messages.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { fileSink } from '../../streams.ts';
 
-const redirectsMax = 50;
+const maxRedirects = 50;
 
 interface Transfer {
   readonly response: HttpResponse;
@@ -47,7 +47,7 @@ export const curl: Program = {
   },
 };
 
-// oxlint-disable-next-line max-params -- what a transfer is made of
+// oxlint-disable-next-line max-params -- the inputs of a transfer
 function* transfer(
   connections: ConnectionPool,
   process: Process,
@@ -59,17 +59,17 @@ function* transfer(
     process.tty === undefined &&
     options.output === undefined &&
     !options.isRemoteName;
-  const begun = process.site.now;
+  const startedAt = process.site.now;
   const address = parseUrl(url);
   if (address === undefined)
     return report(process, options, {
       code: 3,
       message: 'URL using bad/illegal format or missing URL',
     });
-  const done = yield* retried(process, options, () =>
-    followed(connections, process, address, options),
+  const done = yield* withRetries(process, options, () =>
+    followRedirects(connections, process, address, options),
   );
-  const ms = process.site.now - begun;
+  const ms = process.site.now - startedAt;
   if ('code' in done) {
     if (isMetered && done.code !== 1) process.printError(formatProgressMeter(0, ms));
     if (options.writeOut !== undefined) writeOut(process, options.writeOut, address, undefined, ms);
@@ -79,15 +79,15 @@ function* transfer(
   const isFailed = options.failsOnError && response.status >= 400;
   if (isMetered)
     process.printError(formatProgressMeter(isFailed ? 0 : byteLength(response.body), ms));
-  if (!isFailed || options.failsWithBody) deliver(process, address, options, response);
+  if (!isFailed || options.failsWithBody) writeResponse(process, address, options, response);
   if (options.writeOut !== undefined) writeOut(process, options.writeOut, address, done, ms);
   if (!isFailed) return 0;
   const message = `The requested URL returned error: ${response.status}`;
   return report(process, options, { code: 22, message });
 }
 
-/** `--retry`: again after what may pass, with pauses that double. */
-function* retried(
+/** `--retry`: retries after transient errors, with exponential backoff. */
+function* withRetries(
   process: Process,
   options: CurlOptions,
   attempt: () => Coroutine<Transfer | CurlFailure>,
@@ -95,11 +95,11 @@ function* retried(
   const { retriesAll, retriesRefusals, retryDelayMs } = options;
   for (let [left, pauseMs] = [options.retries, 1_000]; ; left -= 1, pauseMs *= 2) {
     const done = yield* attempt();
-    const isPassing =
+    const isTransient =
       'code' in done
         ? retriesAll || done.code === 6 || done.code === 28 || (done.code === 7 && retriesRefusals)
         : [408, 429, 500, 502, 503, 504].includes(done.response.status);
-    if (left < 1 || !isPassing) return done;
+    if (left < 1 || !isTransient) return done;
     if ('code' in done) report(process, options, done);
     yield* sleep(retryDelayMs ?? Math.min(pauseMs, 600_000));
   }
@@ -111,7 +111,7 @@ function report(process: Process, options: CurlOptions, { code, message }: CurlF
 }
 
 // oxlint-disable-next-line max-params -- as above
-function* followed(
+function* followRedirects(
   connections: ConnectionPool,
   process: Process,
   first: WebAddress,
@@ -124,8 +124,8 @@ function* followed(
     const { status, headers } = done.response;
     const location = headers['Location'] ?? headers['location'];
     if (status < 300 || status > 399 || location === undefined) return done;
-    if (hops >= redirectsMax)
-      return { code: 47, message: `Maximum (${redirectsMax}) redirects followed` };
+    if (hops >= maxRedirects)
+      return { code: 47, message: `Maximum (${maxRedirects}) redirects followed` };
     const next = location.startsWith('/') ? { ...address, path: location } : parseUrl(location);
     if (next === undefined) return done;
     address = next;
@@ -143,25 +143,25 @@ function* fetch(
   if (scheme !== 'http' && scheme !== 'https') {
     return { code: 1, message: `Protocol "${scheme}" not supported or disabled in libcurl` };
   }
-  const begun = process.site.now;
+  const startedAt = process.site.now;
   const server = `${scheme}://${host}:${port}`;
-  const kept = connections.get(server);
+  const pooled = connections.get(server);
   const ip =
-    kept?.ip ??
+    pooled?.ip ??
     options.addresses.get(`${host}:${port}`) ??
     (host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host));
   if (ip === undefined) return { code: 6, message: `Could not resolve host: ${host}` };
   const handshake = scheme === 'https' ? curlHandshake(process, host, options) : {};
   if ('code' in handshake) return handshake;
-  const number = kept?.number ?? connections.next;
-  say(
+  const number = pooled?.number ?? connections.next;
+  logVerbose(
     process,
     options,
-    kept === undefined
+    pooled === undefined
       ? `*   Trying ${ip}:${port}...`
       : `* Re-using existing connection #${number} with host ${host}`,
   );
-  const spent = process.site.now - begun;
+  const spent = process.site.now - startedAt;
   const left = (ms: number | undefined) => (ms === undefined ? undefined : Math.max(0, ms - spent));
   const result = yield* connections.exchange(
     server,
@@ -172,13 +172,13 @@ function* fetch(
       connectTimeoutMs: left(options.connectTimeoutMs),
       timeoutMs: left(options.maxTimeMs),
       opened: () => {
-        if (kept === undefined)
-          say(process, options, `* Connected to ${host} (${ip}) port ${port} (#${number})`);
-        sayRequest(process, address, options);
+        if (pooled === undefined)
+          logVerbose(process, options, `* Connected to ${host} (${ip}) port ${port} (#${number})`);
+        logRequest(process, address, options);
       },
     },
   );
-  const ms = process.site.now - begun;
+  const ms = process.site.now - startedAt;
   if (result.type === 'failure') {
     return failureOf(process, options, address, ip, { ...result, ms }, number);
   }
@@ -187,15 +187,15 @@ function* fetch(
   }
   const response = responseOf(result.payload);
   if (response === undefined) return { code: 1, message: 'Received HTTP/0.9 when not allowed' };
-  // Servers on the internet have certificates that everybody trusts.
+  // Servers on the internet have publicly trusted certificates.
   if (handshake.trust && options.authorityFile === undefined && !isPublic(ip))
     return handshakeFailure('unknown authority', host);
   if (response.status === 0) return handshakeFailure(response.body, host);
-  sayHead(process, options, response);
+  logResponseHead(process, options, response);
   if (/^close$/i.test(response.headers['Connection'] ?? response.headers['connection'] ?? '')) {
     connections.drop(server);
-    say(process, options, `* Closing connection ${number}`);
-  } else say(process, options, `* Connection #${number} to host ${host} left intact`);
+    logVerbose(process, options, `* Closing connection ${number}`);
+  } else logVerbose(process, options, `* Connection #${number} to host ${host} left intact`);
   return { response, ip, ms };
 }
 
@@ -209,7 +209,7 @@ const payloadOf = (address: WebAddress, options: CurlOptions, handshake: Handsha
     handshake,
   );
 
-// oxlint-disable-next-line max-params -- all that its words name
+// oxlint-disable-next-line max-params -- everything that the messages mention
 function failureOf(
   process: Process,
   options: CurlOptions,
@@ -233,26 +233,30 @@ function failureOf(
       : { code: 56, message: 'Recv failure: Connection reset by peer' };
   }
   const why = { refused: 'Connection refused', unreachable: 'No route to host' }[reason as string];
-  say(process, options, `* connect to ${ip} port ${port} failed: ${why ?? 'Connection timed out'}`);
+  logVerbose(
+    process,
+    options,
+    `* connect to ${ip} port ${port} failed: ${why ?? 'Connection timed out'}`,
+  );
   const message =
     `Failed to connect to ${host} port ${port} after ${whole} ms: ` + "Couldn't connect to server";
-  say(process, options, `* ${message}`);
-  say(process, options, `* Closing connection ${number}`);
+  logVerbose(process, options, `* ${message}`);
+  logVerbose(process, options, `* Closing connection ${number}`);
   return { code: reason === 'timeout' ? 28 : 7, message };
 }
 
-function say(process: Process, options: CurlOptions, line: string): void {
+function logVerbose(process: Process, options: CurlOptions, line: string): void {
   if (options.isVerbose) process.printError(`${line}\n`);
 }
 
-function sayRequest(process: Process, address: WebAddress, options: CurlOptions): void {
+function logRequest(process: Process, address: WebAddress, options: CurlOptions): void {
   const { path, authority } = address;
-  say(process, options, `> ${methodOf(options)} ${path} HTTP/1.1`);
-  say(process, options, `> Host: ${authority}`);
+  logVerbose(process, options, `> ${methodOf(options)} ${path} HTTP/1.1`);
+  logVerbose(process, options, `> Host: ${authority}`);
   for (const [name, value] of Object.entries(options.headers)) {
-    say(process, options, `> ${headerName(name)}: ${value}`);
+    logVerbose(process, options, `> ${headerName(name)}: ${value}`);
   }
-  say(process, options, '> ');
+  logVerbose(process, options, '> ');
 }
 
 const headerName = (name: string): string =>
@@ -264,11 +268,11 @@ const headLines = ({ status, reason, headers }: HttpResponse): string[] => [
   '',
 ];
 
-function sayHead(process: Process, options: CurlOptions, response: HttpResponse): void {
-  for (const line of headLines(response)) say(process, options, `< ${line}`);
+function logResponseHead(process: Process, options: CurlOptions, response: HttpResponse): void {
+  for (const line of headLines(response)) logVerbose(process, options, `< ${line}`);
 }
 
-function deliver(
+function writeResponse(
   process: Process,
   address: WebAddress,
   options: CurlOptions,

@@ -1,4 +1,4 @@
-/** getent: what the system's libraries find in /etc/passwd, /etc/group, /etc/hosts and by DNS. */
+/** getent: looks up entries in /etc/passwd, /etc/group, /etc/hosts and DNS. */
 import type { Program } from '../../../host/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import { command, failWith, splitLines } from '../../command.ts';

@@ -1,4 +1,4 @@
-/** GNU Wget 1.21, which Debian and Ubuntu have: the same transfers, told at length (src/http.c, src/progress.c). */
+/** GNU Wget 1.21, as on Debian and Ubuntu, with its verbose output (src/http.c, src/progress.c). */
 import { normalizePath, type Process } from '../../../host/index.ts';
 import { exchange } from '../../../host/net/exchange.ts';
 import { type HttpResponse } from '../../../host/net/http.ts';
@@ -6,10 +6,10 @@ import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ParsedArgs } from '../../command.ts';
 import { formatDate } from '../date-format.ts';
-import { givenHeaders } from './given-headers.ts';
+import { parseHeaderOptions } from './header-options.ts';
 import { parseUrl, type WebAddress } from './url.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
-import { isPlainAnswer, requestTo, responseOf } from './secure.ts';
+import { isPlainResponseToTls, requestTo, responseOf } from './http-messages.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   refused: 'Connection refused',
@@ -20,53 +20,53 @@ const reasons: Readonly<Record<string, string>> = {
 
 const stamp = ({ site }: Process): string => formatDate(site.clock, '%F %T');
 
-/** 4: the network failed; 8: the server said no. */
+/** Downloads a URL. Exits with 4 for a network failure and 8 for an error response. */
 export function* gnuWget(process: Process, url: string, words: ParsedArgs): Coroutine<number> {
-  const say = (text: string) => {
+  const log = (text: string) => {
     if (!words.has('q')) process.printError(text);
   };
   let address = parseUrl(url);
   for (let hops = 0; hops <= 20; hops++) {
     if (address === undefined || !['http', 'https'].includes(address.scheme)) {
-      say(`${url}: Unsupported scheme.\n`);
+      log(`${url}: Unsupported scheme.\n`);
       return 1;
     }
-    say(`--${stamp(process)}--  ${address.scheme}://${address.authority}${address.path}\n`);
-    const response: HttpResponse | undefined = yield* ask(process, address, words, say);
+    log(`--${stamp(process)}--  ${address.scheme}://${address.authority}${address.path}\n`);
+    const response: HttpResponse | undefined = yield* sendRequest(process, address, words, log);
     if (response === undefined) return 4;
     const { status, reason, headers } = response;
-    say(`HTTP request sent, awaiting response... ${status} ${reason}\n`);
+    log(`HTTP request sent, awaiting response... ${status} ${reason}\n`);
     const location = headers['Location'] ?? headers['location'];
     if (status >= 300 && status < 400 && location !== undefined) {
-      say(`Location: ${location} [following]\n`);
+      log(`Location: ${location} [following]\n`);
       address = location.startsWith('/') ? { ...address, path: location } : parseUrl(location);
       continue;
     }
     if (status < 200 || status > 299) {
-      say(`${stamp(process)} ERROR ${status}: ${reason}.\n\n`);
+      log(`${stamp(process)} ERROR ${status}: ${reason}.\n\n`);
       return 8;
     }
-    return save(process, address, words, response, say);
+    return save(process, address, words, response, log);
   }
-  say('20 redirections exceeded.\n');
+  log('20 redirections exceeded.\n');
   return 8;
 }
 
-type Say = (text: string) => void;
+type Log = (text: string) => void;
 
-function* ask(
+function* sendRequest(
   process: Process,
   address: WebAddress,
   words: ParsedArgs,
-  say: Say,
+  log: Log,
 ): Coroutine<HttpResponse | undefined> {
   const { host, port, path, authority } = address;
   const isAddress = /^[\d.]+$/.test(host);
   const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
   if (!isAddress)
-    say(`Resolving ${host} (${host})... ${ip ?? 'failed: Name or service not known.'}\n`);
+    log(`Resolving ${host} (${host})... ${ip ?? 'failed: Name or service not known.'}\n`);
   if (ip === undefined) {
-    say(`wget: unable to resolve host address \u2018${host}\u2019\n`);
+    log(`wget: unable to resolve host address \u2018${host}\u2019\n`);
     return undefined;
   }
   const data = words.value('D');
@@ -75,9 +75,9 @@ function* ask(
     'user-agent': words.value('U') ?? 'Wget/1.21.4',
     accept: '*/*',
     connection: 'Keep-Alive',
-    ...givenHeaders(process.args),
+    ...parseHeaderOptions(process.args),
   };
-  say(`Connecting to ${isAddress ? `${host}:${port}` : `${host} (${host})|${ip}|:${port}`}... `);
+  log(`Connecting to ${isAddress ? `${host}:${port}` : `${host} (${host})|${ip}|:${port}`}... `);
   const result = yield* exchange(
     process,
     { ip, port },
@@ -85,17 +85,17 @@ function* ask(
     {
       note: `GET ${path}`,
       timeoutMs: Number(words.value('T') ?? 900) * 1000,
-      opened: () => say('connected.\n'),
+      opened: () => log('connected.\n'),
     },
   );
-  if (result.type === 'answer' && isPlainAnswer(address, result.payload)) {
-    say('Unable to establish SSL connection.\n');
+  if (result.type === 'answer' && isPlainResponseToTls(address, result.payload)) {
+    log('Unable to establish SSL connection.\n');
     return undefined;
   }
   const response = result.type === 'answer' ? responseOf(result.payload) : undefined;
   if (response !== undefined) return response;
   const isLost = result.type === 'answer' || result.phase === 'answer';
-  say(
+  log(
     isLost
       ? 'HTTP request sent, awaiting response... No data received.\n'
       : `failed: ${reasons[result.reason] ?? result.reason}.\n`,
@@ -103,47 +103,47 @@ function* ask(
   return undefined;
 }
 
-// oxlint-disable-next-line max-params -- what was asked, what came, and who tells of it
+// oxlint-disable-next-line max-params -- the request, the response and the logger
 function save(
   process: Process,
   address: WebAddress,
   words: ParsedArgs,
   response: HttpResponse,
-  say: Say,
+  log: Log,
 ): number {
   const { body, headers } = response;
   const bytes = byteLength(body);
   const type = headers['Content-Type']?.split(';')[0] ?? 'application/octet-stream';
-  say(`Length: ${bytes} [${type}]\n`);
+  log(`Length: ${bytes} [${type}]\n`);
   if (words.has('s')) {
-    say('Remote file exists.\n\n');
+    log('Remote file exists.\n\n');
     return 0;
   }
   const name =
     words.value('O') ??
     freeName(process, address.path.replace(/\?.*/, '').split('/').at(-1) || 'index.html');
   const isOut = name === '-';
-  say(`Saving to: \u2018${isOut ? 'STDOUT' : name}\u2019\n\n`);
+  log(`Saving to: \u2018${isOut ? 'STDOUT' : name}\u2019\n\n`);
   if (isOut) process.print(body);
   else if (
     name !== '/dev/null' &&
     process.files.write(normalizePath(name, process.cwd), body) !== undefined
   ) {
-    say(`${name}: No such file or directory\n`);
+    log(`${name}: No such file or directory\n`);
     return 3;
   }
   const shown = (isOut ? '-' : name).slice(0, 19).padEnd(19);
-  say(
+  log(
     process.tty === undefined
       ? `     0K ${'.'.repeat(Math.min(50, Math.floor(bytes / 1024))).padEnd(54)} 100% 5.71M=0s\n`
       : `${shown} 100%[===================>] ${String(bytes).padStart(7)}  --.-KB/s    in 0s      \n`,
   );
   const end = isOut ? 'written to stdout' : `\u2018${name}\u2019 saved`;
-  say(`\n${stamp(process)} (5.71 MB/s) - ${end} [${bytes}/${bytes}]\n\n`);
+  log(`\n${stamp(process)} (5.71 MB/s) - ${end} [${bytes}/${bytes}]\n\n`);
   return 0;
 }
 
-/** What is there already stays: the new one is called `name.1`. */
+/** Returns an unused file name. If `name` exists, the download is saved as `name.1`. */
 function freeName(process: Process, name: string): string {
   const isTaken = (one: string) =>
     process.files.stat(normalizePath(one, process.cwd)) !== undefined;

@@ -1,4 +1,4 @@
-/** Commands that use the network, or look at it. */
+/** The network commands. */
 import type { Program } from '../../../host/index.ts';
 import { withErrorReporting } from '../../command.ts';
 import { curl } from './curl.ts';
@@ -18,7 +18,7 @@ import { tcpdump } from './tcpdump/index.ts';
 import { traceroute } from './traceroute.ts';
 import { wget } from './wget.ts';
 
-export const network: readonly Program[] = [
+export const networkCommands: readonly Program[] = [
   arp,
   bridge,
   conntrack,

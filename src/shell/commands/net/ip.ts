@@ -13,14 +13,14 @@ export const ip: Program = {
     const words = process.args.slice(1);
     const options = words.filter((word) => word.startsWith('-'));
     const [object = '', verb = 'show', ...rest] = words.filter((word) => !word.startsWith('-'));
-    const net = namespaceOf(process);
+    const net = netNamespaceOf(process);
     const isBrief = options.some((option) => '-brief'.startsWith(option) && option.length > 2);
     const isDetailed = options.includes('-d');
-    const lacking =
+    const unsupported =
       options.find((option) => /^-j(s|so|son)?$/.test(option)) ??
       /^(netns|rule|monitor|tunnel|maddr)$/.exec(object)?.[0];
-    if (lacking !== undefined)
-      return failWith(process, `${lacking} is not simulated in Kubarium`, 255);
+    if (unsupported !== undefined)
+      return failWith(process, `${unsupported} is not simulated in Kubarium`, 255);
     const isChange = /^(add|del|delete|set|change|replace|flush)$/.test(verb);
     if (isChange && process.container !== undefined && !isCapable(process.identity, 'NET_ADMIN')) {
       process.printError(
@@ -47,7 +47,7 @@ export const ip: Program = {
         process.print(
           isBrief
             ? briefText(shown, isLink)
-            : abridged(deviceText(shown, isLink, isDetailed), options, isLink),
+            : applyOutputOptions(deviceText(shown, isLink, isDetailed), options, isLink),
         );
       }
       return 0;
@@ -61,8 +61,8 @@ export const ip: Program = {
   },
 };
 
-/** With `-4` a device's addresses of that family alone; with `-o` each in one line. */
-function abridged(text: string, options: readonly string[], isLink: boolean): string {
+/** Applies `-4` (only IPv4 addresses) and `-o` (one line each) to a device's text. */
+function applyOutputOptions(text: string, options: readonly string[], isLink: boolean): string {
   const [head = '', ...lines] = text.trimEnd().split('\n');
   const isOneLine = options.some((option) => /^-o(neline)?$/.test(option));
   if (isLink) return isOneLine ? `${[head, ...lines].join('\\')}\n` : text;
@@ -77,7 +77,7 @@ function abridged(text: string, options: readonly string[], isLink: boolean): st
   return addresses.length === 0 ? '' : `${[head, ...addresses.flat()].join('\n')}\n`;
 }
 
-/** `ip link set [dev] eth0 up|down`. A card that is down is as one without its cable. */
+/** `ip link set [dev] eth0 up|down`. An interface that is down behaves as if it were unplugged. */
 function setLink(process: Process, net: Namespace, words: readonly string[]): number {
   const [name = '', state] = words.filter((word) => word !== 'dev');
   if (!net.devices.has(name)) return failWith(process, `Cannot find device "${name}"`, 1);
@@ -88,7 +88,7 @@ function setLink(process: Process, net: Namespace, words: readonly string[]): nu
   return 0;
 }
 
-/** `ip link delete [dev] cni0`: for what was made by programs, not the machine's own. */
+/** `ip link delete [dev] cni0`. Only bridges and VXLAN devices can be deleted. */
 function deleteLink(process: Process, net: Namespace, words: readonly string[]): number {
   const [name = ''] = words.filter((word) => word !== 'dev');
   const device = net.devices.get(name);
@@ -105,7 +105,7 @@ export const bridge: Program = {
   name: 'bridge',
   *main(process) {
     const words = process.args.slice(1).filter((word) => !word.startsWith('-'));
-    const net = namespaceOf(process);
+    const net = netNamespaceOf(process);
     const dev = words.includes('dev') ? words[words.indexOf('dev') + 1] : undefined;
     if (words[0] === 'fdb') {
       for (const { mac, device, remote, isPermanent } of net.fdb.values()) {
@@ -137,7 +137,7 @@ export const bridge: Program = {
 export const arp: Program = {
   name: 'arp',
   *main(process) {
-    for (const { ip: address, mac, device, isPermanent } of namespaceOf(
+    for (const { ip: address, mac, device, isPermanent } of netNamespaceOf(
       process,
     ).neighbours.values()) {
       process.print(`? (${address}) at ${mac} [ether]${isPermanent ? ' PERM' : ''} on ${device}\n`);
@@ -146,12 +146,12 @@ export const arp: Program = {
   },
 };
 
-export function namespaceOf(process: Process): Namespace {
+export function netNamespaceOf(process: Process): Namespace {
   if (process.net instanceof Namespace) return process.net;
   throw new Error('the process has a network namespace');
 }
 
-/** iproute2 takes any beginning of a word. */
+/** iproute2 accepts any prefix of a keyword. */
 const isPrefix = (word: string, whole: string, least: string): boolean =>
   word.startsWith(least) && whole.startsWith(word);
 
@@ -160,9 +160,9 @@ function flagsOf({ kind, isUp }: Device): string {
   return [...flags, ...(isUp ? ['UP', 'LOWER_UP'] : [])].join(',');
 }
 
-/** Of a card without a cable only its own machine's part is up. */
+/** Whether a device has a link. Only a machine's eth0 can lose it, when it is unplugged. */
 const hasCarrier = (device: Device, process: Process): boolean =>
-  !(device.name === 'eth0' && namespaceOf(process).isHost && stackOf(process).nic.isCut);
+  !(device.name === 'eth0' && netNamespaceOf(process).isHost && stackOf(process).nic.isCut);
 
 const linkName = ({ name, peer }: Device): string =>
   peer === undefined ? name : `${name}@if${peer.index}`;

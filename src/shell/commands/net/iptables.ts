@@ -1,6 +1,6 @@
 /**
- * `iptables`: rules as kube-proxy and flannel write them, shown, and rules of one's own, added. In
- * the words of iptables 1.8 (nf_tables). Matches are those that `Rule` knows.
+ * `iptables`: lists the rules of kube-proxy and flannel, and edits the user's own. Output follows
+ * iptables 1.8 (nf_tables). Only the matches that `Rule` has are supported.
  */
 import type { Process, Program } from '../../../host/index.ts';
 import { ruleText, saveTable } from '../../../host/net/iptables-save.ts';
@@ -14,8 +14,8 @@ import type {
 import { stackOf } from '../../../host/net/stack.ts';
 import { parseArgs } from '../../command.ts';
 
-/** A mistake of whoever typed the rule. */
-class RuleProblem extends Error {}
+/** An invalid rule or option. */
+class RuleError extends Error {}
 
 export const iptables: Program = {
   name: 'iptables',
@@ -26,9 +26,9 @@ export const iptables: Program = {
     if (at >= 0) words.splice(at, 2);
     const [verb = '', chain = '', ...rest] = words;
     try {
-      return act(process, table, verb, chain, rest);
+      return runVerb(process, table, verb, chain, rest);
     } catch (problem) {
-      if (!(problem instanceof RuleProblem)) throw problem;
+      if (!(problem instanceof RuleError)) throw problem;
       const help = "Try `iptables -h' or 'iptables --help' for more information.";
       process.printError(`iptables v1.8.9 (nf_tables): ${problem.message}\n${help}\n`);
       return 2;
@@ -36,7 +36,7 @@ export const iptables: Program = {
   },
 };
 
-function act(
+function runVerb(
   process: Process,
   table: TableName,
   verb: string,
@@ -65,12 +65,12 @@ function act(
     for (const name of chains) tables.setChain(table, name, []);
     return 0;
   }
-  if (rules === undefined) throw new RuleProblem('no command specified');
-  // From now on packets of open connections are asked, too.
+  if (rules === undefined) throw new RuleError('no command specified');
+  // From now on, also filter the packets of established connections.
   filter.isStrict = true;
   if (verb === '-P') {
     if (words[0] !== 'ACCEPT' && words[0] !== 'DROP') {
-      throw new RuleProblem(`Bad policy name. Run \`dmesg' for more information.`);
+      throw new RuleError(`Bad policy name. Run \`dmesg' for more information.`);
     }
     tables.setPolicy(table, chain, words[0]);
   } else if (verb === '-A') tables.setChain(table, chain, [...rules, parseRule(words)]);
@@ -93,13 +93,13 @@ function act(
       return 1;
     }
     tables.setChain(table, chain, rules.toSpliced(place, 1));
-  } else throw new RuleProblem(`unknown option "${verb}"`);
+  } else throw new RuleError(`unknown option "${verb}"`);
   return 0;
 }
 
 const known = new Set(['p', 's', 'd', 'i', 'o', 'j', 'm', 'P', 'S', 'C', 'R']);
 
-/** The words of a rule: `-p tcp --dport 6443 -s 10.0.0.0/8 -j DROP`. */
+/** Parses a rule such as `-p tcp --dport 6443 -s 10.0.0.0/8 -j DROP`. */
 function parseRule(words: readonly string[]): IptablesRule {
   const long = {
     protocol: 'p',
@@ -118,16 +118,16 @@ function parseRule(words: readonly string[]): IptablesRule {
     comment: 'C',
     'reject-with': 'R',
   };
-  const foreign = words.find((word) => {
+  const unsupported = words.find((word) => {
     const name = word.replace(/^--?/, '').replace(/=.*/, '');
     return word === '!' || (word.startsWith('-') && !known.has(name) && !(name in long));
   });
-  if (foreign !== undefined) throw new RuleProblem(`unknown option "${foreign}"`);
+  if (unsupported !== undefined) throw new RuleError(`unknown option "${unsupported}"`);
   const { value } = parseArgs(['', ...words], { valued: 'psdijomPSCR', long });
   const port = value('P');
   const protocol = value('p') as Protocol | undefined;
   if (port !== undefined && (protocol === undefined || !/^\d+$/.test(port))) {
-    throw new RuleProblem(
+    throw new RuleError(
       protocol === undefined
         ? 'unknown option "--dport"'
         : `invalid port/service \`${port}' specified`,
@@ -152,11 +152,11 @@ function targetOf(name: string | undefined, reason: string | undefined): RuleTar
   if (name === 'REJECT')
     return { type: 'REJECT', ...(reason === undefined ? {} : { with: reason }) };
   if (name === undefined || name === '')
-    throw new RuleProblem('a rule without a target does nothing');
+    throw new RuleError('a rule without a target does nothing');
   return { type: 'jump', chain: name };
 }
 
-/** `-S`: as commands that would make them. */
+/** `-S`: prints rules as the commands that would create them. */
 function specifications(
   tables: Parameters<typeof saveTable>[0],
   table: TableName,
@@ -173,7 +173,7 @@ function specifications(
   return text;
 }
 
-/** `-L`: as a table for people. */
+/** `-L`: prints rules as a table. */
 // oxlint-disable-next-line max-params -- what to list, and how
 function listing(
   tables: Parameters<typeof saveTable>[0],

@@ -6,14 +6,14 @@ import { network } from '../../../host/net/testing.ts';
 import { shell } from '../../shell.ts';
 import { Collector } from '../../streams.ts';
 import { commands } from '../index.ts';
-import { network as netCommands } from './index.ts';
+import { networkCommands as netCommands } from './index.ts';
 
 const programs = new Map([
   ['sh', shell('sh')],
   ...[...commands, ...netCommands].map((program) => [program.name, program] as const),
 ]);
 
-/** What a script on a machine prints; on another one a web server answers. */
+/** Runs a script on one machine, with a web server on another. Returns its output. */
 function run(script: string): string {
   const { shard, machines } = network(2);
   const [machine, other] = machines as [(typeof machines)[0], (typeof machines)[0]];
@@ -43,32 +43,32 @@ const get = 'sleep 1; wget -qO- http://127.0.0.1:8080/x; wait; echo over';
 
 it.each([
   [
-    'a page whose length is told',
+    'serves a response with Content-Length',
     `echo -e "HTTP/1.1 200 OK\\r\\nContent-Length: 3\\r\\n\\r\\nhi" | nc -l -p 8080 & ${get}`,
     `${asked}hi\nover\n`,
   ],
   [
-    'a page that lasts to the end of the input, with the lines of a careless script',
+    'serves a response that ends with its input and has bare newlines',
     `(echo "HTTP/1.1 200 OK"; echo; echo one; sleep 2; echo two) | nc -l -p 8080 & ${get}`,
     `${asked}one\ntwo\nover\n`,
   ],
   [
-    'one answer, and then nobody listens',
+    'stops listening after one connection',
     `echo -e "HTTP/1.0 200 OK\\n\\nhi" | nc -l -p 8080 >/dev/null & ${get}; nc -z 127.0.0.1 8080; echo $?`,
     'hi\nover\n1\n',
   ],
   [
-    'a request typed line by line, and telnet for it',
+    'sends a request typed line by line, as does telnet',
     'for it in nc telnet; do (echo "GET /y HTTP/1.0"; sleep 1; echo; sleep 2) | $it 192.168.56.12 80 2>/dev/null | tail -n 1; done',
     'you asked for /y\nyou asked for /y\n',
   ],
   [
-    'a request by hand',
+    'sends a raw HTTP request',
     'printf "GET /page HTTP/1.0\\r\\n\\r\\n" | nc 192.168.56.12 80; echo over',
     'HTTP/1.1 200 OK\r\nContent-Length: 20\r\n\r\nyou asked for /page\nover\n',
   ],
   [
-    'lines between two of them',
+    'passes lines to another nc',
     'nc -l -p 9000 & sleep 1; (echo one; sleep 1; echo two) | nc 127.0.0.1 9000',
     'one\ntwo\n',
   ],

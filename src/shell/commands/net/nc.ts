@@ -1,4 +1,4 @@
-/** netcat as busybox has it: connect, listen, or only look whether a port is open (-z). */
+/** BusyBox's netcat: connects, listens, or only tests whether a port is open (-z). */
 import {
   type CloseReason,
   type Connection,
@@ -20,12 +20,12 @@ const reasons: Readonly<Record<string, string>> = {
   timeout: 'Connection timed out',
 };
 
-type Happening =
+type ConnectionEvent =
   | { readonly type: 'opened' }
   | { readonly type: 'payload'; readonly payload: unknown }
   | { readonly type: 'closed'; readonly reason: CloseReason };
 
-/** Whether there is a port of that number. */
+/** Whether a number is a valid port. */
 export const isPort = (port: number): boolean =>
   Number.isInteger(port) && port > 0 && port < 65_536;
 
@@ -58,7 +58,7 @@ function* dial(
   remote: { ip: string; port: number },
 ): Coroutine<number> {
   const seconds = words.value('w');
-  const line = yield* connected(
+  const line = yield* connectText(
     process,
     remote,
     seconds === undefined ? undefined : Number(seconds) * 1000,
@@ -68,18 +68,21 @@ function* dial(
     return 1;
   }
   if (words.has('v')) process.printError(`${shown} open\n`);
-  if (!words.has('z')) yield* line.talk();
+  if (!words.has('z')) yield* line.relay();
   line.close();
   return 0;
 }
 
-/** A connection that standard input and output can talk over; or why there is none. */
-export function* connected(
+/**
+ * Opens a connection that can be relayed to standard input and output. Returns an error text on
+ * failure.
+ */
+export function* connectText(
   process: Process,
   remote: { ip: string; port: number },
   timeoutMs?: number,
-): Coroutine<{ talk(isOverWithInput?: boolean): Coroutine; close(): void } | string> {
-  const inbox = new Inbox<Happening>();
+): Coroutine<{ relay(endsWithInput?: boolean): Coroutine; close(): void } | string> {
+  const inbox = new Inbox<ConnectionEvent>();
   const connection = process.net.connect(
     process,
     remote,
@@ -90,21 +93,21 @@ export function* connected(
     },
     timeoutMs === undefined ? {} : { timeoutMs },
   );
-  const first = (yield* select([inbox]))?.value as Happening | undefined;
+  const first = (yield* select([inbox]))?.value as ConnectionEvent | undefined;
   if (first?.type !== 'opened') {
     const reason = first?.type === 'closed' ? first.reason : 'timeout';
     return reasons[reason] ?? reason;
   }
   return {
-    talk: (isOverWithInput) => pump(process, inbox, new Client(connection), isOverWithInput),
+    relay: (endsWithInput) => pump(process, inbox, new TextClient(connection), endsWithInput),
     close: () => connection.close(),
   };
 }
 
-/** It talks with who connects first, and then hears no others. */
+/** `nc -l`: accepts one connection, then stops listening. */
 function* listen(process: Process, words: ParsedArgs): Coroutine<number> {
   const port = Number(words.value('p') ?? words.operands.at(-1) ?? 0);
-  const inbox = new Inbox<Happening>();
+  const inbox = new Inbox<ConnectionEvent>();
   let peer: Connection | undefined;
   const listener = process.net.listen(process, port, (connection) => {
     listener?.close();
@@ -118,24 +121,27 @@ function* listen(process: Process, words: ParsedArgs): Coroutine<number> {
   if (listener === undefined) return failWith(process, 'bind: Address already in use');
   yield* select([inbox]);
   if (peer === undefined) return 1;
-  yield* pump(process, inbox, new Answerer(peer));
+  yield* pump(process, inbox, new TextServer(peer));
   (peer as Connection).close();
   return 0;
 }
 
-/** One side of a talk: its text as the payloads of our network, where HTTP is one object a message. */
-interface Speaker {
-  /** Standard input has more. */
-  say(text: string): void;
-  /** Standard input has no more. */
-  fallSilent(): void;
-  heard(payload: unknown): void;
-  /** Nothing more is to be said or heard. */
+/**
+ * One end of a connection. Converts text to payloads, since the simulated network sends each HTTP
+ * message as one object.
+ */
+interface TextPeer {
+  /** Sends text from standard input. */
+  write(text: string): void;
+  /** Called at the end of standard input. */
+  endInput(): void;
+  receive(payload: unknown): void;
+  /** Whether the exchange is complete. */
   readonly isDone: boolean;
 }
 
-/** The side that has connected. */
-export class Client implements Speaker {
+/** The end that opened the connection. */
+export class TextClient implements TextPeer {
   isDone = false;
   private readonly reader = new RequestReader();
   private readonly connection: Connection;
@@ -146,8 +152,8 @@ export class Client implements Speaker {
     this.connection = connection;
   }
 
-  say(text: string): void {
-    // HTTP/1.0 knows one request a connection.
+  write(text: string): void {
+    // HTTP/1.0 allows one request per connection.
     if (/ HTTP\/1\.0\r?\n|^connection: *close\r?$/im.test(text)) this.isLast = true;
     for (const payload of this.reader.read(text)) {
       if (typeof payload !== 'string') this.waitsFor += 1;
@@ -155,18 +161,18 @@ export class Client implements Speaker {
     }
   }
 
-  fallSilent(): void {
-    // The other side goes on.
+  endInput(): void {
+    // The server may still send more.
   }
 
-  heard(payload: unknown): void {
+  receive(payload: unknown): void {
     if (isHttpResponse(payload)) this.waitsFor -= 1;
-    // The server hangs up.
+    // The server closes the connection after the last response.
     this.isDone = this.isLast && this.waitsFor === 0;
   }
 }
 
-class Answerer implements Speaker {
+class TextServer implements TextPeer {
   private readonly reader = new ResponseReader();
   private readonly connection: Connection;
   private isSilent = false;
@@ -177,17 +183,17 @@ class Answerer implements Speaker {
     this.connection = connection;
   }
 
-  say(text: string): void {
+  write(text: string): void {
     for (const payload of this.reader.read(text)) this.send(payload);
   }
 
-  fallSilent(): void {
+  endInput(): void {
     const rest = this.reader.rest();
     if (rest !== undefined) this.send(rest);
     this.isSilent = true;
   }
 
-  heard(payload: unknown): void {
+  receive(payload: unknown): void {
     if (isHttpRequest(payload)) this.wasAsked = true;
   }
 
@@ -201,34 +207,34 @@ class Answerer implements Speaker {
   }
 }
 
-/** Standard input to the other side, the other side to standard output, until it closes. */
+/** Relays between the connection and standard input and output until it closes. */
 function* pump(
   process: Process,
-  inbox: Inbox<Happening>,
-  speaker: Speaker,
-  isOverWithInput = false,
+  inbox: Inbox<ConnectionEvent>,
+  endpoint: TextPeer,
+  endsWithInput = false,
 ): Coroutine {
   let isInputOpen = true;
-  while (!speaker.isDone) {
+  while (!endpoint.isDone) {
     const selected: Selected | undefined = yield* select(
       isInputOpen ? [inbox, process.stdin] : [inbox],
     );
     if (selected === undefined) return;
     if (selected.index === 1) {
       isInputOpen = selected.value !== undefined;
-      if (selected.value === undefined && isOverWithInput) return;
-      if (selected.value === undefined) speaker.fallSilent();
-      else speaker.say(selected.value as string);
+      if (selected.value === undefined && endsWithInput) return;
+      if (selected.value === undefined) endpoint.endInput();
+      else endpoint.write(selected.value as string);
       continue;
     }
-    const happening = selected.value as Happening | undefined;
-    if (happening === undefined || happening.type === 'closed') return;
-    if (happening.type !== 'payload') continue;
-    process.print(textOf(happening.payload));
-    speaker.heard(happening.payload);
+    const event = selected.value as ConnectionEvent | undefined;
+    if (event === undefined || event.type === 'closed') return;
+    if (event.type !== 'payload') continue;
+    process.print(payloadToText(event.payload));
+    endpoint.receive(event.payload);
   }
 }
 
-/** What has come, as text. */
-export const textOf = (payload: unknown): string =>
+/** Returns a received payload as text. */
+export const payloadToText = (payload: unknown): string =>
   textOfPayload(payload) ?? `${JSON.stringify(payload)}\n`;

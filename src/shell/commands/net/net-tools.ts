@@ -1,6 +1,7 @@
 /**
- * `ifconfig`, `netstat`, `route` and `telnet`, which iproute2 and nc have replaced, but not in people's
- * fingers. busybox prints as net-tools did before version 2. Simplified: no counters of packets.
+ * `ifconfig`, `netstat`, `route` and `telnet`, which people still use despite iproute2 and nc.
+ * BusyBox uses the format of net-tools before version 2. Simplified: ifconfig and netstat show no
+ * packet counters.
  */
 import type { Process, Program } from '../../../host/index.ts';
 import { broadcastOf, parseCidr } from '../../../host/net/address.ts';
@@ -9,8 +10,8 @@ import { resolve } from '../../../host/net/resolver.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import { command, failWith } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
-import { namespaceOf } from './ip.ts';
-import { connected, isPort } from './nc.ts';
+import { netNamespaceOf } from './ip.ts';
+import { connectText, isPort } from './nc.ts';
 
 const maskOf = (prefixLength: number): string =>
   [0, 8, 16, 24]
@@ -19,7 +20,7 @@ const maskOf = (prefixLength: number): string =>
 
 export const ifconfig: Program = command('ifconfig', {}, function* (process, words) {
   const [name] = words.operands;
-  const devices = [...namespaceOf(process).devices.values()];
+  const devices = [...netNamespaceOf(process).devices.values()];
   const wanted = devices.filter((device) =>
     name === undefined ? device.isUp || words.has('a') : device.name === name,
   );
@@ -31,17 +32,18 @@ export const ifconfig: Program = command('ifconfig', {}, function* (process, wor
     );
     return 1;
   }
-  for (const device of wanted) process.print(isGnu(process) ? newText(device) : oldText(device));
+  for (const device of wanted)
+    process.print(isGnu(process) ? formatGnu(device) : formatBusybox(device));
   return 0;
 });
 
-interface Shown {
+interface DeviceAddress {
   readonly ip: string;
   readonly mask: string;
   readonly broadcast: string;
 }
 
-const shown = ({ addresses }: Device): Shown[] =>
+const addressesOf = ({ addresses }: Device): DeviceAddress[] =>
   addresses.slice(0, 1).map(({ ip, prefixLength }) => {
     const block = parseCidr(`${ip}/${prefixLength}`);
     return {
@@ -51,7 +53,7 @@ const shown = ({ addresses }: Device): Shown[] =>
     };
   });
 
-function newText(device: Device): string {
+function formatGnu(device: Device): string {
   const { name, kind, mtu, mac, isUp } = device;
   const isLoop = kind === 'loopback';
   const flags = isLoop
@@ -61,7 +63,7 @@ function newText(device: Device): string {
     : isUp
       ? '4163<UP,BROADCAST,RUNNING,MULTICAST>'
       : '4098<BROADCAST,MULTICAST>';
-  const addresses = shown(device).map(
+  const addresses = addressesOf(device).map(
     ({ ip, mask, broadcast }) =>
       `        inet ${ip}  netmask ${mask}${isLoop ? '' : `  broadcast ${broadcast}`}\n`,
   );
@@ -71,13 +73,13 @@ function newText(device: Device): string {
   return `${name}: flags=${flags}  mtu ${mtu}\n${addresses.join('')}        ${link}\n\n`;
 }
 
-function oldText(device: Device): string {
+function formatBusybox(device: Device): string {
   const { name, kind, mtu, mac, isUp } = device;
   const isLoop = kind === 'loopback';
   const link = isLoop ? 'Local Loopback  ' : `Ethernet  HWaddr ${mac.toUpperCase()}  `;
   const flags = isLoop ? 'LOOPBACK RUNNING' : 'BROADCAST RUNNING MULTICAST';
   const indent = ' '.repeat(10);
-  const addresses = shown(device).map(
+  const addresses = addressesOf(device).map(
     ({ ip, mask, broadcast }) =>
       `${indent}inet addr:${ip}${isLoop ? '' : `  Bcast:${broadcast}`}  Mask:${mask}\n`,
   );
@@ -92,7 +94,7 @@ export const route: Program = command('route', {}, function* (process) {
     'Kernel IP routing table\n' +
       'Destination     Gateway         Genmask         Flags Metric Ref    Use Iface\n',
   );
-  const { routes } = namespaceOf(process);
+  const { routes } = netNamespaceOf(process);
   for (const { destination, via, device } of routes.toSorted(
     (a, b) => baseOf(a.destination) - baseOf(b.destination),
   )) {
@@ -114,7 +116,7 @@ const netstatOptions = {
 
 export const netstat: Program = command('netstat', netstatOptions, function* (process, words) {
   if (words.has('r')) return yield* run(route, process);
-  const net = namespaceOf(process);
+  const net = netNamespaceOf(process);
   const isAny = !words.has('t') && !words.has('u');
   const isOwned = words.has('p');
   const owner = ({ visiblePid, program }: Process) =>
@@ -166,35 +168,35 @@ function* run(program: Program, process: Process) {
 export const telnet: Program = command('telnet', {}, function* (process, words) {
   const [host, portText = '23'] = words.operands;
   const port = Number(portText);
-  const isNew = isGnu(process);
+  const isGnuTelnet = isGnu(process);
   if (host === undefined) return failWith(process, 'give a host, and a port');
   if (!isPort(port)) return failWith(process, `bad port '${portText}'`);
   const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
   if (ip === undefined) {
     process.printError(
-      isNew
+      isGnuTelnet
         ? `telnet: could not resolve ${host}/${port}: Name or service not known\n`
         : `telnet: bad address '${host}'\n`,
     );
     return 1;
   }
-  if (isNew) process.print(`Trying ${ip}...\n`);
-  const line = yield* connected(process, { ip, port });
+  if (isGnuTelnet) process.print(`Trying ${ip}...\n`);
+  const line = yield* connectText(process, { ip, port });
   if (typeof line === 'string') {
     process.printError(
-      isNew
+      isGnuTelnet
         ? `telnet: Unable to connect to remote host: ${line}\n`
         : `telnet: can't connect to remote host (${ip}): ${line}\n`,
     );
     return 1;
   }
   process.print(
-    isNew ? `Connected to ${host}.\nEscape character is '^]'.\n` : `Connected to ${host}\n`,
+    isGnuTelnet ? `Connected to ${host}.\nEscape character is '^]'.\n` : `Connected to ${host}\n`,
   );
-  yield* line.talk(true);
+  yield* line.relay(true);
   process.printError(
-    isNew ? 'Connection closed by foreign host.\n' : 'Connection closed by foreign host\n',
+    isGnuTelnet ? 'Connection closed by foreign host.\n' : 'Connection closed by foreign host\n',
   );
   line.close();
-  return isNew ? 1 : 0;
+  return isGnuTelnet ? 1 : 0;
 });

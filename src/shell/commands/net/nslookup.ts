@@ -1,6 +1,6 @@
 /**
- * busybox nslookup (FEATURE_NSLOOKUP_BIG, networking/nslookup.c). Like the real one it does not
- * search for names that have a dot, which surprises people in Pods.
+ * BusyBox nslookup (FEATURE_NSLOOKUP_BIG, networking/nslookup.c). Like the real one, it does not
+ * apply search domains to a name with a dot, which surprises people in Pods.
  */
 import { Inbox, type Process, type Program, select } from '../../../host/index.ts';
 import { isIp } from '../../../host/net/address.ts';
@@ -54,7 +54,7 @@ export const nslookup: Program = {
       asked.map((t) => t.toUpperCase() as RecordType),
       config.search,
     );
-    return yield* ask(process, { name: given ?? server, ip: server }, questions);
+    return yield* query(process, { name: given ?? server, ip: server }, questions);
   },
 };
 
@@ -79,7 +79,7 @@ function questionsFor(
   return all.map((question, i) => ({ ...question, id: first + i }));
 }
 
-function* ask(
+function* query(
   process: Process,
   server: { readonly name: string; readonly ip: string },
   questions: readonly Question[],
@@ -119,7 +119,7 @@ function* ask(
   return status;
 }
 
-/** False when there is no such name. */
+/** Prints a DNS response. Returns false if the lookup failed. */
 function print(process: Process, answer: DnsAnswer): boolean {
   const isFound = answer.code === 'NOERROR';
   if (!isFound) process.print(`** server can't find ${answer.name}: ${answer.code}\n`);

@@ -1,19 +1,19 @@
-/** The few pages of the world outside: they come without a connection that could be watched. */
+/** Fetches one of the simulated internet's pages directly, without a visible connection. */
 import { type Process, sleep } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse } from '../../../host/net/http.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { WebAddress } from './url.ts';
 
-/** What a server far away takes to answer, in ms. */
-const farMs = 120;
+/** The response time of a remote server. */
+const latencyMs = 120;
 
-/** The answer of a server outside; undefined where none is known. */
+/** Returns the response for an internet address, or undefined if there is no such page. */
 export function* fetchOutside(
   process: Process,
   { scheme, authority, path }: WebAddress,
 ): Coroutine<HttpResponse | undefined> {
   const page = process.machine.web(`${scheme}://${authority}${path}`);
   if (page === undefined) return undefined;
-  yield* sleep(farMs);
+  yield* sleep(latencyMs);
   return httpResponse(200, page, { 'Content-Type': 'text/plain; charset=utf-8' });
 }

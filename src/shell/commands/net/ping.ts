@@ -1,6 +1,6 @@
 /**
- * ping: busybox's (networking/ping.c), or that of iputils on Debian and Ubuntu. Echo requests go
- * out once a second; Ctrl-C ends it with the statistics.
+ * ping: BusyBox's (networking/ping.c), or iputils' on Debian and Ubuntu. It sends one echo request
+ * per second. Ctrl-C prints the statistics and exits.
  */
 import {
   isCapable,
@@ -36,7 +36,7 @@ export const ping: Program = command(
         ? `PING ${host} (${ip}): 56 data bytes\n`
         : `PING ${host} (${ip}) 56(84) bytes of data.\n`,
     );
-    // Alpine has taught its busybox to do without a raw socket, as iputils does.
+    // Like iputils, Alpine's BusyBox does not need a raw socket.
     const isRaw =
       isBusybox &&
       process.container !== undefined &&
@@ -44,12 +44,12 @@ export const ping: Program = command(
     if (isRaw && !isCapable(process.identity, 'NET_RAW'))
       return failWith(process, 'permission denied (are you root?)');
     process.daemon = { signal: (signal) => signal === 'SIGINT' && run.stop() };
-    return yield* run.go(words);
+    return yield* run.run(words);
   },
 );
 
-/** Nobody but root may ask more often; for the network here it is often enough, too. */
-const leastIntervalMs = 2;
+/** The shortest interval. The real ping allows a shorter one only for root. */
+const minIntervalMs = 2;
 
 class PingRun {
   private readonly process: Process;
@@ -58,7 +58,7 @@ class PingRun {
   private readonly isBusybox: boolean;
   private readonly times: number[] = [];
   private readonly answers = new Inbox<void>();
-  private readonly begun: number;
+  private readonly startedAt: number;
   private sent = 0;
   private lastSentAt: number;
   private errors = 0;
@@ -68,14 +68,14 @@ class PingRun {
     this.host = host;
     this.ip = ip;
     this.isBusybox = isBusybox;
-    this.begun = process.site.now;
-    this.lastSentAt = this.begun;
+    this.startedAt = process.site.now;
+    this.lastSentAt = this.startedAt;
   }
 
-  *go(words: ParsedArgs): Coroutine<number> {
+  *run(words: ParsedArgs): Coroutine<number> {
     const { site } = this.process;
     const count = Number(words.value('c') ?? Infinity);
-    const interval = Math.max(leastIntervalMs, Number(words.value('i') ?? 1) * 1000);
+    const interval = Math.max(minIntervalMs, Number(words.value('i') ?? 1) * 1000);
     const wait = Number(words.value('W') ?? 10) * 1000;
     const deadline =
       words.value('w') === undefined ? Infinity : site.now + Number(words.value('w')) * 1000;
@@ -92,7 +92,7 @@ class PingRun {
     return this.end();
   }
 
-  /** Ctrl-C: says what has come of it. Always true. */
+  /** Handles Ctrl-C: prints the statistics and exits. Always returns true. */
   stop(): true {
     this.process.end(this.end());
     return true;
@@ -104,10 +104,10 @@ class PingRun {
     const seq = this.sent;
     const { net } = this.process;
     if (!(net instanceof Namespace)) return;
-    net.probe(this.process, { ip: this.ip, seq }, (answer) => this.answered(seq, answer));
+    net.probe(this.process, { ip: this.ip, seq }, (answer) => this.onAnswer(seq, answer));
   }
 
-  private answered(seq: number, { type, from, ttl, ms }: ProbeResponse): void {
+  private onAnswer(seq: number, { type, from, ttl, ms }: ProbeResponse): void {
     if (type === 'reply') {
       this.times.push(ms);
       this.process.print(
@@ -117,12 +117,12 @@ class PingRun {
       );
     } else {
       this.errors += 1;
-      this.sayError(seq, type, from);
+      this.printError(seq, type, from);
     }
     this.answers.push();
   }
 
-  private sayError(seq: number, type: string, from: string): void {
+  private printError(seq: number, type: string, from: string): void {
     if (this.isBusybox) {
       if (from === '') this.process.printError('ping: sendto: Network unreachable\n');
       return;
@@ -150,8 +150,8 @@ class PingRun {
         this.process.print(`round-trip min/avg/max = ${ms(min)}/${ms(average)}/${ms(max)} ms\n`);
     } else {
       const errors = this.errors > 0 ? `+${this.errors} errors, ` : '';
-      // Up to the last question: the wait for an answer that never comes does not count.
-      const spent = Math.floor(this.lastSentAt - this.begun);
+      // Measured up to the last request: the wait for a lost reply does not count.
+      const spent = Math.floor(this.lastSentAt - this.startedAt);
       this.process.print(
         `${sent} packets transmitted, ${times.length} received, ${errors}${lost}% packet loss, ` +
           `time ${spent}ms\n`,

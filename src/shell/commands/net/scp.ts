@@ -1,4 +1,7 @@
-/** `scp`: files to and from another machine, over `ssh`. Simplified: no folders. */
+/**
+ * `scp`: copies files to and from another machine over `ssh`. Simplified: scp does not copy
+ * directories.
+ */
 import { type Process, type Program, normalizePath, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { parseArgs } from '../../command.ts';
@@ -9,8 +12,8 @@ import { byteLength } from '../../../kernel/bytes.ts';
 const usage =
   'usage: scp [-346ABCOpqRrsTv] [-i identity_file] [-l limit] [-P port] source ... target\n';
 
-/** `worker-1:/tmp/x`: a host and a path there. */
-const remote = (word: string): readonly [string, string] | undefined => {
+/** Splits `worker-1:/tmp/x` into host and path. Returns undefined for a local path. */
+const parseRemotePath = (word: string): readonly [string, string] | undefined => {
   const [, host, path] = /^([^/:]+):(.*)$/s.exec(word) ?? [];
   return host === undefined || path === undefined ? undefined : [host, path === '' ? '.' : path];
 };
@@ -18,29 +21,29 @@ const quoted = (path: string): string => `'${path.replaceAll("'", "'\\''")}'`;
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /**
- * Runs a command there, with a text for it to read; gives what it said, or undefined when it failed.
- * @param about what the reason is put behind.
+ * Runs a command on the host with the given input. Returns its output, or undefined if it failed.
+ * @param about the prefix of the error message.
  */
-function* there(
+function* runRemote(
   process: Process,
   host: string,
   command: string,
   about: string,
   input = '',
 ): Coroutine<string | undefined> {
-  const said = new Collector();
+  const output = new Collector();
   const problem = new Collector();
   const child = process.machine.spawn({
     program: ssh,
     args: ['ssh', host, command],
     parent: process,
     stdin: inboxOf(input),
-    stdout: said,
+    stdout: output,
     stderr: problem,
   });
   const code = (yield* take(child.exit)) ?? child.exitCode;
-  if (code === 0) return said.text;
-  // 255 is ssh's own: what it says stands as it is.
+  if (code === 0) return output.text;
+  // Exit code 255 is a failure of ssh itself, so pass its message on unchanged.
   const why = problem.text.trimEnd().split(': ').at(-1) ?? '';
   process.printError(
     code === 255 ? `${problem.text}scp: Connection closed\n` : `scp: ${about}: ${why}\n`,
@@ -63,7 +66,8 @@ function* upload(process: Process, source: string, host: string, path: string): 
   const to = quoted(path);
   const within = quoted(`${path.replace(/\/$/, '')}/${nameOf(source)}`);
   const command = `if [ -d ${to} ]; then cat > ${within}; else cat > ${to}; fi`;
-  if ((yield* there(process, host, command, `dest open "${path}"`, text)) === undefined) return 1;
+  if ((yield* runRemote(process, host, command, `dest open "${path}"`, text)) === undefined)
+    return 1;
   progress(process, nameOf(source), text);
   return 0;
 }
@@ -74,7 +78,7 @@ function* download(
   path: string,
   target: string,
 ): Coroutine<number> {
-  const text = yield* there(process, host, `cat ${quoted(path)}`, path);
+  const text = yield* runRemote(process, host, `cat ${quoted(path)}`, path);
   if (text === undefined) return 1;
   const at = normalizePath(target, process.cwd);
   const isFolder = process.files.stat(at)?.type === 'directory';
@@ -87,7 +91,7 @@ function* download(
   return 0;
 }
 
-/** The meter as it stands at the end; only a terminal sees one. */
+/** Prints the final state of the progress meter, only on a terminal. */
 function progress(process: Process, name: string, text: string): void {
   if (process.tty === undefined) return;
   const size = byteLength(text);
@@ -106,10 +110,10 @@ export const scp: Program = {
       process.printError(usage);
       return 1;
     }
-    const to = remote(target);
+    const to = parseRemotePath(target);
     let status = 0;
     for (const source of operands.slice(0, -1)) {
-      const from = remote(source);
+      const from = parseRemotePath(source);
       const code =
         to !== undefined
           ? yield* upload(process, source, ...to)

@@ -1,6 +1,7 @@
 /**
- * `ssh`: a shell on another machine, or one command there. Texts are OpenSSH 9.2's. Simplified: of
- * ~/.ssh/config it knows `User`, of options `-l`, `-p` and `-t`; hosts are trusted as they are.
+ * `ssh`: a shell or one command on another machine, with the messages of OpenSSH 9.2. Simplified:
+ * ssh reads only `User` from ~/.ssh/config, supports only the options `-l`, `-p` and `-t`, and does
+ * not verify host keys.
  */
 import { isPort } from './nc.ts';
 import {
@@ -25,7 +26,7 @@ const reasons: Readonly<Record<CloseReason, string>> = {
 
 const usage = 'usage: ssh [-t] [-l login_name] [-p port] destination [command [argument ...]]\n';
 
-type Happening =
+type ConnectionEvent =
   | { readonly type: 'opened' }
   | { readonly type: 'message'; readonly message: SshMessage }
   | { readonly type: 'closed'; readonly reason: CloseReason };
@@ -33,25 +34,22 @@ type Happening =
 export const ssh: Program = {
   name: 'ssh',
   *main(process) {
-    // What follows the destination is the other side's, options and all.
+    // Everything after the destination, including options, is the remote command.
     const at = destinationAt(process.args);
     const words = parseArgs(process.args.slice(0, at), { valued: 'lpioFJ' });
     const destination = process.args[at];
-    if (destination === undefined) return failed(process, usage);
+    if (destination === undefined) return fail(process, usage);
     const [, login, host = ''] = /^(?:(.*)@)?(.*)$/.exec(destination) ?? [];
     const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
     if (ip === undefined) {
-      return failed(
-        process,
-        `ssh: Could not resolve hostname ${host}: Name or service not known\n`,
-      );
+      return fail(process, `ssh: Could not resolve hostname ${host}: Name or service not known\n`);
     }
     const user = login ?? words.value('l') ?? configuredUser(process) ?? process.user;
     const command = process.args.slice(at + 1).join(' ');
     const port = Number(words.value('p') ?? sshPort);
-    if (!isPort(port)) return failed(process, `Bad port '${words.value('p')}'\n`);
+    if (!isPort(port)) return fail(process, `Bad port '${words.value('p')}'\n`);
     const hasTty = process.tty !== undefined && (command === '' || words.has('t'));
-    return yield* talk(
+    return yield* runSession(
       process,
       { host, ip, port },
       {
@@ -65,7 +63,7 @@ export const ssh: Program = {
   },
 };
 
-/** The first word that is neither an option nor an option's value. */
+/** Returns the index of the first argument that is neither an option nor an option's value. */
 function destinationAt(args: readonly string[]): number {
   let at = 1;
   while (args[at]?.startsWith('-')) at += /^-[lpioFJ]$/.test(args[at] ?? '') ? 2 : 1;
@@ -78,17 +76,17 @@ const configuredUser = ({ files, env }: Process): string | undefined =>
 const keyOf = ({ files, env }: Process): string =>
   files.read(`${env['HOME'] ?? '/root'}/.ssh/id_ed25519.pub`)?.trim() ?? '';
 
-function failed(process: Process, text: string): number {
+function fail(process: Process, text: string): number {
   process.printError(text);
   return 255;
 }
 
-function* talk(
+function* runSession(
   process: Process,
   { host, ip, port }: { host: string; ip: string; port: number },
   open: SshMessage & { type: 'open' },
 ): Coroutine<number> {
-  const inbox = new Inbox<Happening>();
+  const inbox = new Inbox<ConnectionEvent>();
   const connection = process.net.connect(
     process,
     { ip, port },
@@ -98,37 +96,37 @@ function* talk(
       closed: (reason) => inbox.push({ type: 'closed', reason }),
     },
   );
-  const tell = (message: SshMessage) => connection.send(message, 'ssh');
+  const send = (message: SshMessage) => connection.send(message, 'ssh');
   const isShell = open.columns !== undefined;
   if (isShell) {
     process.trap = (signal) => {
-      if (signal === 'SIGINT') tell({ type: 'interrupt' });
+      if (signal === 'SIGINT') send({ type: 'interrupt' });
       return signal === 'SIGINT';
     };
   }
-  let hasBegun = false;
+  let isConnected = false;
   let isReading = true;
   for (;;) {
-    const found = yield* select(hasBegun && isReading ? [inbox, process.stdin] : [inbox]);
+    const found = yield* select(isConnected && isReading ? [inbox, process.stdin] : [inbox]);
     if (found?.index === 1) {
       const text = found.value as string | undefined;
       isReading = text !== undefined && (isShell || text !== '');
-      tell(isReading ? { type: 'input', text: text ?? '' } : { type: 'end-of-input' });
+      send(isReading ? { type: 'input', text: text ?? '' } : { type: 'end-of-input' });
       continue;
     }
-    const happening = found?.value as Happening;
-    if (happening.type === 'opened') {
-      hasBegun = true;
-      tell(open);
-    } else if (happening.type === 'closed') {
-      if (!hasBegun) {
-        const reason = reasons[happening.reason];
-        return failed(process, `ssh: connect to host ${host} port ${port}: ${reason}\n`);
+    const event = found?.value as ConnectionEvent;
+    if (event.type === 'opened') {
+      isConnected = true;
+      send(open);
+    } else if (event.type === 'closed') {
+      if (!isConnected) {
+        const reason = reasons[event.reason];
+        return fail(process, `ssh: connect to host ${host} port ${port}: ${reason}\n`);
       }
       const lost = `Connection to ${host} closed by remote host.\n`;
-      return failed(process, `${lost}${isShell ? `Connection to ${host} closed.\n` : ''}`);
+      return fail(process, `${lost}${isShell ? `Connection to ${host} closed.\n` : ''}`);
     } else {
-      const code = take(process, happening.message, { host, user: open.user, isShell });
+      const code = handleMessage(process, event.message, { host, user: open.user, isShell });
       if (code === undefined) continue;
       connection.close();
       return code;
@@ -136,8 +134,8 @@ function* talk(
   }
 }
 
-/** One message; gives the exit code when it is the last. */
-function take(
+/** Handles a message from the server. Returns the exit code if it ends the session. */
+function handleMessage(
   process: Process,
   message: SshMessage,
   { host, user, isShell }: { host: string; user: string; isShell: boolean },
@@ -153,7 +151,7 @@ function take(
       if (isShell) process.printError(`Connection to ${host} closed.\n`);
       return message.code;
     case 'denied':
-      return failed(process, `${user}@${host}: Permission denied (publickey).\n`);
+      return fail(process, `${user}@${host}: Permission denied (publickey).\n`);
     default:
       return undefined;
   }

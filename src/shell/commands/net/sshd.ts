@@ -1,7 +1,7 @@
 /**
- * `sshd`: a login shell, or one command, for who has a key that the account accepts. Simplified:
- * nothing is encrypted, and what the two sides say to each other is plain data (`SshMessage`); the
- * client says which key it has instead of proving it.
+ * `sshd`: runs a login shell or one command for a client whose key the account authorizes.
+ * Simplified: SSH is not encrypted, and the two sides exchange plain messages. The client names its
+ * public key instead of proving that it has the private key.
  */
 import {
   type Connection,
@@ -16,14 +16,14 @@ import {
 } from '../../../host/index.ts';
 import { lookupAccount } from '../accounts.ts';
 
-/** What a client and its server say. `code` is an exit code. */
+/** A message between client and server. `code` is an exit code. */
 export type SshMessage =
   | {
       readonly type: 'open';
       readonly user: string;
       readonly key: string;
       readonly command?: string;
-      /** Of the client's terminal; absent where it has none. */
+      /** The width of the client's terminal. Absent if it has none. */
       readonly columns?: number;
     }
   | { readonly type: 'denied' }
@@ -35,7 +35,7 @@ export type SshMessage =
 
 export const sshPort = 22;
 
-/** The exchange of keys, and PAM's session. */
+/** The time for the key exchange and the PAM session. */
 const loginMs = 150;
 
 export const sshd: Program = {
@@ -45,7 +45,7 @@ export const sshd: Program = {
       const session = new Session(process, connection);
       return {
         received: (message) => session.receive(message as SshMessage),
-        closed: () => session.hangUp(),
+        closed: () => session.disconnect(),
       };
     });
     if (listener === undefined) {
@@ -58,7 +58,7 @@ export const sshd: Program = {
   },
 };
 
-/** One connection. */
+/** The server's side of one connection. */
 class Session {
   private readonly server: Process;
   private readonly connection: Connection;
@@ -78,7 +78,7 @@ class Session {
     else if (message.type === 'interrupt' && this.tty !== undefined) interrupt(this.tty);
   }
 
-  hangUp(): void {
+  disconnect(): void {
     this.shell?.kill('SIGHUP');
   }
 
@@ -89,7 +89,7 @@ class Session {
     const program = server.machine.programs.get('bash');
     const isKnown = key !== '' && keys?.split('\n').includes(key) === true;
     if (!isKnown || account === undefined || program === undefined)
-      return this.tell({ type: 'denied' });
+      return this.send({ type: 'denied' });
     const { home, identity } = account;
     const { ip, port } = this.connection.remote;
     server.print(`Accepted publickey for ${user} from ${ip} port ${port} ssh2\n`);
@@ -109,20 +109,20 @@ class Session {
       ...(this.tty === undefined ? {} : { tty: this.tty }),
     });
     if (this.tty !== undefined) this.tty.foreground = [this.shell];
-    this.shell.onExit(({ exitCode = 255 }) => this.tell({ type: 'exit', code: exitCode }));
+    this.shell.onExit(({ exitCode = 255 }) => this.send({ type: 'exit', code: exitCode }));
   }
 
   private sink(type: 'stdout' | 'stderr'): Sink {
     return {
       write: (text) => {
-        if (this.connection.isOpen) this.tell({ type, text });
+        if (this.connection.isOpen) this.send({ type, text });
         return this.connection.isOpen;
       },
       end: () => undefined,
     };
   }
 
-  private tell(message: SshMessage): void {
+  private send(message: SshMessage): void {
     if (this.connection.isOpen) this.connection.send(message, 'ssh');
   }
 }

@@ -6,13 +6,13 @@ import type { TableName } from '../../../host/net/rule.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import { civilTime } from '../../../kernel/calendar.ts';
 import { command } from '../../command.ts';
-import { namespaceOf } from './ip.ts';
+import { netNamespaceOf } from './ip.ts';
 
 export const iptablesSave: Program = command(
   'iptables-save',
   { valued: 't', long: { table: 't' } },
   function* (process, words) {
-    if (!namespaceOf(process).isHost) return 0;
+    if (!netNamespaceOf(process).isHost) return 0;
     const { tables } = stackOf(process).filter;
     const only = words.value('t');
     for (const table of ['mangle', 'filter', 'nat'] as const satisfies readonly TableName[]) {
@@ -49,7 +49,7 @@ function flowText({ protocol, original, reply, isAnswered, expiresAt }: Flow, no
   );
 }
 
-/** `Thu Jan  2 03:04:05 2025`. */
+/** Formats a time like `Thu Jan  2 03:04:05 2025`. */
 function asctime(clock: number): string {
   const { year, month, day, hour, minute, second, weekday } = civilTime(clock);
   const two = (n: number) => String(n).padStart(2, '0');
@@ -79,7 +79,7 @@ export const ss: Program = command(
     long: { tcp: 't', udp: 'u', listening: 'l', all: 'a', numeric: 'n', processes: 'p' },
   },
   function* (process, words) {
-    const net = namespaceOf(process);
+    const net = netNamespaceOf(process);
     const wantsTcp = words.has('t') || !words.has('u');
     const wantsUdp = words.has('u') || !words.has('t');
     const wantsListening = words.has('l') || words.has('a');
@@ -133,7 +133,7 @@ export const ss: Program = command(
   },
 );
 
-/** Columns as wide as their widest cell; addresses to the right, as ss has them. */
+/** Aligns the columns as ss does, with addresses right-aligned. */
 function layOut(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, i) =>
     Math.max(...rows.map((row) => (row[i] ?? '').length)),

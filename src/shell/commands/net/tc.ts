@@ -1,24 +1,24 @@
 /**
- * `tc qdisc … dev eth0 root netem delay 200ms 20ms loss 10%`: a bad line, as network experiments
- * make it (iproute2 6.1). It holds for what the machine sends. No other queues are simulated.
+ * `tc qdisc … dev eth0 root netem delay 200ms 20ms loss 10%` (iproute2 6.1): adds delay and packet
+ * loss to the machine's outgoing traffic. No other qdiscs are simulated.
  */
 import type { Process, Program } from '../../../host/index.ts';
 import { type Nic, stackOf } from '../../../host/net/index.ts';
 import { failWith } from '../../command.ts';
-import { namespaceOf } from './ip.ts';
+import { netNamespaceOf } from './ip.ts';
 
 export const tc: Program = {
   name: 'tc',
   *main(process) {
     const [object = '', verb = 'show', ...rest] = process.args.slice(1);
-    const net = namespaceOf(process);
+    const net = netNamespaceOf(process);
     const device = rest[rest.indexOf('dev') + 1];
     if (object !== 'qdisc' && object !== 'q') {
       return failWith(process, `only "qdisc" is simulated, not "${object}"`);
     }
     const { nic } = stackOf(process);
     if (['show', 'list', 'ls'].includes(verb)) {
-      process.print(shown(nic));
+      process.print(formatQdiscs(nic));
       return 0;
     }
     if (device !== 'eth0' || !net.isHost) {
@@ -33,14 +33,14 @@ export const tc: Program = {
       nic.reset();
       return 0;
     }
-    return worsen(process, nic, rest);
+    return applyNetem(process, nic, rest);
   },
 };
 
 const isPlain = ({ loss, extraDelayMs, jitterMs }: Nic): boolean =>
   loss === 0 && extraDelayMs === 0 && jitterMs === 0;
 
-function worsen(process: Process, nic: Nic, words: readonly string[]): number {
+function applyNetem(process: Process, nic: Nic, words: readonly string[]): number {
   const from = words.indexOf('netem');
   if (from < 0) return failWith(process, 'only "netem" is simulated');
   const given = words.slice(from + 1);
@@ -60,14 +60,14 @@ function worsen(process: Process, nic: Nic, words: readonly string[]): number {
   return 0;
 }
 
-/** `200ms`, `1s`, `500us`; a bare number is microseconds. */
+/** Parses `200ms`, `1s` or `500us` into ms. A bare number is in microseconds. */
 function msOf(text: string): number | undefined {
   const [, amount, unit = 'us'] = /^(\d+(?:\.\d+)?)(s|ms|us)?$/.exec(text) ?? [];
   if (amount === undefined) return undefined;
   return Number(amount) * ({ s: 1000, ms: 1, us: 0.001 }[unit] ?? 1);
 }
 
-function shown(nic: Nic): string {
+function formatQdiscs(nic: Nic): string {
   const lo = 'qdisc noqueue 0: dev lo root refcnt 2 \n';
   if (isPlain(nic)) {
     return `${lo}qdisc fq_codel 0: dev eth0 root refcnt 2 limit 10240p flows 1024 quantum 1514 \n`;

@@ -1,31 +1,31 @@
-/** A URL as curl and wget take it: the scheme may be missing. */
+/** A parsed URL. As in curl and wget, the scheme is optional in the input. */
 export interface WebAddress {
   readonly scheme: string;
   readonly host: string;
   readonly port: number;
-  /** With the query. */
+  /** The path, including the query. */
   readonly path: string;
-  /** As a Host header says it: the port only when it is not the scheme's own. */
+  /** The value of the Host header. It has the port only if that is not the scheme's default. */
   readonly authority: string;
 }
 
 const ports: Readonly<Record<string, number>> = { http: 80, https: 443 };
 
-/** Undefined when the text is no URL. */
+/** Parses a URL. Returns undefined if it is invalid. */
 export function parseUrl(text: string): WebAddress | undefined {
   const parts = /^(?:([a-z][a-z0-9+.-]*):\/\/)?([^/?#:]+)(?::(\d+))?([/?][^#]*)?(?:#.*)?$/i.exec(
     text,
   );
   if (parts === null) return undefined;
   const [, scheme = 'http', host = '', port, path = '/'] = parts;
-  const usual = ports[scheme.toLowerCase()] ?? 0;
-  const number = port === undefined ? usual : Number(port);
+  const defaultPort = ports[scheme.toLowerCase()] ?? 0;
+  const number = port === undefined ? defaultPort : Number(port);
   if (number > 65_535) return undefined;
   return {
     scheme: scheme.toLowerCase(),
     host,
     port: number,
     path: path.startsWith('/') ? path : `/${path}`,
-    authority: number === usual ? host : `${host}:${number}`,
+    authority: number === defaultPort ? host : `${host}:${number}`,
   };
 }

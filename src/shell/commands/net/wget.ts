@@ -7,19 +7,19 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
 import { gnuWget } from './gnu-wget.ts';
-import { givenHeaders } from './given-headers.ts';
+import { parseHeaderOptions } from './header-options.ts';
 import { parseUrl, type WebAddress } from './url.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
-import { isPlainAnswer, requestTo, responseOf } from './secure.ts';
+import { isPlainResponseToTls, requestTo, responseOf } from './http-messages.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   refused: 'Connection refused',
   unreachable: 'Host is unreachable',
   timeout: 'Connection timed out',
 };
-const redirectsMax = 5;
-/** What wget waits for the whole connection when -T does not say otherwise, in seconds. */
-const patience = 900;
+const maxRedirects = 5;
+/** The timeout for the whole transfer, unless -T sets one. */
+const defaultTimeoutSeconds = 900;
 
 export const wget: Program = command(
   'wget',
@@ -48,11 +48,11 @@ export const wget: Program = command(
       return 1;
     }
     let address = parseUrl(url);
-    for (let hops = 0; hops <= redirectsMax; hops++) {
+    for (let hops = 0; hops <= maxRedirects; hops++) {
       if (address === undefined || !['http', 'https'].includes(address.scheme)) {
         return failWith(process, `not an http or ftp url: ${url}`);
       }
-      const response: HttpResponse | number = yield* ask(process, address, words);
+      const response: HttpResponse | number = yield* sendRequest(process, address, words);
       if (typeof response === 'number') return response;
       const { status, reason, headers } = response;
       const location = headers['Location'] ?? headers['location'];
@@ -69,7 +69,7 @@ export const wget: Program = command(
   },
 );
 
-function* ask(
+function* sendRequest(
   process: Process,
   address: WebAddress,
   words: ParsedArgs,
@@ -84,13 +84,13 @@ function* ask(
     host: authority,
     'user-agent': words.value('U') ?? 'Wget',
     connection: 'close',
-    ...givenHeaders(process.args),
+    ...parseHeaderOptions(process.args),
   };
   const method = data === undefined ? 'GET' : 'POST';
   const request = requestTo(address, { method, headers, body: data });
   const result = yield* exchange(process, { ip, port }, request, {
     note: `${method} ${path}`,
-    timeoutMs: Number(seconds ?? patience) * 1000,
+    timeoutMs: Number(seconds ?? defaultTimeoutSeconds) * 1000,
   });
   if (result.type === 'failure') {
     const { phase, reason } = result;
@@ -104,7 +104,7 @@ function* ask(
     return failWith(process, `can't connect to remote host (${ip}): ${reasons[reason] ?? reason}`);
   }
   const response = responseOf(result.payload);
-  if (response === undefined || isPlainAnswer(address, result.payload))
+  if (response === undefined || isPlainResponseToTls(address, result.payload))
     return failWith(process, 'error getting response');
   if (words.has('S')) {
     const { status, reason, headers: given } = response;

@@ -1,16 +1,24 @@
 /**
- * `apt-get` and `apt`: what people install in a container to look around. A package is here as the
- * commands that it brings; it is gone with its container, as everything that is written there. On a
- * machine packages are what repositories have (machine/apt.ts).
- * Simplified: Ubuntu's archive has Debian's packages, and who removes something removes it alone.
+ * `apt-get` and `apt` in containers, for installing debugging tools. Here a package is just the
+ * commands that it provides, and it disappears with its container. Machines install from
+ * repositories instead (machine/apt.ts). Simplified: in containers, Ubuntu's archive has Debian's
+ * packages, and removing a package does not remove its dependencies.
  */
 import { executable, type Process, type Program, sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { aptOnMachine } from './machine/apt.ts';
-import { listed, offers, others, type Package, packages, readAnswer, size } from './archive.ts';
+import {
+  formatAptList,
+  toolPackages,
+  unsimulatedPackages,
+  type Package,
+  packages,
+  readAnswer,
+  formatAptSize,
+} from './archive.ts';
 
 const lists = '/var/lib/apt/lists';
-const numbers: Readonly<Record<string, string>> = {
+const errnoTexts: Readonly<Record<string, string>> = {
   EACCES: '13: Permission denied',
   EROFS: '30: Read-only file system',
 };
@@ -60,7 +68,7 @@ const ubuntuSources = (suite: string): readonly Source[] => [
   },
 ];
 
-/** Where the system gets its packages; a text for one whose archive is closed. */
+/** Returns the system's package sources, or the release name if its archive is closed. */
 function sourcesOf(process: Process): readonly Source[] | string {
   const release = process.files.read('/etc/os-release') ?? '';
   const version = /VERSION_ID="([\d.]+)"/.exec(release)?.[1] ?? '';
@@ -74,16 +82,16 @@ function sourcesOf(process: Process): readonly Source[] | string {
     : ({ '8': 'jessie', '9': 'stretch', '10': 'buster' }[version] ?? 'bullseye');
 }
 
-const begins = (process: Process, isWhole = true): void =>
+const printReadingLists = (process: Process, isWhole = true): void =>
   process.print(
     `Reading package lists... Done\n${isWhole ? 'Building dependency tree... Done\nReading state information... Done\n' : ''}`,
   );
 
 function* update(process: Process, isApt: boolean, isQuiet: boolean): Coroutine<number> {
-  const say = (text: string) => process.print(isQuiet ? '' : text);
-  const refused = numbers[process.files.makeDirectory(`${lists}/partial`) ?? ''];
+  const log = (text: string) => process.print(isQuiet ? '' : text);
+  const refused = errnoTexts[process.files.makeDirectory(`${lists}/partial`) ?? ''];
   if (refused !== undefined) {
-    begins(process, false);
+    printReadingLists(process, false);
     process.printError(`E: List directory ${lists}/partial is missing. - Acquire (${refused})\n`);
     return 100;
   }
@@ -92,7 +100,7 @@ function* update(process: Process, isApt: boolean, isQuiet: boolean): Coroutine<
     process.print(
       `Ign:1 ${debian} ${sources} InRelease\nErr:2 ${debian} ${sources} Release\n  404  Not Found\n`,
     );
-    begins(process, false);
+    printReadingLists(process, false);
     process.printError(
       `E: The repository '${debian} ${sources} Release' does not have a Release file.\n`,
     );
@@ -104,32 +112,34 @@ function* update(process: Process, isApt: boolean, isQuiet: boolean): Coroutine<
   for (const { address, suite, kilobytes } of sources) {
     yield* sleep(120);
     sum += kilobytes;
-    say(
+    log(
       isKnown
         ? `Hit:${++count} ${address} ${suite} InRelease\n`
-        : `Get:${++count} ${address} ${suite} InRelease [${size(kilobytes)}]\n`,
+        : `Get:${++count} ${address} ${suite} InRelease [${formatAptSize(kilobytes)}]\n`,
     );
   }
   for (const { address, suite, indexes } of isKnown ? [] : sources) {
     for (const [part, kilobytes] of indexes) {
       yield* sleep(kilobytes / 8);
       sum += kilobytes;
-      say(`Get:${++count} ${address} ${suite}/${part} amd64 Packages [${size(kilobytes)}]\n`);
+      log(
+        `Get:${++count} ${address} ${suite}/${part} amd64 Packages [${formatAptSize(kilobytes)}]\n`,
+      );
     }
   }
-  if (!isKnown) say(`Fetched ${size(sum)} in 2s (${size(sum / 2)}/s)\n`);
+  if (!isKnown) log(`Fetched ${formatAptSize(sum)} in 2s (${formatAptSize(sum / 2)}/s)\n`);
   process.files.write(`${lists}/lock`, '');
-  if (!isQuiet) begins(process, isApt);
-  if (isApt) say('All packages are up to date.\n');
+  if (!isQuiet) printReadingLists(process, isApt);
+  if (isApt) log('All packages are up to date.\n');
   return 0;
 }
 
-/** Machines have been updated; an image's lists were thrown away when it was built. */
+/** Whether package lists exist. Machines have them; images drop them at build time. */
 const hasLists = ({ container, files }: Process): boolean =>
   container === undefined || files.stat(`${lists}/lock`) !== undefined;
 
 const isInstalled = ({ files }: Process, name: string): boolean => {
-  const { commands = [] } = offers.get(name) ?? {};
+  const { commands = [] } = toolPackages.get(name) ?? {};
   return (
     commands.length > 0 &&
     commands.every((command) =>
@@ -138,11 +148,15 @@ const isInstalled = ({ files }: Process, name: string): boolean => {
   );
 };
 
-function* install(process: Process, names: readonly string[], isSure: boolean): Coroutine<number> {
+function* install(
+  process: Process,
+  names: readonly string[],
+  assumesYes: boolean,
+): Coroutine<number> {
   const lock = '/var/lib/dpkg/lock-frontend';
   process.files.makeDirectory('/var/lib/dpkg');
   const refused =
-    numbers[process.files.write(lock, '') ?? ''] ??
+    errnoTexts[process.files.write(lock, '') ?? ''] ??
     (process.files.stat(lock) === undefined ? '13: Permission denied' : undefined);
   if (refused !== undefined) {
     process.printError(
@@ -150,9 +164,9 @@ function* install(process: Process, names: readonly string[], isSure: boolean): 
     );
     return 100;
   }
-  begins(process);
-  const unknown = names.filter((name) => !hasLists(process) || !offers.has(name));
-  const other = unknown.find((name) => hasLists(process) && others.test(name));
+  printReadingLists(process);
+  const unknown = names.filter((name) => !hasLists(process) || !toolPackages.has(name));
+  const other = unknown.find((name) => hasLists(process) && unsimulatedPackages.test(name));
   if (other !== undefined) {
     process.printError(`kubarium: the commands of ${other} are not simulated\n`);
     return 100;
@@ -163,43 +177,43 @@ function* install(process: Process, names: readonly string[], isSure: boolean): 
     process.print(`${name} is already the newest version (${packages.get(name)?.version}).\n`);
   }
   const missing = names.filter((one) => !isInstalled(process, one));
-  const all = [...new Set(missing.flatMap((name) => offers.get(name)?.brings ?? []))].filter(
+  const all = [...new Set(missing.flatMap((name) => toolPackages.get(name)?.brings ?? []))].filter(
     (name) => !isInstalled(process, name),
   );
-  if (!(yield* isAgreed(process, missing, all, isSure))) return 1;
+  if (!(yield* confirmInstall(process, missing, all, assumesYes))) return 1;
   if (all.length > 0) yield* unpack(process, all);
   for (const name of missing) {
-    for (const command of offers.get(name)?.commands ?? []) {
+    for (const command of toolPackages.get(name)?.commands ?? []) {
       process.files.write(`/usr/bin/${command}`, executable(command), 0o755);
     }
   }
   return 0;
 }
 
-/** Tells what is to come, and asks when that is more than was asked for. */
-function* isAgreed(
+/** Prints the planned changes, and asks for confirmation if they include extra packages. */
+function* confirmInstall(
   process: Process,
   missing: readonly string[],
   all: readonly string[],
-  isSure: boolean,
+  assumesYes: boolean,
 ): Coroutine<boolean> {
   const more = all.filter((name) => !missing.includes(name));
   const sum = (of: (one: Package) => number) =>
     all.reduce((total, name) => total + of(packages.get(name) as Package), 0);
   process.print(
-    listed('The following additional packages will be installed:', more) +
-      listed('Suggested packages:', [
-        ...new Set(missing.flatMap((name) => offers.get(name)?.suggests ?? [])),
+    formatAptList('The following additional packages will be installed:', more) +
+      formatAptList('Suggested packages:', [
+        ...new Set(missing.flatMap((name) => toolPackages.get(name)?.suggests ?? [])),
       ]) +
-      listed('The following NEW packages will be installed:', all) +
+      formatAptList('The following NEW packages will be installed:', all) +
       `0 upgraded, ${all.length} newly installed, 0 to remove and 0 not upgraded.\n`,
   );
   if (all.length === 0) return true;
   process.print(
-    `Need to get ${size(sum(({ kilobytes }) => kilobytes))} of archives.\n` +
-      `After this operation, ${size(sum(({ installed }) => installed * 1.024))} of additional disk space will be used.\n`,
+    `Need to get ${formatAptSize(sum(({ kilobytes }) => kilobytes))} of archives.\n` +
+      `After this operation, ${formatAptSize(sum(({ installed }) => installed * 1.024))} of additional disk space will be used.\n`,
   );
-  if (isSure || more.length === 0) return true;
+  if (assumesYes || more.length === 0) return true;
   process.print('Do you want to continue? [Y/n] ');
   const answer = yield* readAnswer(process);
   if (answer !== undefined && /^(y.*|)$/i.test(answer)) return true;
@@ -216,10 +230,10 @@ function* unpack(process: Process, all: readonly string[]): Coroutine {
     yield* sleep(20 + kilobytes / 8);
     sum += kilobytes;
     process.print(
-      `Get:${i + 1} ${address} ${suite}/main amd64 ${name} amd64 ${version} [${size(kilobytes)}]\n`,
+      `Get:${i + 1} ${address} ${suite}/main amd64 ${name} amd64 ${version} [${formatAptSize(kilobytes)}]\n`,
     );
   }
-  process.print(`Fetched ${size(sum)} in 1s (${size(sum)}/s)\n`);
+  process.print(`Fetched ${formatAptSize(sum)} in 1s (${formatAptSize(sum)}/s)\n`);
   if (process.container !== undefined) {
     process.printError(
       'debconf: delaying package configuration, since apt-utils is not installed\n',
@@ -242,16 +256,16 @@ function* unpack(process: Process, all: readonly string[]): Coroutine {
 }
 
 function remove(process: Process, names: readonly string[]): number {
-  begins(process);
+  printReadingLists(process);
   const here = names.filter((name) => isInstalled(process, name));
   for (const name of names.filter((one) => !here.includes(one))) {
     process.print(`Package '${name}' is not installed, so not removed\n`);
   }
   process.print(
-    `${listed('The following packages will be REMOVED:', here)}0 upgraded, 0 newly installed, ${here.length} to remove and 0 not upgraded.\n`,
+    `${formatAptList('The following packages will be REMOVED:', here)}0 upgraded, 0 newly installed, ${here.length} to remove and 0 not upgraded.\n`,
   );
   for (const name of here) {
-    for (const command of offers.get(name)?.commands ?? [])
+    for (const command of toolPackages.get(name)?.commands ?? [])
       process.files.remove(`/usr/bin/${command}`);
     process.print(`Removing ${name} (${packages.get(name)?.version}) ...\n`);
   }
@@ -265,7 +279,7 @@ const apt = (name: string): Program => ({
     const given = process.args.slice(1).filter((word) => !word.startsWith('-'));
     const [verb = '', ...names] = given;
     const isQuiet = process.args.some((word) => /^-[a-z]*qq/.test(word));
-    const isSure =
+    const assumesYes =
       isQuiet || process.args.some((word) => /^(-[a-z]*y[a-z]*|--yes|--assume-yes)$/.test(word));
     if (name === 'apt' && process.tty === undefined) {
       process.printError(
@@ -279,7 +293,7 @@ const apt = (name: string): Program => ({
         return yield* install(
           process,
           names.map((one) => one.replace(/=.*$/, '')),
-          isSure,
+          assumesYes,
         );
       case 'remove':
       case 'purge':
@@ -287,7 +301,7 @@ const apt = (name: string): Program => ({
       case 'upgrade':
       case 'dist-upgrade':
       case 'autoremove':
-        begins(process);
+        printReadingLists(process);
         process.print('0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n');
         return 0;
       case 'clean':

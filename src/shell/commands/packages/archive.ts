@@ -1,14 +1,14 @@
-/** The packages of the table as data, and how apt writes sizes and lists. */
+/** The parsed package tables, and apt's formatting of sizes and lists. */
 import { type Process, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { archive, wanted } from './data.ts';
+import { packageTable, toolTable } from './data.ts';
 
 export interface Package {
   readonly version: string;
   readonly kilobytes: number;
   readonly installed: number;
 }
-export interface Wanted {
+export interface ToolPackage {
   readonly commands: readonly string[];
   readonly brings: readonly string[];
   readonly suggests: readonly string[];
@@ -17,7 +17,7 @@ export interface Wanted {
 const words = (text = ''): string[] => text.split(' ').filter((word) => word !== '');
 
 export const packages: ReadonlyMap<string, Package> = new Map(
-  archive
+  packageTable
     .trim()
     .split(/[|\n]/)
     .map((row) => {
@@ -25,8 +25,8 @@ export const packages: ReadonlyMap<string, Package> = new Map(
       return [name, { version, kilobytes: Number(kilobytes), installed: Number(installed) }];
     }),
 );
-export const offers: ReadonlyMap<string, Wanted> = new Map(
-  wanted
+export const toolPackages: ReadonlyMap<string, ToolPackage> = new Map(
+  toolTable
     .trim()
     .replaceAll('\n  ', ' ')
     .split('\n')
@@ -39,12 +39,12 @@ export const offers: ReadonlyMap<string, Wanted> = new Map(
     }),
 );
 
-/** Packages that there are, and whose commands are not simulated. */
-export const others =
+/** Matches real packages whose commands are not simulated. */
+export const unsimulatedPackages =
   /^(lsof|strace|git|python3?|gcc|make|build-essential|htop|tree|sudo|gnupg|gpg|apt-transport-https|openssh-(client|server)|lsb-release|locales|nodejs|npm|iperf3?|nmap|dnsmasq|nginx|apache2|apache2-utils|stress(-ng)?|mysql-client|default-mysql-client|mariadb-client|postgresql-client|iptables|amqp-tools|nfs-common|nfs-kernel-server|unzip|zip|screen|tmux|zsh|file|bc|rsync|socat|ipvsadm|ipset|chrony|ebtables|ethtool)$/;
 
-/** As apt writes sizes, out of kB. */
-export const size = (kilobytes: number): string =>
+/** Formats a size in kB as apt does. */
+export const formatAptSize = (kilobytes: number): string =>
   kilobytes < 100
     ? `${kilobytes.toFixed(1)} kB`
     : kilobytes < 10_000
@@ -55,7 +55,7 @@ export function* readAnswer({ stdin }: Process): Coroutine<string | undefined> {
   return (yield* take(stdin))?.split('\n')[0];
 }
 
-export const listed = (title: string, names: readonly string[]): string => {
+export const formatAptList = (title: string, names: readonly string[]): string => {
   const lines = [''];
   for (const name of names.toSorted()) {
     if ((lines.at(-1) ?? '').length + name.length > 77) lines.push('');

@@ -1,7 +1,9 @@
-/** Debian 12's packages that people install in containers: what `apt-get -s install` says of a bare system. */
+/**
+ * Debian 12 packages that people install in containers, from `apt-get -s install` on a bare system.
+ */
 
 /** Name, version, kB to download, kB on disk. */
-export const archive = `
+export const packageTable = `
 bind9-dnsutils 1:9.18.49-1~deb12u1 155.6 498|bind9-host 1:9.18.49-1~deb12u1 55.0 144
 bind9-libs 1:9.18.49-1~deb12u1 1182.1 3506|ca-certificates 20230311+deb12u1 155.3 387
 curl 7.88.1-10+deb12u15 315.8 489|dnsutils 1:9.18.49-1~deb12u1 11.5 23
@@ -32,8 +34,11 @@ vim-common 2:9.0.1378-2+deb12u2 124.8 245|vim-runtime 2:9.0.1378-2+deb12u2 7026.
 libpcap0.8 1.10.3-1 156.7 368|tcpdump 4.99.3-1 466.9 1332
 wget 1.21.3-1+deb12u1 937.3 3521|xxd 2:9.0.1378-2+deb12u2 84.1 135`;
 
-/** Name: its commands: all that comes with it, in apt's order: what apt suggests besides. Lines go on indented. */
-export const wanted = `
+/**
+ * Each row is `name: commands : all packages installed, in apt's order : suggested packages`. An
+ * indented line continues the row.
+ */
+export const toolTable = `
 curl: curl : libssl3 openssl ca-certificates krb5-locales libbrotli1 libkrb5support0 libk5crypto3
   libkeyutils1 libkrb5-3 libgssapi-krb5-2 libsasl2-modules-db libsasl2-2 libldap-2.5-0 libnghttp2-14 libpsl5
   librtmp1 libssh2-1 libcurl4 curl libldap-common libsasl2-modules publicsuffix : krb5-doc krb5-user

@@ -1,36 +1,36 @@
-/** The part of pcap-filter(7) that people type: protocols, hosts, nets and ports, with and, or, not. */
+/** The common subset of pcap-filter(7): protocols, hosts, nets and ports, with and, or, not. */
 import { isInCidr, isIp } from '../../../../host/net/address.ts';
 import type { Packet } from '../../../../host/net/packet.ts';
 import { UsageError } from '../../../numbers.ts';
 
-/** What a filter looks at. */
+/** The packet fields that a filter tests. */
 export type Header = Pick<Packet, 'protocol' | 'src' | 'sport' | 'dst' | 'dport'>;
 export type Filter = (header: Header) => boolean;
 type EndTest = (ip: string, port: number | undefined) => boolean;
 
-const mistake = (why = 'syntax error') => new UsageError(`can't parse filter expression: ${why}`);
+const syntaxError = (why = 'syntax error') =>
+  new UsageError(`can't parse filter expression: ${why}`);
 
-/** The words of an expression. */
-export const tokensOf = (text: string): readonly string[] =>
+export const tokenizeFilter = (text: string): readonly string[] =>
   text.match(/&&|\|\||[()!]|[^\s()!&|]+|\S/g) ?? [];
 
-/** Names of hosts in it, which have to be looked up before it can be read. */
-export const namesIn = (tokens: readonly string[]): readonly string[] =>
+/** Returns the host names in an expression, which must be resolved before it is compiled. */
+export const hostNamesIn = (tokens: readonly string[]): readonly string[] =>
   tokens.filter((token, at) => tokens[at - 1] === 'host' && !isIp(token));
 
-/** @throws BadWord for what is no expression. */
-export function filterOf(tokens: readonly string[]): Filter {
+/** Compiles a filter expression. Throws a UsageError if it is invalid. */
+export function compileFilter(tokens: readonly string[]): Filter {
   if (tokens.length === 0) return () => true;
-  const reader = new Reader(tokens);
+  const reader = new FilterParser(tokens);
   const filter = reader.chain();
-  if (!reader.isAtEnd) throw mistake();
+  if (!reader.isAtEnd) throw syntaxError();
   return filter;
 }
 
-class Reader {
+class FilterParser {
   private readonly tokens: readonly string[];
   private at = 0;
-  /** `port 80 or 443`: a value alone is of the kind before it. */
+  /** In `port 80 or 443`, a bare value has the previous qualifier. */
   private last = { side: '', kind: 'host' };
 
   constructor(tokens: readonly string[]) {
@@ -41,7 +41,7 @@ class Reader {
     return this.at >= this.tokens.length;
   }
 
-  /** `and` and `or` bind alike, from the left. */
+  /** `and` and `or` have equal precedence and associate to the left. */
   chain(): Filter {
     let filter = this.term();
     for (;;) {
@@ -61,7 +61,7 @@ class Reader {
     }
     if (this.take(/^\($/) !== undefined) {
       const inner = this.chain();
-      if (this.take(/^\)$/) === undefined) throw mistake();
+      if (this.take(/^\)$/) === undefined) throw syntaxError();
       return inner;
     }
     if (this.tokens[this.at]?.includes('['))
@@ -103,10 +103,10 @@ function endTest(kind: string, value: string): EndTest {
       .split('-')
       .map((one) => services.get(one) ?? Number.parseInt(one));
     if (Number.isNaN(from + to))
-      throw mistake(value === '' ? undefined : `unknown port '${value}'`);
+      throw syntaxError(value === '' ? undefined : `unknown port '${value}'`);
     return (_, port) => port !== undefined && port >= from && port <= to;
   }
   const [address = '', length = '32'] = value.split('/');
-  if (!isIp(address) || !/^([12]?\d|3[0-2])$/.test(length)) throw mistake();
+  if (!isIp(address) || !/^([12]?\d|3[0-2])$/.test(length)) throw syntaxError();
   return (ip) => isInCidr(ip, `${address}/${length}`);
 }

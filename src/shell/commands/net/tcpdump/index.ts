@@ -1,7 +1,7 @@
 /**
- * tcpdump 4.99: the packets that pass a device, as they pass it.
- * Simplified: it prints numbers for names, and neither sequence numbers, windows nor ARP; it leaves out
- * the cluster's own talk (the API, probes, etcd) and ssh, and writes no files.
+ * tcpdump 4.99: prints packets as they pass a device. Simplified: tcpdump prints addresses and
+ * ports as numbers, and shows no sequence numbers, windows or ARP. It omits ssh and the cluster's
+ * own traffic (API, probes, etcd), and cannot write capture files.
  */
 import { Inbox, isCapable, type Process, take } from '../../../../host/index.ts';
 import type { Namespace } from '../../../../host/net/namespace.ts';
@@ -12,8 +12,8 @@ import type { CapturedPacket } from '../../../../host/net/tap.ts';
 import { formatTime } from '../../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../../command.ts';
-import { type Filter, filterOf, type Header, namesIn, tokensOf } from './filter.ts';
-import { headOf, lineOf, textOf } from './line.ts';
+import { type Filter, compileFilter, type Header, hostNamesIn, tokenizeFilter } from './filter.ts';
+import { formatHeader, formatPacket, packetText } from './line.ts';
 
 const options = {
   valued: 'icsTrw',
@@ -37,13 +37,13 @@ export const tcpdump = command('tcpdump', options, function* (process, words) {
   }
   if (device !== 'any' && !devices.has(device))
     return failWith(process, `${device}: No such device exists\n(No such device exists)`);
-  let tokens = tokensOf(words.operands.join(' '));
-  for (const name of namesIn(tokens)) {
+  let tokens = tokenizeFilter(words.operands.join(' '));
+  for (const name of hostNamesIn(tokens)) {
     const ip = yield* resolve(process, name);
     if (ip === undefined) return failWith(process, `unknown host '${name}'`);
     tokens = tokens.map((token) => (token === name ? ip : token));
   }
-  return yield* capture(process, words, device, filterOf(tokens));
+  return yield* capture(process, words, device, compileFilter(tokens));
 });
 
 function* capture(
@@ -59,12 +59,12 @@ function* capture(
       `listening on ${device}, link-type ${link}, snapshot length 262144 bytes\n`,
   );
   const lines = new Inbox<string>();
-  const tap = (sighting: CapturedPacket): void => {
-    const { namespace, packet } = sighting;
-    if (namespace !== process.net.name || (device !== 'any' && sighting.device !== device)) return;
-    // What it prints may travel by ssh, and would be printed in its turn.
+  const tap = (captured: CapturedPacket): void => {
+    const { namespace, packet } = captured;
+    if (namespace !== process.net.name || (device !== 'any' && captured.device !== device)) return;
+    // Skip ssh: this output may travel over it, and would be captured again.
     if (packet.protocol === 'tcp' && (packet.sport === 22 || packet.dport === 22)) return;
-    if (filter(outermost(sighting))) lines.push(shown(process, sighting, words));
+    if (filter(outermost(captured))) lines.push(formatCapture(process, captured, words));
   };
   const { taps } = stackOf(process).path;
   taps.add(tap);
@@ -74,7 +74,7 @@ function* capture(
     return signal === 'SIGINT' || signal === 'SIGTERM';
   };
   let count = 0;
-  for (const most = Number(words.value('c') ?? Infinity); count < most; count += 1) {
+  for (const maxCount = Number(words.value('c') ?? Infinity); count < maxCount; count += 1) {
     const line = yield* take(lines);
     if (line === undefined) break;
     process.print(line);
@@ -87,11 +87,11 @@ function* capture(
   return 0;
 }
 
-/** A filter does not look into a tunnel. */
+/** Returns the outer header. A filter does not look inside a tunnel. */
 const outermost = ({ packet, tunnel }: CapturedPacket): Header =>
   tunnel === undefined
     ? packet
-    : // Linux chooses the port by the inner packet, so that one flow keeps one.
+    : // Linux derives the source port from the inner packet, so each flow keeps one port.
       {
         ...tunnel,
         protocol: 'udp',
@@ -99,17 +99,21 @@ const outermost = ({ packet, tunnel }: CapturedPacket): Header =>
         dport: vxlanPort,
       };
 
-function shown({ site }: Process, sighting: CapturedPacket, { has, value }: ParsedArgs): string {
-  const { packet, device, direction, tunnel } = sighting;
+function formatCapture(
+  { site }: Process,
+  captured: CapturedPacket,
+  { has, value }: ParsedArgs,
+): string {
+  const { packet, device, direction, tunnel } = captured;
   const micros = Math.floor(((site.clock % 1000) + (site.now % 1)) * 1000);
   const time = `${formatTime(site.clock).slice(11, 19)}.${String(micros).padStart(6, '0')} `;
   const place = value('i') === 'any' ? `${device.padEnd(5)} ${direction.padEnd(3)} ` : '';
-  // The port that Linux has for VXLAN is registered for another protocol, and tcpdump goes by that.
+  // Linux's VXLAN port is registered for OTV, and tcpdump decodes by port.
   const wrapping =
     value('T') === 'vxlan'
       ? 'VXLAN, flags [I] (0x08), vni 1'
       : 'OTV, flags [I] (0x08), overlay 0, instance 1';
-  const outer = tunnel === undefined ? '' : `${headOf(outermost(sighting))}${wrapping}\n`;
-  const text = has('A') ? textOf(packet).replaceAll('\r', '') : '';
-  return `${has('t') ? '' : time}${place}${outer}${lineOf(packet)}\n${text && `${text}\n`}`;
+  const outer = tunnel === undefined ? '' : `${formatHeader(outermost(captured))}${wrapping}\n`;
+  const text = has('A') ? packetText(packet).replaceAll('\r', '') : '';
+  return `${has('t') ? '' : time}${place}${outer}${formatPacket(packet)}\n${text && `${text}\n`}`;
 }

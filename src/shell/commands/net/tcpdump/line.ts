@@ -1,4 +1,4 @@
-/** What tcpdump prints of a packet. */
+/** Formats packets as tcpdump does. */
 import { isDnsAnswer, isDnsQuery } from '../../../../host/net/dns.ts';
 import { textOfPayload } from '../../../../host/net/http-text.ts';
 import type { Packet, PacketKind } from '../../../../host/net/packet.ts';
@@ -13,24 +13,24 @@ const flags: Partial<Record<PacketKind, string>> = {
   RST: 'R.',
 };
 
-/** `IP 10.244.1.2.41000 > 10.244.2.2.80: `. */
-export const headOf = ({ protocol, src, sport, dst, dport }: Header): string =>
+/** Formats a header like `IP 10.244.1.2.41000 > 10.244.2.2.80: `. */
+export const formatHeader = ({ protocol, src, sport, dst, dport }: Header): string =>
   protocol === 'icmp' ? `IP ${src} > ${dst}: ` : `IP ${src}.${sport} > ${dst}.${dport}: `;
 
-/** A packet's line, without its time. */
-export const lineOf = (packet: Packet): string =>
-  headOf(packet) + { tcp: segment, udp: datagram, icmp: message }[packet.protocol](packet);
+/** Formats a packet's line, without the timestamp. */
+export const formatPacket = (packet: Packet): string =>
+  formatHeader(packet) + { tcp: segment, udp: datagram, icmp: message }[packet.protocol](packet);
 
-/** What it carries; empty where that is nothing, or no text. */
-export const textOf = ({ payload }: Packet): string => textOfPayload(payload) ?? '';
+/** Returns a packet's payload as text, or the empty string if it has no text. */
+export const packetText = ({ payload }: Packet): string => textOfPayload(payload) ?? '';
 
 const lengthOf = (packet: Packet): number =>
-  byteLength(textOf(packet) || (JSON.stringify(packet.payload) ?? ''));
+  byteLength(packetText(packet) || (JSON.stringify(packet.payload) ?? ''));
 
 function segment(packet: Packet): string {
   const { kind, sport, dport } = packet;
   const isWeb = [sport, dport].some((port) => port === 80 || port === 8080);
-  const [first = ''] = isWeb ? textOf(packet).split(/\r?\n/, 1) : [];
+  const [first = ''] = isWeb ? packetText(packet).split(/\r?\n/, 1) : [];
   return `Flags [${flags[kind] ?? '.'}], length ${lengthOf(packet)}${first && `: HTTP: ${first}`}`;
 }
 

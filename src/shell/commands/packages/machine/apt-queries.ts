@@ -1,17 +1,17 @@
-/** What `apt` and `apt-cache` tell of packages without changing any. */
-import { size } from '../archive.ts';
+/** The read-only commands of `apt` and `apt-cache`. */
+import { formatAptSize } from '../archive.ts';
 import type { AptJob } from './apt-transaction.ts';
-import type { Offer } from './lists.ts';
-import { compareVersions, fits, upgradesIn, versionsOf } from './resolver.ts';
+import type { PackageOffer } from './lists.ts';
+import { compareVersions, matchesWildcard, availableUpgrades, versionsOf } from './resolver.ts';
 
 type Query = (job: AptJob, names: readonly string[]) => string;
 
-/** The address as it is written in the sources, not the one that downloads are sent on to. */
-const placeOf = ({ from }: Offer): string =>
+/** Returns a package's origin as written in the sources, before any redirect. */
+const originOf = ({ from }: PackageOffer): string =>
   `${from.replace('prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:', 'pkgs.k8s.io')} Packages`;
 
-/** Each version once, newest first; the installed one, too, when no source has it. */
-function versions(job: AptJob, name: string): readonly Offer[] {
+/** Returns each version once, newest first, including an installed one that no source has. */
+function versions(job: AptJob, name: string): readonly PackageOffer[] {
   const own = job.installed.get(name);
   return [...job.offers.filter((one) => one.name === name), ...(own === undefined ? [] : [own])]
     .filter((one, i, all) => all.findIndex(({ version }) => version === one.version) === i)
@@ -19,7 +19,7 @@ function versions(job: AptJob, name: string): readonly Offer[] {
 }
 
 const madison = (job: AptJob, name: string): readonly string[] =>
-  versionsOf(job, name).map((one) => `${name.padStart(10)} | ${one.version} | ${placeOf(one)}`);
+  versionsOf(job, name).map((one) => `${name.padStart(10)} | ${one.version} | ${originOf(one)}`);
 
 function policy(job: AptJob, name: string): readonly string[] {
   const all = versions(job, name);
@@ -29,7 +29,7 @@ function policy(job: AptJob, name: string): readonly string[] {
     `${name}:\n  Installed: ${own?.version ?? '(none)'}\n  Candidate: ${all[0].version}\n  Version table:`,
     ...all.flatMap((one) => [
       ` ${one.version === own?.version ? '***' : '   '} ${one.version} ${one === own ? 100 : 500}`,
-      ...(one === own ? [] : [`        500 ${placeOf(one)}`]),
+      ...(one === own ? [] : [`        500 ${originOf(one)}`]),
       ...(one.version === own?.version ? ['        100 /var/lib/dpkg/status'] : []),
     ]),
   ];
@@ -38,17 +38,19 @@ function policy(job: AptJob, name: string): readonly string[] {
 const show = (job: AptJob, name: string): readonly string[] =>
   versions(job, name).map(
     ({ version, depends, installedSize }) =>
-      `Package: ${name}\nVersion: ${version}\nInstalled-Size: ${size(installedSize)}\n` +
+      `Package: ${name}\nVersion: ${version}\nInstalled-Size: ${formatAptSize(installedSize)}\n` +
       (depends.length === 0 ? '' : `Depends: ${depends.join(', ')}\n`),
   );
 
 const list: Query = (job, patterns) => {
   const { installed, offers, words } = job;
   const among = words.has('upgradable')
-    ? upgradesIn(job)
+    ? availableUpgrades(job)
     : [...installed.values(), ...(words.has('installed') ? [] : offers)];
   const lines = [...new Set(among.map(({ name }) => name))]
-    .filter((name) => patterns.length === 0 || patterns.some((pattern) => fits(name, pattern)))
+    .filter(
+      (name) => patterns.length === 0 || patterns.some((pattern) => matchesWildcard(name, pattern)),
+    )
     .sort()
     .flatMap((name) => versions(job, name).slice(0, words.has('a') ? undefined : 1))
     .map(({ name, version, from }) => {
@@ -62,16 +64,16 @@ const list: Query = (job, patterns) => {
   return `Listing... Done\n${lines.join('')}`;
 };
 
-const ofEach =
+const perPackage =
   (lines: (job: AptJob, name: string) => readonly string[]): Query =>
   (job, names) =>
     names.flatMap((name) => lines(job, name).map((line) => `${line}\n`)).join('');
 
-/** By verb. */
-export const queries = (): ReadonlyMap<string, Query> =>
+/** The queries, by verb. */
+export const aptQueries = (): ReadonlyMap<string, Query> =>
   new Map([
     ['list', list],
-    ['madison', ofEach(madison)],
-    ['policy', ofEach(policy)],
-    ['show', ofEach(show)],
+    ['madison', perPackage(madison)],
+    ['policy', perPackage(policy)],
+    ['show', perPackage(show)],
   ]);

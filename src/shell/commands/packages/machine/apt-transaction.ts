@@ -1,47 +1,60 @@
-/** How apt tells what it is going to do, and how dpkg tells that it does it. */
+/** Runs an apt transaction, with the output of apt and dpkg. */
 import { type Process, sleep } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import type { ParsedArgs } from '../../../command.ts';
-import { listed, readAnswer, size } from '../archive.ts';
-import { archiveOf, notSimulated } from './lists.ts';
-import { type Catalogue, type Change, sizesOf, type Transaction, upgradesIn } from './resolver.ts';
-import { download, startUnits, takeAway, unpack } from './unpack.ts';
+import { formatAptList, readAnswer, formatAptSize } from '../archive.ts';
+import { archiveOf, notSimulatedNotice } from './lists.ts';
+import {
+  type PackageCatalogue,
+  type PackageChange,
+  transactionSizes,
+  type Transaction,
+  availableUpgrades,
+} from './resolver.ts';
+import { downloadPackage, startUnits, uninstall, unpackPackage } from './unpack.ts';
 
 /** One run of apt. */
-export interface AptJob extends Catalogue {
+export interface AptJob extends PackageCatalogue {
   readonly process: Process;
   readonly words: ParsedArgs;
 }
 
-const namesOf = (changes: readonly Change[], kind: Change['kind']): readonly string[] =>
-  changes.filter((one) => one.kind === kind).map(({ offer }) => offer.name);
+const namesOf = (
+  changes: readonly PackageChange[],
+  kind: PackageChange['kind'],
+): readonly string[] => changes.filter((one) => one.kind === kind).map(({ offer }) => offer.name);
 
 const heldIn = ({ changes, removals }: Transaction): readonly string[] =>
   [...changes.map(({ old }) => old), ...removals].flatMap((one) => (one?.isHeld ? one.name : []));
 
 function summary(job: AptJob, transaction: Transaction): string {
   const { changes, removals } = transaction;
-  const names = (kind: Change['kind']) => namesOf(changes, kind);
-  const some = (kind: Change['kind'], word: string) =>
+  const names = (kind: PackageChange['kind']) => namesOf(changes, kind);
+  const some = (kind: PackageChange['kind'], word: string) =>
     names(kind).length === 0 ? '' : `${names(kind).length} ${word}, `;
-  const gone = removals.map(({ name }) => name);
+  const removed = removals.map(({ name }) => name);
   const more = changes.filter(({ isWanted }) => !isWanted);
-  const left = upgradesIn(job).filter(({ name }) => ![...names('upgrade'), ...gone].includes(name));
+  const left = availableUpgrades(job).filter(
+    ({ name }) => ![...names('upgrade'), ...removed].includes(name),
+  );
   return (
-    listed('The following additional packages will be installed:', namesOf(more, 'install')) +
-    listed('The following packages will be REMOVED:', gone) +
-    listed('The following NEW packages will be installed:', names('install')) +
-    listed('The following held packages will be changed:', heldIn(transaction)) +
-    listed('The following packages will be upgraded:', names('upgrade')) +
-    listed('The following packages will be DOWNGRADED:', names('downgrade')) +
+    formatAptList(
+      'The following additional packages will be installed:',
+      namesOf(more, 'install'),
+    ) +
+    formatAptList('The following packages will be REMOVED:', removed) +
+    formatAptList('The following NEW packages will be installed:', names('install')) +
+    formatAptList('The following held packages will be changed:', heldIn(transaction)) +
+    formatAptList('The following packages will be upgraded:', names('upgrade')) +
+    formatAptList('The following packages will be DOWNGRADED:', names('downgrade')) +
     `${names('upgrade').length} upgraded, ${names('install').length} newly installed, ` +
     `${some('reinstall', 'reinstalled')}${some('downgrade', 'downgraded')}` +
-    `${gone.length} to remove and ${left.length} not upgraded.\n`
+    `${removed.length} to remove and ${left.length} not upgraded.\n`
   );
 }
 
-/** Tells what is to come, asks when that is more than was asked for, and does it. */
-export function* carryOut(job: AptJob, transaction: Transaction): Coroutine<number> {
+/** Prints the plan, asks for confirmation if it does more than was requested, and applies it. */
+export function* runAptTransaction(job: AptJob, transaction: Transaction): Coroutine<number> {
   const { process, words } = job;
   const { changes, removals } = transaction;
   const [verb] = words.operands;
@@ -59,15 +72,15 @@ export function* carryOut(job: AptJob, transaction: Transaction): Coroutine<numb
   const refusal =
     words.has('y') && risk !== undefined
       ? `E: ${risk} and -y was used without --allow-${flag}.\n`
-      : changes.map(({ offer }) => (offer.isAbsent ? notSimulated(offer) : '')).join('');
+      : changes.map(({ offer }) => (offer.isAbsent ? notSimulatedNotice(offer) : '')).join('');
   process.printError(refusal);
   if (refusal !== '') return 100;
-  const { fetched, growth } = sizesOf(transaction);
-  if (fetched > 0) process.print(`Need to get ${size(fetched)} of archives.\n`);
+  const { fetched, growth } = transactionSizes(transaction);
+  if (fetched > 0) process.print(`Need to get ${formatAptSize(fetched)} of archives.\n`);
   process.print(
     growth < 0
-      ? `After this operation, ${size(-growth)} disk space will be freed.\n`
-      : `After this operation, ${growth === 0 ? '0 B' : size(growth)} of additional disk space will be used.\n`,
+      ? `After this operation, ${formatAptSize(-growth)} disk space will be freed.\n`
+      : `After this operation, ${growth === 0 ? '0 B' : formatAptSize(growth)} of additional disk space will be used.\n`,
   );
   const isAsAsked =
     verb === 'install' &&
@@ -83,30 +96,41 @@ export function* carryOut(job: AptJob, transaction: Transaction): Coroutine<numb
   if (fetched > 0) yield* fetchAll(process, changes, fetched);
   for (const one of removals) {
     process.print(`Removing ${one.name} (${one.version}) ...\n`);
-    takeAway(process, one, verb === 'purge' || words.has('purge'));
+    uninstall(process, one, verb === 'purge' || words.has('purge'));
   }
-  yield* setUp(process, changes);
-  if (changes.length > 0) process.print(afterwards(process, changes));
+  yield* unpackAndConfigure(process, changes);
+  if (changes.length > 0) process.print(postInstallOutput(process, changes));
   return 0;
 }
 
-function* fetchAll(process: Process, changes: readonly Change[], kilobytes: number): Coroutine {
+function* fetchAll(
+  process: Process,
+  changes: readonly PackageChange[],
+  kilobytes: number,
+): Coroutine {
   for (const [i, { offer }] of changes.entries()) {
-    yield* download(process, offer);
+    yield* downloadPackage(process, offer);
     const what = offer.from.endsWith('amd64') ? `${offer.name} amd64` : offer.name;
-    process.print(`Get:${i + 1} ${offer.from} ${what} ${offer.version} [${size(offer.size)}]\n`);
+    process.print(
+      `Get:${i + 1} ${offer.from} ${what} ${offer.version} [${formatAptSize(offer.size)}]\n`,
+    );
   }
   const seconds = Math.max(1, Math.round(kilobytes / 8_000));
-  process.print(`Fetched ${size(kilobytes)} in ${seconds}s (${size(kilobytes / seconds)}/s)\n`);
+  process.print(
+    `Fetched ${formatAptSize(kilobytes)} in ${seconds}s (${formatAptSize(kilobytes / seconds)}/s)\n`,
+  );
 }
 
-/** dpkg's part: all are unpacked before the first is started. */
-export function* setUp(process: Process, changes: readonly Change[]): Coroutine {
+/** The dpkg phase: unpacks all packages, then configures each. */
+export function* unpackAndConfigure(
+  process: Process,
+  changes: readonly PackageChange[],
+): Coroutine {
   for (const [i, change] of changes.entries()) {
     const { kind, old, offer } = change;
     const { name, version } = offer;
     yield* sleep(200);
-    unpack(process, change);
+    unpackPackage(process, change);
     if (kind === 'downgrade') {
       process.printError(`dpkg: warning: downgrading ${name} from ${old?.version} to ${version}\n`);
     }
@@ -125,8 +149,8 @@ export function* setUp(process: Process, changes: readonly Change[]): Coroutine 
   }
 }
 
-/** Triggers, and what needrestart says of services whose programs were replaced. */
-function afterwards(process: Process, changes: readonly Change[]): string {
+/** Returns the output of triggers, and of needrestart for services whose programs were replaced. */
+function postInstallOutput(process: Process, changes: readonly PackageChange[]): string {
   const units = changes.flatMap(({ old, offer }) => (old ? archiveOf(process, offer).units : []));
   return (
     'Processing triggers for man-db (2.12.0-4build2) ...\n' +

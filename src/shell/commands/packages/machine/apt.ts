@@ -1,32 +1,32 @@
-/** `apt` and `apt-get` (2.8) on a machine: what they install comes out of repositories and stays. */
+/** `apt` and `apt-get` (2.8) on a machine: they install packages from repositories. */
 import type { Process } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { parseArgs } from '../../../command.ts';
-import { listed } from '../archive.ts';
-import { queries } from './apt-queries.ts';
-import { type AptJob, carryOut } from './apt-transaction.ts';
-import { archiveOf, laterPatch, leftOut, type Offer } from './lists.ts';
+import { formatAptList } from '../archive.ts';
+import { aptQueries } from './apt-queries.ts';
+import { type AptJob, runAptTransaction } from './apt-transaction.ts';
+import { archiveOf, laterPatchNotice, skippedToolNotice, type PackageOffer } from './lists.ts';
 import {
   compareVersions,
-  fits,
-  toInstall,
-  toRemove,
-  unneeded,
-  upgradesIn,
+  matchesWildcard,
+  planInstall,
+  planRemoval,
+  findOrphans,
+  availableUpgrades,
   versionsOf,
 } from './resolver.ts';
-import { catalogueOn, update } from './update.ts';
+import { readCatalogue, aptUpdate } from './update.ts';
 
-/** A tool may have come with the system. */
-const isShipped = (process: Process, offer: Offer): boolean =>
+/** Whether a tool is preinstalled on the system. */
+const isPreinstalled = (process: Process, offer: PackageOffer): boolean =>
   offer.url === '' &&
   Object.keys(archiveOf(process, offer).files).every((path) => process.files.stat(path));
 
 /** @param asked `kubelet`, `kubelet=1.33.1-1.1`, `kubelet=1.33.*`. */
 function* install(job: AptJob, asked: readonly string[]): Coroutine<number> {
   const { process, installed, words } = job;
-  const isAgain = words.has('reinstall') || words.operands[0] === 'reinstall';
-  const wanted: Offer[] = [];
+  const isReinstall = words.has('reinstall') || words.operands[0] === 'reinstall';
+  const wanted: PackageOffer[] = [];
   let problems = '';
   for (const word of asked) {
     const [name = '', version = '*'] = word.split(/=(.*)/s);
@@ -34,25 +34,25 @@ function* install(job: AptJob, asked: readonly string[]): Coroutine<number> {
     const known = [...versionsOf(job, name), ...(own === undefined ? [] : [own])];
     const offer = known
       .sort((a, b) => compareVersions(b.version, a.version))
-      .find((one) => fits(one.version, version));
+      .find((one) => matchesWildcard(one.version, version));
     if (offer === undefined) {
-      const note = leftOut(name);
+      const note = skippedToolNotice(name);
       if (known.length > 0)
-        problems += `E: Version '${version}' for '${name}' was not found\n${laterPatch(word)}`;
+        problems += `E: Version '${version}' for '${name}' was not found\n${laterPatchNotice(word)}`;
       else if (note !== undefined) process.printError(note);
       else problems += `E: Unable to locate package ${name}\n`;
-    } else if (!isAgain && (offer.version === own?.version || isShipped(process, offer))) {
+    } else if (!isReinstall && (offer.version === own?.version || isPreinstalled(process, offer))) {
       process.print(`${name} is already the newest version (${offer.version}).\n`);
     } else wanted.push(offer);
   }
   process.printError(problems);
-  return problems === '' ? yield* bring(job, wanted) : 100;
+  return problems === '' ? yield* resolveAndInstall(job, wanted) : 100;
 }
 
-function* bring(job: AptJob, wanted: readonly Offer[]): Coroutine<number> {
-  const way = toInstall(job, wanted);
-  if ('changes' in way) return yield* carryOut(job, way);
-  const why = way.relation === 'Depends' ? ' but it is not installable' : '';
+function* resolveAndInstall(job: AptJob, wanted: readonly PackageOffer[]): Coroutine<number> {
+  const plan = planInstall(job, wanted);
+  if ('changes' in plan) return yield* runAptTransaction(job, plan);
+  const why = plan.relation === 'Depends' ? ' but it is not installable' : '';
   job.process.print(
     'Some packages could not be installed. This may mean that you have\n' +
       'requested an impossible situation or if you are using the unstable\n' +
@@ -60,19 +60,19 @@ function* bring(job: AptJob, wanted: readonly Offer[]): Coroutine<number> {
       'or been moved out of Incoming.\n' +
       'The following information may help to resolve the situation:\n\n' +
       'The following packages have unmet dependencies:\n' +
-      ` ${way.of.name} : ${way.relation}: ${way.other}${why}\n`,
+      ` ${plan.of.name} : ${plan.relation}: ${plan.other}${why}\n`,
   );
   job.process.printError('E: Unable to correct problems, you have held broken packages.\n');
   return 100;
 }
 
 function* upgrade(job: AptJob): Coroutine<number> {
-  const all = upgradesIn(job);
+  const all = availableUpgrades(job);
   const held = all.map(({ name }) => name).filter((name) => job.installed.get(name)?.isHeld);
   job.process.print(
-    `Calculating upgrade... Done\n${listed('The following packages have been kept back:', held)}`,
+    `Calculating upgrade... Done\n${formatAptList('The following packages have been kept back:', held)}`,
   );
-  return yield* bring(
+  return yield* resolveAndInstall(
     job,
     all.filter(({ name }) => !held.includes(name)),
   );
@@ -81,16 +81,16 @@ function* upgrade(job: AptJob): Coroutine<number> {
 function* remove(job: AptJob, patterns: readonly string[]): Coroutine<number> {
   const { process, installed, words } = job;
   const unwanted = patterns.flatMap((pattern) => {
-    const found = [...installed.values()].filter(({ name }) => fits(name, pattern));
+    const found = [...installed.values()].filter(({ name }) => matchesWildcard(name, pattern));
     if (found.length === 0)
       process.print(`Package '${pattern}' is not installed, so not removed\n`);
     return found;
   });
-  const removals = toRemove(job, unwanted);
+  const removals = planRemoval(job, unwanted);
   if (words.operands[0] === 'autoremove' || words.has('autoremove')) {
-    removals.push(...unneeded(job, removals));
+    removals.push(...findOrphans(job, removals));
   }
-  return yield* carryOut(job, { changes: [], removals });
+  return yield* runAptTransaction(job, { changes: [], removals });
 }
 
 const lock = '/var/lib/dpkg/lock-frontend';
@@ -109,7 +109,7 @@ export function* aptOnMachine(process: Process, name: string): Coroutine<number>
       '\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n',
     );
   }
-  const query = name === 'apt-get' ? undefined : queries().get(verb);
+  const query = name === 'apt-get' ? undefined : aptQueries().get(verb);
   const changes = /^(update|(re)?install|(auto)?(remove|clean)|purge|(dist-|full-)?upgrade)$/;
   if (query === undefined && (name === 'apt-cache' || !changes.test(verb))) {
     return fail(
@@ -118,14 +118,14 @@ export function* aptOnMachine(process: Process, name: string): Coroutine<number>
         : `E: Invalid operation ${verb}\n`,
     );
   }
-  if (verb === 'update') return yield* update(process, name === 'apt');
+  if (verb === 'update') return yield* aptUpdate(process, name === 'apt');
   if (query === undefined && process.identity.uid !== 0) {
     return fail(
       `E: Could not open lock file ${lock} - open (13: Permission denied)\n` +
         `E: Unable to acquire the dpkg frontend lock (${lock}), are you root?\n`,
     );
   }
-  const catalogue = catalogueOn(process);
+  const catalogue = readCatalogue(process);
   if (typeof catalogue === 'string') return fail(catalogue);
   const job = { ...catalogue, process, words };
   if (query !== undefined) process.print(query(job, names));

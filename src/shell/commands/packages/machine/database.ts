@@ -1,14 +1,16 @@
-/** What is installed on a machine: dpkg's file or rpm's, both in the form of the first. */
+/**
+ * The database of installed packages. dpkg's and rpm's both use the format of dpkg's status file.
+ */
 import { type Files, type FileTable, parentOf } from '../../../../host/index.ts';
 import { kubernetesVersion } from '../../../../k8s/client/index.ts';
-import { fieldOf, type Offer, readOffer } from './lists.ts';
+import { controlField, type PackageOffer, readOffer } from './lists.ts';
 
 const dpkgDatabase = '/var/lib/dpkg/status';
 export const rpmDatabase = '/var/lib/rpm/rpmdb.sqlite';
 
-export interface Installed extends Offer {
+export interface InstalledPackage extends PackageOffer {
   readonly isHeld: boolean;
-  /** Nobody asked for it: another package needs it. */
+  /** Whether it was installed only as a dependency. */
   readonly isAutomatic: boolean;
 }
 
@@ -16,10 +18,11 @@ const pathOn = (files: Files): string =>
   files.stat(rpmDatabase) === undefined ? dpkgDatabase : rpmDatabase;
 
 /**
- * @param rows name, version, and what it depends on.
- * @param url of an archive, with `NAME` and `VERSION` in it.
+ * Parses a table of preinstalled packages.
+ * @param rows name, version and dependencies.
+ * @param url an archive's URL, with the placeholders `NAME` and `VERSION`.
  */
-const shipped = (rows: string, url = ''): readonly Installed[] =>
+const preinstalled = (rows: string, url = ''): readonly InstalledPackage[] =>
   rows.split('|').map((row) => {
     const [name = '', version = '', ...depends] = row.split(' ');
     const own = url.replace('NAME', name).replace('VERSION', version);
@@ -27,10 +30,10 @@ const shipped = (rows: string, url = ''): readonly Installed[] =>
     return { ...readOffer('', 'anaconda'), name, version, depends, url: own, ...marks };
   });
 
-/** What the installer has left, as far as somebody asks for it, and what has made a node of it. */
-function fromTheStart(files: Files): readonly Installed[] {
+/** Returns the packages of a fresh machine: the relevant part of the OS, and any node packages. */
+function initialPackages(files: Files): readonly InstalledPackage[] {
   if (pathOn(files) === rpmDatabase) {
-    return shipped(
+    return preinstalled(
       'ca-certificates 2024.2.69_v8.0.303-91.4.el9_4|curl 7.76.1-31.el9|' +
         'device-mapper-persistent-data 1.1.0-1.el9|dnf-plugins-core 4.3.0-20.el9|' +
         'firewalld 1.3.4-9.el9_5|iproute-tc 6.11.0-1.el9|jq 1.6-17.el9|lvm2 9:2.03.28-6.el9|' +
@@ -40,29 +43,30 @@ function fromTheStart(files: Files): readonly Installed[] {
     );
   }
   const system = ubuntuPackages();
-  if (files.stat('/usr/sbin/haproxy')) return [...system, ...shipped('haproxy 2.8.5-1ubuntu3.3')];
+  if (files.stat('/usr/sbin/haproxy'))
+    return [...system, ...preinstalled('haproxy 2.8.5-1ubuntu3.3')];
   if (files.stat('/etc/default/kubelet') === undefined) return system;
   return nodePackages(kubernetesVersion);
 }
 
-const ubuntuPackages = (): readonly Installed[] =>
-  shipped(
+const ubuntuPackages = (): readonly InstalledPackage[] =>
+  preinstalled(
     'ca-certificates 20240203|curl 8.5.0-2ubuntu10.6|gnupg 2.4.4-2ubuntu17|gpg 2.4.4-2ubuntu17|' +
       'lsb-release 12.0-2|openssh-server 1:9.6p1-3ubuntu13.11|software-properties-common 0.99.49.2|' +
       'tar 1.35+dfsg-3build1|ufw 0.36.2-6',
   );
 
 /** Returns the packages of an Ubuntu node at a Kubernetes release, such as `v1.33.0`. */
-function nodePackages(release: string): readonly Installed[] {
+function nodePackages(release: string): readonly InstalledPackage[] {
   const version = `${release.slice(1)}-1.1`;
   return [
     ...ubuntuPackages(),
-    ...shipped('conntrack 1:1.4.8-1ubuntu1'),
-    ...shipped(
+    ...preinstalled('conntrack 1:1.4.8-1ubuntu1'),
+    ...preinstalled(
       'containerd.io 2.1.1-1~ubuntu.24.04~noble',
       'https://download.docker.com/linux/ubuntu/pool/NAME_VERSION_amd64.deb',
     ).map((one) => ({ ...one, provides: ['containerd'], conflicts: ['containerd', 'runc'] })),
-    ...shipped(
+    ...preinstalled(
       `cri-tools 1.33.0-1.1|kubeadm ${version} cri-tools|kubectl ${version}|` +
         `kubelet ${version} conntrack kubernetes-cni|kubernetes-cni 1.6.0-1.1`,
       'https://pkgs.k8s.io/core:/stable:/v1.33/deb/NAME_VERSION_amd64.deb',
@@ -70,26 +74,26 @@ function nodePackages(release: string): readonly Installed[] {
   ];
 }
 
-/** In the order in which lists show them. */
-export const byName = <T extends Offer>(packages: Iterable<T>): readonly T[] =>
+/** Sorts packages by name. */
+export const sortPackages = <T extends PackageOffer>(packages: Iterable<T>): readonly T[] =>
   [...packages].sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
 
-/** Packages by name. */
-export function installedOn(files: Files): Map<string, Installed> {
+/** Returns the installed packages, by name. */
+export function installedPackages(files: Files): Map<string, InstalledPackage> {
   const written = (files.read(pathOn(files)) ?? '')
     .split('\n\n')
     .filter(Boolean)
     .map((paragraph) => ({
-      ...readOffer(paragraph, fieldOf(paragraph, 'Origin')),
-      isHeld: fieldOf(paragraph, 'Status').startsWith('hold'),
-      isAutomatic: fieldOf(paragraph, 'Auto-Installed') === '1',
+      ...readOffer(paragraph, controlField(paragraph, 'Origin')),
+      isHeld: controlField(paragraph, 'Status').startsWith('hold'),
+      isAutomatic: controlField(paragraph, 'Auto-Installed') === '1',
     }));
-  const all = written.length > 0 ? written : byName(fromTheStart(files));
+  const all = written.length > 0 ? written : sortPackages(initialPackages(files));
   return new Map(all.map((one) => [one.name, one]));
 }
 
-/** A package's paragraph. */
-export const statusText = (one: Installed): string =>
+/** Formats a package's paragraph in the status file. */
+export const statusText = (one: InstalledPackage): string =>
   Object.entries({
     Package: one.name,
     Status: `${one.isHeld ? 'hold' : 'install'} ok installed`,
@@ -113,15 +117,15 @@ export function nodePackageDatabase(release: string): FileTable {
     ...one,
     isHeld: held.includes(one.name),
   }));
-  return { [dpkgDatabase]: byName(packages).map(statusText).join('\n') };
+  return { [dpkgDatabase]: sortPackages(packages).map(statusText).join('\n') };
 }
 
-/** Writes down what has become of a package; undefined: it is gone. */
-export function register(files: Files, name: string, one: Installed | undefined): void {
-  const installed = installedOn(files);
+/** Records a package as installed, or as removed if `one` is undefined. */
+export function recordPackage(files: Files, name: string, one: InstalledPackage | undefined): void {
+  const installed = installedPackages(files);
   if (one === undefined) installed.delete(name);
   else installed.set(name, one);
   const path = pathOn(files);
   files.makeDirectory(parentOf(path));
-  files.write(path, byName(installed.values()).map(statusText).join('\n'));
+  files.write(path, sortPackages(installed.values()).map(statusText).join('\n'));
 }

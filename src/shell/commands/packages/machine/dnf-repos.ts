@@ -1,20 +1,20 @@
-/** Where dnf fetches from: the files in /etc/yum.repos.d, and the lists that it keeps of them. */
+/** dnf's repositories: the files in /etc/yum.repos.d, and their cached metadata. */
 import { type Process, sleep } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { formatDate } from '../../date-format.ts';
 import { DnfError, progressLine } from './dnf-text.ts';
-import { fieldOf, type Offer, readList } from './lists.ts';
-import { fits } from './resolver.ts';
+import { controlField, type PackageOffer, readPackageList } from './lists.ts';
+import { matchesWildcard } from './resolver.ts';
 import { downloadMs } from './unpack.ts';
 
 export const reposFolder = '/etc/yum.repos.d';
 export const cacheFolder = '/var/cache/dnf';
 
-/** A section of a `.repo` file, with what the command line says of it. */
+/** A section of a `.repo` file, with the command line's overrides applied. */
 export interface Repo {
   readonly id: string;
   readonly name: string;
-  /** With a slash at its end; empty when the file names none. */
+  /** The base URL with a trailing slash, or empty if the file has none. */
   readonly base: string;
   readonly isEnabled: boolean;
   readonly checksSignatures: boolean;
@@ -24,7 +24,7 @@ export interface Repo {
 
 type Section = Map<string, string>;
 
-/** Sections by name; undefined when the text is no INI file. An indented line goes on with a value. */
+/** Parses an INI file into sections, or returns undefined. An indented line continues a value. */
 function readIni(text: string): Map<string, Section> | undefined {
   const sections = new Map<string, Section>();
   let section: Section | undefined;
@@ -47,23 +47,26 @@ function readIni(text: string): Map<string, Section> | undefined {
 const wordsOf = (text = ''): readonly string[] => text.split(/[\s,]+/).filter(Boolean);
 const isOn = (text = '1'): boolean => /^(1|true|yes|on)$/i.test(text);
 
-/** All that is given with options that may be repeated. @param names a pattern. */
-const given = ({ args }: Process, names: string): readonly string[] =>
+/**
+ * Returns all values of repeatable options.
+ * @param names a regular expression for their names.
+ */
+const optionValues = ({ args }: Process, names: string): readonly string[] =>
   [...args.join(' ').matchAll(new RegExp(` --(?:${names})[= ](\\S+)`, 'g'))].flatMap(([, value]) =>
     wordsOf(value),
   );
 
-/** All that the files name. */
-export function reposOf(process: Process): readonly Repo[] {
+/** Reads all repositories from the `.repo` files. */
+export function readRepos(process: Process): readonly Repo[] {
   const { files, web } = process.machine;
   const main = readIni(files.read('/etc/dnf/dnf.conf') ?? '')?.get('main');
-  const lifted = given(process, 'disableexcludes|setopt[= ]disable_excludes');
+  const lifted = optionValues(process, 'disableexcludes|setopt[= ]disable_excludes');
   const excluded = (id: string, section: Section | undefined) =>
     lifted.includes(id) || lifted.includes('all')
       ? []
       : wordsOf(section?.get('exclude') ?? section?.get('excludepkgs'));
   const isNamed = (id: string, option: string) =>
-    given(process, option).some((one) => fits(id, one));
+    optionValues(process, option).some((one) => matchesWildcard(id, one));
   const names = (files.list(reposFolder) ?? []).filter((name) => name.endsWith('.repo'));
   return names.flatMap((file) => {
     const path = `${reposFolder}/${file}`;
@@ -84,15 +87,15 @@ export function reposOf(process: Process): readonly Repo[] {
         excludes: [
           ...excluded(id, section),
           ...excluded('main', main),
-          ...given(process, 'exclude'),
+          ...optionValues(process, 'exclude'),
         ],
       };
     });
   });
 }
 
-/** Why nothing comes from an address, in librepo's words. */
-export function fetchProblem({ machine }: Process, url: string): string {
+/** Returns librepo's error message for a URL that cannot be fetched. */
+export function fetchErrorMessage({ machine }: Process, url: string): string {
   if (url.startsWith('file:')) {
     return `Curl error (37): Couldn't read a file:// file for ${url} [Couldn't open file ${url.slice(7)}]`;
   }
@@ -106,7 +109,7 @@ export function fetchProblem({ machine }: Process, url: string): string {
   return `Status code: ${host === 'pkgs.k8s.io' ? 403 : 404} for ${url} (IP: ${ip})`;
 }
 
-/** Another address is another list, under the same id, too. */
+/** The cache path includes the base URL, so that a changed URL fetches new metadata. */
 const cachePath = ({ id, base }: Repo): string =>
   `${cacheFolder}/${`${id}-${base}`.replace(/\W+/g, '-')}primary`;
 
@@ -116,12 +119,12 @@ function* fetchList(process: Process, repo: Repo): Coroutine {
   if (base === '') throw new DnfError(`Error: Cannot find a valid baseurl for repo: ${id}`);
   const url = `${base}repodata/repomd.xml`;
   const head = reach(url.split('/')[2] ?? '').problem === undefined ? web(url) : undefined;
-  const kilobytes = Number(fieldOf(head ?? '', 'Sizes').split(' ')[1] ?? 0);
+  const kilobytes = Number(controlField(head ?? '', 'Sizes').split(' ')[1] ?? 0);
   yield* sleep(downloadMs(kilobytes));
   process.print(progressLine(name, kilobytes));
   if (head === undefined) {
     throw new DnfError(
-      `Errors during downloading metadata for repository '${id}':\n  - ${fetchProblem(process, url)}\n` +
+      `Errors during downloading metadata for repository '${id}':\n  - ${fetchErrorMessage(process, url)}\n` +
         `Error: Failed to download metadata for repo '${id}': Cannot download repomd.xml: ` +
         'Cannot download repodata/repomd.xml: All mirrors were tried',
     );
@@ -130,12 +133,12 @@ function* fetchList(process: Process, repo: Repo): Coroutine {
   files.write(cachePath(repo), web(`${base}repodata/primary.xml`) ?? '');
 }
 
-/** What the repositories offer, and what they would without `exclude`. Missing lists are fetched. */
+/** Returns the available packages and those that `exclude` hides. Fetches missing metadata. */
 export function* loadOffers(
   process: Process,
   repos: readonly Repo[],
   isRefreshed: boolean,
-): Coroutine<{ offers: readonly Offer[]; excluded: readonly Offer[] }> {
+): Coroutine<{ offers: readonly PackageOffer[]; excluded: readonly PackageOffer[] }> {
   const { files, site } = process.machine;
   const missing = repos.filter((repo) => isRefreshed || files.read(cachePath(repo)) === undefined);
   for (const repo of missing) yield* fetchList(process, repo);
@@ -145,11 +148,14 @@ export function* loadOffers(
     const day = formatDate(at, '%a %b %e %H:%M:%S %Y');
     process.print(`Last metadata expiration check: ${age} ago on ${day}.\n`);
   }
-  const offers: Offer[] = [];
-  const excluded: Offer[] = [];
+  const offers: PackageOffer[] = [];
+  const excluded: PackageOffer[] = [];
   for (const repo of repos) {
-    for (const offer of readList(files.read(cachePath(repo)) ?? '', repo.id, repo.base)) {
-      (repo.excludes.some((pattern) => fits(offer.name, pattern)) ? excluded : offers).push(offer);
+    for (const offer of readPackageList(files.read(cachePath(repo)) ?? '', repo.id, repo.base)) {
+      (repo.excludes.some((pattern) => matchesWildcard(offer.name, pattern))
+        ? excluded
+        : offers
+      ).push(offer);
     }
   }
   return { offers, excluded };

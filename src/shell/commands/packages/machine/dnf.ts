@@ -1,53 +1,64 @@
-/** `dnf` (4.14), which `yum` is another name of. Simplified: no groups, modules, search or history. */
+/** `dnf` (4.14) and its alias `yum`. Simplified: dnf has no groups, modules, search or history. */
 import type { Process, Program } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { command, type ParsedArgs } from '../../../command.ts';
-import { byName, installedOn } from './database.ts';
-import { cacheFolder, fetchProblem, loadOffers, reposFolder, reposOf } from './dnf-repos.ts';
-import { DnfError, fullName, plainName, spread } from './dnf-text.ts';
-import { carryOut, type DnfJob } from './dnf-transaction.ts';
-import { laterPatch, leftOut, type Offer } from './lists.ts';
-import { compareVersions, fits, toInstall, toRemove, unneeded, upgradesIn } from './resolver.ts';
+import { sortPackages, installedPackages } from './database.ts';
+import { cacheFolder, fetchErrorMessage, loadOffers, reposFolder, readRepos } from './dnf-repos.ts';
+import { DnfError, fullName, plainName, rowFormatter } from './dnf-text.ts';
+import { runDnfTransaction, type DnfJob } from './dnf-transaction.ts';
+import { laterPatchNotice, skippedToolNotice, type PackageOffer } from './lists.ts';
+import {
+  compareVersions,
+  matchesWildcard,
+  planInstall,
+  planRemoval,
+  findOrphans,
+  availableUpgrades,
+} from './resolver.ts';
 import { rpm } from './rpm.ts';
 
-/** Those that a word means: `kubelet`, `kube*`, `kubelet-1.33.1`, `kubelet-1.33.1-*`; oldest first. */
-function meant<T extends Offer>(among: Iterable<T>, word: string): readonly T[] {
-  const names = (one: Offer) =>
+/**
+ * Returns the packages that match a spec (`kubelet`, `kube*`, `kubelet-1.33.1-*`), oldest first.
+ */
+function matchSpec<T extends PackageOffer>(among: Iterable<T>, word: string): readonly T[] {
+  const names = (one: PackageOffer) =>
     [fullName(one), plainName(one)]
       .flatMap((whole) => [whole, whole.replace('.x86_64', ''), whole.replace(/-[^-]*$/, '')])
       .concat(one.name, `${one.name}.x86_64`, one.provides);
   return [...among]
-    .filter((one) => names(one).some((name) => fits(name, word)))
+    .filter((one) => names(one).some((name) => matchesWildcard(name, word)))
     .sort((a, b) => compareVersions(a.version, b.version));
 }
 
-/** Of each name the last. */
-const newest = (offers: readonly Offer[]): readonly Offer[] => [
+/** Keeps the last package of each name. */
+const newest = (offers: readonly PackageOffer[]): readonly PackageOffer[] => [
   ...new Map(offers.map((one) => [one.name, one])).values(),
 ];
 
-/** `install`, `reinstall`, `upgrade` and `downgrade`: they differ in the versions that they take. */
+/**
+ * `install`, `reinstall`, `upgrade` and `downgrade`, which differ in the versions that they accept.
+ */
 function* install(job: DnfJob, verb: string, words: readonly string[]): Coroutine {
   const { process, installed } = job;
   const direction = { upgrade: 1, reinstall: 0, downgrade: -1 }[verb];
-  const wanted = verb === 'upgrade' && words.length === 0 ? [...upgradesIn(job)] : [];
+  const wanted = verb === 'upgrade' && words.length === 0 ? [...availableUpgrades(job)] : [];
   const unknown: string[] = [];
-  const order = ({ name, version }: Offer) => {
+  const order = ({ name, version }: PackageOffer) => {
     const own = installed.get(name);
     return own && Math.sign(compareVersions(version, own.version));
   };
   for (const word of words) {
-    const found = meant([...installed.values(), ...job.offers], word);
-    const note = found.length === 0 && leftOut(word);
+    const found = matchSpec([...installed.values(), ...job.offers], word);
+    const note = found.length === 0 && skippedToolNotice(word);
     if (note) process.printError(note);
     else if (found.length === 0) {
-      const isHidden = meant(job.excluded, word).length > 0;
+      const isHidden = matchSpec(job.excluded, word).length > 0;
       const why = isHidden ? 'All matches were filtered out by exclude filtering' : 'No match';
-      process.print(`${why} for argument: ${word}\n${laterPatch(word)}`);
+      process.print(`${why} for argument: ${word}\n${laterPatchNotice(word)}`);
       unknown.push(word);
     }
     if (verb !== 'install') {
-      wanted.push(...newest(meant(job.offers, word).filter((one) => order(one) === direction)));
+      wanted.push(...newest(matchSpec(job.offers, word).filter((one) => order(one) === direction)));
       continue;
     }
     for (const one of newest(found)) {
@@ -56,50 +67,53 @@ function* install(job: DnfJob, verb: string, words: readonly string[]): Coroutin
     }
   }
   if (unknown.length > 0) throw new DnfError(`Error: Unable to find a match: ${unknown.join(' ')}`);
-  const way = toInstall(job, wanted);
-  if ('changes' in way) return yield* carryOut(job, way);
+  const plan = planInstall(job, wanted);
+  if ('changes' in plan) return yield* runDnfTransaction(job, plan);
   throw new DnfError(
     'Error: \n Problem: cannot install the best candidate for the job\n' +
-      `  - nothing provides ${way.other} needed by ${fullName(way.of)} from ${way.of.from}\n` +
+      `  - nothing provides ${plan.other} needed by ${fullName(plan.of)} from ${plan.of.from}\n` +
       "(try to add '--skip-broken' to skip uninstallable packages or '--nobest' to use not only best candidate packages)",
   );
 }
 
 function* remove(job: DnfJob, words: readonly string[]): Coroutine {
   const named = words.flatMap((word) => {
-    const found = meant(job.installed.values(), word);
+    const found = matchSpec(job.installed.values(), word);
     if (found.length === 0) job.process.print(`No match for argument: ${word}\n`);
     return found;
   });
   if (named.length === 0 && words.length > 0)
     job.process.printError('No packages marked for removal.\n');
-  const going = toRemove(job, named);
+  const removing = planRemoval(job, named);
   const removals = [
-    ...going.map((one) => ({ ...one, isAutomatic: false })),
-    ...unneeded(job, going),
+    ...removing.map((one) => ({ ...one, isAutomatic: false })),
+    ...findOrphans(job, removing),
   ];
-  yield* carryOut(job, { changes: [], removals });
+  yield* runDnfTransaction(job, { changes: [], removals });
 }
 
 function list(job: DnfJob, operands: readonly string[]): void {
   const { process, installed, words } = job;
   const only = ['installed', 'available'].find((one) => words.has(one) || operands[0] === one);
   const patterns = operands.filter((word) => word !== only);
-  const found = (among: readonly Offer[]) =>
-    byName(
-      new Set((patterns.length === 0 ? ['*'] : patterns).flatMap((word) => meant(among, word))),
+  const found = (among: readonly PackageOffer[]) =>
+    sortPackages(
+      new Set((patterns.length === 0 ? ['*'] : patterns).flatMap((word) => matchSpec(among, word))),
     );
   const offers = words.has('showduplicates')
     ? found(job.offers)
     : newest(found(job.offers)).filter((one) => installed.get(one.name)?.version !== one.version);
-  const rows = (some: readonly Offer[], mark: string) =>
+  const rows = (some: readonly PackageOffer[], mark: string) =>
     some.map(({ name, version, from }) => [`${name}.x86_64`, version, mark + from]);
-  const here = only === 'available' ? [] : rows(found([...installed.values()]), '@');
-  const there = only === 'installed' ? [] : rows(offers, '');
-  if (here.length + there.length === 0) throw new DnfError('Error: No matching Packages to list');
-  const line = spread([...here, ...there]);
-  if (here.length > 0) process.print(`Installed Packages\n${here.map(line).join('')}`);
-  if (there.length > 0) process.print(`Available Packages\n${there.map(line).join('')}`);
+  const installedRows = only === 'available' ? [] : rows(found([...installed.values()]), '@');
+  const availableRows = only === 'installed' ? [] : rows(offers, '');
+  if (installedRows.length + availableRows.length === 0)
+    throw new DnfError('Error: No matching Packages to list');
+  const line = rowFormatter([...installedRows, ...availableRows]);
+  if (installedRows.length > 0)
+    process.print(`Installed Packages\n${installedRows.map(line).join('')}`);
+  if (availableRows.length > 0)
+    process.print(`Available Packages\n${availableRows.map(line).join('')}`);
 }
 
 function addRepo(process: Process, url: string | undefined): void {
@@ -111,12 +125,15 @@ function addRepo(process: Process, url: string | undefined): void {
   process.print(`Adding repo from: ${url}\n`);
   const text = process.machine.web(url);
   if (text === undefined) {
-    throw new DnfError(`${fetchProblem(process, url)}\nError: Configuration of repo failed`);
+    throw new DnfError(`${fetchErrorMessage(process, url)}\nError: Configuration of repo failed`);
   }
   process.files.write(reposFolder + url.slice(url.lastIndexOf('/')), text);
 }
 
-/** The verb's own name. @throws DnfError when it is none, or not for this user. */
+/**
+ * Returns the canonical verb. Throws a DnfError if it is unknown, or needs root and the user is
+ * not.
+ */
 function verbOf({ identity, program }: Process, word: string): string {
   const verb = word.replace(/^update$/, 'upgrade').replace(/^(erase|autoremove)$/, 'remove');
   if (/^(list|repolist|makecache|clean)$/.test(verb)) return verb;
@@ -153,23 +170,23 @@ function* run(
     const { name } = process.program;
     throw new DnfError(`${name} ${verb}: error: the following arguments are required: PACKAGE`);
   }
-  const repos = reposOf(process).filter(({ isEnabled }) => isEnabled);
+  const repos = readRepos(process).filter(({ isEnabled }) => isEnabled);
   if (verb === 'repolist') {
     const rows = [['repo id', 'repo name'], ...repos.map(({ id, name }) => [id, name]).sort()];
-    return void process.print(rows.map(spread(rows)).join(''));
+    return void process.print(rows.map(rowFormatter(rows)).join(''));
   }
   const isLocal = verb === 'remove' || words.has('installed') || rest[0] === 'installed';
   const isRefreshed = verb === 'makecache' || words.has('refresh');
   const lists = yield* loadOffers(process, isLocal ? [] : repos, isRefreshed);
-  const job = { ...lists, process, words, repos, installed: installedOn(files) };
+  const job = { ...lists, process, words, repos, installed: installedPackages(files) };
   if (verb === 'makecache') process.print('Metadata cache created.\n');
   else if (verb === 'list') list(job, rest);
   else yield* verb === 'remove' ? remove(job, rest) : install(job, verb, rest);
 }
 
-/** @param verb what its name already says. */
+/** @param verb a verb that the program's name implies. */
 function dnf(name: string, ...verb: string[]): Program {
-  // Those with `O` may be repeated: dnf-repos.ts reads them.
+  // The options mapped to `O` may be repeated. dnf-repos.ts reads them.
   const repeated = {
     disableexcludes: 'O',
     disablerepo: 'O',
@@ -190,7 +207,7 @@ function dnf(name: string, ...verb: string[]): Program {
   });
 }
 
-/** Of machines of Red Hat's family. */
+/** The package tools of the Red Hat family. */
 export const rpmTools = (): readonly Program[] => [
   dnf('dnf'),
   dnf('yum'),

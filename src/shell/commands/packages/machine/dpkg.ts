@@ -1,15 +1,15 @@
-/** `dpkg` (1.22): what is installed, which files it has brought, and a package out of a file. */
+/** `dpkg` (1.22): lists installed packages and their files, and installs a .deb file. */
 import { normalizePath, type Process, type Program } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { setUp } from './apt-transaction.ts';
-import { type Installed, installedOn, statusText } from './database.ts';
+import { unpackAndConfigure } from './apt-transaction.ts';
+import { type InstalledPackage, installedPackages, statusText } from './database.ts';
 import { archiveOf, readOffer } from './lists.ts';
-import { fits, toInstall } from './resolver.ts';
+import { matchesWildcard, planInstall } from './resolver.ts';
 
-function table(rows: readonly Installed[]): string {
+function table(rows: readonly InstalledPackage[]): string {
   const wide = Math.max(14, ...rows.map(({ name }) => name.length));
   const long = Math.max(14, ...rows.map(({ version }) => version.length));
-  const line = ({ name, version, isHeld }: Installed) =>
+  const line = ({ name, version, isHeld }: InstalledPackage) =>
     `${isHeld ? 'h' : 'i'}i  ${name.padEnd(wide)} ${version.padEnd(long)} amd64\n`;
   return (
     'Desired=Unknown/Install/Remove/Purge/Hold\n' +
@@ -20,7 +20,7 @@ function table(rows: readonly Installed[]): string {
   );
 }
 
-/** Gives what is in the way; it fetches nothing that the package needs. */
+/** Installs a .deb file without fetching dependencies. Returns an error message on failure. */
 function* install(process: Process, path: string): Coroutine<string | undefined> {
   if (process.identity.uid !== 0)
     return 'dpkg: error: requested operation requires superuser privilege';
@@ -31,18 +31,20 @@ function* install(process: Process, path: string): Coroutine<string | undefined>
   if (control === undefined) return `dpkg-deb: error: '${path}' is not a Debian format archive`;
   const offer = readOffer(control, path);
   if (offer.isAbsent) return `kubarium: ${offer.name} ${offer.version} is not simulated`;
-  const way = toInstall({ installed: installedOn(process.machine.files), offers: [] }, [offer]);
-  if (!('changes' in way)) {
+  const plan = planInstall({ installed: installedPackages(process.machine.files), offers: [] }, [
+    offer,
+  ]);
+  if (!('changes' in plan)) {
     return (
       `dpkg: dependency problems prevent configuration of ${offer.name}:\n` +
-      ` ${offer.name} depends on ${way.other}; however:\n  Package ${way.other} is not installed.`
+      ` ${offer.name} depends on ${plan.other}; however:\n  Package ${plan.other} is not installed.`
     );
   }
-  const [rival] = way.removals;
-  if (rival !== undefined) {
-    return `dpkg: regarding ${path} containing ${offer.name}:\n ${offer.name} conflicts with ${rival.name}`;
+  const [conflicting] = plan.removals;
+  if (conflicting !== undefined) {
+    return `dpkg: regarding ${path} containing ${offer.name}:\n ${offer.name} conflicts with ${conflicting.name}`;
   }
-  yield* setUp(process, way.changes);
+  yield* unpackAndConfigure(process, plan.changes);
   return undefined;
 }
 
@@ -50,7 +52,7 @@ export const dpkg: Program = {
   name: 'dpkg',
   *main(process) {
     const [verb = '', ...names] = process.args.slice(1);
-    const say = (text: string) => {
+    const print = (text: string) => {
       process.print(text);
       return 0;
     };
@@ -58,7 +60,7 @@ export const dpkg: Program = {
       process.printError(`${text}\n`);
       return code;
     };
-    if (verb === '--print-architecture') return say('amd64\n');
+    if (verb === '--print-architecture') return print('amd64\n');
     if (/^(-i|--install)$/.test(verb)) {
       for (const path of names) {
         const problem = yield* install(process, path);
@@ -66,21 +68,21 @@ export const dpkg: Program = {
       }
       return 0;
     }
-    const found = [...installedOn(process.machine.files).values()].filter(
-      ({ name }) => names.length === 0 || names.some((pattern) => fits(name, pattern)),
+    const found = [...installedPackages(process.machine.files).values()].filter(
+      ({ name }) => names.length === 0 || names.some((pattern) => matchesWildcard(name, pattern)),
     );
     if (/^(-l|--list|--get-selections)$/.test(verb)) {
       if (found.length === 0) return fail(`dpkg-query: no packages found matching ${names[0]}`);
-      const selection = (one: Installed) =>
+      const selection = (one: InstalledPackage) =>
         `${one.name}\t\t\t\t\t${one.isHeld ? 'hold' : 'install'}\n`;
-      return say(verb === '--get-selections' ? found.map(selection).join('') : table(found));
+      return print(verb === '--get-selections' ? found.map(selection).join('') : table(found));
     }
     if (!/^(-L|--listfiles|-s|--status)$/.test(verb)) {
       return fail(`kubarium: dpkg knows -i, -l, -L and -s here; apt does the rest: ${verb}`, 2);
     }
     if (found.length === 0) return fail(`dpkg-query: package '${names[0]}' is not installed`);
     if (verb.includes('-s')) {
-      return say(
+      return print(
         found
           .map(statusText)
           .join('\n')
@@ -88,6 +90,6 @@ export const dpkg: Program = {
       );
     }
     const paths = found.flatMap((one) => Object.keys(archiveOf(process, one).files).sort());
-    return say(paths.map((path) => `${normalizePath(path)}\n`).join(''));
+    return print(paths.map((path) => `${normalizePath(path)}\n`).join(''));
   },
 };

@@ -1,8 +1,8 @@
-/** OpenPGP keys of repositories: a line that names the key, where real ones have numbers. */
+/** The OpenPGP keys of repositories. A key is a line of metadata, without real key material. */
 import { decodeBase64, encodeBase64 } from '../../../../lib/base64.ts';
 
 export interface SigningKey {
-  /** Of the key, or the subkey, that signs. */
+  /** The id of the signing key or subkey. */
   readonly id: string;
   readonly fingerprint: string;
   readonly user: string;
@@ -10,11 +10,11 @@ export interface SigningKey {
   readonly kind: string;
 }
 
-/** A key as a keyring has it. */
+/** Formats a key for a keyring. */
 export const keyLine = ({ id, fingerprint, user, kind }: SigningKey): string =>
   `public key ${[id, fingerprint, user, kind].join('\t')}\n`;
 
-/** A key as it is published. */
+/** Formats a key in ASCII armour, as it is published. */
 export const armoured = (key: SigningKey): string =>
   '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n' +
   encodeBase64(keyLine(key)).replace(/.{1,64}/g, '$&\n') +
@@ -25,8 +25,8 @@ export const isArmoured = (text: string): boolean => text.startsWith('-----BEGIN
 export const withoutArmour = (text: string): string =>
   decodeBase64(text.replace(/^-----.*$/gm, '').replace(/\s/g, '')) ?? '';
 
-/** The keys in a text of either form. */
-export const keysIn = (text = ''): readonly SigningKey[] =>
+/** Parses the keys in a keyring or an armoured text. */
+export const parseSigningKeys = (text = ''): readonly SigningKey[] =>
   [...(isArmoured(text) ? withoutArmour(text) : text).matchAll(/^public key (.*)$/gm)].map(
     ([, line = '']) => {
       const [id = '', fingerprint = id, user = '', kind = ''] = line.split('\t');
@@ -34,5 +34,6 @@ export const keysIn = (text = ''): readonly SigningKey[] =>
     },
   );
 
-/** A fingerprint as people compare it. */
-export const inGroups = (fingerprint: string): string => fingerprint.replace(/.{4}(?=.)/g, '$& ');
+/** Formats a fingerprint in groups of four digits. */
+export const formatFingerprint = (fingerprint: string): string =>
+  fingerprint.replace(/.{4}(?=.)/g, '$& ');

@@ -1,38 +1,41 @@
-/** What repositories have to offer: their lists, and the archives that these name. */
+/** A package version that a repository offers. */
 import { executable, type Process } from '../../../../host/index.ts';
 import { kubernetesVersion } from '../../../../k8s/client/index.ts';
-import { offers, others, packages } from '../archive.ts';
+import { toolPackages, unsimulatedPackages, packages } from '../archive.ts';
 
-export interface Offer {
+export interface PackageOffer {
   readonly name: string;
   readonly version: string;
-  /** kB to fetch, and on the disk. */
+  /** The download size and the installed size, in kB. */
   readonly size: number;
   readonly installedSize: number;
   readonly depends: readonly string[];
   readonly provides: readonly string[];
   readonly conflicts: readonly string[];
-  /** Where it comes from, as the client says it. */
+  /** The repository, as apt or dnf displays it. */
   readonly from: string;
-  /** Where its archive lies; empty where its files are known here. */
+  /** The archive's URL. Empty for small tools, whose files are built in. */
   readonly url: string;
   readonly isAbsent: boolean;
 }
 
-/** What is in a package's archive. */
-export interface Archive {
+/** The contents of a package's archive. */
+export interface PackageArchive {
   readonly files: Readonly<Record<string, string>>;
   readonly units: readonly string[];
   readonly settings: readonly string[];
 }
 
-/** `Version: 1.2` in a paragraph. */
-export const fieldOf = (paragraph: string, name: string): string =>
+/** Returns a field such as `Version: 1.2` from a control paragraph. */
+export const controlField = (paragraph: string, name: string): string =>
   new RegExp(`^${name}: (.*)$`, 'm').exec(paragraph)?.[1] ?? '';
 
-/** Reads one paragraph of a list. @param base where its archives lie. */
-export function readOffer(paragraph: string, from: string, base = ''): Offer {
-  const field = (name: string) => fieldOf(paragraph, name);
+/**
+ * Parses one paragraph of a package list.
+ * @param base the base URL of the archives.
+ */
+export function readOffer(paragraph: string, from: string, base = ''): PackageOffer {
+  const field = (name: string) => controlField(paragraph, name);
   const names = (name: string) => field(name).split(', ').filter(Boolean);
   return {
     name: field('Package'),
@@ -48,17 +51,21 @@ export function readOffer(paragraph: string, from: string, base = ''): Offer {
   };
 }
 
-/** Reads a repository's list. */
-export const readList = (text: string, from: string, base: string): readonly Offer[] =>
+/** Parses a repository's package list. */
+export const readPackageList = (
+  text: string,
+  from: string,
+  base: string,
+): readonly PackageOffer[] =>
   text
     .split('\n\n')
     .filter(Boolean)
     .map((paragraph) => readOffer(paragraph, from, base));
 
-/** Small tools that containers get, too: their files are commands. */
-export const toolOffers = (from: string): readonly Offer[] =>
+/** Returns the small tools that containers can install too. Their only files are commands. */
+export const toolOffers = (from: string): readonly PackageOffer[] =>
   [...packages]
-    .filter(([name]) => offers.has(name))
+    .filter(([name]) => toolPackages.has(name))
     .map(([name, { version, kilobytes, installed }]) => ({
       ...readOffer('', from),
       name,
@@ -68,33 +75,35 @@ export const toolOffers = (from: string): readonly Offer[] =>
     }));
 
 /** Fetches a package's archive. */
-export function archiveOf({ machine }: Process, { name, url }: Offer): Archive {
+export function archiveOf({ machine }: Process, { name, url }: PackageOffer): PackageArchive {
   const text = /\.(deb|rpm)$/.test(url) ? machine.web(url) : undefined;
-  if (text !== undefined) return JSON.parse(text) as Archive;
-  const commands = offers.get(name)?.commands ?? [];
+  if (text !== undefined) return JSON.parse(text) as PackageArchive;
+  const commands = toolPackages.get(name)?.commands ?? [];
   const files = Object.fromEntries(commands.map((one) => [`/usr/bin/${one}`, executable(one)]));
   return { files, units: [], settings: [] };
 }
 
-/** What is said of a package that there is, but not here. */
-export const notSimulated = ({ name, version }: Offer): string =>
+/** Returns the message for a real package that is not simulated. */
+export const notSimulatedNotice = ({ name, version }: PackageOffer): string =>
   `kubarium: ${name} ${version} is not simulated` +
   (name.startsWith('kube') ? '; 1.33 is, from https://pkgs.k8s.io/core:/stable:/v1.33/\n' : '\n');
 
 /**
- * Guides install handy tools in one line with what a node needs: that line is not to fail.
- * What is said of such a one; undefined for any other name.
+ * Returns a notice for an unsimulated convenience tool, or undefined for any other name. Guides
+ * install such tools in the same command as a node's packages, so they must not fail it.
  */
-export function leftOut(name: string): string | undefined {
-  const ofServers =
+export function skippedToolNotice(name: string): string | undefined {
+  const serverTools =
     /^(bridge-utils|haproxy|keepalived|kernel-(devel|headers).*|libseccomp2?|linux-headers-.*|lrzsz|nfs-utils|ntp(date)?|open-iscsi|sysstat)$/;
-  return others.test(name) || ofServers.test(name)
+  return unsimulatedPackages.test(name) || serverTools.test(name)
     ? `kubarium: ${name} is not simulated, and is left out\n`
     : undefined;
 }
 
-/** What is said to who asks for a patch release of Kubernetes that has come out since. */
-export const laterPatch = (asked: string): string =>
+/**
+ * Returns a notice if the request is for a Kubernetes patch release newer than the simulated one.
+ */
+export const laterPatchNotice = (asked: string): string =>
   /^kube\w+[=-]1\.33\.([2-9]|\d\d)/.test(asked)
     ? `kubarium: repositories here end at ${kubernetesVersion.slice(1)}\n`
     : '';

@@ -1,40 +1,40 @@
 /**
- * What has to happen on a machine so that it has the packages that somebody wants; apt and dnf say it
- * in their own words. Simplified: a package needs others by name, in whatever version.
+ * Dependency resolution, shared by apt and dnf. Simplified: package dependencies name a package,
+ * without a version constraint.
  */
 import { linearRegExp } from '../../../../kernel/regexp/linear.ts';
-import { byName, type Installed } from './database.ts';
-import type { Offer } from './lists.ts';
+import { sortPackages, type InstalledPackage } from './database.ts';
+import type { PackageOffer } from './lists.ts';
 
-/** What a machine has, and what it can get. */
-export interface Catalogue {
-  readonly installed: ReadonlyMap<string, Installed>;
-  readonly offers: readonly Offer[];
+/** The installed and the available packages of a machine. */
+export interface PackageCatalogue {
+  readonly installed: ReadonlyMap<string, InstalledPackage>;
+  readonly offers: readonly PackageOffer[];
 }
 
-/** A package that comes, perhaps in the place of another version. */
-export interface Change {
+/** A package to install, which may replace another version. */
+export interface PackageChange {
   readonly kind: 'install' | 'upgrade' | 'downgrade' | 'reinstall';
-  readonly offer: Offer;
-  readonly old: Installed | undefined;
-  /** False when it comes because another needs it. */
+  readonly offer: PackageOffer;
+  readonly old: InstalledPackage | undefined;
+  /** False if it is installed only as a dependency. */
   readonly isWanted: boolean;
 }
 
 export interface Transaction {
-  /** Each after what it needs. */
-  readonly changes: readonly Change[];
-  readonly removals: readonly Installed[];
+  /** In installation order: each package comes after its dependencies. */
+  readonly changes: readonly PackageChange[];
+  readonly removals: readonly InstalledPackage[];
 }
 
-/** Why there is no way. */
-export interface Unmet {
-  readonly of: Offer;
+/** An unmet dependency or a conflict. */
+export interface UnmetRelation {
+  readonly of: PackageOffer;
   readonly relation: 'Depends' | 'Conflicts';
   readonly other: string;
 }
 
-/** Negative when the first is older: by epoch, then number by number. */
+/** Compares by epoch, then number by number. Returns a negative number if `a` is older. */
 export function compareVersions(a: string, b: string): number {
   const numbers = (version: string) =>
     ((version.includes(':') ? version : `0:${version}`).match(/\d+/g) ?? []).map(Number);
@@ -43,95 +43,116 @@ export function compareVersions(a: string, b: string): number {
   return at < 0 ? left.length - right.length : (left[at] ?? 0) - (right[at] ?? -1);
 }
 
-/** Whether a name or a version is what a word with `*` and `?` asks for. */
-export function fits(text: string, pattern: string): boolean {
+/** Whether a name or version matches a pattern with `*` and `?`. */
+export function matchesWildcard(text: string, pattern: string): boolean {
   const source = pattern.replace(/[.+^${}()|[\]\\]/g, '\\$&').replaceAll('?', '.');
   return linearRegExp(`^${source.replace(/\*+/g, '.*')}$`).test(text);
 }
 
-const answersTo = (one: Offer, name: string): boolean =>
+const providesName = (one: PackageOffer, name: string): boolean =>
   one.name === name || one.provides.includes(name);
 
-/** The versions of a package, newest first; where there is none of that name, of what stands for it. */
-export function versionsOf({ offers }: Catalogue, name: string): readonly Offer[] {
+/**
+ * Returns a package's versions, newest first. For a virtual package, returns those of its
+ * providers.
+ */
+export function versionsOf({ offers }: PackageCatalogue, name: string): readonly PackageOffer[] {
   const own = offers.filter((one) => one.name === name);
-  return (own.length > 0 ? own : offers.filter((one) => answersTo(one, name))).sort((a, b) =>
+  return (own.length > 0 ? own : offers.filter((one) => providesName(one, name))).sort((a, b) =>
     compareVersions(b.version, a.version),
   );
 }
 
-/** The newest version of each installed package that has a newer one. */
-export const upgradesIn = (catalogue: Catalogue): readonly Offer[] =>
+/** Returns the newest version of each installed package that can be upgraded. */
+export const availableUpgrades = (catalogue: PackageCatalogue): readonly PackageOffer[] =>
   [...catalogue.installed.values()].flatMap(({ name, version }) =>
     versionsOf(catalogue, name)
       .slice(0, 1)
       .filter((one) => one.name === name && compareVersions(one.version, version) > 0),
   );
 
-function kindOf({ version }: Offer, old: Installed | undefined): Change['kind'] {
+function kindOf(
+  { version }: PackageOffer,
+  old: InstalledPackage | undefined,
+): PackageChange['kind'] {
   if (old === undefined) return 'install';
   const order = compareVersions(version, old.version);
   return order === 0 ? 'reinstall' : order > 0 ? 'upgrade' : 'downgrade';
 }
 
-const clash = (a: Offer, b: Offer): boolean =>
+const conflicts = (a: PackageOffer, b: PackageOffer): boolean =>
   a.conflicts.includes(b.name) || b.conflicts.includes(a.name);
 
-/** The wanted ones with all that they need; what cannot stay beside them goes. */
-export function toInstall(catalogue: Catalogue, wanted: readonly Offer[]): Transaction | Unmet {
+/**
+ * Plans the installation of packages and their dependencies, and the removal of conflicting ones.
+ */
+export function planInstall(
+  catalogue: PackageCatalogue,
+  wanted: readonly PackageOffer[],
+): Transaction | UnmetRelation {
   const present = [...catalogue.installed.values()];
-  const coming = new Map(wanted.map((offer) => [offer.name, offer]));
-  // A map's own iteration goes on with what comes into it meanwhile.
-  for (const offer of coming.values()) {
-    const rival = [...coming.values()].find((one) => clash(offer, one));
-    if (rival !== undefined) return { of: offer, relation: 'Conflicts', other: rival.name };
+  const selected = new Map(wanted.map((offer) => [offer.name, offer]));
+  // Iterating over a Map also visits the entries added during the loop.
+  for (const offer of selected.values()) {
+    const conflicting = [...selected.values()].find((one) => conflicts(offer, one));
+    if (conflicting !== undefined)
+      return { of: offer, relation: 'Conflicts', other: conflicting.name };
     for (const other of offer.depends) {
-      const staying = present.filter((one) => !clash(offer, one));
-      if ([...staying, ...coming.values()].some((one) => answersTo(one, other))) continue;
+      const staying = present.filter((one) => !conflicts(offer, one));
+      if ([...staying, ...selected.values()].some((one) => providesName(one, other))) continue;
       const [needed] = versionsOf(catalogue, other);
       if (needed === undefined) return { of: offer, relation: 'Depends', other };
-      coming.set(needed.name, needed);
+      selected.set(needed.name, needed);
     }
   }
-  const all = byName(coming.values());
-  const seen = new Set<Offer>();
-  const after = (offer: Offer): readonly Offer[] => {
+  const all = sortPackages(selected.values());
+  const seen = new Set<PackageOffer>();
+  const after = (offer: PackageOffer): readonly PackageOffer[] => {
     if (seen.has(offer)) return [];
     seen.add(offer);
-    const needs = all.filter((one) => offer.depends.some((name) => answersTo(one, name)));
+    const needs = all.filter((one) => offer.depends.some((name) => providesName(one, name)));
     return [...needs.flatMap(after), offer];
   };
   const changes = all.flatMap(after).map((offer) => {
     const old = catalogue.installed.get(offer.name);
     return { kind: kindOf(offer, old), offer, old, isWanted: wanted.includes(offer) };
   });
-  const inTheWay = present.filter((one) => all.some((offer) => clash(offer, one)));
-  return { changes, removals: toRemove(catalogue, inTheWay) };
+  const displaced = present.filter((one) => all.some((offer) => conflicts(offer, one)));
+  return { changes, removals: planRemoval(catalogue, displaced) };
 }
 
-const needs = (one: Offer, other: Offer): boolean =>
-  one.depends.some((name) => answersTo(other, name));
+const needs = (one: PackageOffer, other: PackageOffer): boolean =>
+  one.depends.some((name) => providesName(other, name));
 
-/** These, and all that cannot do without them. */
-export function toRemove({ installed }: Catalogue, unwanted: readonly Installed[]): Installed[] {
-  const going = new Set(unwanted);
-  for (const gone of going)
-    for (const one of installed.values()) if (needs(one, gone)) going.add(one);
-  return [...going];
+/** Returns the given packages and all that depend on them. */
+export function planRemoval(
+  { installed }: PackageCatalogue,
+  unwanted: readonly InstalledPackage[],
+): InstalledPackage[] {
+  const removing = new Set(unwanted);
+  for (const gone of removing)
+    for (const one of installed.values()) if (needs(one, gone)) removing.add(one);
+  return [...removing];
 }
 
-/** What came only for others' sake, and nobody needs once these are gone. */
-export function unneeded({ installed }: Catalogue, going: readonly Installed[]): Installed[] {
-  const rest = [...installed.values()].filter((one) => !going.includes(one));
+/** Returns the automatically installed packages that nothing needs after these removals. */
+export function findOrphans(
+  { installed }: PackageCatalogue,
+  removing: readonly InstalledPackage[],
+): InstalledPackage[] {
+  const rest = [...installed.values()].filter((one) => !removing.includes(one));
   const kept = new Set(rest.filter(({ isAutomatic, isHeld }) => isHeld || !isAutomatic));
   for (const one of kept) for (const other of rest) if (needs(one, other)) kept.add(other);
   return rest.filter((one) => !kept.has(one));
 }
 
-/** kB to fetch, and how many more the disk holds afterwards. */
-export function sizesOf({ changes, removals }: Transaction): { fetched: number; growth: number } {
+/** Returns the download size and the change in disk usage, in kB. */
+export function transactionSizes({ changes, removals }: Transaction): {
+  fetched: number;
+  growth: number;
+} {
   const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);
-  const grown = ({ offer, old }: Change) => (old === undefined ? offer.installedSize : 0);
+  const grown = ({ offer, old }: PackageChange) => (old === undefined ? offer.installedSize : 0);
   return {
     fetched: sum(changes.map(({ offer }) => offer.size)),
     growth: sum(changes.map(grown)) - sum(removals.map(({ installedSize }) => installedSize)),

@@ -1,23 +1,28 @@
-/** `rpm` (4.16): what is installed, and whose signatures count. Simplified: only dnf installs. */
+/**
+ * `rpm` (4.16): queries installed packages and imports signing keys. Simplified: rpm cannot install
+ * packages; use dnf.
+ */
 import { normalizePath, type Process } from '../../../../host/index.ts';
 import { command } from '../../../command.ts';
-import { installedOn } from './database.ts';
+import { installedPackages } from './database.ts';
 import { plainName } from './dnf-text.ts';
-import { keyLine, keysIn, type SigningKey } from './keys.ts';
-import { archiveOf, type Offer } from './lists.ts';
-import { fits } from './resolver.ts';
+import { keyLine, parseSigningKeys, type SigningKey } from './keys.ts';
+import { archiveOf, type PackageOffer } from './lists.ts';
+import { matchesWildcard } from './resolver.ts';
 
 const keyring = '/var/lib/rpm/pubkeys';
 
 export const isImported = ({ files }: Process, id: string): boolean =>
-  keysIn(files.read(keyring)).some((key) => key.id === id);
+  parseSigningKeys(files.read(keyring)).some((key) => key.id === id);
 
 export const importKey = ({ files }: Process, key: SigningKey): void =>
   void files.append(keyring, keyLine(key));
 
-/** The key at an address, or in a file. */
+/** Reads the key at a URL or in a file. */
 export const keyAt = ({ machine, files, cwd }: Process, url: string): SigningKey | undefined =>
-  keysIn(machine.web(url) ?? files.read(normalizePath(url.replace('file://', ''), cwd)))[0];
+  parseSigningKeys(
+    machine.web(url) ?? files.read(normalizePath(url.replace('file://', ''), cwd)),
+  )[0];
 
 function importAll(process: Process, urls: readonly string[]): number {
   for (const url of urls) {
@@ -48,16 +53,18 @@ export const rpm = command(
       process.printError('rpm: no arguments given for query\n');
       return 1;
     }
-    const installed = [...installedOn(process.machine.files).values()];
-    const filesOf = (one: Offer) => Object.keys(archiveOf(process, one).files).sort();
-    const linesOf = (one: Offer) => {
+    const installed = [...installedPackages(process.machine.files).values()];
+    const filesOf = (one: PackageOffer) => Object.keys(archiveOf(process, one).files).sort();
+    const linesOf = (one: PackageOffer) => {
       if (has('c')) return archiveOf(process, one).settings;
       return has('l') ? filesOf(one) : has('R') ? one.depends : [plainName(one)];
     };
     let missing = 0;
     for (const word of operands.length === 0 ? ['*'] : operands) {
       const found = installed.filter((one) =>
-        has('f') ? filesOf(one).includes(normalizePath(word, process.cwd)) : fits(one.name, word),
+        has('f')
+          ? filesOf(one).includes(normalizePath(word, process.cwd))
+          : matchesWildcard(one.name, word),
       );
       for (const line of found.flatMap(linesOf)) process.print(`${line.replace(/\/$/, '')}\n`);
       if (found.length > 0 || has('a')) continue;

@@ -1,9 +1,9 @@
-/** Where apt fetches from: the files below /etc/apt, and the keys that it trusts. */
+/** An apt source, from the files under /etc/apt. */
 import type { Files } from '../../../../host/index.ts';
 import { isArmoured, withoutArmour } from './keys.ts';
 
-export interface Source {
-  /** As it is written. */
+export interface AptSource {
+  /** The URL as written in the file. */
   readonly address: string;
   readonly suite: string;
   readonly components: readonly string[];
@@ -16,7 +16,7 @@ export const legacyKeys = '/etc/apt/trusted.gpg';
 
 export const ubuntuSourcesPath = `${folder}/ubuntu.sources`;
 
-/** Ubuntu's own; a machine without that file has them all the same. */
+/** Ubuntu's default sources, which also apply if their file is missing. */
 export const ubuntuSources = (): string =>
   Object.entries({ archive: 'noble noble-updates', security: 'noble-security' })
     .map(
@@ -25,8 +25,8 @@ export const ubuntuSources = (): string =>
     )
     .join('\n');
 
-/** All sources; a text says what cannot be read. */
-export function sourcesOf(files: Files): readonly Source[] | string {
+/** Reads all sources. Returns an error message if a file is malformed. */
+export function readAptSources(files: Files): readonly AptSource[] | string {
   const sources = [...readParagraphs(files.read(ubuntuSourcesPath) ?? ubuntuSources())];
   const names = (files.list(folder) ?? [])
     .map((name) => `${folder}/${name}`)
@@ -44,9 +44,9 @@ export function sourcesOf(files: Files): readonly Source[] | string {
   return sources;
 }
 
-/** `deb [signed-by=…] address suite component…`. */
-function readLines(text: string, path: string): readonly Source[] | string {
-  const sources: Source[] = [];
+/** Parses the one-line format: `deb [signed-by=…] address suite component…`. */
+function readLines(text: string, path: string): readonly AptSource[] | string {
+  const sources: AptSource[] = [];
   for (const [i, raw] of text.split('\n').entries()) {
     const line = raw.replace(/#.*/, '').trim();
     if (line === '' || line.startsWith('deb-src')) continue;
@@ -76,8 +76,8 @@ function readLines(text: string, path: string): readonly Source[] | string {
   return sources;
 }
 
-/** The newer form: a paragraph each. */
-const readParagraphs = (text: string): readonly Source[] =>
+/** Parses the deb822 format, which has one paragraph per source. */
+const readParagraphs = (text: string): readonly AptSource[] =>
   text
     .split(/\n\s*\n/)
     .filter((paragraph) => /^URIs:/m.test(paragraph))
@@ -95,8 +95,8 @@ const readParagraphs = (text: string): readonly Source[] =>
       }));
     });
 
-/** The keyring that has the key of a source; undefined when none has. Only `.asc` may be armoured. */
-export function keyringOf(files: Files, { signedBy }: Source, key: string): string | undefined {
+/** Returns the keyring that has a source's key, if any. Only `.asc` files may be armoured. */
+export function keyringOf(files: Files, { signedBy }: AptSource, key: string): string | undefined {
   const more = '/etc/apt/trusted.gpg.d';
   const rings =
     signedBy === undefined

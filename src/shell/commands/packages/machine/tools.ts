@@ -1,12 +1,14 @@
-/** What stands beside apt: `apt-mark`, `apt-cache`, `apt-key`, `add-apt-repository`, `dpkg`, `gpg`. */
+/**
+ * apt's companion tools: `apt-mark`, `apt-cache`, `apt-key`, `add-apt-repository`, `dpkg`, `gpg`.
+ */
 import { normalizePath, type Process, type Program, take } from '../../../../host/index.ts';
 import { failWith, readInput, readOperand } from '../../../command.ts';
 import { aptOnMachine } from './apt.ts';
-import { installedOn, register } from './database.ts';
+import { installedPackages, recordPackage } from './database.ts';
 import { dpkg } from './dpkg.ts';
-import { inGroups, isArmoured, keysIn, withoutArmour } from './keys.ts';
+import { formatFingerprint, isArmoured, parseSigningKeys, withoutArmour } from './keys.ts';
 import { legacyKeys } from './sources.ts';
-import { update } from './update.ts';
+import { aptUpdate } from './update.ts';
 
 const operandsOf = ({ args }: Process): readonly string[] =>
   args.slice(1).filter((word) => !word.startsWith('-'));
@@ -16,7 +18,7 @@ const aptMark: Program = {
   *main(process) {
     const [verb = '', ...names] = operandsOf(process);
     const { files } = process.machine;
-    const installed = installedOn(files);
+    const installed = installedPackages(files);
     if (verb === 'showhold') {
       for (const [name, { isHeld }] of installed) if (isHeld) process.print(`${name}\n`);
       return 0;
@@ -47,7 +49,7 @@ const aptMark: Program = {
             ? `${name} set on hold.\n`
             : `Canceled hold on ${name}.\n`,
       );
-      register(files, name, { ...one, isHeld });
+      recordPackage(files, name, { ...one, isHeld });
     }
     return 0;
   },
@@ -86,9 +88,9 @@ const aptKey: Program = {
       process.printError(`kubarium: apt-key adds and lists keys here: ${verb}\n`);
       return 1;
     }
-    for (const { fingerprint, kind, user } of keysIn(files.read(legacyKeys))) {
+    for (const { fingerprint, kind, user } of parseSigningKeys(files.read(legacyKeys))) {
       if (!fingerprint.endsWith(path ?? '')) continue;
-      const grouped = inGroups(fingerprint).replace(/^(\S{4} ){5}/, '$& ');
+      const grouped = formatFingerprint(fingerprint).replace(/^(\S{4} ){5}/, '$& ');
       process.print(`pub   ${kind}\n      ${grouped}\nuid           [ unknown] ${user}\n\n`);
     }
     return 0;
@@ -124,7 +126,7 @@ const addAptRepository: Program = {
       file,
       `deb ${options}${address} ${suite} ${components}\n# deb-src ${options}${address} ${suite} ${components}\n`,
     );
-    return yield* update(process, false);
+    return yield* aptUpdate(process, false);
   },
 };
 

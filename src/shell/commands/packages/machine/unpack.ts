@@ -1,25 +1,28 @@
-/** Fetches a package and puts its files onto the disk, or takes them away again. */
+/** Downloads a package, and installs or removes its files. */
 import { parentOf, type Process, programIn, sleep } from '../../../../host/index.ts';
 import { systemdOf } from '../../../../host/systemd.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { type Installed, register } from './database.ts';
-import { archiveOf, type Offer } from './lists.ts';
-import type { Change } from './resolver.ts';
+import { type InstalledPackage, recordPackage } from './database.ts';
+import { archiveOf, type PackageOffer } from './lists.ts';
+import type { PackageChange } from './resolver.ts';
 
-/** How long so many kB take to come. */
+/** Returns the time that a download takes. */
 export const downloadMs = (kilobytes: number): number => 20 + kilobytes / 8;
 
-export function* download({ site, machine }: Process, { name, size }: Offer): Coroutine {
+export function* downloadPackage(
+  { site, machine }: Process,
+  { name, size }: PackageOffer,
+): Coroutine {
   const ms = downloadMs(size);
   site.trace({ type: 'download', machine: machine.name, name, dueAt: site.now + ms });
   yield* sleep(ms);
 }
 
-/** Writes the files; what somebody may have changed stays. */
-export function unpack(process: Process, { offer, old, isWanted }: Change): void {
+/** Writes a package's files. Existing configuration files are kept. */
+export function unpackPackage(process: Process, { offer, old, isWanted }: PackageChange): void {
   const { files } = process.machine;
   const isAutomatic = old?.isAutomatic ?? !isWanted;
-  register(files, offer.name, { ...offer, isHeld: false, isAutomatic });
+  recordPackage(files, offer.name, { ...offer, isHeld: false, isAutomatic });
   const { files: table, settings } = archiveOf(process, offer);
   for (const [path, text] of Object.entries(table)) {
     if (path.endsWith('/')) files.makeDirectory(path);
@@ -31,26 +34,31 @@ export function unpack(process: Process, { offer, old, isWanted }: Change): void
   systemdOf(process.machine)?.reload();
 }
 
-/** Lets the services start at boot, and now, or anew where they run; tells which links were made. */
-export function startUnits(process: Process, offer: Offer): string {
+/**
+ * Enables and starts or restarts a package's services. Returns the messages about created links.
+ */
+export function startUnits(process: Process, offer: PackageOffer): string {
   const systemd = systemdOf(process.machine);
-  let told = '';
+  let output = '';
   for (const name of archiveOf(process, offer).units) {
     const service = systemd?.find(name);
     if (systemd === undefined || service === undefined) continue;
     const link = systemd.enable(service, true);
     systemd.stop(service, () => systemd.start(service));
-    if (link !== undefined) told += `Created symlink ${link} → ${service.unit.source?.path}.\n`;
+    if (link !== undefined) output += `Created symlink ${link} → ${service.unit.source?.path}.\n`;
   }
-  return told;
+  return output;
 }
 
-/** Stops the services and removes the files; settings only when it is purged. */
-export function takeAway(process: Process, one: Installed, isPurged: boolean): void {
+/**
+ * Stops a package's services and removes its files. Configuration files are removed only by a
+ * purge.
+ */
+export function uninstall(process: Process, one: InstalledPackage, isPurged: boolean): void {
   const { machine } = process;
   const { files, units, settings } = archiveOf(process, one);
   const systemd = systemdOf(machine);
-  register(machine.files, one.name, undefined);
+  recordPackage(machine.files, one.name, undefined);
   for (const name of units) {
     const service = systemd?.find(name);
     if (systemd === undefined || service === undefined) continue;
@@ -58,7 +66,7 @@ export function takeAway(process: Process, one: Installed, isPurged: boolean): v
     systemd.enable(service, false);
   }
   for (const path of Object.keys(files)) {
-    // A folder may have what is not the package's.
+    // Keep directories: they may contain other files.
     if (!path.endsWith('/') && (isPurged || !settings.includes(path))) machine.files.remove(path);
   }
   systemd?.reload();

@@ -1,23 +1,23 @@
-/** What the console's clients of HTTP send for an address, with TLS or without, and what comes back. */
+/** A request of the console's HTTP clients, which is sent with or without TLS. */
 import { inServerFieldOrder } from '../../../api/field-order.ts';
 import { type HttpResponse, httpRequest, isHttpResponse } from '../../../host/net/http.ts';
 import { fromTls, overTls } from '../../../k8s/client/tls-port.ts';
 import type { ApiRequest } from '../../../k8s/client/wire.ts';
 import type { WebAddress } from './url.ts';
 
-export interface Asked {
+export interface ClientRequest {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string | undefined;
 }
 
-/** Whom a client believes, and the certificate that it shows. */
+/** The CAs that a client trusts, and its client certificate. */
 export type Handshake = Pick<ApiRequest, 'trust' | 'credential'>;
 
-/** The message that asks for an address, as its scheme wants it. */
+/** Builds the request message for an address: plain HTTP, or TLS for https. */
 export function requestTo(
   { scheme, path, authority }: WebAddress,
-  { method, headers, body }: Asked,
+  { method, headers, body }: ClientRequest,
   handshake: Handshake = {},
 ): unknown {
   const plain = httpRequest(method, path, { host: authority, ...headers }, body);
@@ -26,12 +26,12 @@ export function requestTo(
   return { ...message, request: { ...message.request, ...handshake } };
 }
 
-/** An answer of either kind; undefined when it is no HTTP. */
+/** Decodes a plain or TLS response. Returns undefined if the payload is not HTTP. */
 export const responseOf = (payload: unknown): HttpResponse | undefined =>
   isHttpResponse(payload)
     ? payload
     : fromTls(payload, (body) => JSON.stringify(inServerFieldOrder(body), undefined, 2));
 
-/** Whether a server without TLS has answered to who asked with it. */
-export const isPlainAnswer = ({ scheme }: WebAddress, payload: unknown): boolean =>
+/** Whether a server without TLS has responded to an https request. */
+export const isPlainResponseToTls = ({ scheme }: WebAddress, payload: unknown): boolean =>
   scheme === 'https' && isHttpResponse(payload);

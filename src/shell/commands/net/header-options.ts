@@ -1,5 +1,5 @@
-/** `--header 'Name: value'`, as often as one likes. */
-export const givenHeaders = (args: readonly string[]): Readonly<Record<string, string>> =>
+/** Parses all `--header 'Name: value'` options. */
+export const parseHeaderOptions = (args: readonly string[]): Readonly<Record<string, string>> =>
   Object.fromEntries(
     args.flatMap((word, i) => {
       const text = word === '--header' ? args[i + 1] : /^--header=(.*)$/.exec(word)?.[1];
