@@ -1,46 +1,45 @@
 /**
- * The scheduler's picture of the nodes: Pods that are bound, and Pods that it has decided on and
- * whose binding is on its way (assumed).
- * Upstream: pkg/scheduler/backend/cache/cache.go.
+ * The scheduler's cache of nodes with their Pods: bound Pods, and assumed Pods, whose binding is in
+ * progress. Upstream: pkg/scheduler/backend/cache/cache.go.
  */
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { keyOf } from '../../api/object.ts';
-import { countInto, type Group, NodeInfo, podInfo } from './node-info.ts';
+import { updateGroupCount, type PodGroup, NodeInfo, podInfo } from './node-info.ts';
 import { Nominations } from './nominations.ts';
 
-/** What one decision looks at. */
-export interface Snapshot {
-  /** Nodes in the order of the tree of zones. */
+/** The cluster state for one scheduling cycle. */
+export interface SchedulerSnapshot {
+  /** The nodes, in round-robin order over their zones. */
   readonly nodes: readonly NodeInfo[];
-  /** Whether any Pod forbids others near it: mostly not, and then nobody needs to ask. */
-  readonly hasRepellents: boolean;
-  readonly hasAffinePods: boolean;
+  /** Whether any Pod has required anti-affinity. Usually none does, and the check is skipped. */
+  readonly hasPodsWithAntiAffinity: boolean;
+  readonly hasPodsWithAffinity: boolean;
   readonly hasSoftTaints: boolean;
-  /** Every group of Pods that is on some node, with their number on all of them. */
-  readonly groups: ReadonlyMap<string, Group>;
+  /** Every group of placed Pods, with its count across all nodes. */
+  readonly groups: ReadonlyMap<string, PodGroup>;
   /** How many nodes have an image, by its name. */
   readonly imageSpread: ReadonlyMap<string, number>;
   readonly nominations: Nominations;
 }
 
-export class Cache {
+export class SchedulerCache {
   readonly nominations = new Nominations();
   private readonly byName = new Map<string, NodeInfo>();
-  private readonly placeOf = new Map<string, string>();
-  /** Pods on nodes that are not there (yet). */
-  private readonly homeless = new Map<string, Map<string, Pod>>();
+  private readonly nodeOfPod = new Map<string, string>();
+  /** Pods whose node is not in the cache (yet). */
+  private readonly podsOnUnknownNodes = new Map<string, Map<string, Pod>>();
   private nodes: readonly NodeInfo[] = [];
-  private repellents = 0;
-  private affine = 0;
+  private antiAffinityCount = 0;
+  private affinityCount = 0;
   private softTaints = 0;
-  private readonly groups = new Map<string, Group>();
+  private readonly groups = new Map<string, PodGroup>();
   private readonly imageSpread = new Map<string, number>();
 
-  get snapshot(): Snapshot {
+  get snapshot(): SchedulerSnapshot {
     return {
       nodes: this.nodes,
-      hasRepellents: this.repellents > 0,
-      hasAffinePods: this.affine > 0,
+      hasPodsWithAntiAffinity: this.antiAffinityCount > 0,
+      hasPodsWithAffinity: this.affinityCount > 0,
       hasSoftTaints: this.softTaints > 0,
       groups: this.groups,
       imageSpread: this.imageSpread,
@@ -70,8 +69,8 @@ export class Cache {
     this.countImages(info.images, 1);
     this.byName.set(name, info);
     this.nodes = inZoneOrder([...this.byName.values()]);
-    for (const pod of this.homeless.get(name)?.values() ?? []) this.addPod(pod, name);
-    this.homeless.delete(name);
+    for (const pod of this.podsOnUnknownNodes.get(name)?.values() ?? []) this.addPod(pod, name);
+    this.podsOnUnknownNodes.delete(name);
   }
 
   removeNode(name: string): void {
@@ -86,40 +85,40 @@ export class Cache {
     }
     this.byName.delete(name);
     this.nodes = inZoneOrder([...this.byName.values()]);
-    if (left.size > 0) this.homeless.set(name, left);
+    if (left.size > 0) this.podsOnUnknownNodes.set(name, left);
   }
 
-  /** Puts a Pod on a node: bound, or assumed. It may have been assumed elsewhere. */
+  /** Adds a bound or assumed Pod to a node, and removes it from the node it was assumed on. */
   addPod(pod: Pod, nodeName: string): void {
     const key = keyOf(pod);
-    if (this.placeOf.has(key)) this.removePod(key);
+    if (this.nodeOfPod.has(key)) this.removePod(key);
     const info = this.byName.get(nodeName);
     if (info === undefined) {
-      const pods = this.homeless.get(nodeName) ?? new Map<string, Pod>();
-      this.homeless.set(nodeName, pods.set(key, pod));
+      const pods = this.podsOnUnknownNodes.get(nodeName) ?? new Map<string, Pod>();
+      this.podsOnUnknownNodes.set(nodeName, pods.set(key, pod));
       return;
     }
-    const facts = podInfo(pod);
-    info.add(facts);
-    countInto(this.groups, facts, 1);
-    this.placeOf.set(key, nodeName);
-    if (facts.antiAffinity.length > 0) this.repellents += 1;
-    if (facts.hasAffinity) this.affine += 1;
+    const entry = podInfo(pod);
+    info.add(entry);
+    updateGroupCount(this.groups, entry, 1);
+    this.nodeOfPod.set(key, nodeName);
+    if (entry.antiAffinity.length > 0) this.antiAffinityCount += 1;
+    if (entry.hasAffinity) this.affinityCount += 1;
   }
 
   removePod(key: string): void {
-    const place = this.placeOf.get(key);
-    const info = place === undefined ? undefined : this.byName.get(place);
-    const facts = info?.pods.get(key);
-    if (facts === undefined) {
-      for (const pods of this.homeless.values()) pods.delete(key);
+    const nodeName = this.nodeOfPod.get(key);
+    const info = nodeName === undefined ? undefined : this.byName.get(nodeName);
+    const entry = info?.pods.get(key);
+    if (entry === undefined) {
+      for (const pods of this.podsOnUnknownNodes.values()) pods.delete(key);
       return;
     }
     info?.remove(key);
-    countInto(this.groups, facts, -1);
-    this.placeOf.delete(key);
-    if (facts.antiAffinity.length > 0) this.repellents -= 1;
-    if (facts.hasAffinity) this.affine -= 1;
+    updateGroupCount(this.groups, entry, -1);
+    this.nodeOfPod.delete(key);
+    if (entry.antiAffinity.length > 0) this.antiAffinityCount -= 1;
+    if (entry.hasAffinity) this.affinityCount -= 1;
   }
 
   private countImages(images: ReadonlyMap<string, number>, sign: 1 | -1): void {
@@ -132,7 +131,7 @@ export class Cache {
 const softTaints = ({ spec }: Node): number =>
   spec.taints?.filter(({ effect }) => effect === 'PreferNoSchedule').length ?? 0;
 
-/** Round robin over the zones, as upstream's node tree gives them out. */
+/** Orders the nodes round robin over their zones, as upstream's node tree does. */
 function inZoneOrder(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
   const zones = new Map<string, NodeInfo[]>();
   for (const info of nodes) {

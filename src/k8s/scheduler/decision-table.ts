@@ -1,6 +1,6 @@
-import type { Decision } from './schedule.ts';
+import type { SchedulingDecision } from './schedule.ts';
 
-/** A decision as the stage shows it: plain data, the best nodes first, bounded in size. */
+/** A scheduling decision for the cluster view: plain data of bounded size, best nodes first. */
 export interface DecisionTable {
   readonly nodes: readonly {
     readonly node: string;
@@ -13,14 +13,19 @@ export interface DecisionTable {
     readonly plugin: string;
     readonly reasons: readonly string[];
   }[];
-  /** How many nodes there were of each, also those left out here. */
+  /** The total numbers of feasible and rejected nodes, including those omitted above. */
   readonly feasible: number;
   readonly ruledOut: number;
 }
 
 const rowsMax = 12;
 
-export function decisionTable({ nodes, columns, totals, rejected }: Decision): DecisionTable {
+export function decisionTable({
+  nodes,
+  columns,
+  totals,
+  rejected,
+}: SchedulingDecision): DecisionTable {
   const order = nodes.length <= rowsMax ? nodes.map((_, index) => index) : bestOf(totals, rowsMax);
   return {
     nodes: order.map((index) => {

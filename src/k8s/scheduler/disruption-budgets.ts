@@ -1,21 +1,24 @@
 /**
- * Pods whose end a PodDisruptionBudget does not allow now.
- * Upstream: pkg/scheduler/framework/plugins/defaultpreemption (filterPodsWithPDBViolation).
+ * Finds the Pods whose eviction would violate a PodDisruptionBudget. Upstream:
+ * pkg/scheduler/framework/plugins/defaultpreemption (filterPodsWithPDBViolation).
  */
 import { selectorMatches, type View } from '../client/index.ts';
 import type { PodInfo } from './node-info.ts';
 
-/** Of Pods that all would go, in this order: those that go beyond what the budgets allow. */
-export function againstBudgets(pods: readonly PodInfo[], view: View): ReadonlySet<PodInfo> {
-  const guarded = new Set<PodInfo>();
+/** Returns the Pods that would exceed a budget if all were evicted in this order. */
+export function filterPodsWithPdbViolation(
+  pods: readonly PodInfo[],
+  view: View,
+): ReadonlySet<PodInfo> {
+  const violating = new Set<PodInfo>();
   const budgets = view.of('PodDisruptionBudget');
-  if (budgets.size === 0) return guarded;
+  if (budgets.size === 0) return violating;
   const left = new Map(
     budgets.list().map((budget) => [budget, budget.status?.disruptionsAllowed ?? 0]),
   );
   for (const info of pods) {
     const { name, namespace, labels = {} } = info.pod.metadata;
-    // An empty selector is for no Pod, and so is a budget for one without labels.
+    // A Pod without labels matches no budget, and an empty selector matches no Pod.
     if (Object.keys(labels).length === 0) continue;
     for (const [budget, allowed] of left) {
       const { metadata, spec, status } = budget;
@@ -24,10 +27,10 @@ export function againstBudgets(pods: readonly PodInfo[], view: View): ReadonlySe
       // Its eviction has been counted already.
       if (status?.disruptedPods?.[name] !== undefined) continue;
       left.set(budget, allowed - 1);
-      if (allowed <= 0) guarded.add(info);
+      if (allowed <= 0) violating.add(info);
     }
   }
-  return guarded;
+  return violating;
 }
 
 const isEmpty = (selector: { matchLabels?: object; matchExpressions?: object } | undefined) =>

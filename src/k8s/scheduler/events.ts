@@ -1,4 +1,4 @@
-/** What the scheduler tells. Upstream: pkg/scheduler/schedule_one.go, preemption.go (1.33). */
+/** The scheduler's Events. Upstream: pkg/scheduler/schedule_one.go, preemption.go (1.33). */
 import type { Pod } from '../../api/types.gen.ts';
 import type { EventDraft } from '../client/index.ts';
 

@@ -1,13 +1,13 @@
 /**
- * The famous sentence: why no node will do, counted by reason.
- * Upstream: pkg/scheduler/framework/types.go (FitError.Error).
+ * The FailedScheduling message: why no node fits, counted by reason. Upstream:
+ * pkg/scheduler/framework/types.go (FitError.Error).
  */
-import type { Rejected } from './schedule.ts';
+import type { RejectedNode } from './schedule.ts';
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** `0/3 nodes are available: 1 node(s) were unschedulable, 2 Insufficient cpu.` */
-export function availability(total: number, reasons: Iterable<string>): string {
+export function formatNodeAvailability(total: number, reasons: Iterable<string>): string {
   const counts = new Map<string, number>();
   for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   const parts = [...counts].map(([reason, count]) => `${count} ${reason}`).sort(compareText);
@@ -15,17 +15,17 @@ export function availability(total: number, reasons: Iterable<string>): string {
   return `0/${total} nodes are available:${tail}`;
 }
 
-/** @param preemption what trying to make room came to: its reasons, one a node. */
+/** @param preemption the message of the failed preemption attempt, if any. */
 export function fitError(
   total: number,
-  rejected: readonly Rejected[],
+  rejected: readonly RejectedNode[],
   preemption: string | undefined,
 ): string {
   if (total === 0) return 'no nodes available to schedule pods';
   const [first] = rejected;
-  const text = first?.isOfAll
+  const text = first?.isFromPreFilter
     ? `0/${total} nodes are available: ${first.rejection.reasons.join(', ')}.`
-    : availability(
+    : formatNodeAvailability(
         total,
         rejected.flatMap(({ rejection }) => rejection.reasons),
       );

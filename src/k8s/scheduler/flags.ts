@@ -14,7 +14,7 @@ text client-ca-file requestheader-client-ca-file write-config-to`,
 
 const delegated = 'failed to get delegated authentication kubeconfig';
 
-/** Those that name a file without which it does not start. */
+/** The flags that name a file which must exist at start-up. */
 export const schedulerFiles: readonly string[] = [
   'config',
   `authentication-kubeconfig: ${delegated}: ${delegated}`,

@@ -1,8 +1,10 @@
 /**
- * kube-scheduler: gives every Pod a node. One Pod at a time is decided on; bindings go on beside.
- * What it has decided counts at once (assumed), though the API server has yet to hear of it.
- * Simplified: one profile, no extenders, no waiting on permit.
- * Upstream: cmd/kube-scheduler, pkg/scheduler (scheduler.go, schedule_one.go, eventhandlers.go).
+ * kube-scheduler: assigns every Pod to a node. It schedules one Pod at a time and binds
+ * concurrently. A scheduled Pod counts at once as being on its node (assumed), before the API
+ * server has the binding.
+ *
+ * Simplified: the scheduler has one profile, no extenders and no Permit phase. Upstream:
+ * cmd/kube-scheduler, pkg/scheduler (scheduler.go, schedule_one.go, eventhandlers.go).
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
 import {
@@ -38,9 +40,9 @@ function start(process: Process): Daemon {
     `"Starting Kubernetes Scheduler" version="${releaseOf(process)}"`,
   );
   serveHealth(process, Number(flags.get('secure-port') ?? healthPort), flags.get('bind-address'));
-  // Caches fill before the election, so that a new leader can begin at once.
+  // Fill the caches before the election, so that a new leader can start at once.
   const scheduler = new Scheduler(client);
   const election = client.with({ qps: 50, burst: 100 });
-  runWhenLeader(election, flags, 'kube-scheduler', () => scheduler.lead());
+  runWhenLeader(election, flags, 'kube-scheduler', () => scheduler.run());
   return { signal: endOnSignal(process) };
 }

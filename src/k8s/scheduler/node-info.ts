@@ -1,18 +1,17 @@
 /**
- * What the scheduler keeps of Pods and nodes: sums that are brought up to date with each change,
- * so that a decision adds nothing up.
- * Upstream: pkg/scheduler/framework/types.go (PodInfo, NodeInfo).
+ * The scheduler's data on Pods and nodes. Totals are updated with each change, so a scheduling
+ * cycle need not compute them. Upstream: pkg/scheduler/framework/types.go (PodInfo, NodeInfo).
  */
 import { type HostPort, hostPortsOf } from '../client/placement.ts';
 import { amountOf, type Amounts, podRequests } from '../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Node, Pod, PodAffinityTerm, Taint } from '../../api/types.gen.ts';
 
-/** What a container without requests counts as when nodes are compared. */
+/** The default requests of a container without any, used only for scoring. */
 const assumedMilliCpu = 100;
 const assumedMemory = 200 * 1024 * 1024;
 
-/** A Pod and what follows from its spec, worked out once. */
+/** A Pod and the values precomputed from its spec. */
 export interface PodInfo {
   readonly pod: Pod;
   readonly key: string;
@@ -25,7 +24,7 @@ export interface PodInfo {
   readonly assumedMemory: number;
   /** `TCP/0.0.0.0:80` of each host port. */
   readonly ports: readonly HostPort[];
-  /** Namespace and labels as one text: Pods of one template share it. */
+  /** The namespace and labels as one string, which the Pods of one template share. */
   readonly group: string;
   readonly antiAffinity: readonly PodAffinityTerm[];
   readonly hasAffinity: boolean;
@@ -34,7 +33,7 @@ export interface PodInfo {
 
 const infos = new WeakMap<Pod, PodInfo>();
 
-/** The facts of a Pod; the same object gives the same facts. */
+/** Returns a Pod's `PodInfo`, cached by object identity. */
 export function podInfo(pod: Pod): PodInfo {
   let info = infos.get(pod);
   if (info === undefined) infos.set(pod, (info = makePodInfo(pod)));
@@ -79,8 +78,8 @@ function groupOf({ metadata: { namespace = '', labels } }: Pod): string {
 }
 
 /** Pods of one node, or of all, that have the same namespace and labels. */
-export interface Group {
-  /** As `PodInfo.group` has it. */
+export interface PodGroup {
+  /** The value of `PodInfo.group`. */
   readonly name: string;
   readonly namespace: string;
   readonly labels: Readonly<Record<string, string>> | undefined;
@@ -91,11 +90,11 @@ export class NodeInfo {
   node: Node;
   readonly name: string;
   readonly pods = new Map<string, PodInfo>();
-  readonly groups = new Map<string, Group>();
-  /** Pods that forbid others to come near. */
-  readonly repellent = new Map<string, PodInfo>();
-  /** Pods with any rule on other Pods. */
-  readonly affine = new Map<string, PodInfo>();
+  readonly groups = new Map<string, PodGroup>();
+  /** The Pods with required anti-affinity. */
+  readonly podsWithAntiAffinity = new Map<string, PodInfo>();
+  /** The Pods with any inter-Pod affinity or anti-affinity. */
+  readonly podsWithAffinity = new Map<string, PodInfo>();
   milliCpu = 0;
   memory = 0;
   assumedMilliCpu = 0;
@@ -108,7 +107,7 @@ export class NodeInfo {
   isUnschedulable = false;
   /** Undefined when there are none. */
   taints: readonly Taint[] | undefined;
-  /** Sizes of the images that it has, by name. */
+  /** The sizes of the node's images, by name. */
   images: ReadonlyMap<string, number> = new Map();
   private allocatable: Amounts = {};
 
@@ -146,8 +145,8 @@ export class NodeInfo {
   add(info: PodInfo): void {
     this.pods.set(info.key, info);
     this.count(info, 1);
-    if (info.antiAffinity.length > 0) this.repellent.set(info.key, info);
-    if (info.hasAffinity) this.affine.set(info.key, info);
+    if (info.antiAffinity.length > 0) this.podsWithAntiAffinity.set(info.key, info);
+    if (info.hasAffinity) this.podsWithAffinity.set(info.key, info);
     this.ports.push(...info.ports);
   }
 
@@ -156,8 +155,8 @@ export class NodeInfo {
     if (info === undefined) return;
     this.pods.delete(key);
     this.count(info, -1);
-    this.repellent.delete(key);
-    this.affine.delete(key);
+    this.podsWithAntiAffinity.delete(key);
+    this.podsWithAffinity.delete(key);
     for (const port of info.ports) this.ports.splice(this.ports.indexOf(port), 1);
   }
 
@@ -169,12 +168,12 @@ export class NodeInfo {
     for (const [name, amount] of info.others) {
       this.others.set(name, (this.others.get(name) ?? 0) + sign * amount);
     }
-    countInto(this.groups, info, sign);
+    updateGroupCount(this.groups, info, sign);
   }
 }
 
-/** Counts a Pod that comes to its group, or goes. */
-export function countInto(groups: Map<string, Group>, info: PodInfo, sign: 1 | -1): void {
+/** Increments or decrements the count of a Pod's group. */
+export function updateGroupCount(groups: Map<string, PodGroup>, info: PodInfo, sign: 1 | -1): void {
   const { group: name, pod } = info;
   const group = groups.get(name);
   if (group === undefined) {

@@ -1,6 +1,6 @@
 /**
- * Pods that have made room on a node and wait until it is free: nobody of lower priority may take it.
- * Upstream: pkg/scheduler/backend/queue/nominator.go.
+ * Pods that preempted others and wait for their nominated node. Pods of lower priority may not take
+ * that space. Upstream: pkg/scheduler/backend/queue/nominator.go.
  */
 import { keyOf } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
@@ -10,12 +10,12 @@ export class Nominations {
   private readonly byNode = new Map<string, Map<string, PodInfo>>();
   private readonly nodeOf = new Map<string, string>();
 
-  /** Mostly there are none, and then nobody needs to ask. */
+  /** Whether there are no nominations, which is the usual case. */
   get isEmpty(): boolean {
     return this.nodeOf.size === 0;
   }
 
-  /** @param nodeName empty: no longer anywhere. */
+  /** @param nodeName empty to remove the nomination. */
   set(pod: Pod, nodeName = ''): void {
     const key = keyOf(pod);
     this.delete(key);

@@ -1,44 +1,52 @@
 /**
- * What a scheduler plugin is: a filter that says why a node will not do, a score that says how
- * well it would. Each gets ready once per Pod, and stands aside when it has nothing to say.
- * Upstream: pkg/scheduler/framework/interface.go.
+ * The interface of a scheduler plugin: a filter that rejects nodes and a score that ranks them.
+ * Each is prepared once per Pod, and returns undefined if it does not apply to that Pod. Upstream:
+ * pkg/scheduler/framework/interface.go.
  */
 import type { View } from '../client/index.ts';
-import type { Snapshot } from './cache.ts';
+import type { SchedulerSnapshot } from './cache.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
 
-/** Why a node will not do. */
-export interface Rejection {
+/** Why a node is not feasible. */
+export interface NodeRejection {
   readonly reasons: readonly string[];
-  /** Nothing that other Pods do could help (UnschedulableAndUnresolvable). */
-  readonly isFinal: boolean;
+  /** Whether removing other Pods cannot help (UnschedulableAndUnresolvable). */
+  readonly isUnresolvable: boolean;
 }
 
-export const rejection = (isFinal: boolean, ...reasons: string[]): Rejection =>
-  Object.freeze({ reasons, isFinal });
+export const rejection = (isUnresolvable: boolean, ...reasons: string[]): NodeRejection =>
+  Object.freeze({ reasons, isFinal: isUnresolvable });
 
-export type FilterNode = (info: NodeInfo) => Rejection | undefined;
+export type NodeFilter = (info: NodeInfo) => NodeRejection | undefined;
 
-export interface Score {
+export interface NodeScorer {
   readonly of: (info: NodeInfo) => number;
-  /** Brings the scores of all nodes to 0…100. Absent: they are already. */
+  /** Scales the scores of all nodes to 0…100. Absent if they are already in that range. */
   readonly normalize?: (scores: number[]) => void;
 }
 
-export interface Plugin {
+export interface SchedulerPlugin {
   readonly name: string;
   readonly weight?: number;
   /** Changes in the cluster that may make a rejected Pod fit (EventsToRegister). */
-  readonly wakesOn?: readonly ClusterChange[];
-  /** Why no node at all will do: asked before any node is looked at. */
-  readonly preFilter?: (pod: PodInfo, snapshot: Snapshot, view: View) => Rejection | undefined;
-  readonly filter?: (pod: PodInfo, snapshot: Snapshot, view: View) => FilterNode | undefined;
+  readonly requeueOn?: readonly ClusterChange[];
+  /** Rejects all nodes at once, before any node is filtered. */
+  readonly preFilter?: (
+    pod: PodInfo,
+    snapshot: SchedulerSnapshot,
+    view: View,
+  ) => NodeRejection | undefined;
+  readonly filter?: (
+    pod: PodInfo,
+    snapshot: SchedulerSnapshot,
+    view: View,
+  ) => NodeFilter | undefined;
   readonly score?: (
     pod: PodInfo,
-    snapshot: Snapshot,
+    snapshot: SchedulerSnapshot,
     nodes: readonly NodeInfo[],
     view: View,
-  ) => Score | undefined;
+  ) => NodeScorer | undefined;
 }
 
 export type ClusterChange =
@@ -46,7 +54,9 @@ export type ClusterChange =
 
 export const maxScore = 100;
 
-/** The highest becomes 100; `reverse`: the lowest does. helper.DefaultNormalizeScore upstream. */
+/**
+ * Scales the highest score to 100 or, with `reverse`, to 0. Upstream: helper.DefaultNormalizeScore.
+ */
 export function normalizeByMax(scores: number[], reverse: boolean): void {
   let max = 0;
   for (const score of scores) if (score > max) max = score;

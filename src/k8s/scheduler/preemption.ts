@@ -1,113 +1,122 @@
 /**
- * Making room: which Pods of lower priority would have to go, and on which node the loss is least.
- * Disruption budgets are kept where that is possible. Simplified: no extenders; all nodes are tried.
- * Upstream: pkg/scheduler/framework/preemption/preemption.go, plugins/defaultpreemption.
+ * Preemption: finds the lower-priority Pods to evict, and the node where that does the least harm.
+ * Disruption budgets are respected where possible.
+ *
+ * Simplified: preemption evaluates all nodes and uses no extenders. Upstream:
+ * pkg/scheduler/framework/preemption/preemption.go, plugins/defaultpreemption.
  */
 import { isPodTerminating, podCondition } from '../../api/kinds/pod/facts.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { View } from '../client/index.ts';
-import type { Snapshot } from './cache.ts';
-import { againstBudgets } from './disruption-budgets.ts';
-import { availability } from './fit-error.ts';
+import type { SchedulerSnapshot } from './cache.ts';
+import { filterPodsWithPdbViolation } from './disruption-budgets.ts';
+import { formatNodeAvailability } from './fit-error.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
-import { type Rejected, rejectOn } from './schedule.ts';
+import { type RejectedNode, runFiltersWithNominatedPods } from './schedule.ts';
 
 const noHelp = 'Preemption is not helpful for scheduling';
-/** Of the condition that tells a victim why it goes. */
+/** The reason in a victim's DisruptionTarget condition. */
 export const preemptionReason = 'PreemptionByScheduler';
 const noVictims = 'No preemption victims found for incoming pod';
 
-/** A node, and who would have to leave it. */
-export interface Eviction {
+/** A node and the Pods that would be evicted from it. */
+export interface PreemptionCandidate {
   readonly node: NodeInfo;
   readonly victims: readonly PodInfo[];
-  /** How many of them a disruption budget would rather keep. */
+  /** The number of victims whose eviction violates a disruption budget. */
   readonly violations: number;
 }
 
 export type PreemptionResult =
-  | { readonly eviction: Eviction }
+  | { readonly eviction: PreemptionCandidate }
   | {
       readonly eviction: undefined;
-      /** What the FailedScheduling sentence says of it. */
+      /** The preemption part of the FailedScheduling message. */
       readonly message: string;
-      /** It was not even tried: the Pod stays nominated where it is. */
+      /** Whether the Pod was not eligible to preempt. It then keeps its nominated node. */
       readonly isBarred: boolean;
     };
 
 export function preempt(
   pod: PodInfo,
-  snapshot: Snapshot,
-  rejected: readonly Rejected[],
+  snapshot: SchedulerSnapshot,
+  rejected: readonly RejectedNode[],
   view: View,
 ): PreemptionResult {
   const { nodes } = snapshot;
-  const bar = barOf(pod, snapshot, rejected);
+  const bar = ineligibilityReason(pod, snapshot, rejected);
   if (bar !== undefined) {
     return { eviction: undefined, message: `not eligible due to ${bar}.`, isBarred: true };
   }
   const reasons: string[] = [];
-  const evictions: Eviction[] = [];
+  const evictions: PreemptionCandidate[] = [];
   for (const { node, rejection } of rejected) {
-    if (rejection.isFinal) {
+    if (rejection.isUnresolvable) {
       reasons.push(noHelp);
       continue;
     }
-    const eviction = evictionOn(pod, node, snapshot, view);
+    const eviction = selectVictimsOnNode(pod, node, snapshot, view);
     if (eviction === undefined) reasons.push(noVictims);
     else evictions.push(eviction);
   }
-  if (evictions.length > 0) return { eviction: leastHarm(evictions) };
-  return { eviction: undefined, message: availability(nodes.length, reasons), isBarred: false };
+  if (evictions.length > 0) return { eviction: pickOneNodeForPreemption(evictions) };
+  return {
+    eviction: undefined,
+    message: formatNodeAvailability(nodes.length, reasons),
+    isBarred: false,
+  };
 }
 
-/** Why the Pod may not drive others away (again). */
-function barOf(
+/** Returns why the Pod is not eligible to preempt others, if it is not. */
+function ineligibilityReason(
   { pod, priority }: PodInfo,
-  { nodes }: Snapshot,
-  rejected: readonly Rejected[],
+  { nodes }: SchedulerSnapshot,
+  rejected: readonly RejectedNode[],
 ): string | undefined {
   if (pod.spec.preemptionPolicy === 'Never') return 'preemptionPolicy=Never';
   const name = pod.status?.nominatedNodeName;
-  if (!name || rejected.some(({ node, rejection }) => node.name === name && rejection.isFinal)) {
+  if (
+    !name ||
+    rejected.some(({ node, rejection }) => node.name === name && rejection.isUnresolvable)
+  ) {
     return undefined;
   }
   const there = nodes.find((node) => node.name === name)?.pods.values() ?? [];
-  return [...there].some((other) => other.priority < priority && isLeaving(other))
+  return [...there].some((other) => other.priority < priority && isTerminatingByPreemption(other))
     ? 'a terminating pod on the nominated node'
     : undefined;
 }
 
-/** Driven away by a scheduler, and not gone yet. */
-function isLeaving({ pod }: PodInfo): boolean {
+/** Whether the Pod is terminating because a scheduler preempted it. */
+function isTerminatingByPreemption({ pod }: PodInfo): boolean {
   const target = podCondition(pod, 'DisruptionTarget');
   return isPodTerminating(pod) && target?.status === 'True' && target.reason === preemptionReason;
 }
 
-/** Who must leave so that the Pod fits; undefined when that would not help, or nobody may go. */
-function evictionOn(
+/** Selects the Pods to evict so that this Pod fits. Returns undefined if that is impossible. */
+function selectVictimsOnNode(
   pod: PodInfo,
   node: NodeInfo,
-  snapshot: Snapshot,
+  snapshot: SchedulerSnapshot,
   view: View,
-): Eviction | undefined {
+): PreemptionCandidate | undefined {
   const lower = [...node.pods.values()].filter(({ priority }) => priority < pod.priority);
   if (lower.length === 0) return undefined;
-  const fits = () => rejectOn(pod, node, snapshot, view) === undefined;
+  const fits = () => runFiltersWithNominatedPods(pod, node, snapshot, view) === undefined;
   for (const { key } of lower) node.remove(key);
   const victims: PodInfo[] = [];
   const canHelp = fits();
   let violations = 0;
   if (canHelp) {
     const sorted = lower.toSorted(byImportance);
-    const guarded = againstBudgets(sorted, view);
-    // Spare as many as possible: first those that a budget guards, the most important first.
-    for (const other of [...guarded, ...sorted.filter((one) => !guarded.has(one))]) {
+    const violating = filterPodsWithPdbViolation(sorted, view);
+    // Spare as many as possible: first those that a budget protects, each by importance.
+    for (const other of [...violating, ...sorted.filter((one) => !violating.has(one))]) {
       node.add(other);
       if (fits()) continue;
       node.remove(other.key);
       victims.push(other);
-      if (guarded.has(other)) violations += 1;
+      if (violating.has(other)) violations += 1;
     }
   }
   for (const other of lower) if (!node.pods.has(other.key)) node.add(other);
@@ -119,12 +128,16 @@ const startOf = ({ pod }: PodInfo): number => parseTime(pod.status?.startTime ??
 const byImportance = (a: PodInfo, b: PodInfo): number =>
   b.priority - a.priority || startOf(a) - startOf(b) || (a.key < b.key ? -1 : 1);
 
-/** Fewest broken budgets, then lowest highest priority, then lowest sum, then fewest, then the youngest. */
-function leastHarm(evictions: readonly Eviction[]): Eviction {
-  const highest = ({ victims }: Eviction) => Math.max(...victims.map(({ priority }) => priority));
-  const sum = ({ victims }: Eviction) =>
+/**
+ * Prefers fewer budget violations, then lower top priority, lower priority sum, fewer victims, and
+ * younger victims.
+ */
+function pickOneNodeForPreemption(evictions: readonly PreemptionCandidate[]): PreemptionCandidate {
+  const highest = ({ victims }: PreemptionCandidate) =>
+    Math.max(...victims.map(({ priority }) => priority));
+  const sum = ({ victims }: PreemptionCandidate) =>
     victims.reduce((total, { priority }) => total + priority + 2 ** 31, 0);
-  const earliest = (eviction: Eviction) =>
+  const earliest = (eviction: PreemptionCandidate) =>
     Math.min(
       ...eviction.victims.filter(({ priority }) => priority === highest(eviction)).map(startOf),
     );
@@ -135,5 +148,5 @@ function leastHarm(evictions: readonly Eviction[]): Eviction {
       sum(a) - sum(b) ||
       a.victims.length - b.victims.length ||
       earliest(b) - earliest(a),
-  )[0] as Eviction;
+  )[0] as PreemptionCandidate;
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { FixedView } from '../client/index.ts';
-import { Cache } from './cache.ts';
+import { SchedulerCache } from './cache.ts';
 import { fitError } from './fit-error.ts';
 import { podInfo } from './node-info.ts';
 import { preempt } from './preemption.ts';
-import { enoughNodes, schedule } from './schedule.ts';
+import { numFeasibleNodesToFind, schedulePod } from './schedule.ts';
 
 const node = (name: string, spec: object = {}, more: { zone?: string; cpu?: string } = {}) =>
   ({
@@ -31,7 +31,7 @@ const pod = (name: string, spec: object = {}, cpu = '1') =>
     status: {},
   }) as unknown as Pod;
 
-/** A Pod that has made room on a node, and waits for it. */
+/** Returns a Pod that preempted others and waits for its nominated node. */
 const waiting = (name: string, nominatedNodeName: string, priority: number, cpu: string) =>
   ({ ...pod(name, { priority }, cpu), status: { nominatedNodeName } }) as unknown as Pod;
 const nominated = [waiting('vip', 'held', 5, '3'), waiting('humble', 'free', 1, '3')];
@@ -44,21 +44,21 @@ const leaving = {
   },
 } as unknown as Pod;
 
-/** The node for the Pod, or the sentence of why there is none. */
+/** Returns the node chosen for the Pod, or the FailedScheduling message. */
 function place(
   nodes: readonly Node[],
   placed: readonly [Pod, string][],
   incoming: Pod,
   others: readonly object[] = [],
 ): string {
-  const cache = new Cache();
+  const cache = new SchedulerCache();
   for (const each of nominated) cache.nominations.set(each, each.status?.nominatedNodeName);
   for (const each of nodes) cache.putNode(each);
   for (const [each, name] of placed) cache.addPod(each, name);
   const view = new FixedView(others as never);
   const info = podInfo(incoming);
   const { snapshot } = cache;
-  const decision = schedule(info, snapshot, view, 0, () => 1);
+  const decision = schedulePod(info, snapshot, view, 0, () => 1);
   if (decision.node !== undefined) return decision.node.name;
   const result = preempt(info, snapshot, decision.rejected, view);
   if (result.eviction !== undefined) {
@@ -154,7 +154,7 @@ it.each<[string, Node[], [Pod, string][], Pod, string]>([
     `0/1 nodes are available: 1 Too many pods. ${noVictims(1)}`,
   ],
   [
-    'nobody to be near',
+    'no Pod matches the affinity term',
     [node('a')],
     [],
     pod('p', near),
@@ -162,7 +162,7 @@ it.each<[string, Node[], [Pod, string][], Pod, string]>([
   ],
   ['spread over zones', zones, [[pod('1'), 'a']], pod('p', spread('DoNotSchedule')), 'b'],
   [
-    'the other zone is closed',
+    'the other zone is cordoned',
     [zones[0] as Node, node('b', { unschedulable: true }, { zone: 'z2' })],
     [[pod('1'), 'a']],
     pod('p', spread('DoNotSchedule')),
@@ -171,17 +171,17 @@ it.each<[string, Node[], [Pod, string][], Pod, string]>([
       '1 No preemption victims found for incoming pod, ' +
       '1 Preemption is not helpful for scheduling.',
   ],
-  ['the emptier one', [node('a'), node('b')], [[pod('1'), 'a']], pod('p'), 'b'],
+  ['picks the emptier node', [node('a'), node('b')], [[pod('1'), 'a']], pod('p'), 'b'],
   [
-    'the preferred one',
+    'picks the preferred node',
     [node('a'), node('b')],
     [[pod('1', {}, '100m'), 'b']],
     pod('p', preferB),
     'b',
   ],
-  ['not the one with a soft taint', [node('a', soft), node('b')], [], pod('p'), 'b'],
+  ['avoids a PreferNoSchedule taint', [node('a', soft), node('b')], [], pod('p'), 'b'],
   [
-    'the least important go first',
+    'preempts the lowest priority first',
     [node('a')],
     [
       [pod('low', { priority: 1 }, '2'), 'a'],
@@ -199,28 +199,28 @@ it.each<[string, Node[], [Pod, string][], Pod, string]>([
       'preemption: not eligible due to preemptionPolicy=Never.',
   ],
   [
-    'room that somebody more important has made',
+    'respects a higher-priority nomination',
     [node('held')],
     [],
     pod('p', { priority: 2 }, '2'),
     `0/1 nodes are available: 1 Insufficient cpu. ${noVictims(1)}`,
   ],
   [
-    'room that somebody less important has made',
+    'ignores a lower-priority nomination',
     [node('held'), node('free')],
     [],
     pod('p', { priority: 2 }, '2'),
     'free',
   ],
   [
-    'its own room before any other',
+    'tries the nominated node first',
     [node('a'), node('held'), node('b')],
     [],
     waiting('vip', 'held', 5, '3'),
     'held',
   ],
   [
-    'its victims are still on their way out',
+    'does not preempt again while its victims terminate',
     [node('held')],
     [[leaving, 'held']],
     waiting('vip', 'held', 5, '3'),
@@ -245,7 +245,7 @@ const named = (name: string, priority: number, cpu: string) => {
 
 it.each<[string, Node[], [Pod, string][], object[], string]>([
   [
-    'a budget keeps the less important Pod',
+    'a budget protects the lower-priority Pod',
     [node('a')],
     [
       [named('low', 1, '2'), 'a'],
@@ -255,7 +255,7 @@ it.each<[string, Node[], [Pod, string][], object[], string]>([
     'a without mid',
   ],
   [
-    'a budget that allows it keeps nobody',
+    'a budget that allows a disruption protects no Pod',
     [node('a')],
     [
       [named('low', 1, '2'), 'a'],
@@ -265,7 +265,7 @@ it.each<[string, Node[], [Pod, string][], object[], string]>([
     'a without low',
   ],
   [
-    'a node whose budgets stay whole is better',
+    'prefers a node where no budget is violated',
     [node('a'), node('b')],
     [
       [named('low', 1, '4'), 'a'],
@@ -275,7 +275,7 @@ it.each<[string, Node[], [Pod, string][], object[], string]>([
     'b without mid',
   ],
   [
-    'a budget is broken where nothing else helps',
+    'violates a budget if there is no alternative',
     [node('a')],
     [[named('low', 1, '4'), 'a']],
     [budget('low', 0)],
@@ -293,10 +293,12 @@ it.each([
   [1_000, 420],
   [5_000, 500],
   [10_000, 500],
-])('of %i nodes %i are enough', (total, enough) => expect(enoughNodes(total)).toBe(enough));
+])('with %i nodes, stops filtering after %i feasible ones', (total, enough) =>
+  expect(numFeasibleNodesToFind(total)).toBe(enough),
+);
 
-it('sums come out as if counted anew', () => {
-  const cache = new Cache();
+it("keeps a node's totals correct as Pods are added and removed", () => {
+  const cache = new SchedulerCache();
   cache.putNode(node('a'));
   const pods = Array.from({ length: 5 }, (_, i) => pod(`p${i}`, {}, `${i + 1}00m`));
   for (const each of pods) cache.addPod(each, 'a');

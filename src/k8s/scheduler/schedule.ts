@@ -1,24 +1,24 @@
 /**
- * One decision: which node for this Pod, or why none. Pure: it looks, it does not act.
- * Upstream: pkg/scheduler/schedule_one.go (findNodesThatFitPod, prioritizeNodes, selectHost).
+ * Chooses a node for one Pod, or reports why none fits. Pure. Upstream:
+ * pkg/scheduler/schedule_one.go (findNodesThatFitPod, prioritizeNodes, selectHost).
  */
 import type { Choices } from '../../kernel/index.ts';
 import type { View } from '../client/index.ts';
-import type { Snapshot } from './cache.ts';
+import type { SchedulerSnapshot } from './cache.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
-import type { Plugin, Rejection } from './plugin.ts';
+import type { SchedulerPlugin, NodeRejection } from './plugin.ts';
 import { plugins } from './plugins/index.ts';
 
-/** Below this many nodes all are looked at. */
+/** In a cluster with fewer nodes than this, all nodes are evaluated. */
 const minFeasible = 100;
 
-/** A node that was ruled out: by whom, and why. */
-export interface Rejected {
+/** A rejected node, with the plugin that rejected it and the reason. */
+export interface RejectedNode {
   readonly node: NodeInfo;
   readonly plugin: string;
-  readonly rejection: Rejection;
-  /** Said of all nodes at once, before any was looked at. */
-  readonly isOfAll?: boolean;
+  readonly rejection: NodeRejection;
+  /** Whether a PreFilter plugin rejected all nodes at once. */
+  readonly isFromPreFilter?: boolean;
 }
 
 /** One plugin's scores, in the order of `nodes`, 0…100 before the weight. */
@@ -28,25 +28,28 @@ export interface ScoreColumn {
   readonly scores: readonly number[];
 }
 
-export interface Decision {
-  /** Undefined: no node will do. */
+export interface SchedulingDecision {
+  /** Undefined if no node fits. */
   readonly node: NodeInfo | undefined;
   readonly nodes: readonly NodeInfo[];
   readonly columns: readonly ScoreColumn[];
   readonly totals: readonly number[];
-  readonly rejected: readonly Rejected[];
-  /** Nodes looked at, also those after which it was enough. */
+  readonly rejected: readonly RejectedNode[];
+  /** The number of nodes that were evaluated. */
   readonly evaluated: number;
 }
 
-/** @param start which node to look at first. @param pick a whole number below its argument. */
-export function schedule(
+/**
+ * @param start the index of the first node to try.
+ * @param pick returns a random integer below `bound`.
+ */
+export function schedulePod(
   pod: PodInfo,
-  snapshot: Snapshot,
+  snapshot: SchedulerSnapshot,
   view: View,
   start: number,
   pick: (bound: number) => number,
-): Decision {
+): SchedulingDecision {
   const { feasible, rejected, evaluated } =
     nominatedNode(pod, snapshot, view) ?? filterNodes(pod, snapshot, view, start);
   if (feasible.length <= 1) {
@@ -59,43 +62,47 @@ export function schedule(
   return { node, nodes: feasible, columns, totals, rejected, evaluated };
 }
 
-/** How many feasible nodes are enough: 50 % less 1 % for every 125 nodes, never under 5 %. */
-export function enoughNodes(total: number): number {
+/** Returns how many feasible nodes to look for: 50 % minus 1 % per 125 nodes, at least 5 %. */
+export function numFeasibleNodesToFind(total: number): number {
   if (total < minFeasible) return total;
   const percentage = Math.max(5, 50 - Math.floor(total / 125));
   return Math.max(minFeasible, Math.floor((total * percentage) / 100));
 }
 
-/** The node on which the Pod has made room for itself is tried before all others. */
-function nominatedNode(info: PodInfo, snapshot: Snapshot, view: View) {
+/** Tries the Pod's nominated node before all others. */
+function nominatedNode(info: PodInfo, snapshot: SchedulerSnapshot, view: View) {
   const name = info.pod.status?.nominatedNodeName;
   const node = name ? snapshot.nodes.find((one) => one.name === name) : undefined;
-  if (node === undefined || rejectAll(info, snapshot, view) !== undefined) return undefined;
-  if (rejectOn(info, node, snapshot, view) !== undefined) return undefined;
+  if (node === undefined || runPreFilters(info, snapshot, view) !== undefined) return undefined;
+  if (runFiltersWithNominatedPods(info, node, snapshot, view) !== undefined) return undefined;
   return { feasible: [node], rejected: [], evaluated: 1 };
 }
 
-function filterNodes(pod: PodInfo, snapshot: Snapshot, view: View, start: number) {
+function filterNodes(pod: PodInfo, snapshot: SchedulerSnapshot, view: View, start: number) {
   const { nodes } = snapshot;
-  const none = rejectAll(pod, snapshot, view);
+  const none = runPreFilters(pod, snapshot, view);
   if (none !== undefined) return { feasible: [], rejected: none, evaluated: nodes.length };
   const filters = prepareFilters(pod, snapshot, view);
-  const enough = enoughNodes(nodes.length);
+  const enough = numFeasibleNodesToFind(nodes.length);
   const feasible: NodeInfo[] = [];
-  const rejected: Rejected[] = [];
+  const rejected: RejectedNode[] = [];
   let evaluated = 0;
   while (evaluated < nodes.length && feasible.length < enough) {
     const node = nodes[(start + evaluated) % nodes.length] as NodeInfo;
     evaluated += 1;
-    const no = rejectOn(pod, node, snapshot, view, filters);
+    const no = runFiltersWithNominatedPods(pod, node, snapshot, view, filters);
     if (no === undefined) feasible.push(node);
     else rejected.push(no);
   }
   return { feasible, rejected, evaluated };
 }
 
-/** A plugin's word that it is no use to look at nodes. */
-function rejectAll(pod: PodInfo, snapshot: Snapshot, view: View): Rejected[] | undefined {
+/** Runs the PreFilter plugins. Returns a rejection for every node if one of them fails. */
+function runPreFilters(
+  pod: PodInfo,
+  snapshot: SchedulerSnapshot,
+  view: View,
+): RejectedNode[] | undefined {
   for (const { name: plugin, preFilter } of plugins) {
     const rejection = preFilter?.(pod, snapshot, view);
     if (rejection === undefined) continue;
@@ -104,14 +111,14 @@ function rejectAll(pod: PodInfo, snapshot: Snapshot, view: View): Rejected[] | u
   return undefined;
 }
 
-interface ReadyFilter {
-  readonly plugin: Plugin;
-  readonly filter: (info: NodeInfo) => Rejection | undefined;
+interface PreparedFilter {
+  readonly plugin: SchedulerPlugin;
+  readonly filter: (info: NodeInfo) => NodeRejection | undefined;
 }
 
-/** The filters that have something to say about this Pod. */
-function prepareFilters(pod: PodInfo, snapshot: Snapshot, view: View): ReadyFilter[] {
-  const ready: ReadyFilter[] = [];
+/** Returns the filters that apply to this Pod. */
+function prepareFilters(pod: PodInfo, snapshot: SchedulerSnapshot, view: View): PreparedFilter[] {
+  const ready: PreparedFilter[] = [];
   for (const plugin of plugins) {
     const filter = plugin.filter?.(pod, snapshot, view);
     if (filter !== undefined) ready.push({ plugin, filter });
@@ -120,30 +127,30 @@ function prepareFilters(pod: PodInfo, snapshot: Snapshot, view: View): ReadyFilt
 }
 
 /**
- * Why the node will not do, if so. Whoever has made room there, and is no less important, counts as
- * being there; but nobody may need him, for he may end up elsewhere.
+ * Runs the filters on a node, and returns the rejection, if any. The node must pass both with and
+ * without its nominated Pods of equal or higher priority, since those may end up elsewhere.
  */
-export function rejectOn(
+export function runFiltersWithNominatedPods(
   pod: PodInfo,
   node: NodeInfo,
-  snapshot: Snapshot,
+  snapshot: SchedulerSnapshot,
   view: View,
-  filters: readonly ReadyFilter[] = prepareFilters(pod, snapshot, view),
-): Rejected | undefined {
+  filters: readonly PreparedFilter[] = prepareFilters(pod, snapshot, view),
+): RejectedNode | undefined {
   const { nominations } = snapshot;
-  if (nominations.isEmpty) return reject(filters, node);
+  if (nominations.isEmpty) return runFilters(filters, node);
   const expected = nominations
     .on(node.name)
     .filter(({ key, priority }) => key !== pod.key && priority >= pod.priority);
-  if (expected.length === 0) return reject(filters, node);
+  if (expected.length === 0) return runFilters(filters, node);
   for (const other of expected) node.add(other);
-  const no = reject(prepareFilters(pod, snapshot, view), node);
+  const no = runFilters(prepareFilters(pod, snapshot, view), node);
   for (const { key } of expected) node.remove(key);
-  return no ?? reject(filters, node);
+  return no ?? runFilters(filters, node);
 }
 
-/** The first filter that will not have the node. */
-function reject(filters: readonly ReadyFilter[], node: NodeInfo): Rejected | undefined {
+/** Returns the rejection of the first filter that rejects the node. */
+function runFilters(filters: readonly PreparedFilter[], node: NodeInfo): RejectedNode | undefined {
   for (const { plugin, filter } of filters) {
     const rejection = filter(node);
     if (rejection !== undefined) return { node, plugin: plugin.name, rejection };
@@ -153,7 +160,7 @@ function reject(filters: readonly ReadyFilter[], node: NodeInfo): Rejected | und
 
 function scoreNodes(
   pod: PodInfo,
-  snapshot: Snapshot,
+  snapshot: SchedulerSnapshot,
   nodes: readonly NodeInfo[],
   view: View,
 ): ScoreColumn[] {
@@ -178,8 +185,12 @@ function sumUp(columns: readonly ScoreColumn[], count: number): number[] {
   return totals;
 }
 
-/** Among equals it is the one that the Pod had when this history was played first. */
-export function asBooked(decision: Decision, pod: string, choices: Choices): Decision {
+/** Among equally scored nodes, picks the one recorded when this session was first played. */
+export function applyRecordedChoice(
+  decision: SchedulingDecision,
+  pod: string,
+  choices: Choices,
+): SchedulingDecision {
   const { node: drawn, nodes, totals } = decision;
   if (drawn === undefined || totals.length === 0) return decision;
   const best = totals[nodes.indexOf(drawn)];
@@ -191,7 +202,7 @@ export function asBooked(decision: Decision, pod: string, choices: Choices): Dec
     : { ...decision, node: nodes.find((one) => one.name === name) };
 }
 
-/** The best; among equals chance decides, as upstream's reservoir sampling does. */
+/** Picks the highest score. Ties are broken at random, with upstream's reservoir sampling. */
 function selectHost(totals: readonly number[], pick: (bound: number) => number): number {
   let best = 0;
   let equals = 1;

@@ -50,7 +50,7 @@ export const pod = (name: string, cpu?: string, spec: object = {}) => ({
   status: { phase: 'Pending' },
 });
 
-it('binds to the emptier node and tells', () => {
+it('binds to the emptier node and records an Event', () => {
   const { rig, put, nodeOf, events } = world([node('cp', tainted), node('w1'), node('w2')]);
   put({ ...pod('big', '1500m'), spec: { ...pod('big', '1500m').spec, nodeName: 'w1' } });
   put(pod('a', '500m'));
@@ -65,7 +65,7 @@ it('binds to the emptier node and tells', () => {
   });
 });
 
-it("says why not, in the real scheduler's words", () => {
+it("reports FailedScheduling with the real scheduler's message", () => {
   const {
     rig,
     put,
@@ -94,7 +94,7 @@ it("says why not, in the real scheduler's words", () => {
   ]);
 });
 
-it('tries again when something changes that helps, and not before', () => {
+it('retries an unschedulable Pod only after a change that may help', () => {
   const { rig, put, nodeOf } = world([node('w1')]);
   put(pod('first', '2'));
   rig.run(500);
@@ -107,7 +107,7 @@ it('tries again when something changes that helps, and not before', () => {
   expect(nodeOf('second')).toBe('w1');
 });
 
-it('a higher priority makes room', () => {
+it('a higher-priority Pod preempts a lower-priority one', () => {
   const { rig, put, nodeOf, events } = world([node('w1')]);
   put(pod('low', '2', { priority: 0 }));
   rig.run(500);
@@ -118,7 +118,7 @@ it('a higher priority makes room', () => {
   expect(events().some((message) => /^Preempted by pod .* on node w1$/.test(message))).toBe(true);
 });
 
-it('spreads by constraint, and keeps apart by anti-affinity', () => {
+it('anti-affinity puts each Pod on its own node and leaves the extra Pod pending', () => {
   const { rig, put, nodeOf } = world([node('w1'), node('w2'), node('w3')]);
   const apart = {
     affinity: {

@@ -1,6 +1,6 @@
 /**
- * The scheduler at work: feeds the cache and the queue from its informers, decides, binds, and
- * tells why not. Upstream: pkg/scheduler/schedule_one.go, eventhandlers.go.
+ * The scheduling loop: updates the cache and the queue from informers, chooses nodes, binds Pods
+ * and reports failures. Upstream: pkg/scheduler/schedule_one.go, eventhandlers.go.
  */
 import { isPodFinished } from '../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../api/object.ts';
@@ -19,23 +19,30 @@ import {
   objectPath,
   resources,
 } from '../client/index.ts';
-import { Cache } from './cache.ts';
+import { SchedulerCache } from './cache.ts';
 import { decisionTable } from './decision-table.ts';
 import { schedulerEvents } from './events.ts';
 import { fitError } from './fit-error.ts';
 import type { NodeInfo } from './node-info.ts';
-import { matchesFor } from './plugins/volume-binding.ts';
-import { type Eviction, preempt, preemptionReason, type PreemptionResult } from './preemption.ts';
-import { asBooked, type Decision, schedule } from './schedule.ts';
-import { type Queued, SchedulingQueue } from './scheduling-queue.ts';
+import { findVolumeMatches } from './plugins/volume-binding.ts';
+import {
+  type PreemptionCandidate,
+  preempt,
+  preemptionReason,
+  type PreemptionResult,
+} from './preemption.ts';
+import { applyRecordedChoice, type SchedulingDecision, schedulePod } from './schedule.ts';
+import { type QueuedPodInfo, SchedulingQueue } from './scheduling-queue.ts';
 import { VolumeBinder } from './volume-binder.ts';
 
 const schedulerName = 'default-scheduler';
-/** Upstream's cycles take so long on a real machine; it also bounds one event's work. */
+/**
+ * The duration of a scheduling cycle on a real machine. It also bounds the work per kernel event.
+ */
 const cycleMs = 0.25;
 
 export class Scheduler {
-  readonly cache = new Cache();
+  readonly cache = new SchedulerCache();
   readonly queue: SchedulingQueue;
   private readonly process: Process;
   private readonly client: ApiClient;
@@ -58,16 +65,16 @@ export class Scheduler {
     this.view = new CacheView(this.informers, () => site.clock);
     const events = client.with({ qps: 50, burst: 100 });
     this.recorder = new EventRecorder(events, { component: schedulerName, instance: machine.name });
-    this.queue = new SchedulingQueue(site, () => this.arm());
+    this.queue = new SchedulingQueue(site, () => this.scheduleCycle());
     this.volumes = new VolumeBinder(client, this.informers);
-    this.follow();
+    this.addEventHandlers();
     this.informers.start();
   }
 
-  /** Elected: decide from now on. */
-  lead(): void {
+  /** Starts scheduling, once this replica is the leader. */
+  run(): void {
     this.isLeading = true;
-    this.informers.whenSynced(() => this.arm());
+    this.informers.whenSynced(() => this.scheduleCycle());
   }
 
   /** Called by the kernel only: one scheduling cycle. */
@@ -76,59 +83,60 @@ export class Scheduler {
     if (!this.isLeading || !this.informers.hasSynced) return;
     const queued = this.queue.pop();
     if (queued === undefined) return;
-    this.decide(queued);
-    this.arm();
+    this.scheduleOne(queued);
+    this.scheduleCycle();
   }
 
-  private arm(): void {
+  private scheduleCycle(): void {
     if (this.isArmed || !this.isLeading || this.queue.sizes.active === 0) return;
     this.isArmed = true;
     this.process.site.after(cycleMs, this.address, {});
   }
 
-  private follow(): void {
+  private addEventHandlers(): void {
     const read = ['Service', 'ReplicaSet', 'Namespace', 'PodDisruptionBudget'] as const;
     for (const kind of read) this.informers.of(kind);
-    const changed = () => this.queue.moveOn('volume changed');
+    const changed = () => this.queue.onClusterChange('volume changed');
     for (const kind of ['PersistentVolume', 'PersistentVolumeClaim', 'StorageClass'] as const) {
       this.informers.of(kind).on({ added: changed, updated: changed });
     }
     this.informers.of('Node').on({
       added: (node) => {
         this.cache.putNode(node);
-        this.queue.moveOn('node added');
+        this.queue.onClusterChange('node added');
       },
       updated: (node, old) => {
         this.cache.putNode(node);
-        if (isMoreThanHeartbeat(node, old)) this.queue.moveOn('node updated');
+        if (affectsScheduling(node, old)) this.queue.onClusterChange('node updated');
       },
       deleted: ({ metadata }) => this.cache.removeNode(metadata.name),
     });
     this.informers.of('Pod').on({
-      added: (pod) => this.seen(pod, undefined),
-      updated: (pod, old) => this.seen(pod, old),
-      deleted: (pod) => this.gone(pod),
+      added: (pod) => this.onPodUpdate(pod, undefined),
+      updated: (pod, old) => this.onPodUpdate(pod, old),
+      deleted: (pod) => this.onPodDelete(pod),
     });
   }
 
-  private seen(pod: Pod, old: Pod | undefined): void {
-    if (isPodFinished(pod)) return this.gone(pod);
+  private onPodUpdate(pod: Pod, old: Pod | undefined): void {
+    if (isPodFinished(pod)) return this.onPodDelete(pod);
     const { nodeName } = pod.spec;
     if (nodeName) {
       this.cache.addPod(pod, nodeName);
       if (old === undefined || !old.spec.nodeName) {
         this.forget(keyOf(pod));
-        this.queue.moveOn('pod added');
-      } else if (pod.metadata.labels !== old.metadata.labels) this.queue.moveOn('pod added');
+        this.queue.onClusterChange('pod added');
+      } else if (pod.metadata.labels !== old.metadata.labels)
+        this.queue.onClusterChange('pod added');
       return;
     }
-    if (!isMine(pod)) return;
+    if (!isSchedulableHere(pod)) return;
     if (pod.metadata.deletionTimestamp !== undefined) return this.forget(keyOf(pod));
     const { nominatedNodeName } = pod.status ?? {};
     if (nominatedNodeName !== old?.status?.nominatedNodeName) {
       this.cache.nominations.set(pod, nominatedNodeName);
     }
-    if (old === undefined || !isMine(old)) this.queue.add(pod);
+    if (old === undefined || !isSchedulableHere(old)) this.queue.add(pod);
     else this.queue.update(pod, old);
   }
 
@@ -137,19 +145,19 @@ export class Scheduler {
     this.cache.nominations.delete(key);
   }
 
-  private gone(pod: Pod): void {
+  private onPodDelete(pod: Pod): void {
     const key = keyOf(pod);
     this.forget(key);
     this.cache.removePod(key);
-    if (pod.spec.nodeName) this.queue.moveOn('pod deleted');
+    if (pod.spec.nodeName) this.queue.onClusterChange('pod deleted');
   }
 
-  private decide(queued: Queued): void {
+  private scheduleOne(queued: QueuedPodInfo): void {
     const { info } = queued;
     const { snapshot } = this.cache;
     const { random: chance, choices } = this.process.site;
-    const drawn = schedule(info, snapshot, this.view, this.nextStart, (n) => chance.below(n));
-    const decision = asBooked(drawn, info.key, choices);
+    const drawn = schedulePod(info, snapshot, this.view, this.nextStart, (n) => chance.below(n));
+    const decision = applyRecordedChoice(drawn, info.key, choices);
     const count = snapshot.nodes.length;
     if (count > 0) this.nextStart = (this.nextStart + decision.evaluated) % count;
     this.process.site.trace({
@@ -158,15 +166,15 @@ export class Scheduler {
       node: decision.node?.name ?? '',
       table: decisionTable(decision),
     });
-    if (decision.node === undefined) this.fail(queued, decision);
+    if (decision.node === undefined) this.handleSchedulingFailure(queued, decision);
     else this.bind(queued, decision.node);
   }
 
-  private bind(queued: Queued, node: NodeInfo): void {
+  private bind(queued: QueuedPodInfo, node: NodeInfo): void {
     const { pod, key } = queued.info;
     this.cache.addPod(pod, node.name);
     this.cache.nominations.delete(key);
-    const matches = matchesFor(pod, node.node, this.view);
+    const matches = findVolumeMatches(pod, node.node, this.view);
     if (matches.length === 0) return this.sendBinding(pod, key, node);
     this.volumes.bind(matches, pod.metadata.name, node.name, (isBound) => {
       if (isBound) return this.sendBinding(pod, key, node);
@@ -198,17 +206,17 @@ export class Scheduler {
     });
   }
 
-  /** The binding did not come about: the Pod is as it was, and tries again. */
+  /** Removes an assumed Pod from the cache after its binding failed, and requeues it. */
   private unassume(pod: Pod): void {
     const key = keyOf(pod);
     const now = this.informers.of('Pod').store.get(key);
     if (now?.spec.nodeName) return;
     this.cache.removePod(key);
-    this.queue.moveOn('pod deleted');
-    if (now !== undefined && isMine(now)) this.queue.add(now);
+    this.queue.onClusterChange('pod deleted');
+    if (now !== undefined && isSchedulableHere(now)) this.queue.add(now);
   }
 
-  private fail(queued: Queued, { rejected }: Decision): void {
+  private handleSchedulingFailure(queued: QueuedPodInfo, { rejected }: SchedulingDecision): void {
     const { info } = queued;
     const { snapshot } = this.cache;
     const result =
@@ -221,13 +229,13 @@ export class Scheduler {
     const { pod } = info;
     const nominated = nominationOf(pod, result);
     if (result?.eviction !== undefined) this.evict(pod, result.eviction);
-    this.queue.park(queued, [...new Set(rejected.map(({ plugin }) => plugin))]);
+    this.queue.addUnschedulable(queued, [...new Set(rejected.map(({ plugin }) => plugin))]);
     if (nominated !== undefined) this.cache.nominations.set(pod, nominated ?? '');
     this.recorder.record(pod, schedulerEvents.failed(message));
     this.patchCondition(pod, message, nominated);
   }
 
-  /** @param nominated `null` takes its nomination away; undefined leaves it as it is. */
+  /** @param nominated `null` clears the nomination; undefined leaves it unchanged. */
   private patchCondition(pod: Pod, message: string, nominated: string | null | undefined): void {
     const current = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
     const isSame =
@@ -271,7 +279,7 @@ export class Scheduler {
     );
   }
 
-  private evict(preemptor: Pod, { node, victims }: Eviction): void {
+  private evict(preemptor: Pod, { node, victims }: PreemptionCandidate): void {
     const because: Reason = [
       '{} has a higher priority and needs {}',
       preemptor.metadata.name,
@@ -294,7 +302,7 @@ export class Scheduler {
         }),
       );
     }
-    // Those who had made room there before, and matter less, have to look elsewhere.
+    // Clear the nominations of lower-priority Pods on this node.
     for (const { pod, priority } of this.cache.nominations.on(node.name)) {
       if (priority >= (preemptor.spec.priority ?? 0)) continue;
       this.patchStatus(pod, { nominatedNodeName: null }, because, () => undefined);
@@ -302,7 +310,7 @@ export class Scheduler {
   }
 }
 
-/** Where the Pod shall go when there is room; `null`: nowhere any more; undefined: as before. */
+/** Returns the Pod's new nominated node: `null` to clear it, undefined to leave it unchanged. */
 function nominationOf(
   { status }: Pod,
   result: PreemptionResult | undefined,
@@ -312,12 +320,12 @@ function nominationOf(
   return isLost ? null : undefined;
 }
 
-/** Ours to place, and not held back by a gate. */
-const isMine = ({ spec }: Pod): boolean =>
+/** Whether the Pod uses this scheduler and has no scheduling gates. */
+const isSchedulableHere = ({ spec }: Pod): boolean =>
   (spec.schedulerName ?? schedulerName) === schedulerName && !spec.schedulingGates?.length;
 
-/** Kubelets report every few minutes; only what concerns scheduling is news. */
-function isMoreThanHeartbeat(node: Node, old: Node): boolean {
+/** Whether a Node update affects scheduling, unlike the kubelet's periodic status reports. */
+function affectsScheduling(node: Node, old: Node): boolean {
   if (node.metadata.labels !== old.metadata.labels || node.spec !== old.spec) {
     if (
       JSON.stringify([node.metadata.labels, node.spec]) !==

@@ -1,8 +1,9 @@
 /**
- * Pods that wait for a node: to be looked at now (active), after a pause (back-off), or when
- * something changes that could help (unschedulable).
- * Upstream: pkg/scheduler/backend/queue/scheduling_queue.go. Simplified: what helps is decided by
- * the plugin that rejected and the kind of change, without upstream's finer QueueingHints.
+ * The Pods that wait for a node: to be scheduled now (active), after a delay (backoff), or after a
+ * change that may help (unschedulable). Upstream: pkg/scheduler/backend/queue/scheduling_queue.go.
+ *
+ * Simplified: an unschedulable Pod is retried based only on the plugin that rejected it and the
+ * kind of change, without QueueingHints.
  */
 import type { Pod } from '../../api/types.gen.ts';
 import type { Site, TimerHandle } from '../../kernel/index.ts';
@@ -17,39 +18,42 @@ const unschedulableMaxMs = 300_000;
 const flushEveryMs = 30_000;
 
 /** A Pod in the queue. */
-export interface Queued {
+export interface QueuedPodInfo {
   info: PodInfo;
-  /** When it was last put in: the older one goes first. */
+  /** The time at which it was last queued. Older Pods go first. */
   since: number;
   attempts: number;
   /** The plugins that rejected it last time. */
   rejectedBy: readonly string[];
-  /** The order of arrival, among equals. */
+  /** The order of arrival, to break ties. */
   seq: number;
 }
 
 type QueueEvent = { readonly type: 'ready'; readonly key: string } | { readonly type: 'flush' };
 
-const wakes = new Map(plugins.map(({ name, wakesOn = [] }) => [name, wakesOn]));
+const requeueEvents = new Map(plugins.map(({ name, requeueOn: wakesOn = [] }) => [name, wakesOn]));
 
 export class SchedulingQueue {
   private readonly site: Site;
   private readonly address: number;
   private readonly wake: () => void;
-  private readonly active: Queued[] = [];
+  private readonly active: QueuedPodInfo[] = [];
   private readonly backoff = new Map<
     string,
-    { readonly pod: Queued; readonly ticket: TimerHandle }
+    { readonly pod: QueuedPodInfo; readonly ticket: TimerHandle }
   >();
-  private readonly unschedulable = new Map<string, Queued>();
-  /** Being decided on or bound: changes meanwhile are remembered for them. */
-  private readonly inFlight = new Map<string, { readonly pod: Queued; readonly from: number }>();
-  /** What has changed since the oldest of those in flight was taken out. */
+  private readonly unschedulable = new Map<string, QueuedPodInfo>();
+  /** The Pods being scheduled or bound. Cluster changes in the meantime are recorded for them. */
+  private readonly inFlight = new Map<
+    string,
+    { readonly pod: QueuedPodInfo; readonly from: number }
+  >();
+  /** The cluster changes since the oldest in-flight Pod was popped. */
   private changes: ClusterChange[] = [];
   private isFlushing = false;
   private sequence = 0;
 
-  /** @param wake called when there is somebody in the active queue. */
+  /** @param wake called when a Pod enters the active queue. */
   constructor(site: Site, wake: () => void) {
     this.site = site;
     this.wake = wake;
@@ -80,7 +84,7 @@ export class SchedulingQueue {
     });
   }
 
-  /** The Pod's object changed; a change of its spec may help it. */
+  /** Updates a queued Pod. An unschedulable Pod is retried if its spec or labels changed. */
   update(pod: Pod, old: Pod): void {
     const key = keyOf(pod);
     const info = podInfo(pod);
@@ -118,8 +122,8 @@ export class SchedulingQueue {
     this.inFlight.delete(key);
   }
 
-  /** The next Pod to decide on; it is in flight until `done` or `park`. */
-  pop(): Queued | undefined {
+  /** Returns the next Pod to schedule. It is in flight until `done` or `addUnschedulable`. */
+  pop(): QueuedPodInfo | undefined {
     const pod = popFirst(this.active);
     if (pod === undefined) return undefined;
     pod.attempts += 1;
@@ -128,13 +132,13 @@ export class SchedulingQueue {
     return pod;
   }
 
-  /** Bound, or gone. */
+  /** Marks a Pod as no longer in flight, because it was bound or deleted. */
   done(key: string): void {
     this.inFlight.delete(key);
   }
 
-  /** No node would do. If what came meanwhile could help, it tries again after its back-off. */
-  park(pod: Queued, rejectedBy: readonly string[]): void {
+  /** Requeues a Pod that fit no node. It only backs off if a change in the meantime may help. */
+  addUnschedulable(pod: QueuedPodInfo, rejectedBy: readonly string[]): void {
     const flight = this.inFlight.get(pod.info.key);
     this.inFlight.delete(pod.info.key);
     if (flight === undefined) return;
@@ -146,8 +150,8 @@ export class SchedulingQueue {
     this.flushLater();
   }
 
-  /** Something changed: those whom it may help get another chance. */
-  moveOn(change: ClusterChange): void {
+  /** Requeues the unschedulable Pods that a cluster change may help. */
+  onClusterChange(change: ClusterChange): void {
     if (this.inFlight.size > 0) this.changes.push(change);
     for (const [key, pod] of this.unschedulable) {
       if (!this.helps(pod, change)) continue;
@@ -165,17 +169,17 @@ export class SchedulingQueue {
     this.activate(waiting.pod);
   }
 
-  private helps({ rejectedBy }: Queued, change: ClusterChange): boolean {
-    return rejectedBy.some((name) => wakes.get(name)?.includes(change) ?? true);
+  private helps({ rejectedBy }: QueuedPodInfo, change: ClusterChange): boolean {
+    return rejectedBy.some((name) => requeueEvents.get(name)?.includes(change) ?? true);
   }
 
-  private activate(pod: Queued): void {
+  private activate(pod: QueuedPodInfo): void {
     pod.seq = ++this.sequence;
     push(this.active, pod);
     this.wake();
   }
 
-  private backOffOrActivate(pod: Queued): void {
+  private backOffOrActivate(pod: QueuedPodInfo): void {
     const wait =
       pod.attempts === 0 ? 0 : Math.min(maxBackoffMs, initialBackoffMs * 2 ** (pod.attempts - 1));
     const left = pod.since + wait - this.site.now;
@@ -185,7 +189,7 @@ export class SchedulingQueue {
     this.backoff.set(key, { pod, ticket });
   }
 
-  /** Whoever has waited for five minutes is tried again, whatever happened. */
+  /** Retries the Pods that have been unschedulable for five minutes, even without a change. */
   private flush(): void {
     this.isFlushing = false;
     for (const [key, pod] of this.unschedulable) {
@@ -203,8 +207,8 @@ export class SchedulingQueue {
   }
 }
 
-/** Higher priority first, then who has waited longer. */
-const isBefore = (a: Queued, b: Queued): boolean =>
+/** Orders by priority, then by time in the queue. */
+const isBefore = (a: QueuedPodInfo, b: QueuedPodInfo): boolean =>
   a.info.priority !== b.info.priority
     ? a.info.priority > b.info.priority
     : a.since !== b.since
@@ -212,11 +216,11 @@ const isBefore = (a: Queued, b: Queued): boolean =>
       : a.seq < b.seq;
 
 /** A binary heap in an array. */
-function push(heap: Queued[], item: Queued): void {
+function push(heap: QueuedPodInfo[], item: QueuedPodInfo): void {
   let at = heap.push(item) - 1;
   while (at > 0) {
     const parent = (at - 1) >> 1;
-    const above = heap[parent] as Queued;
+    const above = heap[parent] as QueuedPodInfo;
     if (!isBefore(item, above)) break;
     heap[at] = above;
     at = parent;
@@ -224,7 +228,7 @@ function push(heap: Queued[], item: Queued): void {
   heap[at] = item;
 }
 
-function popFirst(heap: Queued[]): Queued | undefined {
+function popFirst(heap: QueuedPodInfo[]): QueuedPodInfo | undefined {
   const first = heap[0];
   const last = heap.pop();
   if (first === undefined || last === undefined || heap.length === 0) return first;
@@ -233,9 +237,9 @@ function popFirst(heap: Queued[]): Queued | undefined {
     let child = 2 * at + 1;
     if (child >= heap.length) break;
     const right = heap[child + 1];
-    if (right !== undefined && isBefore(right, heap[child] as Queued)) child += 1;
-    if (!isBefore(heap[child] as Queued, last)) break;
-    heap[at] = heap[child] as Queued;
+    if (right !== undefined && isBefore(right, heap[child] as QueuedPodInfo)) child += 1;
+    if (!isBefore(heap[child] as QueuedPodInfo, last)) break;
+    heap[at] = heap[child] as QueuedPodInfo;
     at = child;
   }
   heap[at] = last;

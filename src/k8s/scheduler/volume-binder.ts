@@ -1,6 +1,7 @@
 /**
- * Before a Pod is bound, its claims that waited for it are: the scheduler reserves their volumes,
- * or says where to make them; the volume controller does the rest. Upstream: plugins/volumebinding/binder.go (BindPodVolumes).
+ * Binds a Pod's WaitForFirstConsumer claims before the Pod. The scheduler reserves their volumes or
+ * selects the node to provision them on, and the volume controller does the rest. Upstream:
+ * plugins/volumebinding/binder.go (BindPodVolumes).
  */
 import { keyOf } from '../../api/object.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/types.gen.ts';
@@ -12,9 +13,9 @@ import {
   reservedFor,
   type ApiWrite,
 } from '../client/index.ts';
-import type { Match } from './plugins/volume-binding.ts';
+import type { VolumeMatch } from './plugins/volume-binding.ts';
 
-interface Waiting {
+interface PendingBinding {
   readonly claims: Set<string>;
   readonly done: (isBound: boolean) => void;
 }
@@ -24,19 +25,21 @@ const timeoutMs = 600_000;
 
 export class VolumeBinder {
   private readonly client: ApiClient;
-  private readonly waiting = new Set<Waiting>();
+  private readonly waiting = new Set<PendingBinding>();
 
   constructor(client: ApiClient, informers: InformerFactory) {
     this.client = client;
     informers.of('PersistentVolumeClaim').on({
-      added: (claim) => this.seen(claim),
-      updated: (claim) => this.seen(claim),
+      added: (claim) => this.onClaimUpdate(claim),
+      updated: (claim) => this.onClaimUpdate(claim),
     });
   }
 
-  /** Reserves the volumes; `done` hears when all claims are bound, or that it came to nothing. */
+  /**
+   * Reserves the volumes. Calls `done` with true once all claims are bound, or false on failure.
+   */
   bind(
-    matches: readonly Match[],
+    matches: readonly VolumeMatch[],
     pod: string,
     node: string,
     done: (isBound: boolean) => void,
@@ -44,7 +47,9 @@ export class VolumeBinder {
     const waiting = { claims: new Set(matches.map(({ claim }) => keyOf(claim))), done };
     this.waiting.add(waiting);
     const writes = matches.map(({ volume, claim }) =>
-      volume === undefined ? placed(claim, node, pod) : reserved(volume, claim, pod),
+      volume === undefined
+        ? selectNodeForClaim(claim, node, pod)
+        : reserveVolume(volume, claim, pod),
     );
     const listener = { wrote: () => undefined, failed: () => undefined };
     performWrites(this.client, writes, listener, (failure) => {
@@ -60,19 +65,19 @@ export class VolumeBinder {
     process.site.after(timeoutMs, address, {});
   }
 
-  private seen(claim: PersistentVolumeClaim): void {
+  private onClaimUpdate(claim: PersistentVolumeClaim): void {
     if (this.waiting.size === 0 || !isFullyBound(claim)) return;
     for (const one of [...this.waiting]) {
       if (one.claims.delete(keyOf(claim)) && one.claims.size === 0) this.end(one, true);
     }
   }
 
-  private end(one: Waiting, isBound: boolean): void {
+  private end(one: PendingBinding, isBound: boolean): void {
     if (this.waiting.delete(one)) one.done(isBound);
   }
 }
 
-const reserved = (
+const reserveVolume = (
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
   pod: string,
@@ -84,8 +89,8 @@ const reserved = (
   because: ['{} is to run where {} is', pod, volume.metadata.name],
 });
 
-/** The claim learns where its volume is to be made. */
-function placed(claim: PersistentVolumeClaim, node: string, pod: string): ApiWrite {
+/** Annotates the claim with the node on which its volume must be provisioned. */
+function selectNodeForClaim(claim: PersistentVolumeClaim, node: string, pod: string): ApiWrite {
   const annotations = { ...claim.metadata.annotations, 'volume.kubernetes.io/selected-node': node };
   return {
     verb: 'update',

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { FixedView } from '../client/index.ts';
-import { Cache } from './cache.ts';
+import { SchedulerCache } from './cache.ts';
 import { fitError } from './fit-error.ts';
 import { podInfo } from './node-info.ts';
-import { matchesFor } from './plugins/volume-binding.ts';
-import { schedule } from './schedule.ts';
+import { findVolumeMatches } from './plugins/volume-binding.ts';
+import { schedulePod } from './schedule.ts';
 
 const node = (name: string): Node =>
   ({
@@ -88,23 +88,23 @@ it.each<[string, object[], string]>([
     [claim({ volumeName: 'v' }, done), volume('v', 'z')],
     all('2 node(s) had volume node affinity conflict'),
   ],
-  ['a claim that waited, a free volume on b', [claim(), late, volume('v', 'b')], 'b'],
+  ['WaitForFirstConsumer, a free volume on b', [claim(), late, volume('v', 'b')], 'b'],
   [
-    'a claim that waited, no volume',
+    'WaitForFirstConsumer, no volume',
     [claim(), late],
     all("2 node(s) didn't find available persistent volumes to bind"),
   ],
 ])('%s', (_, objects, expected) => {
-  const cache = new Cache();
+  const cache = new SchedulerCache();
   for (const each of nodes) cache.putNode(each);
   const view = new FixedView(objects as never);
-  const decision = schedule(podInfo(pod), cache.snapshot, view, 0, () => 1);
+  const decision = schedulePod(podInfo(pod), cache.snapshot, view, 0, () => 1);
   expect(decision.node?.name ?? fitError(2, decision.rejected, undefined)).toBe(expected);
 });
 
-it('binds the volume that the node has before the Pod', () => {
+it('picks the volume that is usable on the chosen node', () => {
   const view = new FixedView([claim(), late, volume('far', 'a'), volume('near', 'b')] as never);
-  const [match] = matchesFor(pod, nodes[1] as Node, view);
+  const [match] = findVolumeMatches(pod, nodes[1] as Node, view);
   expect(match?.volume?.metadata.name).toBe('near');
-  expect(matchesFor(pod, node('c'), view)).toEqual([]);
+  expect(findVolumeMatches(pod, node('c'), view)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 /**
- * Prefers nodes that have the Pod's images, the more so the bigger they are and the more widely
- * they are spread (or one node would get all). Upstream: plugins/imagelocality.
+ * Prefers nodes that have the Pod's images. Larger images count more, and so do widely spread ones,
+ * so that one node does not get all Pods. Upstream: plugins/imagelocality.
  */
-import { maxScore, type Plugin } from '../plugin.ts';
+import { maxScore, type SchedulerPlugin } from '../plugin.ts';
 
 const mebibyte = 1024 * 1024;
 const least = 23 * mebibyte;
@@ -12,7 +12,7 @@ const mostPerContainer = 1_000 * mebibyte;
 const normalName = (name: string): string =>
   name.lastIndexOf(':') <= name.lastIndexOf('/') ? `${name}:latest` : name;
 
-export const imageLocality: Plugin = {
+export const imageLocality: SchedulerPlugin = {
   name: 'ImageLocality',
   weight: 1,
   score: ({ pod: { spec } }, { nodes, imageSpread }) => {

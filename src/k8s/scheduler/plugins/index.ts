@@ -1,5 +1,5 @@
 /** The scheduler's plugins, in upstream's order: the first filter that rejects gives the reason. */
-import type { Plugin } from '../plugin.ts';
+import type { SchedulerPlugin } from '../plugin.ts';
 import { balancedAllocation } from './balanced-allocation.ts';
 import { imageLocality } from './image-locality.ts';
 import { interPodAffinity } from './inter-pod-affinity.ts';
@@ -12,7 +12,7 @@ import { podTopologySpread } from './pod-topology-spread.ts';
 import { taintToleration } from './taint-toleration.ts';
 import { volumeBinding } from './volume-binding.ts';
 
-export const plugins: readonly Plugin[] = [
+export const plugins: readonly SchedulerPlugin[] = [
   nodeUnschedulable,
   nodeName,
   taintToleration,

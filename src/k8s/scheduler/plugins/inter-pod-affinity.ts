@@ -1,24 +1,27 @@
 /**
- * Pods that want to be near others, or away from them.
- * Upstream: plugins/interpodaffinity (filtering.go, scoring.go).
+ * Inter-Pod affinity and anti-affinity. Upstream: plugins/interpodaffinity (filtering.go,
+ * scoring.go).
  */
 import type { Pod, PodAffinityTerm } from '../../../api/types.gen.ts';
 import { selectorMatches, type View } from '../../client/index.ts';
-import type { Snapshot } from '../cache.ts';
+import type { SchedulerSnapshot } from '../cache.ts';
 import type { NodeInfo, PodInfo } from '../node-info.ts';
-import { maxScore, type Plugin, rejection } from '../plugin.ts';
+import { maxScore, type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const noAffinity = rejection(true, "node(s) didn't match pod affinity rules");
 const noAntiAffinity = rejection(false, "node(s) didn't match pod anti-affinity rules");
-const repelled = rejection(false, "node(s) didn't satisfy existing pods anti-affinity rules");
+const existingAntiAffinity = rejection(
+  false,
+  "node(s) didn't satisfy existing pods anti-affinity rules",
+);
 
-/** Weight of required affinity of Pods that are there already (HardPodAffinityWeight). */
+/** The weight of existing Pods' required affinity (HardPodAffinityWeight). */
 const hardWeight = 1;
 
 type MatchesPod = (pod: Pod) => boolean;
 
-/** A term of `owner` as a question about another Pod. */
-function termOf(term: PodAffinityTerm, owner: Pod, view: View): MatchesPod {
+/** Compiles an affinity term of `owner` into a predicate on other Pods. */
+function compileTerm(term: PodAffinityTerm, owner: Pod, view: View): MatchesPod {
   const { labelSelector, namespaceSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = term;
   const matches = selectorMatches(labelSelector);
   const own = owner.metadata.labels ?? {};
@@ -45,7 +48,7 @@ const topologyOf = ({ node }: NodeInfo, key: string): string | undefined => {
   return value === undefined ? undefined : `${key}=${value}`;
 };
 
-/** In which topologies there are Pods for which `test` holds; how many. */
+/** Counts the Pods that pass `test`, by topology domain. */
 function countByTopology(
   nodes: readonly NodeInfo[],
   key: string,
@@ -53,107 +56,116 @@ function countByTopology(
 ): Map<string, number> {
   const counts = new Map<string, number>();
   for (const info of nodes) {
-    const place = topologyOf(info, key);
-    if (place === undefined) continue;
+    const domain = topologyOf(info, key);
+    if (domain === undefined) continue;
     for (const { pod } of info.pods.values()) {
-      if (test(pod)) counts.set(place, (counts.get(place) ?? 0) + 1);
+      if (test(pod)) counts.set(domain, (counts.get(domain) ?? 0) + 1);
     }
   }
   return counts;
 }
 
-export const interPodAffinity: Plugin = {
+export const interPodAffinity: SchedulerPlugin = {
   name: 'InterPodAffinity',
   weight: 2,
-  wakesOn: ['node added', 'node updated', 'pod added', 'pod deleted'],
+  requeueOn: ['node added', 'node updated', 'pod added', 'pod deleted'],
   filter: (info, snapshot, view) => {
     const required =
       info.pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-    if (required.length === 0 && info.antiAffinity.length === 0 && !snapshot.hasRepellents) {
+    if (
+      required.length === 0 &&
+      info.antiAffinity.length === 0 &&
+      !snapshot.hasPodsWithAntiAffinity
+    ) {
       return undefined;
     }
     return filterBy(info, required, snapshot, view);
   },
   score: (info, snapshot, _nodes, view) =>
-    info.hasAffinity || snapshot.hasAffinePods ? scoreBy(info, snapshot, view) : undefined,
+    info.hasAffinity || snapshot.hasPodsWithAffinity ? scoreBy(info, snapshot, view) : undefined,
 };
 
 function filterBy(
   { pod, antiAffinity }: PodInfo,
   required: readonly PodAffinityTerm[],
-  snapshot: Snapshot,
+  snapshot: SchedulerSnapshot,
   view: View,
 ) {
   const { nodes } = snapshot;
-  const forbidden = repelledPlaces(pod, nodes, view);
+  const forbidden = forbiddenDomains(pod, nodes, view);
   const wanted = required.map((term) => ({
     key: term.topologyKey,
-    test: termOf(term, pod, view),
+    test: compileTerm(term, pod, view),
   }));
   const all: MatchesPod = (other) => wanted.every(({ test }) => test(other));
   const near = wanted.map(({ key }) => ({ key, counts: countByTopology(nodes, key, all) }));
   const away = antiAffinity.map((term) => ({
     key: term.topologyKey,
-    counts: countByTopology(nodes, term.topologyKey, termOf(term, pod, view)),
+    counts: countByTopology(nodes, term.topologyKey, compileTerm(term, pod, view)),
   }));
-  // The first of a group that wants to be together must be allowed to begin somewhere.
+  // The first Pod of a group with affinity to itself must be allowed on some node.
   const isFirst = near.every(({ counts }) => counts.size === 0) && all(pod);
   return (info: NodeInfo) => {
     const isNear = near.every(({ key, counts }) => {
-      const place = topologyOf(info, key);
-      return place !== undefined && (isFirst || (counts.get(place) ?? 0) > 0);
+      const domain = topologyOf(info, key);
+      return domain !== undefined && (isFirst || (counts.get(domain) ?? 0) > 0);
     });
     if (!isNear) return noAffinity;
     const isCrowded = away.some(({ key, counts }) => counts.has(topologyOf(info, key) ?? ''));
     if (isCrowded) return noAntiAffinity;
-    for (const [key, places] of forbidden) {
-      if (places.has(topologyOf(info, key) ?? '')) return repelled;
+    for (const [key, domains] of forbidden) {
+      if (domains.has(topologyOf(info, key) ?? '')) return existingAntiAffinity;
     }
     return undefined;
   };
 }
 
-/** Where Pods that are there already will not have this one, by topology key. */
-function repelledPlaces(
+/** Returns the domains that existing Pods' anti-affinity forbids for this Pod, by topology key. */
+function forbiddenDomains(
   pod: Pod,
   nodes: readonly NodeInfo[],
   view: View,
 ): Map<string, Set<string>> {
-  const places = new Map<string, Set<string>>();
+  const domains = new Map<string, Set<string>>();
   for (const info of nodes) {
-    for (const { pod: other, antiAffinity } of info.repellent.values()) {
+    for (const { pod: other, antiAffinity } of info.podsWithAntiAffinity.values()) {
       for (const term of antiAffinity) {
-        const place = topologyOf(info, term.topologyKey);
-        if (place === undefined || !termOf(term, other, view)(pod)) continue;
-        const known = places.get(term.topologyKey) ?? new Set<string>();
-        places.set(term.topologyKey, known.add(place));
+        const domain = topologyOf(info, term.topologyKey);
+        if (domain === undefined || !compileTerm(term, other, view)(pod)) continue;
+        const known = domains.get(term.topologyKey) ?? new Set<string>();
+        domains.set(term.topologyKey, known.add(domain));
       }
     }
   }
-  return places;
+  return domains;
 }
 
-function scoreBy(info: PodInfo, { nodes }: Snapshot, view: View) {
+function scoreBy(info: PodInfo, { nodes }: SchedulerSnapshot, view: View) {
   const scores = new Map<string, number>();
   const add = (node: NodeInfo, key: string, weight: number) => {
-    const place = topologyOf(node, key);
-    if (place !== undefined) scores.set(place, (scores.get(place) ?? 0) + weight);
+    const domain = topologyOf(node, key);
+    if (domain !== undefined) scores.set(domain, (scores.get(domain) ?? 0) + weight);
   };
-  const mine = preferences(info.pod, view);
+  const mine = preferredTerms(info.pod, view);
   for (const node of nodes) {
     if (mine.length > 0) {
       for (const { pod } of node.pods.values()) {
         for (const { key, weight, test } of mine) if (test(pod)) add(node, key, weight);
       }
     }
-    for (const { pod } of node.affine.values()) {
-      for (const { key, weight, test } of [...preferences(pod, view), ...demands(pod, view)]) {
+    for (const { pod } of node.podsWithAffinity.values()) {
+      for (const { key, weight, test } of [
+        ...preferredTerms(pod, view),
+        ...requiredTerms(pod, view),
+      ]) {
         if (test(info.pod)) add(node, key, weight);
       }
     }
   }
   if (scores.size === 0) return undefined;
-  const keys = [...new Set([...scores.keys()].map((place) => place.slice(0, place.indexOf('='))))];
+  const keys = [
+    ...new Set([...scores.keys()].map((domain) => domain.slice(0, domain.indexOf('=')))),
+  ];
   return {
     of: (node: NodeInfo) =>
       keys.reduce((sum, key) => sum + (scores.get(topologyOf(node, key) ?? '') ?? 0), 0),
@@ -167,7 +179,7 @@ interface Preference {
   readonly test: MatchesPod;
 }
 
-function preferences(pod: Pod, view: View): Preference[] {
+function preferredTerms(pod: Pod, view: View): Preference[] {
   const { podAffinity, podAntiAffinity } = pod.spec.affinity ?? {};
   const near = podAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
   const away = podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
@@ -177,13 +189,13 @@ function preferences(pod: Pod, view: View): Preference[] {
   ].map(([{ weight, podAffinityTerm }, sign]) => ({
     key: podAffinityTerm.topologyKey,
     weight: sign * weight,
-    test: termOf(podAffinityTerm, pod, view),
+    test: compileTerm(podAffinityTerm, pod, view),
   }));
 }
 
-const demands = (pod: Pod, view: View): Preference[] =>
+const requiredTerms = (pod: Pod, view: View): Preference[] =>
   (pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(
-    (term) => ({ key: term.topologyKey, weight: hardWeight, test: termOf(term, pod, view) }),
+    (term) => ({ key: term.topologyKey, weight: hardWeight, test: compileTerm(term, pod, view) }),
   );
 
 function normalizeRange(scores: number[]): void {

@@ -1,13 +1,13 @@
 /** nodeSelector and node affinity. Upstream: plugins/nodeaffinity. */
 import { matchesRequiredAffinity, matchesTerm } from '../../client/index.ts';
-import { normalizeByMax, type Plugin, rejection } from '../plugin.ts';
+import { normalizeByMax, type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const mismatch = rejection(true, "node(s) didn't match Pod's node affinity/selector");
 
-export const nodeAffinity: Plugin = {
+export const nodeAffinity: SchedulerPlugin = {
   name: 'NodeAffinity',
   weight: 2,
-  wakesOn: ['node added', 'node updated'],
+  requeueOn: ['node added', 'node updated'],
   filter: ({ pod: { spec } }) => {
     const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
     if (spec.nodeSelector === undefined && required === undefined) return undefined;

@@ -1,11 +1,11 @@
-/** A Pod that names its node goes there or nowhere. Upstream: plugins/nodename. */
-import { type Plugin, rejection } from '../plugin.ts';
+/** A Pod with `spec.nodeName` fits only that node. Upstream: plugins/nodename. */
+import { type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const wrongName = rejection(true, "node(s) didn't match the requested node name");
 
-export const nodeName: Plugin = {
+export const nodeName: SchedulerPlugin = {
   name: 'NodeName',
-  wakesOn: ['node added'],
+  requeueOn: ['node added'],
   filter: ({ pod: { spec } }) =>
     spec.nodeName ? ({ name }) => (name === spec.nodeName ? undefined : wrongName) : undefined,
 };

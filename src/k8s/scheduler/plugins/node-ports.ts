@@ -1,12 +1,12 @@
-/** Two Pods cannot have the same port of a node. Upstream: plugins/nodeports. */
+/** Two Pods cannot use the same host port on a node. Upstream: plugins/nodeports. */
 import { hostPortsConflict } from '../../client/placement.ts';
-import { type Plugin, rejection } from '../plugin.ts';
+import { type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const taken = rejection(false, "node(s) didn't have free ports for the requested pod ports");
 
-export const nodePorts: Plugin = {
+export const nodePorts: SchedulerPlugin = {
   name: 'NodePorts',
-  wakesOn: ['node added', 'pod deleted'],
+  requeueOn: ['node added', 'pod deleted'],
   filter: ({ ports }) => {
     if (ports.length === 0) return undefined;
     return (info) =>

@@ -3,13 +3,13 @@
  * Upstream: plugins/noderesources (fit.go, least_allocated.go).
  */
 import type { NodeInfo, PodInfo } from '../node-info.ts';
-import { maxScore, type Plugin, type Rejection, rejection } from '../plugin.ts';
+import { maxScore, type SchedulerPlugin, type NodeRejection, rejection } from '../plugin.ts';
 
-export const nodeResourcesFit: Plugin = {
+export const nodeResourcesFit: SchedulerPlugin = {
   name: 'NodeResourcesFit',
   weight: 1,
-  wakesOn: ['node added', 'node updated', 'pod deleted'],
-  filter: (pod) => (info) => (fits(pod, info) ? undefined : whyNot(pod, info)),
+  requeueOn: ['node added', 'node updated', 'pod deleted'],
+  filter: (pod) => (info) => (fits(pod, info) ? undefined : insufficientResources(pod, info)),
   score: (pod) => ({
     of: (info) => {
       const cpu = leastAllocated(
@@ -37,14 +37,14 @@ function fits(pod: PodInfo, info: NodeInfo): boolean {
   return true;
 }
 
-function whyNot(pod: PodInfo, info: NodeInfo): Rejection {
+function insufficientResources(pod: PodInfo, info: NodeInfo): NodeRejection {
   const reasons: string[] = [];
-  let isFinal = false;
+  let isUnresolvable = false;
   const check = (name: string, amount: number, used: number, capacity: number) => {
     if (amount === 0 || amount <= capacity - used) return;
     reasons.push(`Insufficient ${name}`);
-    // More than the node ever had: nobody's leaving would help.
-    if (amount > capacity) isFinal = true;
+    // The request exceeds the node's whole capacity, so preemption cannot help.
+    if (amount > capacity) isUnresolvable = true;
   };
   if (info.pods.size + 1 > info.allocatablePods) reasons.push('Too many pods');
   check('cpu', pod.milliCpu, info.milliCpu, info.allocatableMilliCpu);
@@ -52,5 +52,5 @@ function whyNot(pod: PodInfo, info: NodeInfo): Rejection {
   for (const [name, amount] of pod.others) {
     check(name, amount, info.others.get(name) ?? 0, info.allocatableOf(name));
   }
-  return rejection(isFinal, ...reasons);
+  return rejection(isUnresolvable, ...reasons);
 }

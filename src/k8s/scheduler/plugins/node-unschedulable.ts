@@ -1,13 +1,13 @@
 /** Cordoned nodes take no Pods. Upstream: plugins/nodeunschedulable. */
 import { tolerates } from '../../client/index.ts';
-import { type Plugin, rejection } from '../plugin.ts';
+import { type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const unschedulable = rejection(true, 'node(s) were unschedulable');
 const taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
-export const nodeUnschedulable: Plugin = {
+export const nodeUnschedulable: SchedulerPlugin = {
   name: 'NodeUnschedulable',
-  wakesOn: ['node added', 'node updated'],
+  requeueOn: ['node added', 'node updated'],
   filter: ({ pod }) => {
     if (pod.spec.tolerations?.some((toleration) => tolerates(toleration, taint))) return undefined;
     return ({ isUnschedulable }) => (isUnschedulable ? unschedulable : undefined);

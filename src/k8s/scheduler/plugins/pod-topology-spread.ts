@@ -1,7 +1,7 @@
 /**
- * Spreads Pods that a selector matches over nodes, zones and whatever else labels name. Pods of a
- * Service or a set are spread a little even when they ask for nothing (the system's defaults).
- * Upstream: plugins/podtopologyspread (filtering.go, scoring.go, common.go).
+ * Spreads the Pods that match a selector over nodes, zones or other topology domains. Pods of a
+ * Service or ReplicaSet that have no constraints get the system's soft defaults. Upstream:
+ * plugins/podtopologyspread (filtering.go, scoring.go, common.go).
  */
 import type { Pod, TopologySpreadConstraint } from '../../../api/types.gen.ts';
 import {
@@ -13,9 +13,9 @@ import {
   untoleratedTaint,
   type View,
 } from '../../client/index.ts';
-import type { Snapshot } from '../cache.ts';
+import type { SchedulerSnapshot } from '../cache.ts';
 import type { NodeInfo, PodInfo } from '../node-info.ts';
-import { maxScore, type Plugin, rejection } from '../plugin.ts';
+import { maxScore, type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const hostname = 'kubernetes.io/hostname';
 const skewed = rejection(false, "node(s) didn't match pod topology spread constraints");
@@ -35,25 +35,25 @@ interface Constraint {
   readonly counts: (info: NodeInfo) => boolean;
 }
 
-export const podTopologySpread: Plugin = {
+export const podTopologySpread: SchedulerPlugin = {
   name: 'PodTopologySpread',
   weight: 2,
-  wakesOn: ['node added', 'node updated', 'pod added', 'pod deleted'],
+  requeueOn: ['node added', 'node updated', 'pod added', 'pod deleted'],
   filter: (pod, snapshot) => {
-    const constraints = own(pod.pod, 'DoNotSchedule');
+    const constraints = podConstraints(pod.pod, 'DoNotSchedule');
     return constraints.length === 0 ? undefined : filterBy(pod, constraints, snapshot);
   },
   score: (pod, snapshot, nodes, view) => {
-    const asked = own(pod.pod, 'ScheduleAnyway');
+    const softConstraints = podConstraints(pod.pod, 'ScheduleAnyway');
     const hasOwn = (pod.pod.spec.topologySpreadConstraints ?? []).length > 0;
-    const constraints = hasOwn ? asked : defaults(pod, view);
+    const constraints = hasOwn ? softConstraints : defaultConstraints(pod, view);
     return constraints.length === 0
       ? undefined
       : scoreBy(pod, constraints, nodes, snapshot, hasOwn);
   },
 };
 
-function own(pod: Pod, whenUnsatisfiable: string): Constraint[] {
+function podConstraints(pod: Pod, whenUnsatisfiable: string): Constraint[] {
   const { topologySpreadConstraints: list } = pod.spec;
   if (list === undefined || list.length === 0) return [];
   return list
@@ -83,8 +83,8 @@ function compile(pod: Pod, constraint: TopologySpreadConstraint): Constraint {
   };
 }
 
-/** Spread over hosts and zones, by the selectors of what owns the Pod or serves it. */
-function defaults({ pod }: PodInfo, view: View): Constraint[] {
+/** Returns the default constraints: spread over hosts and zones, by the default selector. */
+function defaultConstraints({ pod }: PodInfo, view: View): Constraint[] {
   const matches = defaultSelector(pod, view);
   if (matches === undefined) return [];
   const counts = ({ node }: NodeInfo) => matchesRequiredAffinity(pod.spec, node);
@@ -95,7 +95,10 @@ function defaults({ pod }: PodInfo, view: View): Constraint[] {
   ];
 }
 
-/** All selectors of Services and of the owning set together. helper.DefaultSelector upstream. */
+/**
+ * Combines the selectors of the Pod's Services and its ReplicaSet. Upstream:
+ * helper.DefaultSelector.
+ */
 function defaultSelector(pod: Pod, view: View): LabelPredicate | undefined {
   const { namespace = '', labels, ownerReferences } = pod.metadata;
   const all: LabelPredicate[] = [];
@@ -116,19 +119,19 @@ function defaultSelector(pod: Pod, view: View): LabelPredicate | undefined {
 }
 
 /**
- * Says how many Pods of the namespace on a node match; deleted ones count no more. Who matches is
- * asked once for each group of Pods, not on every node.
+ * Returns a function that counts the matching Pods of the namespace on a node. The selector is
+ * evaluated once per group of Pods, not once per node.
  */
 function counter(
   pod: PodInfo,
   { matches, matchesSelf }: Constraint,
-  all: Snapshot['groups'],
+  all: SchedulerSnapshot['groups'],
 ): (info: NodeInfo) => number {
   const { namespace = '' } = pod.pod.metadata;
   const matching = new Set<string>();
   for (const group of all.values()) {
     if (group.namespace !== namespace) continue;
-    // Most Pods are of one kind with this one, and that has been asked already.
+    // Most Pods are in this Pod's own group, for which the result is already known.
     if (group.name === pod.group ? matchesSelf : matches(group.labels)) matching.add(group.name);
   }
   return ({ groups }) => {
@@ -145,7 +148,11 @@ function counter(
 const hasAllKeys = ({ node }: NodeInfo, constraints: readonly Constraint[]): boolean =>
   constraints.every(({ key }) => node.metadata.labels?.[key] !== undefined);
 
-function filterBy(pod: PodInfo, constraints: readonly Constraint[], { nodes, groups }: Snapshot) {
+function filterBy(
+  pod: PodInfo,
+  constraints: readonly Constraint[],
+  { nodes, groups }: SchedulerSnapshot,
+) {
   const counted = constraints.map((constraint) => {
     const domains = new Map<string, number>();
     const countOn = counter(pod, constraint, groups);
@@ -172,7 +179,7 @@ function scoreBy(
   pod: PodInfo,
   constraints: readonly Constraint[],
   nodes: readonly NodeInfo[],
-  { nodes: all, groups }: Snapshot,
+  { nodes: all, groups }: SchedulerSnapshot,
   needsAllKeys: boolean,
 ) {
   const ignored = needsAllKeys
@@ -222,7 +229,7 @@ function domainCounts(
   return domains;
 }
 
-/** The fewer there are, the better; nodes that were ignored (-1) get nothing. */
+/** Gives higher scores to nodes with fewer matching Pods. Ignored nodes (-1) score 0. */
 function normalizeSpread(scores: number[]): void {
   let [min, max] = [Infinity, 0];
   for (const score of scores) {

@@ -1,21 +1,21 @@
 /** Taints keep Pods away that do not tolerate them. Upstream: plugins/tainttoleration. */
 import type { Taint } from '../../../api/types.gen.ts';
 import { hardEffects, tolerates, untoleratedTaint } from '../../client/index.ts';
-import { normalizeByMax, type Plugin, type Rejection, rejection } from '../plugin.ts';
+import { normalizeByMax, type SchedulerPlugin, type NodeRejection, rejection } from '../plugin.ts';
 
-const known = new Map<string, Rejection>();
+const known = new Map<string, NodeRejection>();
 
-function untolerated({ key, value = '' }: Taint): Rejection {
+function untolerated({ key, value = '' }: Taint): NodeRejection {
   const text = `node(s) had untolerated taint {${key}: ${value}}`;
   let found = known.get(text);
   if (found === undefined) known.set(text, (found = rejection(true, text)));
   return found;
 }
 
-export const taintToleration: Plugin = {
+export const taintToleration: SchedulerPlugin = {
   name: 'TaintToleration',
   weight: 3,
-  wakesOn: ['node added', 'node updated'],
+  requeueOn: ['node added', 'node updated'],
   filter:
     ({ pod: { spec } }) =>
     ({ taints }) => {

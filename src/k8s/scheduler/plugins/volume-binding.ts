@@ -1,8 +1,9 @@
 /**
- * A Pod goes where its volumes are: bound ones may name their nodes; claims that wait for their
- * first consumer get a volume that can be used there, or one made for it.
- * Upstream: plugins/volumebinding (volume_binding.go, binder.go). Simplified: neither allowed
- * topologies nor capacities of drivers are looked at.
+ * Places a Pod where its volumes are. A bound volume may be limited to some nodes. A claim that
+ * waits for its first consumer gets a volume that is usable on the node, or one provisioned for it.
+ * Upstream: plugins/volumebinding (volume_binding.go, binder.go).
+ *
+ * Simplified: the scheduler ignores a StorageClass's allowedTopologies and CSI storage capacity.
  */
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
 import {
@@ -12,7 +13,7 @@ import {
   type View,
   waitsForConsumer,
 } from '../../client/index.ts';
-import { type Plugin, type Rejection, rejection } from '../plugin.ts';
+import { type SchedulerPlugin, type NodeRejection, rejection } from '../plugin.ts';
 import { storageClassOf } from '../../../api/storage.ts';
 
 const conflict = rejection(true, 'node(s) had volume node affinity conflict');
@@ -35,21 +36,23 @@ interface Claims {
   readonly delayed: readonly PersistentVolumeClaim[];
 }
 
-/** Why a claim is not there: somebody else makes those of ephemeral volumes. */
-const absent = ({ metadata, spec }: Pod, claim: string): string =>
+/**
+ * Returns the message for a missing claim. A controller creates the claims of ephemeral volumes.
+ */
+const missingClaimMessage = ({ metadata, spec }: Pod, claim: string): string =>
   (spec.volumes ?? []).some(
     ({ name, ephemeral }) => ephemeral !== undefined && `${metadata.name}-${name}` === claim,
   )
     ? `waiting for ephemeral volume controller to create the persistentvolumeclaim "${claim}"`
     : `persistentvolumeclaim "${claim}" not found`;
 
-/** The Pod's claims; or why no node will do. */
-function claimsOf(pod: Pod, names: readonly string[], view: View): Claims | Rejection {
+/** Returns the Pod's claims, or the reason that rules out all nodes. */
+function claimsOf(pod: Pod, names: readonly string[], view: View): Claims | NodeRejection {
   const bound: PersistentVolumeClaim[] = [];
   const delayed: PersistentVolumeClaim[] = [];
   for (const name of names) {
     const claim = view.get('PersistentVolumeClaim', `${pod.metadata.namespace}/${name}`);
-    if (claim === undefined) return rejection(true, absent(pod, name));
+    if (claim === undefined) return rejection(true, missingClaimMessage(pod, name));
     if (claim.metadata.deletionTimestamp !== undefined) {
       return rejection(true, `persistentvolumeclaim "${name}" is being deleted`);
     }
@@ -66,11 +69,11 @@ function claimsOf(pod: Pod, names: readonly string[], view: View): Claims | Reje
   return { bound, delayed };
 }
 
-const isRejection = (found: Claims | Rejection): found is Rejection => 'reasons' in found;
+const isRejection = (found: Claims | NodeRejection): found is NodeRejection => 'reasons' in found;
 
-export const volumeBinding: Plugin = {
+export const volumeBinding: SchedulerPlugin = {
   name: 'VolumeBinding',
-  wakesOn: ['node added', 'node updated', 'volume changed'],
+  requeueOn: ['node added', 'node updated', 'volume changed'],
   preFilter: ({ pod }, _, view) => {
     const names = claimNames(pod);
     if (names.length === 0) return undefined;
@@ -93,38 +96,38 @@ export const volumeBinding: Plugin = {
   },
 };
 
-/** A volume that a claim is to get; undefined: one is made for it, on the node. */
-export interface Match {
+/** A claim and the volume to bind it to; undefined if a volume must be provisioned on the node. */
+export interface VolumeMatch {
   readonly volume: PersistentVolume | undefined;
   readonly claim: PersistentVolumeClaim;
 }
 
-/** Somebody makes volumes for claims of this one's class. */
-function isMadeOnDemand(claim: PersistentVolumeClaim, view: View): boolean {
+/** Whether the claim's StorageClass has a dynamic provisioner. */
+function canProvision(claim: PersistentVolumeClaim, view: View): boolean {
   const provisioner = view.get('StorageClass', storageClassOf(claim))?.provisioner ?? '';
   return provisioner !== '' && provisioner !== 'kubernetes.io/no-provisioner';
 }
 
-/** One volume for each claim, the greedy way; undefined when one finds none. */
+/** Greedily picks one volume per claim. Returns undefined if a claim cannot be satisfied. */
 function match(
   claims: readonly PersistentVolumeClaim[],
   node: Node,
   view: View,
-): readonly Match[] | undefined {
-  const matches: Match[] = [];
+): readonly VolumeMatch[] | undefined {
+  const matches: VolumeMatch[] = [];
   const taken = new Set<string>();
   const volumes = claims.length === 0 ? [] : view.of('PersistentVolume').list();
   for (const claim of claims) {
     const volume = findVolume(claim, volumes, { node, taken });
-    if (volume === undefined && !isMadeOnDemand(claim, view)) return undefined;
+    if (volume === undefined && !canProvision(claim, view)) return undefined;
     if (volume !== undefined) taken.add(volume.metadata.name);
     matches.push({ volume, claim });
   }
   return matches;
 }
 
-/** What is to be bound before the Pod is, now that its node is known. */
-export function matchesFor(pod: Pod, node: Node, view: View): readonly Match[] {
+/** Returns the claims to bind before the Pod is bound to the chosen node. */
+export function findVolumeMatches(pod: Pod, node: Node, view: View): readonly VolumeMatch[] {
   const names = claimNames(pod);
   if (names.length === 0) return [];
   const found = claimsOf(pod, names, view);
