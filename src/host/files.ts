@@ -93,9 +93,9 @@ export class Files {
   }
 
   /** Returns a view of the same tree that checks the given user's permissions. */
-  as(who: Identity | undefined): Files {
-    if (who === this.user || who === undefined) return this;
-    return Object.create(this, { user: { value: who } }) as Files;
+  as(user: Identity | undefined): Files {
+    if (user === this.user || user === undefined) return this;
+    return Object.create(this, { user: { value: user } }) as Files;
   }
 
   /** Creates an empty file that every user may write, even on a read-only file system. */
@@ -286,11 +286,11 @@ export class Files {
 
   /** Returns the owner and group for a new entry in a directory. */
   private ownership(parent: FileEntry): Ownership {
-    const { user: who } = this;
+    const { user: user } = this;
     const isGroups = parent.type === 'directory' && (parent.mode & setGidBit) !== 0;
-    if (who === undefined && !isGroups) return noOwner;
-    const group = isGroups ? ownerOf(parent).group : who?.gid;
-    return { owner: who?.uid ?? 0, group: group ?? 0 };
+    if (user === undefined && !isGroups) return noOwner;
+    const group = isGroups ? ownerOf(parent).group : user?.gid;
+    return { owner: user?.uid ?? 0, group: group ?? 0 };
   }
 
   /** Changes an entry's owner, group or mode, like chown and chmod. */

@@ -15,16 +15,16 @@ export { executable, programIn, programKey } from './executable.ts';
 export { Inbox, type Source } from './inbox.ts';
 export { defaultPath, loginEnvironment } from './login.ts';
 export { Machine, type MachineDescription } from './machine.ts';
-export { Process, type Sink, type Spawn } from './process.ts';
+export { Process, type OutputSink, type SpawnOptions } from './process.ts';
 export {
   type Daemon,
   type HostRequest,
   type Program,
   select,
-  type Selected,
+  type SelectResult,
   type Signal,
   endOnSignal,
-  signalNamed,
+  parseSignal,
   signalNumbers,
   sleep,
   take,

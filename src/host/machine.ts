@@ -1,6 +1,6 @@
 import type { Site, TimerHandle } from '../kernel/index.ts';
 import { type FileTable, Files } from './files.ts';
-import { Process, type Spawn } from './process.ts';
+import { Process, type SpawnOptions } from './process.ts';
 import type { Program } from './program.ts';
 import type { NetNamespace } from './socket.ts';
 
@@ -141,17 +141,17 @@ export class Machine {
     for (const halt of this.halts) halt(this);
   }
 
-  spawn(spawn: Spawn): Process {
+  spawn(spawn: SpawnOptions): Process {
     this.lastPid += 1;
     const process = new Process(this, this.lastPid, spawn);
     this.processes.set(process.pid, process);
-    process.begin(spawn.setUpMs);
+    process.start(spawn.setUpMs);
     return process;
   }
 
   /** Looks up a process by the PID that `viewer` sees. In a PID namespace, its init has PID 1. */
   processByPid(pid: number, viewer: Process): Process | undefined {
-    if (viewer.seesMachine) return this.processes.get(pid);
+    if (viewer.isInHostPidNamespace) return this.processes.get(pid);
     for (const process of this.processes.values()) {
       if (process.pidNamespace === viewer.pidNamespace && process.visiblePid === pid)
         return process;

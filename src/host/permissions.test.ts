@@ -13,18 +13,18 @@ function tree(): Files {
   return files;
 }
 
-describe('files in the hands of somebody', () => {
+describe('file permissions', () => {
   it.each([
     ['/etc/passwd', 'EACCES'],
     ['/new', 'EACCES'],
     ['/tmp/new', undefined],
     ['/data/new', undefined],
     ['/secret', 'EACCES'],
-  ])('%s: %s', (path, error) => {
+  ])('writing %s as an ordinary user returns %s', (path, error) => {
     expect(tree().as(jane).write(path, 'y')).toBe(error);
   });
 
-  it('belong to who made them, in a directory with setgid to its group', () => {
+  it('a new file belongs to its creator, and to the group of a setgid directory', () => {
     const files = tree();
     files.as(jane).write('/data/a', '');
     files.as(jane).makeDirectory('/data/b');
@@ -36,7 +36,7 @@ describe('files in the hands of somebody', () => {
     expect(files.as(jane).setAttributes('/etc/passwd', { mode: 0o777 })).toBe('EPERM');
   });
 
-  it('a frozen tree lets only what is mounted and what was provided be written', () => {
+  it('a read-only tree allows writes only to mounts and provided files', () => {
     const files = tree();
     files.mount('/scratch', new Files());
     files.provide('/dev/termination-log');
@@ -54,7 +54,7 @@ it.each([
   [{ drop: ['ALL'], add: ['CAP_NET_BIND_SERVICE'] }, true, '0000000000000400', '0000000000000400'],
   [{ isPrivileged: true }, true, '000001ffffffffff', '000001ffffffffff'],
   [{}, false, '0000000000000000', '00000000a80425fb'],
-])('capabilities of %j, root %s', (security, isRoot, effective, bound) => {
+])('lists the capabilities for %j, root %s', (security, isRoot, effective, bound) => {
   const lines = capabilityLines(security, isRoot);
   expect(lines).toContain(`CapEff:\t${effective}\n`);
   expect(lines).toContain(`CapBnd:\t${bound}\n`);

@@ -15,51 +15,54 @@ import {
   type Daemon,
   type HostRequest,
   type Program,
-  type Selected,
+  type SelectResult,
   type Signal,
   signalNumbers,
 } from './program.ts';
 import type { NetNamespace } from './socket.ts';
 import type { Tty } from './terminal.ts';
 
-/** Where a process writes to: a pipe, a terminal, a log. */
-export interface Sink {
-  /** False when nobody reads any more (EPIPE). */
+/** A destination for a process's output: a pipe, a terminal or a log. */
+export interface OutputSink {
+  /** Returns false if the reader is gone (EPIPE). */
   write(text: string): boolean;
-  /** The writer has ended. */
+  /** Called when the writer exits. */
   end(): void;
 }
 
-/** What a process is started with. */
-export interface Spawn {
+/** The options for starting a process. */
+export interface SpawnOptions {
   readonly program: Program;
   /** args[0] is the command's own name. */
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
   readonly user?: string;
-  /** Whom modes of files may stop; else what the user's name says, and nothing stops it. */
+  /**
+   * The credentials that file modes are checked against. Without them, the identity is derived from
+   * `user` and modes are not enforced.
+   */
   readonly identity?: Identity;
   readonly parent?: Process;
   readonly files?: Files;
   readonly net?: NetNamespace;
   readonly stdin?: Inbox<string>;
-  readonly stdout?: Sink;
-  readonly stderr?: Sink;
-  /** Executables by absolute path, in a container; a machine has its own (`machine.programs`). */
+  readonly stdout?: OutputSink;
+  readonly stderr?: OutputSink;
+  /** A container's executables by absolute path. A machine has its own (`machine.programs`). */
   readonly programs?: Readonly<Record<string, Program>>;
-  /** The container that it belongs to; its first process is that PID namespace's init. */
+  /** The id of its container. The container's first process is the init of that PID namespace. */
   readonly container?: string;
-  /** Whose processes it sees, when not its own container's alone; `host`: all. */
+  /** Its PID namespace, if that is not its container's own. `host` sees all processes. */
   readonly pidNamespace?: string;
   readonly isInit?: boolean;
   /** The terminal that it is attached to. */
   readonly tty?: Tty;
-  /** What it takes to make its place, before the program starts: a login, runc's namespaces. */
+  /** The setup time before the program starts, such as for a login or runc's namespaces. */
   readonly setUpMs?: number;
 }
 
-const nowhere: Sink = { write: () => true, end: () => undefined };
+const nullSink: OutputSink = { write: () => true, end: () => undefined };
 
 type ProcessEvent =
   | { readonly type: 'begin' }
@@ -77,43 +80,43 @@ export class Process {
   readonly args: readonly string[];
   env: Readonly<Record<string, string>>;
   cwd: string;
-  /** Bits that files which it makes do not get. */
+  /** The permission bits that are cleared on files that it creates. */
   umask: number;
   readonly user: string;
   readonly identity: Identity;
   readonly files: Files;
   readonly net: NetNamespace;
   readonly stdin: Inbox<string>;
-  readonly stdout: Sink;
-  readonly stderr: Sink;
+  readonly stdout: OutputSink;
+  readonly stderr: OutputSink;
   readonly programs: Readonly<Record<string, Program>> | undefined;
   readonly container: string | undefined;
-  /** Undefined, or `host`: it sees all processes of the machine. */
+  /** Its PID namespace. With undefined or `host`, it sees all processes of the machine. */
   readonly pidNamespace: string | undefined;
   readonly isInit: boolean;
   readonly tty: Tty | undefined;
   readonly startedAt: number;
-  /** Ready once the process has ended; gives its exit code. */
+  /** Yields the exit code once the process has exited. */
   readonly exit = new Inbox<number>();
   exitCode: number | undefined;
   /** The signal that ended it, if one did. */
   endedBy: Signal | undefined;
-  /** An interactive shell, whose children are jobs of their own: Ctrl-C reaches one, not all. */
+  /** Whether it is an interactive shell. Each child is then a separate job for Ctrl-C. */
   hasJobControl = false;
   daemon: Daemon | undefined;
-  /** A coroutine's own signal handler: true when the signal is taken care of. */
+  /** A coroutine's signal handler. Returns true if it handled the signal. */
   trap: ((signal: Signal) => boolean) | undefined;
   private readonly address: number;
-  /** Timers that are armed, by the event that they bring. */
-  private readonly tickets = new Map<object, TimerHandle>();
+  /** The active timers, by the event that they deliver. */
+  private readonly timers = new Map<object, TimerHandle>();
   private readonly exitListeners: ((process: Process) => void)[] = [];
   private runner: CoroutineRunner | undefined;
   private waiting: readonly Source[] = [];
   private round = 0;
   private isWaking = false;
 
-  /** Called by the machine only: use `machine.spawn`. */
-  constructor(machine: Machine, pid: number, spawn: Spawn) {
+  /** Called only by the machine. Use `machine.spawn`. */
+  constructor(machine: Machine, pid: number, spawn: SpawnOptions) {
     this.machine = machine;
     this.site = machine.site;
     this.pid = pid;
@@ -131,8 +134,8 @@ export class Process {
       spawn.identity === undefined || this.identity.uid === 0 ? files : files.as(this.identity);
     this.net = spawn.net ?? spawn.parent?.net ?? machine.net;
     this.stdin = spawn.stdin ?? closedInbox();
-    this.stdout = spawn.stdout ?? nowhere;
-    this.stderr = spawn.stderr ?? spawn.stdout ?? nowhere;
+    this.stdout = spawn.stdout ?? nullSink;
+    this.stderr = spawn.stderr ?? spawn.stdout ?? nullSink;
     this.programs = spawn.programs ?? spawn.parent?.programs;
     this.container = spawn.container ?? spawn.parent?.container;
     this.pidNamespace = spawn.pidNamespace ?? spawn.container ?? spawn.parent?.pidNamespace;
@@ -147,37 +150,37 @@ export class Process {
     return this.isInit ? 1 : this.pid;
   }
 
-  /** Whether it sees the whole machine's processes, by the machine's own PIDs. */
-  get seesMachine(): boolean {
+  /** Whether it is in the host's PID namespace. */
+  get isInHostPidNamespace(): boolean {
     return (this.pidNamespace ?? 'host') === 'host';
   }
 
-  /** Its PID as `viewer` knows it. */
+  /** Returns its PID as `viewer` sees it. */
   pidFor(viewer: Process): number {
-    return viewer.seesMachine ? this.pid : this.visiblePid;
+    return viewer.isInHostPidNamespace ? this.pid : this.visiblePid;
   }
 
   get isRunning(): boolean {
     return this.exitCode === undefined;
   }
 
-  /** Called by the machine only: starts the program, in an event of its own. */
-  begin(setUpMs = 0): void {
+  /** Starts the program in a new event. Called only by the machine. */
+  start(setUpMs = 0): void {
     const ms = setUpMs + (this.program.startMs ?? 0);
     this.site.after(ms, this.address, { type: 'begin' } satisfies ProcessEvent);
   }
 
-  /** Sends `event` to the daemon, `ms` from now, if it still lives. */
+  /** Sends `event` to the daemon after `ms`, if the process is still running. */
   after(ms: number, event: unknown): TimerHandle {
-    const brought: ProcessEvent = { type: 'daemon', event };
-    const ticket = this.site.after(waited(ms), this.address, brought);
-    this.tickets.set(brought, ticket);
-    return ticket;
+    const processEvent: ProcessEvent = { type: 'daemon', event };
+    const timer = this.site.after(clampDelay(ms), this.address, processEvent);
+    this.timers.set(processEvent, timer);
+    return timer;
   }
 
-  cancel(ticket: TimerHandle): void {
-    this.site.cancel(ticket);
-    this.tickets.delete(ticket.event as object);
+  cancel(timer: TimerHandle): void {
+    this.site.cancel(timer);
+    this.timers.delete(timer.event as object);
   }
 
   print(text: string): void {
@@ -188,37 +191,38 @@ export class Process {
     this.stderr.write(text);
   }
 
-  /** Calls `listener` when the process ends, in the moment it ends. */
+  /** Calls `listener` synchronously when the process exits. */
   onExit(listener: (process: Process) => void): void {
     this.exitListeners.push(listener);
   }
 
   /**
-   * Delivers a signal: the daemon's own handler, or the default action.
-   * @param from a process that sends it, if one does.
+   * Delivers a signal to the program's handler, or takes the default action.
+   * @param from the sending process, if any.
    */
   kill(signal: Signal, from?: Process): void {
     if (!this.isRunning) return;
     if (signal === 'SIGKILL') {
-      // From within its own PID namespace not even this ends an init.
-      const isSpared = this.isInit && from !== undefined && from.pidNamespace === this.pidNamespace;
-      if (!isSpared) this.end(137, signal);
+      // An init cannot be killed from inside its own PID namespace.
+      const isProtected =
+        this.isInit && from !== undefined && from.pidNamespace === this.pidNamespace;
+      if (!isProtected) this.end(137, signal);
       return;
     }
     if (this.trap?.(signal) || this.daemon?.signal?.(signal)) return;
-    // A PID namespace's init gets no default action: why `sleep` in a Pod needs its grace period.
+    // An init has no default signal actions. That is why `sleep` in a Pod uses up its grace period.
     if (this.isInit) return;
     this.end(128 + signalNumbers[signal], signal);
   }
 
-  /** Ends the process; its children of the same container go with an init. */
+  /** Ends the process. If it is an init, the other processes of its container end too. */
   end(code: number, signal?: Signal): void {
     if (!this.isRunning) return;
     this.exitCode = code;
     this.endedBy = signal;
-    for (const ticket of this.tickets.values()) this.site.cancel(ticket);
+    for (const timer of this.timers.values()) this.site.cancel(timer);
     this.runner?.cancel();
-    this.unwait();
+    this.stopWaiting();
     this.site.unregister(this.address);
     this.net.release(this);
     this.daemon?.ended?.();
@@ -234,15 +238,15 @@ export class Process {
   /** Called by the kernel only. */
   receive(event: ProcessEvent): void {
     try {
-      this.take(event);
+      this.handleEvent(event);
     } catch (problem) {
-      // A text or a stack beyond what there can be: a computer would have no memory left for it.
+      // A string or stack that exceeds the engine's limit is treated as running out of memory.
       if (!(problem instanceof RangeError) || this.runner === undefined) throw problem;
       this.end(137, 'SIGKILL');
     }
   }
 
-  private take(event: ProcessEvent): void {
+  private handleEvent(event: ProcessEvent): void {
     switch (event.type) {
       case 'begin':
         this.run();
@@ -253,12 +257,12 @@ export class Process {
         return;
       case 'timeout':
         if (event.round === this.round) {
-          this.unwait();
+          this.stopWaiting();
           this.runner?.resume(undefined);
         }
         return;
       case 'daemon':
-        this.tickets.delete(event);
+        this.timers.delete(event);
         this.daemon?.receive?.(event.event as never);
     }
   }
@@ -271,8 +275,10 @@ export class Process {
       return;
     }
     if (program.main === undefined) return this.end(126);
-    this.runner = new CoroutineRunner(contained(this, program.main(this)), this.answer, (code) =>
-      this.end(code as number),
+    this.runner = new CoroutineRunner(
+      catchPanic(this, program.main(this)),
+      this.handleRequest,
+      (code) => this.end(code as number),
     );
     this.runner.start();
   }
@@ -283,7 +289,7 @@ export class Process {
     machine.site.trace({ type: 'daemon', machine: machine.name, name, pid, container, isRunning });
   }
 
-  private readonly answer: CoroutineRequestHandler = (raw) => {
+  private readonly handleRequest: CoroutineRequestHandler = (raw) => {
     const request = raw as HostRequest;
     this.round += 1;
     if (request.op === 'sleep') {
@@ -299,10 +305,10 @@ export class Process {
   };
 
   private armTimeout(ms: number): void {
-    this.site.after(waited(ms), this.address, { type: 'timeout', round: this.round });
+    this.site.after(clampDelay(ms), this.address, { type: 'timeout', round: this.round });
   }
 
-  /** Wakes in an event of its own, so that coroutines never run inside each other. */
+  /** Resumes in a new event, so that coroutines never run nested in each other. */
   private readonly wake = () => {
     if (this.isWaking || !this.isRunning) return;
     this.isWaking = true;
@@ -316,21 +322,21 @@ export class Process {
       for (const source of this.waiting) source.onReady(this.wake);
       return;
     }
-    this.unwait();
+    this.stopWaiting();
     this.runner?.resume(ready);
   }
 
-  private unwait(): void {
+  private stopWaiting(): void {
     for (const source of this.waiting) source.offReady(this.wake);
     this.waiting = [];
     this.round += 1;
   }
 }
 
-/** A wait as the kernel takes it: what a user's words made of it may be no number. */
-const waited = (ms: number): number => (Number.isNaN(ms) ? 1 : Math.max(0, ms));
+/** Clamps a delay for the kernel. User input may have made it NaN or negative. */
+const clampDelay = (ms: number): number => (Number.isNaN(ms) ? 1 : Math.max(0, ms));
 
-function firstReady(sources: readonly Source[]): Selected | undefined {
+function firstReady(sources: readonly Source[]): SelectResult | undefined {
   const index = sources.findIndex((source) => source.isReady);
   return index < 0 ? undefined : { index, value: sources[index]?.take() };
 }
@@ -341,8 +347,14 @@ function closedInbox(): Inbox<string> {
   return inbox;
 }
 
-/** A program that breaks takes nobody along. Engines word their errors differently: history has the name alone. */
-function* contained<Result>(process: Process, main: Coroutine<Result>): Coroutine<Result | number> {
+/**
+ * Ends only this process if its program panics. Records just the error's name, because messages
+ * differ between JavaScript engines.
+ */
+function* catchPanic<Result>(
+  process: Process,
+  main: Coroutine<Result>,
+): Coroutine<Result | number> {
   try {
     return yield* main;
   } catch (problem) {

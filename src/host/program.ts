@@ -16,45 +16,47 @@ export const signalNumbers: Readonly<Record<Signal, number>> = {
   SIGTERM: 15,
 };
 
-/** `KILL`, `SIGKILL` or `9`. */
-export const signalNamed = (word = ''): Signal | undefined =>
+/** Parses a signal given as `KILL`, `SIGKILL` or `9`. */
+export const parseSignal = (word = ''): Signal | undefined =>
   (Object.keys(signalNumbers) as Signal[]).find(
     (name) => name === word || name === `SIG${word}` || String(signalNumbers[name]) === word,
   );
 
 /**
- * What a process runs. A program with `main` runs a coroutine and exits with the number that it
- * comes to; one with `start` is a daemon, driven by events until it exits or is killed.
+ * The code that a process runs. A program with `main` runs a coroutine and exits with its return
+ * value. A program with `start` is a daemon, driven by events until it exits or is killed.
  */
 export interface Program {
   /** The name that `ps` shows. */
   readonly name: string;
-  /** Which release it is, when it is not the newest. */
+  /** The program's release, if it is not the newest. */
   readonly release?: string;
   /**
-   * From `exec` to its first deed, for large programs. Controllers get their work done in that time:
-   * without it the lines of a script would overtake them.
+   * The startup time of a large program. Controllers do their work meanwhile; without it, a
+   * script's next command would run before they have reacted.
    */
   readonly startMs?: number;
   readonly main?: (process: Process) => Coroutine<number>;
   readonly start?: (process: Process) => Daemon;
-  /** The arguments with which it would `exec` something else: an image's entry point. */
+  /**
+   * For an image's entry point: returns the arguments with which it would `exec` another program.
+   */
   readonly becomes?: (args: readonly string[]) => readonly string[] | undefined;
 }
 
 /** A long-lived, event-driven program: etcd, a kubelet, nginx. */
 export interface Daemon {
-  /** An event that it scheduled for itself with `process.after`. */
+  /** Handles an event that the daemon scheduled with `process.after`. */
   receive?(event: never): void;
-  /** True when it takes care of the signal itself; otherwise the default action follows. */
+  /** Returns true if the daemon handled the signal. Otherwise the default action applies. */
   signal?(signal: Signal): boolean;
-  /** The process is gone (its sockets and timers are closed by the host). */
+  /** Called after the process has exited. The host closes its sockets and timers. */
   ended?(): void;
 }
 
 /**
- * A daemon's `signal` that ends it: servers end on SIGTERM and Ctrl-C though they are the first
- * process of their container, whom no signal ends by itself.
+ * Returns a signal handler that exits on SIGTERM and SIGINT. Servers need it because they are PID 1
+ * in their container, which has no default signal actions.
  */
 export const endOnSignal =
   (process: { end(code: number): void }, code = 0) =>
@@ -64,34 +66,34 @@ export const endOnSignal =
     return true;
   };
 
-/** A coroutine's requests; the process that runs it answers them. */
+/** The requests that a coroutine can yield to its process. */
 export type HostRequest =
   | { readonly op: 'sleep'; readonly ms: number }
   | { readonly op: 'select'; readonly sources: readonly Source[]; readonly timeoutMs?: number };
 
-const ask = (request: HostRequest): CoroutineRequest => request;
+const hostRequest = (request: HostRequest): CoroutineRequest => request;
 
-/** Lets simulated time pass. */
+/** Waits for `ms` of simulated time. */
 export function* sleep(ms: number): Coroutine {
-  yield ask({ op: 'sleep', ms });
+  yield hostRequest({ op: 'sleep', ms });
 }
 
-/** What `select` found: which source was ready first, and what it gave. */
-export interface Selected {
+/** The result of `select`: the index of the first ready source, and its value. */
+export interface SelectResult {
   readonly index: number;
   readonly value: unknown;
 }
 
-/** Waits for the first source that is ready; `undefined` when `timeoutMs` pass before. */
+/** Waits for the first source that is ready. Returns undefined on timeout. */
 export function* select(
   sources: readonly Source[],
   timeoutMs?: number,
-): Coroutine<Selected | undefined> {
-  return (yield ask({
+): Coroutine<SelectResult | undefined> {
+  return (yield hostRequest({
     op: 'select',
     sources,
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
-  })) as Selected | undefined;
+  })) as SelectResult | undefined;
 }
 
 /** Waits for one source. */

@@ -2,7 +2,7 @@
 import type { Coroutine } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
 import type { Process } from './process.ts';
-import { type Program, select, type Signal, signalNamed, sleep, take } from './program.ts';
+import { type Program, select, type Signal, parseSignal, sleep, take } from './program.ts';
 import type { Service } from './service.ts';
 import { type Ending, type Systemd, systemdOf } from './systemd-manager.ts';
 import { enabledState, statusText } from './unit-status.ts';
@@ -183,7 +183,7 @@ function signalOf(args: readonly string[]): Signal {
   const at = args.findIndex((word) => /^(-s|--signal)$/.test(word));
   const joined = args.find((word) => /^(--signal=|-s[A-Z\d]|-\d)/.test(word));
   const said = at >= 0 ? args[at + 1] : joined?.replace(/^(--signal=|-s?)/, '');
-  return signalNamed(said) ?? 'SIGTERM';
+  return parseSignal(said) ?? 'SIGTERM';
 }
 
 function unknownUnit(process: Process, verb: string, full: string): number {

@@ -6,7 +6,7 @@ import type { TimerHandle } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
 import { clearKernelState, startKernel, swapsPath } from './kernel-facts/index.ts';
 import type { Machine } from './machine.ts';
-import type { Process, Sink } from './process.ts';
+import type { Process, OutputSink } from './process.ts';
 import { type Program, take } from './program.ts';
 import { type ActiveState, type JournalLine, Service } from './service.ts';
 import { obeySysrq } from './sysrq.ts';
@@ -347,7 +347,7 @@ export class Systemd {
     for (const follower of service.followers) follower();
   }
 
-  private sink(service: Service, source: string): Sink {
+  private sink(service: Service, source: string): OutputSink {
     let rest = '';
     return {
       write: (text) => {

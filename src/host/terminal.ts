@@ -1,5 +1,5 @@
 import { Inbox } from './inbox.ts';
-import type { Process, Sink } from './process.ts';
+import type { Process, OutputSink } from './process.ts';
 
 /** What a process may know of the terminal that it is attached to. */
 export interface Tty {
@@ -34,7 +34,7 @@ export function groupOf(processes: readonly Process[]): readonly Process[] {
  * A terminal with its line discipline: lines typed are echoed and become standard input; what is
  * printed becomes its text. Lines come whole (whoever shows the terminal edits them).
  */
-export class Terminal implements Tty, Sink {
+export class Terminal implements Tty, OutputSink {
   columns: number;
   foreground: readonly Process[] = [];
   status = 0;

@@ -1,5 +1,5 @@
 /** Builtins, the commands that run in the shell's own process: cd, export, read, test… */
-import { type Signal, normalizePath, signalNamed, signalNumbers } from '../host/index.ts';
+import { type Signal, normalizePath, parseSignal, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { compgen } from './compgen.ts';
 import { moreBuiltins } from './directory-stack.ts';
@@ -183,7 +183,7 @@ function listSignals(words: readonly string[], { streams: { stdout } }: Interpre
       stdout.write(`${String(code).padStart(2)}) ${name}\n`);
   for (const word of words) {
     const isNumber = /^\d+$/.test(word);
-    const signal = signalNamed(isNumber ? String(Number(word) % 128) : word);
+    const signal = parseSignal(isNumber ? String(Number(word) % 128) : word);
     if (signal === undefined) return 1;
     stdout.write(`${isNumber ? signal.slice(3) : signalNumbers[signal]}\n`);
   }
@@ -204,7 +204,7 @@ function* kill(args: readonly string[], shell: Interpreter): Coroutine<number> {
   if (/^-[sn]$/.test(words[0] ?? '')) words.splice(0, 2, `-${words[1] ?? ''}`);
   if (/^-[A-Z0-9]/.test(words[0] ?? '')) {
     const wanted = (words.shift() as string).slice(1);
-    const found = signalNamed(wanted);
+    const found = parseSignal(wanted);
     if (found === undefined && wanted !== '0') {
       shell.printError(`kill: ${wanted}: invalid signal specification`);
       return 1;

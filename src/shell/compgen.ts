@@ -1,5 +1,5 @@
 /** bash's `compgen`: lists the completions of a prefix. */
-import { normalizePath, Process, type Sink } from '../host/index.ts';
+import { normalizePath, Process, type OutputSink } from '../host/index.ts';
 import { parseArgs } from './command.ts';
 import { ShellState } from './state.ts';
 
@@ -7,7 +7,7 @@ import { ShellState } from './state.ts';
 interface Shell {
   readonly process: Process;
   readonly state: ShellState;
-  readonly streams: { readonly stdout: Sink };
+  readonly streams: { readonly stdout: OutputSink };
   printError(message: string): void;
 }
 

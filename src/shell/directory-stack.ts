@@ -1,5 +1,5 @@
 /** The builtins pushd, popd, dirs, getopts and hash. */
-import { normalizePath, type Process, type Sink } from '../host/index.ts';
+import { normalizePath, type Process, type OutputSink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import type { ShellState } from './state.ts';
 
@@ -7,7 +7,7 @@ import type { ShellState } from './state.ts';
 interface Shell {
   readonly process: Process;
   readonly state: ShellState;
-  readonly streams: { readonly stdout: Sink };
+  readonly streams: { readonly stdout: OutputSink };
   printError(message: string): void;
 }
 

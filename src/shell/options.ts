@@ -1,5 +1,5 @@
 /** The builtins `set`, `shopt`, `ulimit` and `umask`, and options on the shell's command line. */
-import type { Process, Sink } from '../host/index.ts';
+import type { Process, OutputSink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import type { ShellState } from './state.ts';
 import { optionsByLetter, optionNames } from './option-names.ts';
@@ -8,7 +8,7 @@ import { optionsByLetter, optionNames } from './option-names.ts';
 interface Shell {
   readonly process: Process;
   readonly state: ShellState;
-  readonly streams: { readonly stdout: Sink };
+  readonly streams: { readonly stdout: OutputSink };
   printError(message: string): void;
 }
 

@@ -1,5 +1,5 @@
 /** Applies the redirections of a command. Follows POSIX.1-2017, 2.7. */
-import { type Inbox, normalizePath, type Process, type Sink } from '../host/index.ts';
+import { type Inbox, normalizePath, type Process, type OutputSink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { endlessDevice } from './devices.ts';
 import { expandText, type Expansion } from './expand.ts';
@@ -16,10 +16,10 @@ interface Shell {
   readonly streams: Streams;
   readonly pipeFiles: PipeFiles;
   readonly expansion: Expansion;
-  printError(message: string, stderr: Sink): void;
+  printError(message: string, stderr: OutputSink): void;
 }
 
-type Stream = Inbox<string> | Sink;
+type Stream = Inbox<string> | OutputSink;
 
 /** The number of bytes that `<` reads from an endless device. */
 const endlessBytes = 65_536;

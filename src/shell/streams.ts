@@ -1,18 +1,18 @@
-import { Inbox, type Process, type Sink, normalizePath } from '../host/index.ts';
+import { Inbox, type Process, type OutputSink, normalizePath } from '../host/index.ts';
 
 /** The open file descriptors of a command. */
 export interface Streams {
   readonly stdin: Inbox<string>;
-  readonly stdout: Sink;
-  readonly stderr: Sink;
+  readonly stdout: OutputSink;
+  readonly stderr: OutputSink;
   /** Descriptors above 2 that a script has opened: `exec 3>file`. */
-  readonly others?: ReadonlyMap<number, Inbox<string> | Sink>;
+  readonly others?: ReadonlyMap<number, Inbox<string> | OutputSink>;
 }
 
 /** A pipe: text written to `sink` is read from `inbox`. */
 export interface Pipe {
   readonly inbox: Inbox<string>;
-  readonly sink: Sink;
+  readonly sink: OutputSink;
   /** Closes the read end, so that writers get EPIPE. */
   closeReader(): void;
 }
@@ -37,7 +37,7 @@ export function makePipe(): Pipe {
 }
 
 /** A sink that collects its input in a string. */
-export class Collector implements Sink {
+export class Collector implements OutputSink {
   text = '';
 
   write(text: string): boolean {
@@ -51,19 +51,19 @@ export class Collector implements Sink {
 }
 
 /** A sink that discards everything, like /dev/null. */
-export const nullSink: Sink = { write: () => true, end: () => undefined };
+export const nullSink: OutputSink = { write: () => true, end: () => undefined };
 
 /** Wraps a parent's sink so that a child does not close it on exit. */
-export const sharedSink = (sink: Sink): Sink => ({
+export const sharedSink = (sink: OutputSink): OutputSink => ({
   write: (text) => sink.write(text),
   end: () => undefined,
 });
 
-const pipesOf = new WeakMap<object, Map<string, Sink>>();
+const pipesOf = new WeakMap<object, Map<string, OutputSink>>();
 
 /** Returns the pipes of `>(…)` on a process's machine, by path. */
-export function namedPipes({ machine }: Process): Map<string, Sink> {
-  const pipes = pipesOf.get(machine) ?? new Map<string, Sink>();
+export function namedPipes({ machine }: Process): Map<string, OutputSink> {
+  const pipes = pipesOf.get(machine) ?? new Map<string, OutputSink>();
   pipesOf.set(machine, pipes);
   return pipes;
 }
@@ -71,7 +71,7 @@ export function namedPipes({ machine }: Process): Map<string, Sink> {
 type Outputs = Pick<Process, 'stdout' | 'stderr'>;
 
 /** Resolves a path that names a stream. Hooks write to a container's log through `/proc/1/fd/1`. */
-function streamAt(process: Process, path: string, own: Outputs): Sink | undefined {
+function streamAt(process: Process, path: string, own: Outputs): OutputSink | undefined {
   if (/^\/dev\/(stdout|fd\/1)$/.test(path)) return own.stdout;
   if (/^\/dev\/(stderr|fd\/2)$/.test(path)) return own.stderr;
   if (path === '/dev/tty') return process.stderr;
@@ -90,7 +90,7 @@ export function fileSink(
   path: string,
   append: boolean,
   own: Outputs = process,
-): Sink | string {
+): OutputSink | string {
   if (path === '/dev/null') return nullSink;
   const at = normalizePath(path, process.cwd);
   const stream = streamAt(process, process.files.follow(at), own);

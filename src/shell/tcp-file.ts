@@ -1,5 +1,5 @@
 /** bash's `/dev/tcp/HOST/PORT`, which people use to test a port in an image without nc or curl. */
-import { type Connection, Inbox, type Process, type Sink, take } from '../host/index.ts';
+import { type Connection, Inbox, type Process, type OutputSink, take } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { TextClient, isPort, payloadToText } from './commands/net/nc.ts';
@@ -11,7 +11,7 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /** A TCP connection that is read and written like a file. */
-export class TcpFile extends Inbox<string> implements Sink {
+export class TcpFile extends Inbox<string> implements OutputSink {
   private readonly connection: Connection;
   private readonly client: TextClient;
   /** Closes when the connection opens, or yields the reason why it failed. */

@@ -1,5 +1,5 @@
 /** The builtins for variables: declare, local, readonly, let, mapfile, unset. */
-import type { Inbox, Sink } from '../host/index.ts';
+import type { Inbox, OutputSink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { expandArithmetic, type Expansion } from './expand.ts';
 import { ExpansionError } from './expansion-error.ts';
@@ -10,7 +10,7 @@ import { parseArgs } from './command.ts';
 /** The part of the interpreter that these builtins use. */
 interface Shell {
   readonly state: ShellState;
-  readonly streams: { readonly stdin: Inbox<string>; readonly stdout: Sink };
+  readonly streams: { readonly stdin: Inbox<string>; readonly stdout: OutputSink };
   readonly expansion: Expansion;
   printError(message: string): void;
 }

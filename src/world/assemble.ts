@@ -10,7 +10,7 @@ import {
   ContainerRuntime,
   type Image,
   ImageRegistry,
-  showUsage,
+  installUsageFiles,
 } from '../host/runtime/index.ts';
 import { installSystemd, systemdPrograms, want } from '../host/systemd.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
@@ -146,7 +146,7 @@ function install(
   if (description === undefined) throw new Error(`${name} is a machine of ${definition.name}`);
   const disk = diskOf(definition, description, inPath);
   const machine = new Machine(shard.site(name), { ...description, disk });
-  showUsage(machine);
+  installUsageFiles(machine);
   machine.web = webPage;
   machine.reach = (host) => reachFrom(machine, host);
   machine.programs = description.role === 'workstation' ? byName : store.programs;

@@ -7,7 +7,7 @@
 import type { Files } from '../files.ts';
 import { forwardingPath } from '../kernel-facts/forwarding.ts';
 import type { PodNetworks, SandboxConfig } from '../runtime/config.ts';
-import { failure, type Outcome, success } from '../runtime/runtime-error.ts';
+import { failure, type RuntimeResult, success } from '../runtime/runtime-error.ts';
 import type { NetNamespace } from '../socket.ts';
 import { bridgeProblem } from './bridge.ts';
 import { HostLocal } from './host-local.ts';
@@ -62,7 +62,7 @@ export class Cni implements PodNetworks {
   add(
     sandboxId: string,
     config?: Pick<SandboxConfig, 'hostPorts' | 'namespace' | 'name'>,
-  ): Outcome<NetNamespace> {
+  ): RuntimeResult<NetNamespace> {
     const conf = this.load();
     if (conf === undefined) return failure('Unknown', 'cni plugin not initialized');
     const plugin = conf.plugins?.[0] ?? conf;
@@ -101,7 +101,7 @@ export class Cni implements PodNetworks {
     }
   }
 
-  private failed(type: string, why: string): Outcome<NetNamespace> {
+  private failed(type: string, why: string): RuntimeResult<NetNamespace> {
     return failure('Unknown', `plugin type="${type}" failed (add): ${why}`);
   }
 

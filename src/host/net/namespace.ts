@@ -261,7 +261,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
     const connection = new TcpConnection(this, listener.owner, { local, remote }, syn.isBrief);
     this.own(listener.owner, connection);
     this.halfOpen.set(key, connection);
-    connection.answer(syn, listener.accept);
+    connection.accept(syn, listener.accept);
   }
 
   private reset(packet: Packet): void {

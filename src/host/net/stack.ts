@@ -13,7 +13,7 @@ import { type PacketInFlight, Nic } from './nic.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet } from './packet.ts';
 import { PacketPath } from './path.ts';
-import type { Outgoing, TcpConnection } from './tcp.ts';
+import type { OutgoingSegment, TcpConnection } from './tcp.ts';
 
 /** A machine's network: its card, its namespaces, and the paths of packets between them. */
 export class NetStack {
@@ -86,7 +86,7 @@ export class NetStack {
     this.namespaces.delete(sandboxId);
     for (const connection of [...this.connections.values()]) {
       if (connection.namespace !== namespace) continue;
-      connection.forget();
+      connection.abort();
       this.connections.delete(connection.id);
     }
     namespace.clear();
@@ -182,7 +182,7 @@ export class NetStack {
   }
 
   /** Sends a segment: directly once a brief connection knows its peer, otherwise hop by hop. */
-  sendSegment(connection: TcpConnection, segment: Outgoing): void {
+  sendSegment(connection: TcpConnection, segment: OutgoingSegment): void {
     if (!this.machine.isOn) return;
     if (connection.isBrief && connection.peer !== 0 && segment.kind !== 'SYN-ACK') {
       this.sendBrief(connection, segment);
@@ -191,7 +191,7 @@ export class NetStack {
     }
   }
 
-  private packetOf(connection: TcpConnection, segment: Outgoing): Packet {
+  private packetOf(connection: TcpConnection, segment: OutgoingSegment): Packet {
     const { local, remote, isBrief, id, peer } = connection;
     const { kind, seq, ack, payload, note } = segment;
     // Written field by field, in the order of `blankPacket`, because a spread is ten times slower.
@@ -218,7 +218,7 @@ export class NetStack {
     };
   }
 
-  private sendBrief(connection: TcpConnection, segment: Outgoing): void {
+  private sendBrief(connection: TcpConnection, segment: OutgoingSegment): void {
     const { namespace } = connection;
     let { path } = connection;
     if (path === undefined || path.version !== this.version) {
@@ -331,7 +331,7 @@ export class NetStack {
 
   /** Drops all connections, namespaces and rules at power-off. */
   private halt(): void {
-    for (const connection of this.connections.values()) connection.forget();
+    for (const connection of this.connections.values()) connection.abort();
     this.connections.clear();
     this.neighbours.clear();
     this.nic.reset();

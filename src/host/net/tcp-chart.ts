@@ -1,10 +1,10 @@
 /**
- * The life of one side of a TCP connection, with Linux' timers: SYNs after 1, 3, 7, 15, 31, 63 s
- * and the end after 127 s (tcp_syn_retries 6); SYN-ACKs five times. What is lost is found out by a
- * probe after the retransmission timeout, which doubles up to 120 s.
+ * The statechart of one side of a TCP connection, with Linux's timers. SYN is resent after 1, 3, 7,
+ * 15, 31 and 63 s, and fails after 127 s (tcp_syn_retries 6). SYN-ACK is resent five times. A probe
+ * detects lost data after the retransmission timeout, which doubles up to 120 s.
  *
- *   synSent ──synAck──▶ open.quiet ──sent──▶ open.busy ──rto, all acked──▶ open.quiet
- *   synReceived ──ack──▶ open            open ──close──▶ closing ──acked──▶ closed
+ * synSent ──synAck──▶ open.quiet ──sent──▶ open.busy ──rto, all acked──▶ open.quiet
+ * synReceived ──ack──▶ open ──close──▶ closing ──acked──▶ closed
  */
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
@@ -15,22 +15,22 @@ const synAckTriesMax = 5;
 const firstTimeout = 1_000;
 const timeoutMax = 120_000;
 
-/** What the chart asks of the connection's books. */
-export interface TcpBook {
-  /** All that was sent is known to have arrived. */
+/** The connection state that the chart's guards and delays read. */
+export interface TcpStatus {
+  /** Whether everything that was sent has been acknowledged. */
   readonly isAllAcked: boolean;
-  /** Too long without a sign of life for what was sent. */
-  readonly isGivenUp: boolean;
-  /** Something that was sent has been acknowledged only just now, or sent only just now. */
-  readonly isMoving: boolean;
-  /** Something came in during the last keep-alive time. */
-  readonly isHeard: boolean;
+  /** Whether sent data has gone unanswered for too long. */
+  readonly hasTimedOut: boolean;
+  /** Whether data was sent or acknowledged within the last retransmission timeout. */
+  readonly isProgressing: boolean;
+  /** Whether a packet arrived within the last keep-alive interval. */
+  readonly hasRecentTraffic: boolean;
   readonly rtoFirst: number;
   readonly keepAlive: number;
 }
 
 interface TcpContext {
-  readonly book: TcpBook;
+  readonly book: TcpStatus;
   readonly tries: number;
 }
 
@@ -45,7 +45,7 @@ export type TcpEffect =
 export const tcpMachine = setup({
   types: {
     context: {} as TcpContext,
-    input: {} as { book: TcpBook; isServer: boolean },
+    input: {} as { book: TcpStatus; isServer: boolean },
     events: {} as TcpEvent,
     emitted: {} as TcpEffect,
   },
@@ -57,9 +57,9 @@ export const tcpMachine = setup({
   guards: {
     isServer: ({ context }) => context.tries < 0,
     allAcked: ({ context }) => context.book.isAllAcked,
-    moving: ({ context }) => context.book.isMoving,
-    givenUp: ({ context }) => context.book.isGivenUp,
-    heard: ({ context }) => context.book.isHeard,
+    moving: ({ context }) => context.book.isProgressing,
+    givenUp: ({ context }) => context.book.hasTimedOut,
+    heard: ({ context }) => context.book.hasRecentTraffic,
     maySyn: ({ context }) => context.tries < synTriesMax,
     maySynAck: ({ context }) => context.tries < synAckTriesMax,
   },
@@ -129,7 +129,8 @@ export const tcpMachine = setup({
           on: { sent: 'busy' },
         },
         busy: {
-          // Only silence lengthens the wait (RFC 6298, 5): else a lively connection would take minutes to repeat.
+          // An ACK resets the backoff (RFC 6298, section 5). Otherwise a busy connection would take
+          // minutes to retransmit.
           on: { ack: { actions: 'anew' } },
           after: {
             rto: [

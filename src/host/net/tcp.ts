@@ -5,27 +5,27 @@ import type { FabricMachine } from './fabric.ts';
 import type { Segment } from './net-event.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet, PacketKind } from './packet.ts';
-import { type TcpBook, type TcpEffect, type TcpEvent, tcpChart } from './tcp-chart.ts';
+import { type TcpStatus, type TcpEffect, type TcpEvent, tcpChart } from './tcp-chart.ts';
 
-/** The namespace in which a connection lives. */
-export interface ConnectionHome extends RoutedNamespace {
+/** The network namespace that a connection belongs to. */
+export interface ConnectionNamespace extends RoutedNamespace {
   readonly stack: ConnectionStack;
-  /** It is over. */
+  /** Removes a closed socket from its owner. */
   disown(owner: Process, socket: { close(): void }): void;
 }
 
-/** What a connection asks of its machine. */
+/** The parts of the network stack that a connection uses. */
 export interface ConnectionStack {
   readonly site: Site;
-  /** Gives it a number of its own on this machine, never used again. */
+  /** Registers a connection and returns its id, which is never reused on this machine. */
   addConnection(connection: TcpConnection): number;
   removeConnection(connection: TcpConnection): void;
   timer(connection: number, id: string, ms: number): TimerHandle;
-  sendSegment(connection: TcpConnection, segment: Outgoing): void;
+  sendSegment(connection: TcpConnection, segment: OutgoingSegment): void;
 }
 
-/** What a connection wants to have sent. */
-export interface Outgoing {
+/** A segment that a connection wants to send. */
+export interface OutgoingSegment {
   readonly kind: PacketKind;
   readonly seq: number;
   readonly ack: number;
@@ -33,86 +33,96 @@ export interface Outgoing {
   readonly note: string;
 }
 
-/** What a brief connection remembers of its way. */
+/** The cached path of a brief connection. */
 export interface BriefPath {
-  /** The stack's when it was found. */
+  /** The stack's version when the path was computed. */
   readonly version: number;
-  /** Undefined: there is no way any more. */
+  /** The destination machine, or undefined if there is no route. */
   readonly to: FabricMachine | undefined;
   readonly isEncapsulated: boolean;
   readonly src: string;
   readonly dst: string;
 }
 
-/** Sent, and not yet known to have arrived. */
-interface Sent {
+/** A segment that has been sent but not yet acknowledged. */
+interface SentSegment {
   readonly seq: number;
   readonly kind: PacketKind;
   readonly payload: unknown;
   readonly note: string;
 }
 
-/** How long a brief connection lasts without a sign of life: Go's HTTP/2 pings, 30 s and 15 s. */
-const briefLife = { keepAlive: 30_000, giveUp: 15_000, rtoFirst: 1_000 };
-/** Linux: tcp_keepalive_time of two hours; tcp_retries2 gives up after some 924.6 s. */
-const fullLife = { keepAlive: 7_200_000, giveUp: 924_600, rtoFirst: 200 };
+/** The timeouts of a brief connection, from Go's HTTP/2 pings: 30 s idle, then 15 s. */
+const briefTimeouts = { keepAlive: 30_000, giveUp: 15_000, rtoFirst: 1_000 };
+/**
+ * Linux's timeouts: tcp_keepalive_time is two hours, and tcp_retries2 gives up after about 924.6 s.
+ */
+const linuxTimeouts = { keepAlive: 7_200_000, giveUp: 924_600, rtoFirst: 200 };
 
-/** One side of a TCP connection. Its life is `tcpChart`; its books are here. */
-export class TcpConnection implements Connection, TcpBook {
+/**
+ * One side of a TCP connection. `tcpChart` drives its states; this class keeps the sequence
+ * numbers.
+ */
+export class TcpConnection implements Connection, TcpStatus {
   readonly id: number;
-  readonly namespace: ConnectionHome;
+  readonly namespace: ConnectionNamespace;
   readonly owner: Process;
   readonly local: Endpoint;
   readonly remote: Endpoint;
   readonly isBrief: boolean;
-  /** The other side's number and site; 0 and -1 until it is heard of. */
+  /** The peer's connection id and site. They are 0 and -1 until its first packet arrives. */
   peer = 0;
   peerSite = -1;
-  /** Kept for as long as the routes stay as they are. */
+  /** The cached path, valid until the routes change. */
   path: BriefPath | undefined;
   readonly rtoFirst: number;
   readonly keepAlive: number;
   private handler: ConnectionHandler | undefined;
-  private live!: ChartState<{ readonly book: TcpBook; readonly tries: number }>;
+  private live!: ChartState<{ readonly book: TcpStatus; readonly tries: number }>;
   private readonly timers = new Map<string, TimerHandle>();
   private readonly port: ChartPort<TcpEffect>;
   private effects: TcpEffect[] = [];
   private isPerforming = false;
-  private waiting: Sent[] = [];
-  private unacked: Sent[] = [];
+  private waiting: SentSegment[] = [];
+  private unacked: SentSegment[] = [];
   private sent = 0;
   private received = 0;
   private probedAt: number | undefined;
   private silentSince = 0;
-  private heardAt: number;
-  private readonly life: typeof briefLife;
+  private lastReceivedAt: number;
+  private readonly timeouts: typeof briefTimeouts;
   private deadline: TimerHandle | undefined;
 
-  /** Called by the stack only. @param id a number of its own on this machine, never used again. */
-  constructor(namespace: ConnectionHome, owner: Process, ends: Ends, isBrief: boolean) {
+  /** Called only by the network stack. */
+  constructor(
+    namespace: ConnectionNamespace,
+    owner: Process,
+    ends: ConnectionEndpoints,
+    isBrief: boolean,
+  ) {
     this.namespace = namespace;
     this.owner = owner;
     this.id = namespace.stack.addConnection(this);
     this.local = ends.local;
     this.remote = ends.remote;
     this.isBrief = isBrief;
-    this.life = isBrief ? briefLife : fullLife;
-    this.rtoFirst = this.life.rtoFirst;
-    this.keepAlive = this.life.keepAlive;
-    this.heardAt = namespace.stack.site.now;
+    this.timeouts = isBrief ? briefTimeouts : linuxTimeouts;
+    this.rtoFirst = this.timeouts.rtoFirst;
+    this.keepAlive = this.timeouts.keepAlive;
+    this.lastReceivedAt = namespace.stack.site.now;
     const { stack } = namespace;
     this.port = {
       arm: (id, ms) => this.timers.set(id, stack.timer(this.id, id, ms)),
       disarm: (id) => {
-        const ticket = this.timers.get(id);
-        if (ticket !== undefined) stack.site.cancel(ticket);
+        const timer = this.timers.get(id);
+        if (timer !== undefined) stack.site.cancel(timer);
         this.timers.delete(id);
       },
       effect: (effect) => this.effects.push(effect),
     };
   }
 
-  /** Begins as the side that connects. */
+  /** Starts the connection as the client. */
   dial(handler: ConnectionHandler, options: ConnectOptions): void {
     this.handler = handler;
     this.live = tcpChart.start({ book: this, isServer: false }, this.port);
@@ -122,8 +132,8 @@ export class TcpConnection implements Connection, TcpBook {
     this.perform();
   }
 
-  /** Begins as the side that listens, upon a SYN. */
-  answer(syn: Packet, accept: (connection: Connection) => ConnectionHandler): void {
+  /** Starts the connection as the server, in response to a SYN. */
+  accept(syn: Packet, accept: (connection: Connection) => ConnectionHandler): void {
     this.peer = syn.from;
     this.peerSite = syn.site;
     this.live = tcpChart.start({ book: this, isServer: true }, this.port);
@@ -145,18 +155,18 @@ export class TcpConnection implements Connection, TcpBook {
     return this.unacked.length === 0 && this.probedAt === undefined;
   }
 
-  get isGivenUp(): boolean {
-    // Who only listens acknowledges when it is asked: without a question, silence means nothing.
+  get hasTimedOut(): boolean {
+    // The receiver acknowledges only when probed, so silence without a probe means nothing.
     if (this.probedAt === undefined) return false;
-    return this.namespace.stack.site.now - this.silentSince >= this.life.giveUp;
+    return this.namespace.stack.site.now - this.silentSince >= this.timeouts.giveUp;
   }
 
-  get isMoving(): boolean {
+  get isProgressing(): boolean {
     return this.namespace.stack.site.now - this.silentSince < this.rtoFirst;
   }
 
-  get isHeard(): boolean {
-    return this.namespace.stack.site.now - this.heardAt < this.keepAlive;
+  get hasRecentTraffic(): boolean {
+    return this.namespace.stack.site.now - this.lastReceivedAt < this.keepAlive;
   }
 
   send(payload: unknown, note = 'data'): void {
@@ -173,20 +183,20 @@ export class TcpConnection implements Connection, TcpBook {
     this.step({ type: 'close' });
   }
 
-  /** A timer of its own. */
+  /** Handles one of this connection's timers. */
   timeout(id: string): void {
     this.timers.delete(id);
     this.step({ type: id });
   }
 
-  /** No answer will come: ICMP says so, or there is no route. */
+  /** Handles an ICMP error or a missing route. */
   unreachable(isRefused: boolean): void {
     this.step({ type: isRefused ? 'reset' : 'unreachable' });
   }
 
-  /** A packet of the other side. */
+  /** Handles a segment from the peer. */
   receive(packet: Segment): void {
-    this.heardAt = this.namespace.stack.site.now;
+    this.lastReceivedAt = this.namespace.stack.site.now;
     this.probedAt = undefined;
     if (packet.kind === 'RST') return this.step({ type: 'reset' });
     if (packet.kind === 'SYN-ACK') return this.established(packet);
@@ -202,17 +212,18 @@ export class TcpConnection implements Connection, TcpBook {
         this.take(packet);
         return;
       case 'PROBE':
-        // The number comes back: what was sent before it and is not here yet is lost.
+        // Echo the probe's number, so the peer knows that anything earlier that is still missing
+        // was lost.
         this.emit('ACK', packet.seq, undefined, 'ACK');
         return;
       case 'ACK':
-        this.repeat(packet.seq);
+        this.retransmit(packet.seq);
         this.step({ type: 'ack' });
     }
   }
 
-  /** The machine has lost its power: nothing is said, nothing is left. */
-  forget(): void {
+  /** Drops the connection without sending anything, as at power-off. */
+  abort(): void {
     this.handler = undefined;
     this.cancelTimers();
   }
@@ -229,7 +240,7 @@ export class TcpConnection implements Connection, TcpBook {
   }
 
   private take(packet: Segment): void {
-    // What is out of order is dropped; the sender's probe finds out, and it comes again.
+    // Out-of-order segments are dropped. The sender's probe detects that, and it retransmits.
     if (packet.seq !== this.received + 1) return;
     this.received = packet.seq;
     if (packet.kind === 'FIN') return this.step({ type: 'fin' });
@@ -239,15 +250,15 @@ export class TcpConnection implements Connection, TcpBook {
   private acknowledge(ack: number): void {
     const { unacked } = this;
     let done = 0;
-    while (done < unacked.length && (unacked[done] as Sent).seq <= ack) done += 1;
+    while (done < unacked.length && (unacked[done] as SentSegment).seq <= ack) done += 1;
     if (done === 0) return;
     this.silentSince = this.namespace.stack.site.now;
     if (done === unacked.length) this.unacked = [];
     else unacked.splice(0, done);
   }
 
-  /** Sends again what the answer to a probe has shown to be missing, and all that was dropped behind it. */
-  private repeat(sentBefore: number): void {
+  /** Retransmits the segment that a probe showed to be lost, and all later ones. */
+  private retransmit(sentBefore: number): void {
     if ((this.unacked[0]?.seq ?? Infinity) > sentBefore) return;
     for (const { kind, seq, payload, note } of [...this.unacked])
       this.emit(kind, seq, payload, note);
@@ -262,7 +273,7 @@ export class TcpConnection implements Connection, TcpBook {
   private put(kind: PacketKind, payload: unknown, note: string): void {
     this.sent += 1;
     const seq = this.sent;
-    // Nothing gets lost between two sockets of one namespace.
+    // Segments between two sockets of one namespace cannot be lost.
     if (!this.isLoopback) {
       if (this.isAllAcked) this.silentSince = this.namespace.stack.site.now;
       this.unacked.push({ kind, seq, payload, note });
@@ -330,13 +341,13 @@ export class TcpConnection implements Connection, TcpBook {
 
   private cancelTimers(): void {
     const { site } = this.namespace.stack;
-    for (const ticket of this.timers.values()) site.cancel(ticket);
+    for (const timer of this.timers.values()) site.cancel(timer);
     this.timers.clear();
     if (this.deadline !== undefined) site.cancel(this.deadline);
   }
 }
 
-export interface Ends {
+export interface ConnectionEndpoints {
   readonly local: Endpoint;
   readonly remote: Endpoint;
 }

@@ -1,4 +1,4 @@
-/** For tests: a few machines on one shard, with what happens written down. */
+/** A test network: a few machines on one shard, with their trace and a log. */
 import { Shard, type Coroutine, type TraceRecord } from '../../kernel/index.ts';
 import { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
@@ -14,10 +14,10 @@ export interface TestNetwork {
   readonly log: ((line: string) => void) & { readonly lines: string[] };
 }
 
-/** More events in one go are a mistake of the test or of the network. */
+/** More events than this in one run indicate an endless loop in the test or the network. */
 const stepsMax = 200_000;
 
-/** Machines `m1`, `m2`… at 192.168.56.11, .12…, all switched on. */
+/** Creates running machines `m1`, `m2`… at 192.168.56.11, .12… */
 export function network(count: number, seed = 1): TestNetwork {
   const names = Array.from({ length: count }, (_, i) => `m${i + 1}`);
   const trace: TestNetwork['trace'] = [];
@@ -115,7 +115,7 @@ export function withPodNetwork({ stacks }: TestNetwork): void {
 
 const vtepMac = (i: number): string => `3e:00:00:00:00:0${i + 1}`;
 
-/** A Pod's namespace on machine `m<machine>`, at 10.244.<machine>.<host>. */
+/** Creates a Pod namespace on machine `m<machine>`, at 10.244.<machine>.<host>. */
 export function pod(net: TestNetwork, machine: number, host: number): Namespace {
   const stack = net.stacks[machine - 1] as NetStack;
   const namespace = stack.addPodNamespace(`pod-${machine}-${host}`);
@@ -128,7 +128,7 @@ export function pod(net: TestNetwork, machine: number, host: number): Namespace 
   return namespace;
 }
 
-/** The trace of packets as text: hops, flights, drops. */
+/** Formats the traced hops, flights and drops as lines of text. */
 export function hopsText(net: TestNetwork): string[] {
   return net.trace.flatMap((record) => {
     const { type, machine, where, note, src, dst, from, to, what, reason } =

@@ -1,8 +1,8 @@
-/** The capabilities of Linux by their numbers, and what containerd gives a container of them. */
+/** Linux capabilities, and the set that containerd grants to a container. */
 import type { SecurityConfig } from './config.ts';
 
-/** In the order of their numbers (include/uapi/linux/capability.h). */
-const all = (
+/** All capabilities, in the order of their numbers (include/uapi/linux/capability.h). */
+const allCapabilities = (
   'CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE ' +
   'NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO ' +
   'SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME ' +
@@ -10,12 +10,12 @@ const all = (
   'WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE'
 ).split(' ');
 
-const usual = (
+const defaultCapabilities = (
   'CHOWN DAC_OVERRIDE FSETID FOWNER MKNOD NET_RAW SETGID SETUID SETFCAP SETPCAP NET_BIND_SERVICE ' +
   'SYS_CHROOT KILL AUDIT_WRITE'
 ).split(' ');
 
-const plain = (name: string) => name.toUpperCase().replace(/^CAP_/, '');
+const canonicalName = (name: string) => name.toUpperCase().replace(/^CAP_/, '');
 
 /** The capabilities that a container may have. */
 export function capabilitiesOf({
@@ -23,28 +23,28 @@ export function capabilitiesOf({
   drop = [],
   isPrivileged,
 }: SecurityConfig): readonly string[] {
-  if (isPrivileged === true) return all;
-  if (add.length + drop.length === 0) return usual;
-  const added = add.map(plain);
-  const dropped = drop.map(plain);
-  return all.filter((name) => {
+  if (isPrivileged === true) return allCapabilities;
+  if (add.length + drop.length === 0) return defaultCapabilities;
+  const added = add.map(canonicalName);
+  const dropped = drop.map(canonicalName);
+  return allCapabilities.filter((name) => {
     if (added.includes(name)) return true;
     if (dropped.includes('ALL') || dropped.includes(name)) return false;
-    return added.includes('ALL') || usual.includes(name);
+    return added.includes('ALL') || defaultCapabilities.includes(name);
   });
 }
 
-/** 16 hexadecimal digits, as /proc/PID/status has them. */
+/** Formats a set of capabilities as 16 hexadecimal digits, as in /proc/PID/status. */
 function maskOf(names: readonly string[]): string {
   const words = [0, 0];
-  for (const number of names.map((name) => all.indexOf(name))) {
+  for (const number of names.map((name) => allCapabilities.indexOf(name))) {
     const word = number < 32 ? 0 : 1;
     words[word] = ((words[word] ?? 0) | (1 << (number % 32))) >>> 0;
   }
   return [words[1] ?? 0, words[0] ?? 0].map((word) => word.toString(16).padStart(8, '0')).join('');
 }
 
-/** The end of /proc/PID/status. Who is not root has none in effect. */
+/** Returns the last lines of /proc/PID/status. Only root has effective capabilities. */
 export function capabilityLines(security: SecurityConfig, isRoot: boolean): string {
   const bound = maskOf(capabilitiesOf(security));
   const none = maskOf([]);

@@ -1,18 +1,20 @@
-/** /sys/fs/cgroup of a container, made when somebody reads it: its limits, and what it uses of them. */
+/**
+ * A container's /sys/fs/cgroup, with its limits and usage. The files are generated on each read.
+ */
 import type { Site } from '../../kernel/index.ts';
 import { type FileEntry, Files } from '../files.ts';
-import { type Consumer, cpuMsOf } from './cpu.ts';
+import { type ResourceConsumer, cpuMsOf } from './cpu.ts';
 
-/** The scheduler's period in µs, and the least of it that the kubelet gives. */
+/** The CPU scheduler's period in µs, and the smallest quota that the kubelet sets. */
 const period = 100_000;
-const leastQuota = 1_000;
+const minQuota = 1_000;
 const pageBytes = 4096;
 
 export class CgroupFiles extends Files {
-  private readonly container: Consumer;
+  private readonly container: ResourceConsumer;
   private readonly site: Site;
 
-  constructor(container: Consumer, site: Site) {
+  constructor(container: ResourceConsumer, site: Site) {
     super();
     this.container = container;
     this.site = site;
@@ -31,7 +33,7 @@ export class CgroupFiles extends Files {
   private values(): Map<string, string | number> {
     const { container } = this;
     const { cpuLimitMillis: millis, memoryLimitBytes: limit } = container.config;
-    const quota = millis === undefined ? 'max' : Math.max(leastQuota, (millis * period) / 1000);
+    const quota = millis === undefined ? 'max' : Math.max(minQuota, (millis * period) / 1000);
     const inPages = (bytes: number) => bytes - (bytes % pageBytes);
     return new Map<string, string | number>([
       ['cgroup.controllers', 'cpuset cpu io memory hugetlb pids rdma misc'],

@@ -1,97 +1,99 @@
 import type { Files } from '../files.ts';
 import type { NetNamespace } from '../socket.ts';
-import type { Outcome } from './runtime-error.ts';
+import type { RuntimeResult } from './runtime-error.ts';
 
-/** What a sandbox is made from (CRI's PodSandboxConfig, as far as it matters here). */
+/** A sandbox's configuration: the relevant part of CRI's PodSandboxConfig. */
 export interface SandboxConfig {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
-  /** 0, then one more for each sandbox that this Pod needed after it. */
+  /** Starts at 0, and increases with each new sandbox for the same Pod. */
   readonly attempt: number;
   readonly hostname: string;
   readonly isHostNetwork: boolean;
   readonly labels: Readonly<Record<string, string>>;
   readonly hostPorts: readonly HostPort[];
-  /** The OCI runtime that a RuntimeClass asks for; without one it is runc. */
+  /** The OCI runtime that a RuntimeClass names. The default is runc. */
   readonly runtimeHandler?: string;
 }
 
-/** A port of the machine that leads to the Pod. */
+/** A host port that is forwarded to the Pod. */
 export interface HostPort {
   readonly hostPort: number;
   readonly containerPort: number;
   readonly protocol: string;
 }
 
-/** Shows `files` (from its path `from`) in a container. */
+/** Mounts the path `from` of `files` into a container. */
 export interface ContainerMount {
   readonly containerPath: string;
   readonly files: Files;
   readonly from: string;
   readonly isReadOnly: boolean;
-  /** It is kept in memory, and may take so much of it. */
+  /** The size limit, if the volume is memory-backed. */
   readonly memoryBytes?: number;
 }
 
-/** What a container may do (CRI's LinuxContainerSecurityContext). */
+/** A container's security settings (CRI's LinuxContainerSecurityContext). */
 export interface SecurityConfig {
   readonly isPrivileged?: boolean;
   readonly isRootReadOnly?: boolean;
-  /** It cannot get more than it has. */
+  /** Whether privilege escalation is forbidden (no_new_privs). */
   readonly hasNoNewPrivileges?: boolean;
-  /** Whether calls of the system are filtered. */
+  /** Whether seccomp filters its system calls. */
   readonly isFiltered?: boolean;
-  /** The machine's file with the filter, where it is not the runtime's own. */
+  /** The path of a seccomp profile on the machine, if it is not the runtime's default. */
   readonly seccompPath?: string | undefined;
-  /** One that the machine's kernel has to have loaded. */
+  /** The name of an AppArmor profile, which the machine's kernel must have loaded. */
   readonly appArmorProfile?: string | undefined;
   /** Names of capabilities without `CAP_`, or `ALL`. */
   readonly add?: readonly string[];
   readonly drop?: readonly string[];
 }
 
-/** What a container is made from (CRI's ContainerConfig). */
+/** A container's configuration (CRI's ContainerConfig). */
 export interface ContainerConfig {
   readonly name: string;
   /** 0 for the first run, then one more for each restart. */
   readonly attempt: number;
-  /** As the Pod's spec writes it. */
+  /** The image name as written in the Pod's spec. */
   readonly image: string;
-  /** Empty: the image's own. */
+  /** The command. If it is empty, the image's entry point is used. */
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly workingDir: string | undefined;
   readonly user: string | undefined;
-  /** Undefined: what the image's user has. */
+  /** The primary group. The default is that of the image's user. */
   readonly group?: number;
   readonly supplementalGroups?: readonly number[];
   readonly security?: SecurityConfig;
   readonly mounts: readonly ContainerMount[];
-  /** A file that is there for the last words of the container. */
+  /** The file to which the container can write its termination message. */
   readonly terminationMessagePath?: string;
   readonly hasTty: boolean;
   readonly hasStdin: boolean;
-  /** Stdin ends with the first client that attached to it. */
+  /** Whether stdin closes when the first attached client leaves. */
   readonly isStdinOnce: boolean;
-  /** Above it, the kernel kills the container. */
+  /** The kernel kills the container if it uses more memory than this. */
   readonly memoryLimitBytes: number | undefined;
-  /** Who goes first when the machine has no memory left: 1000 does, -1000 never. */
+  /** The OOM score adjustment: 1000 is killed first when memory runs out, and -1000 never. */
   readonly oomScoreAdjust?: number;
-  /** In thousandths of a core; it gets no more. */
+  /** The CPU limit, in thousandths of a core. */
   readonly cpuLimitMillis?: number;
   readonly labels: Readonly<Record<string, string>>;
-  /** Whose processes its own are among: another container's, the sandbox's, or `host`. */
+  /** The PID namespace to join: another container's, the sandbox's, or `host`. */
   readonly pidNamespace?: string;
 }
 
 /** The network plugin, as the runtime calls it. */
 export interface PodNetworks {
-  /** Undefined when it can be called; else why not: `cni plugin not initialized`. */
+  /**
+   * Why the plugin is not ready, such as `cni plugin not initialized`. Undefined if it is ready.
+   */
   readonly problem: string | undefined;
-  /** Makes a namespace with an address. */
-  add(sandboxId: string, config: SandboxConfig): Outcome<NetNamespace>;
-  /** Takes a namespace away; does nothing if it is not there. */
+  /** Creates a network namespace with an address. */
+  add(sandboxId: string, config: SandboxConfig): RuntimeResult<NetNamespace>;
+  /** Removes a network namespace, if it exists. */
   remove(sandboxId: string): void;
 }

@@ -1,7 +1,7 @@
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
-/** Facts that a container's chart keeps. All times in ms. */
+/** The context of a container's statechart. All times are in ms. */
 export interface ContainerContext {
   readonly createMs: number;
   readonly startMs: number;
@@ -27,7 +27,7 @@ export type ContainerEffect =
   | { readonly type: 'tellExited' }
   | { readonly type: 'tellRemoved' };
 
-/** A container: a process tree from its creation to its removal. */
+/** The life cycle of a container, from creation to removal. */
 export const containerMachine = setup({
   types: {
     context: {} as ContainerContext,
@@ -69,14 +69,14 @@ export const containerMachine = setup({
         stop: { target: 'stopping', actions: assign({ graceMs: ({ event }) => event.graceMs }) },
       },
     },
-    /** Asked to end (SIGTERM); SIGKILL comes when the grace period is over. */
+    /** SIGTERM has been sent. SIGKILL follows when the grace period is over. */
     stopping: {
       entry: emit({ type: 'terminate' }),
       after: { grace: { actions: emit({ type: 'kill' }) } },
       on: {
         exited: 'exited',
         lost: 'exited',
-        // A second request with less patience counts; with more, it does not.
+        // A second request can shorten the grace period, but not extend it.
         stop: {
           guard: ({ context, event }) => event.graceMs < context.graceMs,
           target: 'stopping',

@@ -15,15 +15,15 @@ import type { Image } from './image.ts';
 import { ContainerLog } from './logs.ts';
 import { mountProblem, sharedMemoryBytes } from './mounts.ts';
 import { ProcFiles } from './proc-files.ts';
-import { type Outcome, failure, success } from './runtime-error.ts';
+import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import type { Sandbox } from './sandbox.ts';
 import { capabilitiesOf } from './capabilities.ts';
 
 /** CRI's states. */
 export type ContainerState = 'created' | 'running' | 'exited';
 
-/** How a container's life ended. Times in ms since 1970. */
-export interface ContainerEnd {
+/** How a container exited. Times are in ms since 1970. */
+export interface ContainerExit {
   readonly exitCode: number;
   readonly reason: string;
   readonly message: string;
@@ -43,22 +43,22 @@ export class Container {
   readonly image: Image;
   readonly log: ContainerLog;
   readonly files: Files;
-  /** Why its root cannot be made. */
+  /** The error from mounting its root file system, if any. */
   private readonly mountProblem: string | undefined;
   readonly identity: Identity;
   readonly env: Readonly<Record<string, string>>;
   /** ms since 1970. */
   readonly createdAt: number;
   startedAt: number | undefined;
-  end: ContainerEnd | undefined;
+  end: ContainerExit | undefined;
   process: Process | undefined;
   readonly stdin = new Inbox<string>();
-  /** What its processes said that they use. */
+  /** The memory usage that its processes have reported. */
   memoryBytes: number;
   private readonly port: ContainerPort;
   private readonly actor: Actor<typeof containerMachine>;
-  private created: ((outcome: Outcome<Container>) => void) | undefined;
-  private started: ((outcome: Outcome<Container>) => void) | undefined;
+  private created: ((outcome: RuntimeResult<Container>) => void) | undefined;
+  private started: ((outcome: RuntimeResult<Container>) => void) | undefined;
   private stopped: (() => void)[] = [];
 
   constructor(
@@ -67,7 +67,7 @@ export class Container {
     sandbox: Sandbox,
     config: ContainerConfig,
     image: Image,
-    created: (outcome: Outcome<Container>) => void,
+    created: (outcome: RuntimeResult<Container>) => void,
   ) {
     this.port = port;
     this.id = id;
@@ -79,7 +79,7 @@ export class Container {
     const { site } = port.machine;
     this.createdAt = site.clock;
     this.log = new ContainerLog(() => site.clock + (site.now % 1));
-    this.files = rootOf(image, () => site.clock);
+    this.files = createRootFiles(image, () => site.clock);
     this.files.mount('/dev/shm', sandbox.sharedMemory, '/', false, sharedMemoryBytes);
     if (!config.mounts.some(({ containerPath }) => cgroupRoot.startsWith(containerPath)))
       this.files.mount(cgroupRoot, new CgroupFiles(this, site), '/', true);
@@ -90,7 +90,7 @@ export class Container {
       this.files.mount(containerPath, files, from, isReadOnly, memoryBytes);
     }
     this.mountProblem = problem;
-    // The runtime mounts a file for it, whoever the container is.
+    // The runtime mounts this file, so that any user in the container can write it.
     if (config.terminationMessagePath !== undefined)
       this.files.provide(config.terminationMessagePath);
     const { security = {} } = config;
@@ -109,7 +109,7 @@ export class Container {
       ...image.env,
       ...config.env,
     };
-    // runc adds it last, where nobody has said it.
+    // runc appends HOME if it is not set.
     this.env = {
       ...this.env,
       HOME: this.env['HOME'] ?? homeOf(this.files, config.user ?? image.user),
@@ -131,17 +131,20 @@ export class Container {
     return value === 'exited' || value === 'removed' ? 'exited' : 'created';
   }
 
-  /** SIGKILL's moment while it is being stopped, in simulated ms. */
+  /** The simulated time at which SIGKILL is due, while the container is stopping. */
   get killDueAt(): number | undefined {
     return this.actor.value === 'stopping' ? [...this.actor.due.values()][0] : undefined;
   }
 
-  start(started: (outcome: Outcome<Container>) => void): void {
+  start(started: (outcome: RuntimeResult<Container>) => void): void {
     this.started = started;
     this.actor.send({ type: 'start' });
   }
 
-  /** Asks it to end, and makes it end after `graceMs`. Calls back at once if it is no more. */
+  /**
+   * Sends the stop signal, and SIGKILL after `graceMs`. Calls back at once if it has already
+   * exited.
+   */
   stop(graceMs: number, stopped: () => void): void {
     if (this.state === 'exited') return stopped();
     this.stopped.push(stopped);
@@ -153,15 +156,19 @@ export class Container {
     this.actor.stop();
   }
 
-  /** Called by the runtime only: the machine has lost its power, and maybe the only trace of how it ended. */
-  lose(isUnseen: boolean): void {
+  /**
+   * Called by the runtime at power-off. An exit status that containerd has not seen is lost too.
+   */
+  handlePowerLoss(isUnseen: boolean): void {
     if (this.state === 'exited' && !isUnseen) return;
     this.end = { exitCode: 255, reason: 'Unknown', message: '', finishedAt: 0 };
     this.actor.send({ type: 'lost' });
   }
 
-  /** Called by the runtime only: the runtime is back and finds it dead. */
-  find(): void {
+  /**
+   * Called by the runtime when it restarts. Sets the finish time of a container lost at power-off.
+   */
+  recover(): void {
     if (this.end?.finishedAt !== 0) return;
     this.end = { ...this.end, finishedAt: this.port.machine.site.clock };
   }
@@ -183,7 +190,7 @@ export class Container {
         this.spawn();
         return;
       case 'tellStarted':
-        this.tell();
+        this.notify();
         this.started?.(success(this));
         this.started = undefined;
         return;
@@ -205,7 +212,7 @@ export class Container {
   private exited(): void {
     this.end ??= this.endOf(137, 'Error');
     this.log.end();
-    this.tell();
+    this.notify();
     this.stopped.splice(0).forEach((stopped) => stopped());
     this.started?.(failure('Unknown', this.end.message));
     this.started = undefined;
@@ -255,7 +262,7 @@ export class Container {
   }
 
   private readonly onExit = (process: Process): void => {
-    // When the power goes, nobody is there to write down what became of it.
+    // At power-off, nothing records the exit status.
     if (!this.port.machine.isOn) return;
     const code = process.exitCode ?? 0;
     this.end ??= this.endOf(code, code === 0 ? 'Completed' : 'Error');
@@ -272,17 +279,17 @@ export class Container {
     this.actor.send({ type: 'startFailed' });
   }
 
-  /** What it wrote into its file for that: 4 KiB at most. */
-  get lastWords(): string {
+  /** The contents of the termination message file, up to 4 KiB. */
+  get terminationMessage(): string {
     const { terminationMessagePath: path } = this.config;
     return path === undefined ? '' : (this.files.read(path) ?? '').slice(0, 4096);
   }
 
-  private endOf(exitCode: number, reason: string, message = ''): ContainerEnd {
+  private endOf(exitCode: number, reason: string, message = ''): ContainerExit {
     return { exitCode, reason, message, finishedAt: this.port.machine.site.clock };
   }
 
-  private tell(): void {
+  private notify(): void {
     this.trace();
     this.port.changed(this);
   }
@@ -309,7 +316,7 @@ export class Container {
   }
 }
 
-function rootOf(image: Image, clock: () => number): Files {
+function createRootFiles(image: Image, clock: () => number): Files {
   const files = new Files(image.files, clock);
   for (const [path, target] of Object.entries(image.links ?? {})) {
     files.makeDirectory(parentOf(path));
@@ -322,7 +329,9 @@ function rootOf(image: Image, clock: () => number): Files {
   return files;
 }
 
-/** Whom the container's processes are: of the asked user and group, or of the image's. */
+/**
+ * Returns the identity of the container's processes: the configured user and group, or the image's.
+ */
 function identityIn(files: Files, image: Image, config: ContainerConfig): Identity {
   const [user = '', group] = (config.user ?? image.user).split(':');
   const { supplementalGroups: more = [] } = config;
@@ -336,7 +345,7 @@ function identityIn(files: Files, image: Image, config: ContainerConfig): Identi
   return { uid, gid, groups: [...new Set([gid, ...more])] };
 }
 
-/** What runc looks up in the container's own /etc/passwd; `/` for who is not there. */
+/** Looks up the home directory in the container's /etc/passwd, as runc does. The default is `/`. */
 function homeOf(files: Files, user: string): string {
   const wanted = user === '' ? 'root' : user;
   for (const line of (files.read('/etc/passwd') ?? '').split('\n')) {

@@ -1,22 +1,22 @@
 /**
- * /etc/containerd/config.toml, as far as it matters here: whether a kubelet may ask, and which OCI
- * runtimes there are. Follows containerd-config.toml(5) of containerd 2.1.
+ * Parses the relevant parts of /etc/containerd/config.toml: whether CRI is enabled, and which OCI
+ * runtimes exist. Follows containerd-config.toml(5) of containerd 2.1.
  */
 export const containerdConfigPath = '/etc/containerd/config.toml';
 
 export interface ContainerdConfig {
-  /** The plugin that answers kubelets. Docker's package switches it off. */
+  /** Whether the CRI plugin, which kubelets use, is enabled. Docker's package disables it. */
   readonly hasCri: boolean;
-  /** Names that a RuntimeClass may ask for. */
+  /** The runtime names that a RuntimeClass may use. */
   readonly runtimes: readonly string[];
-  /** What each Pod's first container is made of. */
+  /** The image of each Pod's pause container. */
   readonly sandboxImage: string | undefined;
   readonly hasSystemdCgroup: boolean;
 }
 
 const criPlugins = /^(cri|io\.containerd\.(grpc\.v1\.cri|cri\.v1\.(runtime|images)))$/;
 
-/** What the file says; a text says why containerd cannot read it. */
+/** Parses the file. Returns an error message if containerd cannot read it. */
 export function readContainerdConfig(text = ''): ContainerdConfig | string {
   const runtimes = ['runc'];
   const values = new Map<string, string>();

@@ -1,17 +1,19 @@
-/** What containerd is like when nobody tells it otherwise. */
+/** containerd's releases and default configuration. */
 
-/** The newest release, and the last of the first series, which many guides were written for. */
+/** The newest release, and the last 1.x release, which many guides assume. */
 export const containerdRelease = '2.1.1';
 export const earlierContainerd = '1.7.27';
 
 export const defaultSandboxImage = (release: string): string =>
   `registry.k8s.io/pause:${release === earlierContainerd ? '3.8' : '3.10'}`;
 
-/** What `containerd config default` prints, shortened to what somebody changes there. */
+/**
+ * Returns the output of `containerd config default`, shortened to the settings that users change.
+ */
 export const defaultConfig = (release: string): string =>
-  release === earlierContainerd ? secondVersion() : thirdVersion();
+  release === earlierContainerd ? configVersion2() : configVersion3();
 
-const secondVersion = (): string => `disabled_plugins = []
+const configVersion2 = (): string => `disabled_plugins = []
 root = "/var/lib/containerd"
 state = "/run/containerd"
 version = 2
@@ -39,7 +41,7 @@ version = 2
             SystemdCgroup = false
 `;
 
-const thirdVersion = (): string => `version = 3
+const configVersion3 = (): string => `version = 3
 root = '/var/lib/containerd'
 state = '/run/containerd'
 temp = ''

@@ -1,4 +1,4 @@
-/** The `containerd` program: the machine's runtime answers while it runs. */
+/** The `containerd` program. The machine's runtime is available while it runs. */
 import type { Process } from '../process.ts';
 import type { Daemon, Program } from '../program.ts';
 import { containerdConfigPath, readContainerdConfig } from './containerd-config.ts';
@@ -8,10 +8,10 @@ import { runtimeOf } from './runtime.ts';
 export const containerd: Program = {
   name: 'containerd',
   start: (process) => {
-    if (/^(config|-v|--version)$/.test(process.args[1] ?? '')) return tell(process);
+    if (/^(config|-v|--version)$/.test(process.args[1] ?? '')) return printInfo(process);
     const config = readContainerdConfig(process.files.read(containerdConfigPath));
     const runtime = runtimeOf(process.machine);
-    if (typeof config !== 'string' && runtime !== undefined) return runtime.begin(process, config);
+    if (typeof config !== 'string' && runtime !== undefined) return runtime.start(process, config);
     const problem = `failed to load TOML: ${containerdConfigPath}: ${String(config)}`;
     process.printError(`containerd: ${problem}\n`);
     process.after(0, {});
@@ -19,8 +19,8 @@ export const containerd: Program = {
   },
 };
 
-/** Its release; or `containerd config default`, which one writes into a file to begin with. */
-function tell(process: Process): Daemon {
+/** Prints the version, or the output of `containerd config default`. */
+function printInfo(process: Process): Daemon {
   const { release = containerdRelease } = process.program;
   const [, verb, what] = process.args;
   const isKnown = verb !== 'config' || what === 'default';

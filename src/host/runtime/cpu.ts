@@ -1,51 +1,53 @@
 /**
- * What containers use of the processors: so much all the time (their image says how much), and what
- * their programs say they had to do on top. A container's limit holds; what is throttled by it takes
- * no longer for that.
+ * The CPU usage of containers: a constant base set by the image, plus the work that their programs
+ * report. Usage is capped at the container's limit, but throttling does not slow a program down.
  */
 import type { ContainerConfig } from './config.ts';
 import type { Image } from './image.ts';
 
-/** A container, as far as its use of the machine goes. */
-export interface Consumer {
+/** The fields of a container that determine its resource usage. */
+export interface ResourceConsumer {
   readonly startedAt: number | undefined;
   readonly image: Image;
   readonly config: ContainerConfig;
   readonly memoryBytes: number;
 }
 
-const done = new WeakMap<Consumer, number>();
+const workMs = new WeakMap<ResourceConsumer, number>();
 
-/** A program of the container worked for so many ms of one core. */
-export const addWork = (container: Consumer, ms: number): void => {
-  done.set(container, (done.get(container) ?? 0) + ms);
+/** Records `ms` of work on one core for a container. */
+export const addWork = (container: ResourceConsumer, ms: number): void => {
+  workMs.set(container, (workMs.get(container) ?? 0) + ms);
 };
 
-/** From `since` on (ms since 1970), so many thousandths of a core all the time. */
+/** A constant load in thousandths of a core, starting at `since` (ms since 1970). */
 interface Load {
   readonly since: number;
   readonly millis: number;
 }
 
-const loads = new WeakMap<Consumer, Load>();
+const loads = new WeakMap<ResourceConsumer, Load>();
 
-/** A program of the container keeps so many thousandths of a core busy from now on. */
-export const keepBusy = (container: Consumer, millis: number, now: number): void => {
+/** Sets a container's constant load from now on, in thousandths of a core. */
+export const keepBusy = (container: ResourceConsumer, millis: number, now: number): void => {
   loads.set(container, { since: now, millis });
 };
 
-/** Milliseconds of one core since its start. @param now in ms since 1970. */
-export function cpuMsOf(container: Consumer, now: number): number {
+/**
+ * Returns a container's total CPU time in ms.
+ * @param now the time in ms since 1970.
+ */
+export function cpuMsOf(container: ResourceConsumer, now: number): number {
   const { startedAt, image, config } = container;
   if (startedAt === undefined) return 0;
   const { since = now, millis = 0 } = loads.get(container) ?? {};
   const most = ((now - startedAt) * (config.cpuLimitMillis ?? Infinity)) / 1000;
   const steady = (now - startedAt) * image.cpuMillis + (now - since) * millis;
-  return Math.min(most, steady / 1000 + (done.get(container) ?? 0));
+  return Math.min(most, steady / 1000 + (workMs.get(container) ?? 0));
 }
 
-/** Thousandths of a core that it keeps busy now. */
-export const busyMillisOf = (container: Consumer): number =>
+/** Returns a container's current CPU usage, in thousandths of a core. */
+export const busyMillisOf = (container: ResourceConsumer): number =>
   Math.min(
     container.config.cpuLimitMillis ?? Infinity,
     container.image.cpuMillis + (loads.get(container)?.millis ?? 0),

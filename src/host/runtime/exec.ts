@@ -1,31 +1,31 @@
 import type { Inbox } from '../inbox.ts';
 import type { Machine } from '../machine.ts';
-import type { Process, Sink } from '../process.ts';
+import type { Process, OutputSink } from '../process.ts';
 import type { Tty } from '../terminal.ts';
 import type { Container } from './container.ts';
 import { defaultPath } from '../login.ts';
 import { findExecutable } from './executables.ts';
-import { type Outcome, failure, success } from './runtime-error.ts';
+import { type RuntimeResult, failure, success } from './runtime-error.ts';
 
-/** A command in a running container. */
-export interface Execution {
+/** A command to run in a running container. */
+export interface ExecOptions {
   readonly command: readonly string[];
   readonly stdin?: Inbox<string>;
-  readonly stdout: Sink;
-  readonly stderr: Sink;
+  readonly stdout: OutputSink;
+  readonly stderr: OutputSink;
   /** The terminal that it is attached to. */
   readonly tty?: Tty;
 }
 
-/** The shim starts runc, which starts itself again to enter the container's namespaces. */
+/** The setup time: the shim starts runc, which re-executes itself to enter the namespaces. */
 const runcExecMs = 40;
 
-/** Starts it beside the container's own processes. */
+/** Starts a command in a container, next to its own processes. */
 export function startExec(
   machine: Machine,
   container: Container,
-  { command, stdin, stdout, stderr, tty }: Execution,
-): Outcome<Process> {
+  { command, stdin, stdout, stderr, tty }: ExecOptions,
+): RuntimeResult<Process> {
   const { config, env, files, image, sandbox } = container;
   if (container.state !== 'running') {
     const state = container.state === 'exited' ? 'CONTAINER_EXITED' : 'CONTAINER_CREATED';
@@ -69,14 +69,14 @@ export function startExec(
   );
 }
 
-/** runc adds HOME behind all else. */
+/** Adds TERM. runc keeps HOME last. */
 function withTerminal({ HOME, ...env }: Readonly<Record<string, string>>): Record<string, string> {
   return { ...env, TERM: 'xterm', ...(HOME === undefined ? {} : { HOME }) };
 }
 
-/** 64 hexadecimal digits. */
-function execId({ site: { random: chance } }: Machine): string {
+/** Returns a random id of 64 hexadecimal digits. */
+function execId({ site: { random: random } }: Machine): string {
   let id = '';
-  for (let i = 0; i < 8; i++) id += chance.next().toString(16).padStart(8, '0');
+  for (let i = 0; i < 8; i++) id += random.next().toString(16).padStart(8, '0');
   return id;
 }

@@ -1,4 +1,4 @@
-/** Finds what a command runs: execvp in a tree of files where some paths are programs. */
+/** Resolves a command like execvp, in a file tree where some paths are programs. */
 import { programIn } from '../executable.ts';
 import { type Files, normalizePath } from '../files.ts';
 import { defaultPath } from '../login.ts';
@@ -13,7 +13,10 @@ export interface Executable {
   readonly args: readonly string[];
 }
 
-/** What `args` would run, of an image's programs or of what was installed since; or, as a text, why not: the end of runc's message. */
+/**
+ * Finds the program for `args`, among the image's programs and those installed later. On failure,
+ * returns the last part of runc's error message.
+ */
 export function findExecutable(
   programs: Programs,
   installed: ReadonlyMap<string, Program>,
@@ -26,9 +29,9 @@ export function findExecutable(
   const next = typeof found === 'string' ? undefined : found.program.becomes?.(found.args);
   if (next === undefined || typeof found === 'string') return found;
   const other = find(programs, installed, files, next, path, cwd);
-  // A shell lives on to say that there is no such program.
-  const isRefused = typeof other === 'string' || other.program.name === refusedName;
-  return isRefused && /^(ba)?sh$/.test(found.program.name) ? found : other;
+  // A shell keeps running, so that it reports the missing program itself.
+  const hasFailed = typeof other === 'string' || other.program.name === runcInitName;
+  return hasFailed && /^(ba)?sh$/.test(found.program.name) ? found : other;
 }
 
 function find(
@@ -56,13 +59,16 @@ function find(
     );
     if (typeof found !== 'string') return found;
   }
-  if (isUnsimulated(files, name, true)) return { program: refused(unsimulated(name), 127), args };
+  if (isUnsimulated(files, name, true))
+    return { program: failingProgram(unsimulated(name), 127), args };
   return `exec: "${name}": executable file not found in $PATH`;
 }
 
 const missing = 'no such file or directory';
 
-/** As Go's exec.LookPath and then the kernel see a file; a text says why it cannot be run. */
+/**
+ * Loads a file as Go's exec.LookPath and then the kernel do. Returns an error message on failure.
+ */
 function load(
   programs: Programs,
   installed: ReadonlyMap<string, Program>,
@@ -80,32 +86,34 @@ function load(
   const name = programIn(entry.text);
   const added = installed.get(name ?? '');
   if (added !== undefined) return { program: added, args };
-  if (name !== undefined) return { program: refused(unsimulated(name), 127), args };
+  if (name !== undefined) return { program: failingProgram(unsimulated(name), 127), args };
   if (!files.mayExecute(path)) return 'permission denied';
   const line = /^#![ \t]*([^\n]*)/.exec(entry.text)?.[1];
-  if (line === undefined) return { program: refused(`exec ${at}: exec format error`), args };
-  // The kernel cuts the line once: all behind the interpreter is one argument. A carriage return is a
-  // letter like others: the classic riddle of scripts from Windows.
+  if (line === undefined) return { program: failingProgram(`exec ${at}: exec format error`), args };
+  // The kernel splits the line once, so everything after the interpreter is one argument. A
+  // carriage return is an ordinary character, which is why scripts from Windows fail.
   const [, interpreter = '', option = ''] = /^([^ \t]*)(?:[ \t]+([^]*?))?[ \t]*$/.exec(line) ?? [];
   const words = [...(option === '' ? [] : [option]), at, ...args.slice(1)];
   if (interpreter === '/usr/bin/env') {
-    // It becomes what it finds in the PATH.
+    // env executes the program that it finds in PATH.
     const found = find(programs, installed, files, words, defaultPath, '/');
     const problem = `/usr/bin/env: '${option.replaceAll('\r', '\\r')}': No such file or directory`;
-    return typeof found === 'string' ? { program: refused(problem, 127), args } : found;
+    return typeof found === 'string' ? { program: failingProgram(problem, 127), args } : found;
   }
   const found = load(programs, installed, files, normalizePath(interpreter), [
     interpreter,
     ...words,
   ]);
-  return typeof found === 'string' ? { program: refused(`exec ${at}: ${found}`), args } : found;
+  return typeof found === 'string'
+    ? { program: failingProgram(`exec ${at}: ${found}`), args }
+    : found;
 }
 
-const refusedName = 'runc:[2:INIT]';
+const runcInitName = 'runc:[2:INIT]';
 
-/** runc has told that all is well when the kernel refuses: what is left of it says so, and ends. */
-const refused = (problem: string, code = 255): Program => ({
-  name: refusedName,
+/** A program that prints an exec error and exits. runc has already reported a successful start. */
+const failingProgram = (problem: string, code = 255): Program => ({
+  name: runcInitName,
   *main(process) {
     process.printError(`${problem}\n`);
     return code;

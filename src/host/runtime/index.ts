@@ -6,28 +6,34 @@ export type {
   PodNetworks,
   SandboxConfig,
 } from './config.ts';
-export { Container, type ContainerEnd, type ContainerState } from './container.ts';
+export { Container, type ContainerExit, type ContainerState } from './container.ts';
 export { containerd } from './containerd.ts';
 export { containerChart, containerMachine } from './container-chart.ts';
 export { busyMillisOf, cpuMsOf } from './cpu.ts';
 export { type Executable, findExecutable, type Programs } from './executables.ts';
-export type { Execution } from './exec.ts';
+export type { ExecOptions } from './exec.ts';
 export { type Image, imageIdOf, referenceOf } from './image.ts';
 export { LogTail } from './log-tail.ts';
 export { ContainerLog, type LogLine, type LogStream, nanoTime } from './logs.ts';
-export { type Mounted, mountsOf } from './mounts.ts';
-export { type ImageReference, normalReference, parseReference } from './reference.ts';
+export { type MountInfo, mountsOf } from './mounts.ts';
+export { type ImageReference, normalizeReference, parseReference } from './reference.ts';
 export { pullChart, pullMachine } from './pull-chart.ts';
 export { ImageRegistry } from './registry.ts';
 export {
   ContainerRuntime,
   type PodRecords,
-  type Pulled,
+  type PullResult,
   type RuntimeOptions,
   runtimeOf,
   unavailable,
 } from './runtime.ts';
-export { type Outcome, type RuntimeError, failure, rpcText, success } from './runtime-error.ts';
+export {
+  type RuntimeResult,
+  type RuntimeError,
+  failure,
+  rpcText,
+  success,
+} from './runtime-error.ts';
 export { Sandbox } from './sandbox.ts';
 export { sandboxChart, sandboxMachine } from './sandbox-chart.ts';
-export { loadOf, memoryOf, runningOn, showUsage } from './usage.ts';
+export { loadOf, memoryOf, runningContainers, installUsageFiles } from './usage.ts';

@@ -1,10 +1,10 @@
 /**
- * What containers print, line by line with its time, and the same as files under /var/log/pods in
- * the format of the CRI: `2025-01-02T03:04:05.123456789Z stdout F text`.
+ * Container output as timestamped lines. It also appears as files under /var/log/pods, in the CRI
+ * format: `2025-01-02T03:04:05.123456789Z stdout F text`.
  */
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { type FileEntry, Files } from '../files.ts';
-import type { Sink } from '../process.ts';
+import type { OutputSink } from '../process.ts';
 
 export type LogStream = 'stdout' | 'stderr';
 
@@ -12,17 +12,17 @@ export interface LogLine {
   /** ms since 1970, with fractions. */
   readonly time: number;
   readonly stream: LogStream;
-  /** Without its line end. */
+  /** The line without its line break. */
   readonly text: string;
 }
 
-/** The newest lines are kept; the kubelet rotates logs at 10 MiB. */
+/** The number of most recent lines that are kept. The real kubelet rotates logs at 10 MiB. */
 const keptLines = 20_000;
 
-/** One run of one container. */
+/** The log of one run of one container. */
 export class ContainerLog {
   readonly lines: LogLine[] = [];
-  /** Lines dropped at the front, so far. */
+  /** The number of old lines dropped so far. */
   dropped = 0;
   isEnded = false;
   private readonly listeners = new Set<() => void>();
@@ -30,13 +30,13 @@ export class ContainerLog {
   private readonly clock: () => number;
   private readonly partial = { stdout: '', stderr: '' };
 
-  /** @param clock ms since 1970. */
+  /** @param clock returns the time in ms since 1970. */
   constructor(clock: () => number) {
     this.clock = clock;
   }
 
-  /** What a process writes to. */
-  sink(stream: LogStream): Sink {
+  /** Returns a sink that writes to one stream of the log. */
+  sink(stream: LogStream): OutputSink {
     return {
       write: (text) => {
         this.write(stream, text);
@@ -56,10 +56,10 @@ export class ContainerLog {
     if (this.lines.length > keptLines) {
       this.dropped += this.lines.splice(0, this.lines.length - keptLines).length;
     }
-    this.tell();
+    this.notify();
   }
 
-  /** The container has ended: an unfinished line counts as one. */
+  /** Ends the log when the container exits. An unfinished line is added as it is. */
   end(): void {
     if (this.isEnded) return;
     for (const stream of ['stdout', 'stderr'] as const) {
@@ -69,30 +69,30 @@ export class ContainerLog {
       this.partial[stream] = '';
     }
     this.isEnded = true;
-    this.tell();
+    this.notify();
   }
 
-  /** Calls back whenever lines came, or the end. Returns the way to stop that. */
+  /** Calls back on new lines and at the end. Returns an unsubscribe function. */
   follow(changed: () => void): () => void {
     this.listeners.add(changed);
     return () => this.listeners.delete(changed);
   }
 
-  /** Raw output as it comes: for attach. Returns the way to stop that. */
+  /** Calls back with raw output, for attach. Returns an unsubscribe function. */
   watch(written: (stream: LogStream, text: string) => void): () => void {
     this.watchers.add(written);
     return () => this.watchers.delete(written);
   }
 
-  private tell(): void {
+  private notify(): void {
     for (const listener of this.listeners) listener();
   }
 }
 
-/** `2025-01-02T03:04:05.123456000Z`: RFC 3339 with nanoseconds. */
+/** Formats a time as RFC 3339 with nanoseconds: `2025-01-02T03:04:05.123456000Z`. */
 export const nanoTime = (epochMs: number): string => `${formatMicroTime(epochMs).slice(0, -1)}000Z`;
 
-/** The files that the runtime writes, made when somebody reads them. */
+/** The runtime's log files, generated on each read. */
 export class LogFiles extends Files {
   private readonly logs = new Map<string, ContainerLog>();
 

@@ -1,41 +1,41 @@
-/** What a process sees mounted: for `mount`, `df` and /proc/mounts. */
+/** The mounts that a process sees, for `mount`, `df` and /proc/mounts. */
 import type { Files } from '../files.ts';
 import { cgroupRoot } from '../kernel-facts/cgroups.ts';
 import type { Process } from '../process.ts';
 import type { ContainerMount } from './config.ts';
 
-/** What containerd gives /dev/shm. */
+/** containerd's size for /dev/shm. */
 export const sharedMemoryBytes = 64 * 1024 ** 2;
 
-export interface Mounted {
+export interface MountInfo {
   readonly device: string;
   readonly at: string;
   readonly type: string;
   readonly options: string;
-  /** Of what is kept in memory: how much there may be. Undefined: it is on the disk, or no storage at all. */
+  /** The size limit of a memory-backed mount. Undefined for disks and virtual file systems. */
   readonly memoryBytes?: number;
-  /** What is in it, where that can be written. */
+  /** The contents of a writable mount. */
   readonly files?: Files;
   readonly from?: string;
 }
 
-const plain = 'rw,nosuid,nodev,noexec,relatime';
-const proc: Mounted = { device: 'proc', at: '/proc', type: 'proc', options: plain };
-const sys = (mode: string): Mounted => ({
+const defaultOptions = 'rw,nosuid,nodev,noexec,relatime';
+const proc: MountInfo = { device: 'proc', at: '/proc', type: 'proc', options: defaultOptions };
+const sys = (mode: string): MountInfo => ({
   device: 'sysfs',
   at: '/sys',
   type: 'sysfs',
-  options: plain.replace('rw', mode),
+  options: defaultOptions.replace('rw', mode),
 });
-const terminals: Mounted = {
+const terminals: MountInfo = {
   device: 'devpts',
   at: '/dev/pts',
   type: 'devpts',
   options: 'rw,nosuid,noexec,relatime,gid=5,mode=620,ptmxmode=666',
 };
 
-/** What runc mounts into every container, before the Pod's own. */
-const standard: readonly Mounted[] = [
+/** The mounts that runc adds to every container, before the Pod's volumes. */
+const standard: readonly MountInfo[] = [
   { device: 'overlay', at: '/', type: 'overlay', options: 'rw,relatime' },
   proc,
   {
@@ -46,12 +46,17 @@ const standard: readonly Mounted[] = [
     memoryBytes: sharedMemoryBytes,
   },
   terminals,
-  { device: 'mqueue', at: '/dev/mqueue', type: 'mqueue', options: plain },
+  { device: 'mqueue', at: '/dev/mqueue', type: 'mqueue', options: defaultOptions },
   sys('ro'),
-  { device: 'cgroup', at: '/sys/fs/cgroup', type: 'cgroup2', options: plain.replace('rw', 'ro') },
+  {
+    device: 'cgroup',
+    at: '/sys/fs/cgroup',
+    type: 'cgroup2',
+    options: defaultOptions.replace('rw', 'ro'),
+  },
 ];
 
-const hostMounts = (memoryBytes: number): readonly Mounted[] => [
+const hostMounts = (memoryBytes: number): readonly MountInfo[] => [
   sys('rw'),
   proc,
   terminals,
@@ -72,25 +77,25 @@ const hostMounts = (memoryBytes: number): readonly Mounted[] => [
   },
 ];
 
-export function mountsOf({ container, files, machine }: Process): readonly Mounted[] {
-  // The Pods' directories are on the machine's one disk.
+export function mountsOf({ container, files, machine }: Process): readonly MountInfo[] {
+  // The Pods' directories are on the machine's only disk.
   if (container === undefined) {
     const type = machine.files.stat(`${cgroupRoot}/devices`) === undefined ? 'cgroup2' : 'tmpfs';
     return [
       ...hostMounts(machine.description.memoryBytes),
-      { device: type, at: cgroupRoot, type, options: plain },
+      { device: type, at: cgroupRoot, type, options: defaultOptions },
     ];
   }
   const own = files.mountPoints().filter(({ at }) => at !== '/proc' && at !== cgroupRoot);
   return [
     ...standard,
-    ...own.map(({ at, files: inner, from, isReadOnly, memoryBytes }): Mounted => {
+    ...own.map(({ at, files: inner, from, isReadOnly, memoryBytes }): MountInfo => {
       const mode = isReadOnly ? 'ro' : 'rw';
       if (memoryBytes === undefined)
         return { device: '/dev/sda1', at, type: 'ext4', options: `${mode},relatime` };
       const isShared = at === '/dev/shm';
       const options = isShared
-        ? `${plain},size=65536k`
+        ? `${defaultOptions},size=65536k`
         : `${mode},relatime,size=${Math.floor(memoryBytes / 1024)}k`;
       const device = isShared ? 'shm' : 'tmpfs';
       return { device, at, type: 'tmpfs', options, memoryBytes, files: inner, from };
@@ -98,7 +103,7 @@ export function mountsOf({ container, files, machine }: Process): readonly Mount
   ];
 }
 
-/** Why something cannot be mounted into a container's root, in runc's words: no directory goes onto a file. */
+/** Returns runc's error if a directory would be mounted onto a file. */
 export function mountProblem(
   root: Files,
   machine: Files,

@@ -1,6 +1,6 @@
 import type { Program } from '../program.ts';
 
-/** Sleeps until it is told to go: its one purpose is to hold the sandbox's namespaces. */
+/** The pause program. It holds the sandbox's namespaces and sleeps until it is terminated. */
 export const pause: Program = {
   name: 'pause',
   start: (process) => ({

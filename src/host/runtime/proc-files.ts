@@ -1,6 +1,6 @@
 /**
- * /proc of a container, made when somebody reads it: its processes with their status, command line
- * and environment, and the root of each.
+ * A container's /proc, generated on each read: the status, command line, environment and root of
+ * each of its processes.
  */
 import { type FileEntry, Files } from '../files.ts';
 import { modeOf } from '../kernel-facts/apparmor.ts';
@@ -12,10 +12,10 @@ import { mountsOf } from './mounts.ts';
 import { startParameters } from '../kernel-facts/sysctl.ts';
 
 const directory: FileEntry = { type: 'directory', mode: 0o555 };
-/** These are the machine's, whatever the container's limits are. */
-const ofMachine = ['cpuinfo', 'loadavg', 'meminfo', 'swaps', 'uptime', 'version'];
+/** These files describe the machine, regardless of the container's limits. */
+const machineWideFiles = ['cpuinfo', 'loadavg', 'meminfo', 'swaps', 'uptime', 'version'];
 const isParameter = (path: string): boolean => /^\/sys(\/|$)/.test(path);
-/** `root` is there, and not listed: on Linux it is a link, which nobody follows who walks a tree. */
+/** `root` exists but is not listed. On Linux it is a link, which tree walks do not follow. */
 const names = ['attr', 'cgroup', 'cmdline', 'comm', 'environ', 'mounts', 'status'];
 
 export class ProcFiles extends Files {
@@ -31,8 +31,8 @@ export class ProcFiles extends Files {
   override entry(path: string): FileEntry | undefined {
     if (path === '/') return directory;
     if (isParameter(path)) return this.machineFiles().entry(`/proc${path}`);
-    if (ofMachine.includes(path.slice(1))) return this.machine.files.entry(`/proc${path}`);
-    // /proc/mounts is a link to the reader's own.
+    if (machineWideFiles.includes(path.slice(1))) return this.machine.files.entry(`/proc${path}`);
+    // /proc/mounts is a link to the reading process's own mounts.
     const [, pid = '', name, ...below] = (path === '/mounts' ? '/1/mounts' : path).split('/');
     const process = this.find(pid);
     if (process === undefined) return undefined;
@@ -48,7 +48,7 @@ export class ProcFiles extends Files {
       return this.processes()
         .map(({ visiblePid }) => String(visiblePid))
         .sort()
-        .concat([...ofMachine, 'mounts', 'sys'].sort());
+        .concat([...machineWideFiles, 'mounts', 'sys'].sort());
     if (isParameter(path)) return this.machineFiles().list(`/proc${path}`);
     const [, pid = '', name, ...below] = path.split('/');
     const process = this.find(pid);

@@ -1,12 +1,13 @@
 /**
- * Profiles of AppArmor and seccomp that a container names have to be on its machine. The words are
- * containerd's. Simplified: a seccomp profile filters nothing, as programs here make no system calls.
+ * Checks that a container's AppArmor and seccomp profiles exist on its machine, with containerd's
+ * errors. Simplified: a seccomp profile filters nothing, because simulated programs make no system
+ * calls.
  */
 import type { Files } from '../files.ts';
 import { loadedProfiles } from '../kernel-facts/apparmor.ts';
 import type { SecurityConfig } from './config.ts';
 
-/** Why a container cannot be made; undefined when it can. */
+/** Returns an error message if a profile is missing. */
 export function profileProblem(
   files: Files,
   { appArmorProfile: name, seccompPath: path, isPrivileged }: SecurityConfig = {},

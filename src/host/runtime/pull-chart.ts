@@ -1,10 +1,10 @@
 import { emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
-/** Facts that a pull's chart keeps. All times in ms. */
+/** The context of an image pull's statechart. All times are in ms. */
 export interface PullContext {
   readonly resolveMs: number;
-  /** 0 when every layer is here already. */
+  /** 0 if all layers are already on the machine. */
   readonly downloadMs: number;
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { normalReference, parseReference } from './reference.ts';
+import { normalizeReference, parseReference } from './reference.ts';
 
 test.each([
   ['nginx', 'docker.io/library/nginx:latest'],
@@ -10,8 +10,8 @@ test.each([
   ['localhost:5000/app:v1', 'localhost:5000/app:v1'],
   ['index.docker.io/nginx', 'docker.io/library/nginx:latest'],
   [`nginx@sha256:${'a'.repeat(64)}`, `docker.io/library/nginx@sha256:${'a'.repeat(64)}`],
-])('%s is %s', (name, full) => {
-  expect(normalReference(name)).toBe(full);
+])('normalizes %s to %s', (name, full) => {
+  expect(normalizeReference(name)).toBe(full);
 });
 
 test.each([
@@ -25,6 +25,6 @@ test.each([
     'a'.repeat(64),
     `invalid repository name (${'a'.repeat(64)}), cannot specify 64-byte hexadecimal strings`,
   ],
-])('%j is none', (name, problem) => {
+])('rejects %j', (name, problem) => {
   expect(parseReference(name)).toBe(problem);
 });

@@ -1,9 +1,9 @@
 /**
- * Names of images as people write them, and in full.
- * Follows github.com/distribution/reference v0.6 (ParseNormalizedNamed): rules and error texts.
+ * Parses and normalizes image references. Follows the rules and error texts of
+ * github.com/distribution/reference v0.6 (ParseNormalizedNamed).
  */
 
-/** A name taken apart; `repository` is normalised. */
+/** A parsed image reference. `repository` is normalized. */
 export interface ImageReference {
   /** `docker.io/library/nginx`. */
   readonly repository: string;
@@ -24,21 +24,24 @@ const tagShape = /^\w[\w.-]{0,127}$/;
 const digestShape = /^[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}$/;
 const maxLength = 255;
 
-// The same few names are asked for over and over; pure, so answers may be kept.
-const known = new Map<string, ImageReference | string>();
+// A cache. Parsing is pure, and the same few names recur.
+const cache = new Map<string, ImageReference | string>();
 
-/** The parts of a name; or, as a text, what is wrong with it. */
+/** Parses an image name. Returns an error message if it is invalid. */
 export function parseReference(name: string): ImageReference | string {
-  const kept = known.get(name);
-  if (kept !== undefined) return kept;
+  const cached = cache.get(name);
+  if (cached !== undefined) return cached;
   const parsed = parse(name);
-  if (known.size > 2_000) known.clear();
-  known.set(name, parsed);
+  if (cache.size > 2_000) cache.clear();
+  cache.set(name, parsed);
   return parsed;
 }
 
-/** `docker.io/library/nginx:1.25`; undefined when it is no reference. Default tag: `latest`. */
-export function normalReference(name: string): string | undefined {
+/**
+ * Returns the full reference, such as `docker.io/library/nginx:1.25`, or undefined if the name is
+ * invalid. The default tag is `latest`.
+ */
+export function normalizeReference(name: string): string | undefined {
   const parsed = parseReference(name);
   if (typeof parsed === 'string') return undefined;
   if (parsed.digest !== undefined) return `${parsed.repository}@${parsed.digest}`;
@@ -71,7 +74,7 @@ function parse(name: string): ImageReference | string {
   return { repository, domain, path, tag, digest };
 }
 
-/** A first part is a domain if it has a dot or a port, or is `localhost`, or has capitals. */
+/** The first part is a domain if it has a dot, a port or capitals, or is `localhost`. */
 function splitDomain(name: string): [domain: string, remainder: string] {
   const slash = name.indexOf('/');
   const first = slash < 0 ? '' : name.slice(0, slash);

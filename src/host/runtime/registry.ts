@@ -1,11 +1,9 @@
-/**
- * What the world's image registries serve: data. Errors are worded as containerd 2.1 words them.
- */
+/** The images that the world's registries serve. Errors have the wording of containerd 2.1. */
 import type { Reachability } from '../machine.ts';
-import { officialImages, publishers, registries } from './elsewhere-data.ts';
+import { officialImages, publishers, registries } from './known-images.ts';
 import { type Image, imageIdOf, referenceOf } from './image.ts';
 import { type ImageReference, parseReference } from './reference.ts';
-import { type Outcome, failure, success } from './runtime-error.ts';
+import { type RuntimeResult, failure, success } from './runtime-error.ts';
 
 export class ImageRegistry {
   private readonly byReference = new Map<string, Image>();
@@ -26,12 +24,12 @@ export class ImageRegistry {
     return [...this.byReference.values()];
   }
 
-  /** What machines of a role have before anything is pulled. */
+  /** Returns the images that machines with this role have from the start. */
   preloaded(role: string): readonly Image[] {
     return this.images.filter(({ preloadedOn }) => preloadedOn?.includes(role));
   }
 
-  /** An image of registry.k8s.io under a mirror's name; some mirrors have no folders. */
+  /** Returns a registry.k8s.io image under a mirror's name. Some mirrors flatten the path. */
   private mirrored({ repository, tag = 'latest' }: ImageReference): Image | undefined {
     if (!mirrors.test(repository)) return undefined;
     const path = repository.replace(mirrors, '');
@@ -45,8 +43,8 @@ export class ImageRegistry {
     return copy;
   }
 
-  /** Finds what a pull of `name` would bring. */
-  resolve(name: string): Outcome<Image> {
+  /** Returns the image that a pull of `name` would fetch, or the error. */
+  resolve(name: string): RuntimeResult<Image> {
     const parsed = parseReference(name);
     if (typeof parsed === 'string') {
       return failure('Unknown', `failed to parse image reference "${name}": ${parsed}`);
@@ -61,13 +59,13 @@ export class ImageRegistry {
     if (image !== undefined) return success(image);
     const prefix = resolvePrefix(full);
     if (mirrors.test(full))
-      return failure('NotFound', `${prefix}${full}: not found (${maybeElsewhere})`);
+      return failure('NotFound', `${prefix}${full}: not found (${mayExistNote})`);
     const isHere = this.repositories.has(parsed.repository);
-    if (!isHere && isElsewhere(parsed)) {
-      return failure('NotFound', `${prefix}${full}: ${missingHere}`);
+    if (!isHere && isOnDockerHub(parsed)) {
+      return failure('NotFound', `${prefix}${full}: ${notSimulatedNote}`);
     }
     if (!isHere && registries().has(parsed.domain)) {
-      return failure('NotFound', `${prefix}${full}: not found (${maybeElsewhere})`);
+      return failure('NotFound', `${prefix}${full}: not found (${mayExistNote})`);
     }
     if (!this.domains.has(parsed.domain)) {
       return failure(
@@ -81,8 +79,8 @@ export class ImageRegistry {
         'Unknown',
         `${prefix}pull access denied, repository does not exist or may require authorization: ` +
           'server message: insufficient_scope: authorization failed' +
-          // Official images are known by name; anybody's own may well be there.
-          (parsed.path.startsWith('library/') ? '' : ` (${maybeElsewhere})`),
+          // All official images are known, but a user's own repository may really exist.
+          (parsed.path.startsWith('library/') ? '' : ` (${mayExistNote})`),
       );
     }
     return failure('NotFound', `${prefix}${full}: not found`);
@@ -91,11 +89,11 @@ export class ImageRegistry {
 
 const mirrors =
   /^(registry(\.cn-hangzhou)?\.aliyuncs\.com\/google_containers|k8s\.m\.daocloud\.io)\//;
-const missingHere = 'it exists, but Kubarium does not have this image';
-const maybeElsewhere = 'Kubarium does not have this image; it may exist all the same';
+const notSimulatedNote = 'it exists, but Kubarium does not have this image';
+const mayExistNote = 'Kubarium does not have this image; it may exist all the same';
 
-/** Whether Docker Hub is known to have it. */
-function isElsewhere({ domain, path }: ImageReference): boolean {
+/** Whether Docker Hub is known to have the image. */
+function isOnDockerHub({ domain, path }: ImageReference): boolean {
   const [publisher = '', name = ''] = path.split('/');
   if (domain !== 'docker.io') return false;
   return publisher === 'library' ? officialImages().has(name) : publishers().has(publisher);
@@ -113,14 +111,17 @@ const hostOf = (domain: string): string =>
 const manifestUrl = ({ domain, path, tag, digest }: ImageReference): string =>
   `https://${hostOf(domain)}/v2/${path}/manifests/${digest ?? tag ?? 'latest'}`;
 
-/** The server that a pull of this name calls. */
+/** Returns the host that a pull of this name connects to. */
 export function registryOf(name: string): string {
   const parsed = parseReference(name);
   return typeof parsed === 'string' ? '' : hostOf(parsed.domain);
 }
 
-/** What a pull comes to on a machine that no registry can be reached from. */
-export function unreachableRegistry(name: string, { ip, problem }: Reachability): Outcome<never> {
+/** Returns the error for a pull on a machine that cannot reach the registry. */
+export function unreachableRegistry(
+  name: string,
+  { ip, problem }: Reachability,
+): RuntimeResult<never> {
   const parsed = parseReference(name);
   if (typeof parsed === 'string') {
     return failure('Unknown', `failed to parse image reference "${name}": ${parsed}`);

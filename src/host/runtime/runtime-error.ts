@@ -4,11 +4,11 @@ export interface RuntimeError {
   readonly message: string;
 }
 
-/** What a call came to. */
-export type Outcome<T> =
+/** The result of a runtime call: a value or an error. */
+export type RuntimeResult<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: RuntimeError };
 
-export const success = <T>(value: T): Outcome<T> => ({ ok: true, value });
+export const success = <T>(value: T): RuntimeResult<T> => ({ ok: true, value });
 
 export const failure = (
   code: RuntimeError['code'],
@@ -18,6 +18,6 @@ export const failure = (
   error: { code, message },
 });
 
-/** As Go's status errors print: `rpc error: code = NotFound desc = …`. */
+/** Formats an error like a Go gRPC status: `rpc error: code = NotFound desc = …`. */
 export const rpcText = ({ code, message }: RuntimeError): string =>
   `rpc error: code = ${code} desc = ${message}`;

@@ -1,8 +1,8 @@
 /**
- * A machine's container runtime: containerd with runc and its shims, as a kubelet sees it over
- * CRI. Sandboxes, containers and images live here; they outlive the `containerd` process (each has
- * a shim of its own), but nobody can ask for them while it is down.
- * Follows containerd 2.1 internal/cri/server and cri-api pkg/apis/runtime/v1.
+ * A machine's container runtime: containerd with runc and its shims, as a kubelet sees it over CRI.
+ * It holds the sandboxes, containers and images. They outlive the `containerd` process, because
+ * each has its own shim, but calls fail while it is down. Follows containerd 2.1
+ * internal/cri/server and cri-api pkg/apis/runtime/v1.
  */
 import { Actor } from '../../kernel/index.ts';
 import type { Machine } from '../machine.ts';
@@ -13,12 +13,12 @@ import type { ContainerdConfig } from './containerd-config.ts';
 import { containerdRelease, defaultSandboxImage } from './containerd-default.ts';
 import { addWork, keepBusy } from './cpu.ts';
 import { Container } from './container.ts';
-import { type Execution, startExec } from './exec.ts';
+import { type ExecOptions, startExec } from './exec.ts';
 import { type Image, imageIdOf, referenceOf } from './image.ts';
 import { LogFiles } from './logs.ts';
-import { normalReference } from './reference.ts';
+import { normalizeReference } from './reference.ts';
 import { type ImageRegistry, registryOf, unreachableRegistry } from './registry.ts';
-import { type Outcome, failure, success } from './runtime-error.ts';
+import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import { pullChart } from './pull-chart.ts';
 import { Sandbox } from './sandbox.ts';
 import { profileProblem } from './profiles.ts';
@@ -26,18 +26,18 @@ import { profileProblem } from './profiles.ts';
 export interface RuntimeOptions {
   readonly registry: ImageRegistry;
   readonly networks: PodNetworks;
-  /** What the line to the registries carries, in bytes a second. */
+  /** The download speed from registries, in bytes per second. */
   readonly bandwidth?: number;
 }
 
-/** What a pull brought. */
-export interface Pulled {
+/** The result of a successful pull. */
+export interface PullResult {
   readonly image: Image;
-  /** Without waiting for other pulls. */
+  /** The duration of the pull, excluding the wait for other pulls. */
   readonly tookMs: number;
 }
 
-/** What there is of one Pod, oldest first. */
+/** A Pod's sandboxes and containers, oldest first. */
 export interface PodRecords {
   readonly sandboxes: readonly Sandbox[];
   readonly containers: readonly Container[];
@@ -46,15 +46,15 @@ export interface PodRecords {
 const noRecords: PodRecords = { sandboxes: [], containers: [] };
 const dialTimeoutMs = 30_000;
 const defaultBandwidth = 25_000_000;
-/** What everybody is told who asks while `containerd` does not run. */
+/** The error for every call while `containerd` is not running. */
 export const unavailable = failure(
   'Unavailable',
   'connection error: desc = "transport: Error while dialing: dial unix ' +
     '/run/containerd/containerd.sock: connect: connection refused"',
 );
 
-/** What is heard of a call that was under way when `containerd` ended. */
-const brokenOff = failure('Unavailable', 'error reading from server: EOF');
+/** The error for a call that was in progress when `containerd` exited. */
+const connectionLost = failure('Unavailable', 'error reading from server: EOF');
 
 const runtimes = new WeakMap<Machine, ContainerRuntime>();
 
@@ -65,13 +65,13 @@ export class ContainerRuntime {
   readonly machine: Machine;
   readonly networks: PodNetworks;
   readonly registry: ImageRegistry;
-  /** Everything that there is, by id, oldest first. */
+  /** All sandboxes and containers by id, oldest first. */
   readonly sandboxes = new Map<string, Sandbox>();
   readonly containers = new Map<string, Container>();
   private readonly pods = new Map<string, PodRecords>();
-  /** False when a fault keeps the machine from all registries. */
+  /** False while an injected fault blocks all registries. */
   canReachRegistry = true;
-  /** Of the `containerd` that ran last. */
+  /** The release of the `containerd` that ran last. */
   release = containerdRelease;
   hasSocket = false;
   private readonly images = new Map<string, Image>();
@@ -80,11 +80,11 @@ export class ContainerRuntime {
   private readonly listeners = new Set<(uid: string) => void>();
   private readonly upListeners = new Set<(isUp: boolean) => void>();
   private process: Process | undefined;
-  /** As its file was when it started. */
+  /** The configuration that containerd read when it started. */
   private config: ContainerdConfig | undefined;
-  /** Containers that ended while `containerd` was away: only their shims know how. */
+  /** Containers that exited while `containerd` was down. Only their shims know the exit status. */
   private readonly unseen = new Set<Container>();
-  /** Pulls under way: what breaks each of them off. */
+  /** A function to abort each pull in progress. */
   private readonly pulls = new Set<() => void>();
 
   constructor(machine: Machine, { registry, networks, bandwidth }: RuntimeOptions) {
@@ -95,42 +95,42 @@ export class ContainerRuntime {
     runtimes.set(machine, this);
     machine.files.mount('/var/log/pods', this.logFiles);
     machine.files.makeDirectory('/var/log/containers');
-    machine.onHalt(() => this.lose());
+    machine.onHalt(() => this.handlePowerLoss());
   }
 
-  /** Its program has started: while that lives, the runtime answers. */
-  begin(process: Process, config: ContainerdConfig): Daemon {
+  /** Called when the `containerd` process starts. The runtime is available until it exits. */
+  start(process: Process, config: ContainerdConfig): Daemon {
     this.process = process;
     this.release = process.program.release ?? containerdRelease;
     this.hasSocket = true;
     this.config = config;
     this.unseen.clear();
-    for (const container of this.containers.values()) container.find();
+    for (const container of this.containers.values()) container.recover();
     for (const listener of this.upListeners) listener(true);
     return {
       signal: endOnSignal(process),
       ended: () => {
         if (this.process === process) this.process = undefined;
-        // One that is killed leaves its socket behind.
+        // A killed containerd leaves its socket behind.
         this.hasSocket = this.isUp || (this.machine.isOn && process.endedBy !== undefined);
-        for (const breakOff of this.pulls) breakOff();
+        for (const abort of this.pulls) abort();
         for (const listener of this.upListeners) listener(false);
       },
     };
   }
 
-  /** Whether it answers kubelets at all. */
+  /** Whether the CRI plugin is enabled. */
   get hasCri(): boolean {
     return this.config?.hasCri ?? true;
   }
 
-  /** What each Pod's first container is made of. */
+  /** The image of each Pod's pause container. */
   get sandboxImage(): string {
     return this.config?.sandboxImage ?? defaultSandboxImage(this.release);
   }
 
-  /** How it manages cgroups, in releases that a kubelet cannot ask for that. */
-  get untoldCgroupDriver(): string | undefined {
+  /** The cgroup driver, for 1.x releases, which cannot report it to the kubelet. */
+  get unreportedCgroupDriver(): string | undefined {
     if (!this.release.startsWith('1.')) return undefined;
     return this.config?.hasSystemdCgroup ? 'systemd' : 'cgroupfs';
   }
@@ -139,7 +139,10 @@ export class ContainerRuntime {
     return this.process?.isRunning ?? false;
   }
 
-  /** Calls back with a Pod's uid whenever something of it changed. Returns the way to stop that. */
+  /**
+   * Calls back with a Pod's uid when its sandbox or a container changes. Returns an unsubscribe
+   * function.
+   */
   onChange(changed: (uid: string) => void): () => void {
     this.listeners.add(changed);
     return () => this.listeners.delete(changed);
@@ -151,24 +154,24 @@ export class ContainerRuntime {
     return () => this.upListeners.delete(changed);
   }
 
-  /** Images on the machine, by name. */
+  /** The images on the machine. */
   get localImages(): readonly Image[] {
     return [...new Set(this.images.values())];
   }
 
-  /** The image of that name, if it is on the machine. */
+  /** Looks up a local image by name. */
   findImage(name: string): Image | undefined {
-    return this.images.get(normalReference(name) ?? name);
+    return this.images.get(normalizeReference(name) ?? name);
   }
 
-  /** The image of that id: `sha256:…`, or the digits that a table shows of it. */
+  /** Looks up a local image by id: `sha256:…`, or the prefix that a table shows. */
   findImageByDigest(digest: string): Image | undefined {
     const digits = digest.replace(/^sha256:/, '');
     if (!/^[0-9a-f]{3,}$/.test(digits)) return undefined;
     return this.localImages.find((image) => image.digest.startsWith(`sha256:${digits}`));
   }
 
-  /** Puts an image on the machine without a pull (what an installation disk brings). */
+  /** Adds an image without pulling it, as if it came with the disk. */
   loadImage(image: Image): void {
     this.images.set(referenceOf(image), image);
     this.images.set(imageIdOf(image), image);
@@ -179,8 +182,8 @@ export class ContainerRuntime {
     this.images.delete(imageIdOf(image));
   }
 
-  /** Makes a sandbox with its network. */
-  runPodSandbox(config: SandboxConfig, done: (outcome: Outcome<Sandbox>) => void): void {
+  /** Creates a sandbox with its network. */
+  runPodSandbox(config: SandboxConfig, done: (outcome: RuntimeResult<Sandbox>) => void): void {
     if (!this.isUp) return done(unavailable);
     const { runtimeHandler: handler = 'runc' } = config;
     if (handler !== 'runc') {
@@ -196,14 +199,17 @@ export class ContainerRuntime {
     });
   }
 
-  private makeSandbox(config: SandboxConfig, done: (outcome: Outcome<Sandbox>) => void): void {
+  private makeSandbox(
+    config: SandboxConfig,
+    done: (outcome: RuntimeResult<Sandbox>) => void,
+  ): void {
     const port = { machine: this.machine, networks: this.networks, changed: this.sandboxChanged };
     const sandbox: Sandbox = new Sandbox(
       port,
       this.newId(`Sandbox ${config.namespace}/${config.name}`),
       config,
       (outcome) => {
-        // What could not be set up is taken down again, and nobody hears of it.
+        // A sandbox that failed to start is removed without notifying listeners.
         if (!outcome.ok) this.removePodSandbox(sandbox.id);
         done(outcome);
       },
@@ -213,16 +219,16 @@ export class ContainerRuntime {
     this.pods.set(config.uid, { sandboxes: [...sandboxes, sandbox], containers });
   }
 
-  stopPodSandbox(id: string, done: (outcome: Outcome<undefined>) => void): void {
+  stopPodSandbox(id: string, done: (outcome: RuntimeResult<undefined>) => void): void {
     if (!this.isUp) return done(unavailable);
     const sandbox = this.sandboxes.get(id);
     if (sandbox === undefined) return done(success(undefined));
-    // CRI: containers that still run are killed without grace.
+    // As CRI specifies, running containers are killed without a grace period.
     for (const container of this.containersOf(id)) container.stop(0, () => undefined);
     sandbox.stop(() => done(success(undefined)));
   }
 
-  /** Forgets a stopped sandbox and its containers. */
+  /** Removes a stopped sandbox and its containers. */
   removePodSandbox(id: string): void {
     for (const container of this.containersOf(id)) this.removeContainer(container.id);
     const sandbox = this.sandboxes.get(id);
@@ -236,8 +242,7 @@ export class ContainerRuntime {
     else this.pods.set(uid, { sandboxes: rest, containers });
   }
 
-  /** Brings an image to the machine. */
-  pullImage(name: string, done: (outcome: Outcome<Pulled>) => void): void {
+  pullImage(name: string, done: (outcome: RuntimeResult<PullResult>) => void): void {
     if (!this.isUp) return done(unavailable);
     const { site } = this.machine;
     const startedAt = site.now;
@@ -262,8 +267,8 @@ export class ContainerRuntime {
         dueAt: startedAt + timing.resolveMs + (resolved.ok ? timing.downloadMs : 0),
         sizeBytes: size,
       });
-    const ended = (state: 'done' | 'failed', outcome: Outcome<Pulled>): void => {
-      this.pulls.delete(breakOff);
+    const ended = (state: 'done' | 'failed', outcome: RuntimeResult<PullResult>): void => {
+      this.pulls.delete(abort);
       trace(state);
       actor.stop();
       done(outcome);
@@ -279,15 +284,15 @@ export class ContainerRuntime {
         ended('done', success({ image: resolved.value, tookMs: site.now - startedAt }));
       },
     );
-    const breakOff = (): void => ended('failed', brokenOff);
-    this.pulls.add(breakOff);
+    const abort = (): void => ended('failed', connectionLost);
+    this.pulls.add(abort);
     trace(actor.value);
   }
 
   createContainer(
     sandboxId: string,
     config: ContainerConfig,
-    done: (outcome: Outcome<Container>) => void,
+    done: (outcome: RuntimeResult<Container>) => void,
   ): void {
     if (!this.isUp) return done(unavailable);
     const sandbox = this.sandboxes.get(sandboxId);
@@ -312,15 +317,19 @@ export class ContainerRuntime {
     this.machine.files.link(logLink(container), `/var/log/pods${logPath(container)}`);
   }
 
-  startContainer(id: string, done: (outcome: Outcome<Container>) => void): void {
+  startContainer(id: string, done: (outcome: RuntimeResult<Container>) => void): void {
     const container = this.containers.get(id);
     if (!this.isUp) return done(unavailable);
     if (container === undefined) return done(notFound(id));
     container.start(done);
   }
 
-  /** SIGTERM (or the image's own), and after `graceMs` SIGKILL. */
-  stopContainer(id: string, graceMs: number, done: (outcome: Outcome<undefined>) => void): void {
+  /** Sends SIGTERM or the image's stop signal, and SIGKILL after `graceMs`. */
+  stopContainer(
+    id: string,
+    graceMs: number,
+    done: (outcome: RuntimeResult<undefined>) => void,
+  ): void {
     if (!this.isUp) return done(unavailable);
     const container = this.containers.get(id);
     if (container === undefined) return done(notFound(id));
@@ -344,19 +353,19 @@ export class ContainerRuntime {
   }
 
   /** Starts a process in a container's namespaces. */
-  exec(id: string, execution: Execution): Outcome<Process> {
+  exec(id: string, execution: ExecOptions): RuntimeResult<Process> {
     if (!this.isUp) return unavailable;
     const container = this.containers.get(id);
     if (container === undefined) return notFound(id);
     return startExec(this.machine, container, execution);
   }
 
-  /** What there is of a Pod. */
+  /** Returns a Pod's sandboxes and containers. */
   recordsOf(uid: string): PodRecords {
     return this.pods.get(uid) ?? noRecords;
   }
 
-  /** The Pods that there is something of, by uid. */
+  /** The uids of all Pods that have a sandbox or a container. */
   get podUids(): readonly string[] {
     return [...this.pods.keys()];
   }
@@ -366,10 +375,13 @@ export class ContainerRuntime {
     return this.recordsOf(uid).containers.filter(({ sandbox }) => sandbox.id === sandboxId);
   }
 
-  /** A process says how much memory it uses now; above the limit, or with none left, it is killed. */
+  /**
+   * Records a process's memory usage. Kills it above its limit, and frees memory if the machine has
+   * none left.
+   */
   useMemory(process: Process, bytes: number): void {
     const container = this.containers.get(process.container ?? '');
-    // What a program made of a user's words may be no amount: the sum of all must stay one.
+    // User input may have produced NaN or a negative number, which would corrupt the total.
     if (container === undefined || !(bytes >= 0)) return;
     container.memoryBytes = bytes;
     const { memoryLimitBytes = Infinity } = container.config;
@@ -377,7 +389,7 @@ export class ContainerRuntime {
     this.freeMemory();
   }
 
-  /** With none left, the kernel kills whoever uses most, as far as that one may be killed. */
+  /** The OOM killer: while memory is overcommitted, kills the container with the highest score. */
   private freeMemory(): void {
     const { memoryBytes } = this.machine.description;
     const running = [...this.containers.values()].filter(({ state }) => state === 'running');
@@ -392,13 +404,13 @@ export class ContainerRuntime {
     }
   }
 
-  /** A process worked for so many ms of one core: what `kubectl top` tells of. */
+  /** Records `ms` of work on one core, which `kubectl top` reports. */
   useCpu(process: Process, ms: number): void {
     const container = this.containers.get(process.container ?? '');
     if (container !== undefined && ms >= 0) addWork(container, ms);
   }
 
-  /** A process keeps so many thousandths of a core busy from now on. */
+  /** Sets a process's constant load from now on, in thousandths of a core. */
   keepBusy(process: Process, millis: number): void {
     const container = this.containers.get(process.container ?? '');
     if (container !== undefined && millis >= 0)
@@ -416,15 +428,16 @@ export class ContainerRuntime {
     for (const listener of this.listeners) listener(uid);
   }
 
-  private lose(): void {
-    for (const container of this.containers.values()) container.lose(this.unseen.has(container));
-    for (const sandbox of this.sandboxes.values()) sandbox.lose();
+  private handlePowerLoss(): void {
+    for (const container of this.containers.values())
+      container.handlePowerLoss(this.unseen.has(container));
+    for (const sandbox of this.sandboxes.values()) sandbox.handlePowerLoss();
   }
 
   private newId(of: string): string {
-    const { random: chance, choices } = this.machine.site;
+    const { random: random, choices } = this.machine.site;
     let id = '';
-    for (let i = 0; i < 8; i++) id += chance.next().toString(16).padStart(8, '0');
+    for (let i = 0; i < 8; i++) id += random.next().toString(16).padStart(8, '0');
     return choices.choose(`id ${of}`, id);
   }
 }
@@ -432,13 +445,13 @@ export class ContainerRuntime {
 const notFound = (id: string) =>
   failure('NotFound', `an error occurred when try to find container "${id}": not found`);
 
-/** Below /var/log/pods. */
+/** Returns a container's log path, relative to /var/log/pods. */
 function logPath({ config, sandbox }: Container): string {
   const { namespace, name, uid } = sandbox.config;
   return `/${namespace}_${name}_${uid}/${config.name}/${config.attempt}.log`;
 }
 
-/** The kubelet's second name for it, for those who gather logs. */
+/** Returns the path of the kubelet's link to a container's log, which log collectors use. */
 function logLink({ config, id, sandbox }: Container): string {
   const { namespace, name } = sandbox.config;
   return `/var/log/containers/${name}_${namespace}_${config.name}-${id}.log`;

@@ -1,7 +1,7 @@
 import { emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
 
-/** Facts that a sandbox's chart keeps. All times in ms. */
+/** The context of a sandbox's statechart. All times are in ms. */
 export interface SandboxContext {
   readonly createMs: number;
   readonly stopMs: number;
@@ -16,7 +16,7 @@ export type SandboxEvent =
   | { readonly type: 'lost' }
   | { readonly type: 'remove' };
 
-/** What its owner shall do. */
+/** The effects that the `Sandbox` must perform. */
 export type SandboxEffect =
   | { readonly type: 'setUp' }
   | { readonly type: 'tellReady' }
@@ -61,7 +61,7 @@ export const sandboxMachine = setup({
       entry: emit({ type: 'tellReady' }),
       on: { pauseExited: 'notReady', lost: 'notReady', stop: 'stopping' },
     },
-    /** Its pause process is gone; the namespace is still there, with what runs in it. */
+    /** The pause process has exited. The namespace and the containers in it still exist. */
     notReady: {
       entry: emit({ type: 'tellNotReady' }),
       on: { stop: 'stopping', remove: 'removed' },

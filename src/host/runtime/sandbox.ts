@@ -5,10 +5,10 @@ import type { Process } from '../process.ts';
 import type { NetNamespace } from '../socket.ts';
 import type { PodNetworks, SandboxConfig } from './config.ts';
 import { pause } from './pause.ts';
-import { type Outcome, failure, success } from './runtime-error.ts';
+import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import { type SandboxEffect, type sandboxMachine, sandboxChart } from './sandbox-chart.ts';
 
-/** What a sandbox tells the runtime. */
+/** The part of the runtime that a sandbox uses. */
 export interface SandboxPort {
   readonly machine: Machine;
   readonly networks: PodNetworks;
@@ -21,14 +21,14 @@ export class Sandbox {
   readonly config: SandboxConfig;
   /** ms since 1970. */
   readonly createdAt: number;
-  /** Undefined before it has one. */
+  /** The network namespace, once it has been set up. */
   net: NetNamespace | undefined;
   pause: Process | undefined;
-  /** /dev/shm of all its containers. */
+  /** The /dev/shm that its containers share. */
   readonly sharedMemory: Files;
   private readonly port: SandboxPort;
   private readonly actor: Actor<typeof sandboxMachine>;
-  private readonly done: (outcome: Outcome<Sandbox>) => void;
+  private readonly done: (outcome: RuntimeResult<Sandbox>) => void;
   private stopped: (() => void)[] = [];
   private hasNetwork = false;
 
@@ -36,7 +36,7 @@ export class Sandbox {
     port: SandboxPort,
     id: string,
     config: SandboxConfig,
-    done: (outcome: Outcome<Sandbox>) => void,
+    done: (outcome: RuntimeResult<Sandbox>) => void,
   ) {
     this.port = port;
     this.id = id;
@@ -58,12 +58,12 @@ export class Sandbox {
     return this.actor.value === 'ready';
   }
 
-  /** What its statechart says: `ready`, `notReady`, `stopped`… */
+  /** The statechart's state: `ready`, `notReady`, `stopped`… */
   get state(): string {
     return this.actor.value;
   }
 
-  /** Undefined on the host's network, and before it has one. */
+  /** The Pod's IP address. Undefined on the host network, and while the sandbox is not ready. */
   get ip(): string | undefined {
     return this.isReady && !this.config.isHostNetwork ? this.net?.ip : undefined;
   }
@@ -78,8 +78,8 @@ export class Sandbox {
     if (this.actor.isDone) this.actor.stop();
   }
 
-  /** Called by the runtime only: the machine has lost its power. */
-  lose(): void {
+  /** Called by the runtime at power-off. */
+  handlePowerLoss(): void {
     this.actor.send({ type: 'lost' });
   }
 
@@ -89,7 +89,7 @@ export class Sandbox {
         this.setUp();
         return;
       case 'tellReady':
-        this.tell();
+        this.notify();
         this.done(success(this));
         return;
       case 'killPause':
@@ -100,19 +100,19 @@ export class Sandbox {
         this.hasNetwork = false;
         return;
       case 'tellStopped':
-        this.tell();
+        this.notify();
         this.stopped.splice(0).forEach((stopped) => stopped());
         return;
       case 'tellNotReady':
-        this.tell();
+        this.notify();
         return;
       case 'tellRemoved':
-        // Whoever removed it knows.
+        // Listeners are not notified, because the caller removed it.
         this.trace('removed');
     }
   };
 
-  /** The network first, then pause: a sandbox without an address is none. */
+  /** Sets up the network and then starts pause. A sandbox without an address fails. */
   private setUp(): void {
     const { machine, networks } = this.port;
     if (this.config.isHostNetwork) {
@@ -142,7 +142,7 @@ export class Sandbox {
     this.actor.send({ type: 'networkReady' });
   }
 
-  private tell(): void {
+  private notify(): void {
     this.trace(this.actor.value);
     this.port.changed(this);
   }

@@ -1,6 +1,6 @@
 /**
- * What a machine has and uses of processors and memory, and the files of /proc that tell it.
- * Simplified: the load is that of the moment, for all three spans of time.
+ * A machine's CPU and memory usage, and the /proc files that report it. Simplified: the 1, 5 and 15
+ * minute load averages all show the current load.
  */
 import { kernelRelease, swapsOf } from '../kernel-facts/index.ts';
 import type { Machine } from '../machine.ts';
@@ -8,34 +8,37 @@ import type { Container } from './container.ts';
 import { busyMillisOf } from './cpu.ts';
 import { runtimeOf } from './runtime.ts';
 
-/** What an idle system itself takes, and what it keeps of files that were read. */
+/** The memory that an idle system uses, and the size of its page cache. */
 const systemBytes = 410 * 2 ** 20;
 const cachedBytes = 900 * 2 ** 20;
 const sharedBytes = 1.2 * 2 ** 20;
 
 type Memory = Record<'total' | 'used' | 'free' | 'shared' | 'cache' | 'available' | 'swap', number>;
 
-/** The containers that run on a machine. */
-export const runningOn = (machine: Machine): Container[] =>
+/** Returns the running containers of a machine. */
+export const runningContainers = (machine: Machine): Container[] =>
   [...(runtimeOf(machine)?.containers.values() ?? [])].filter(({ state }) => state === 'running');
 
-/** In bytes, by the names that `free` has for them. */
+/** Returns a machine's memory usage in bytes, with the column names of `free`. */
 export function memoryOf(machine: Machine): Memory {
-  // The firmware and the kernel keep some of it for themselves.
+  // The firmware and the kernel reserve some memory.
   const total = machine.description.memoryBytes * 0.957;
-  const used = runningOn(machine).reduce((sum, { memoryBytes }) => sum + memoryBytes, systemBytes);
+  const used = runningContainers(machine).reduce(
+    (sum, { memoryBytes }) => sum + memoryBytes,
+    systemBytes,
+  );
   const swap = swapsOf(machine.files).reduce((sum, { kibibytes }) => sum + kibibytes * 1024, 0);
   const available = Math.max(0, total - used);
   const cache = Math.min(cachedBytes, available);
   return { total, used, free: available - cache, shared: sharedBytes, cache, available, swap };
 }
 
-/** How many cores are wanted. */
+/** Returns the number of cores in demand. */
 export const loadOf = (machine: Machine): number =>
-  runningOn(machine).reduce((sum, container) => sum + busyMillisOf(container), 0) / 1000;
+  runningContainers(machine).reduce((sum, container) => sum + busyMillisOf(container), 0) / 1000;
 
-/** Puts the files there; their texts are made when somebody reads them. */
-export function showUsage(machine: Machine): void {
+/** Creates the /proc files. Their contents are generated on each read. */
+export function installUsageFiles(machine: Machine): void {
   for (const [name, text] of Object.entries({ cpuinfo, loadavg, meminfo, uptime, version }))
     machine.files.generate(`/proc/${name}`, () => text(machine));
 }

@@ -18,11 +18,11 @@ export function* stopPodsWithoutCgroup(
   alarms: DaemonTimers,
 ): Coroutine {
   const { site } = runtime.machine;
-  while (runtime.untoldCgroupDriver !== undefined) {
+  while (runtime.unreportedCgroupDriver !== undefined) {
     const old = [...runtime.sandboxes.values()].filter(
       ({ isReady, createdAt }) => isReady && site.clock - createdAt >= timing.resyncInterval,
     );
-    for (const { id, config } of runtime.untoldCgroupDriver === driver ? [] : old) {
+    for (const { id, config } of runtime.unreportedCgroupDriver === driver ? [] : old) {
       for (const container of runtime.recordsOf(config.uid).containers) {
         if (container.state !== 'running') continue;
         yield* waitFor((done) => runtime.stopContainer(container.id, graceMs, done));

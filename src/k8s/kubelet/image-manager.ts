@@ -6,9 +6,9 @@
 import type { Container, Pod } from '../../api/types.gen.ts';
 import {
   type ContainerRuntime,
-  type Outcome,
+  type RuntimeResult,
   parseReference,
-  type Pulled,
+  type PullResult,
   rpcText,
 } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -19,7 +19,7 @@ import type { StartFailure } from './status.ts';
 import { waitFor } from './task.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 
-type Done = (outcome: Outcome<Pulled>) => void;
+type Done = (outcome: RuntimeResult<PullResult>) => void;
 
 export class ImageManager {
   readonly backOff = new BackOff();
@@ -74,7 +74,7 @@ export class ImageManager {
     this.lastErrors.delete(key);
     recordEvent(events.pulling(image));
     const startedAt = site.now;
-    const outcome = yield* waitFor<Outcome<Pulled>>((done) => this.enqueue(image, done));
+    const outcome = yield* waitFor<RuntimeResult<PullResult>>((done) => this.enqueue(image, done));
     if (!outcome.ok) {
       const message = rpcText(outcome.error);
       recordEvent(events.pullFailed(image, message));

@@ -249,7 +249,7 @@ function stateOf(container: Container): ContainerState {
 
 /** Returns the termination message or, with FallbackToLogsOnError, the end of the log. */
 function terminationMessageOf(container: Container): string {
-  const { end, lastWords, log, config } = container;
+  const { end, terminationMessage: lastWords, log, config } = container;
   if (end?.message) return end.message;
   if (lastWords !== '' || end?.exitCode === 0) return lastWords;
   if (config.labels[terminationMessagePolicy] !== 'FallbackToLogsOnError') return '';

@@ -8,7 +8,7 @@ import type { Container as ContainerSpec, EphemeralContainer, Pod } from '../../
 import {
   type Container,
   type ContainerConfig,
-  type Outcome,
+  type RuntimeResult,
   rpcText,
   type Sandbox,
 } from '../../host/runtime/index.ts';
@@ -139,7 +139,7 @@ function* createSandbox(
     hostPorts: spec?.hostNetwork ? [] : hostPorts,
     ...(runtimeClass === undefined ? {} : { runtimeHandler: runtimeClass.handler }),
   };
-  const outcome = yield* waitFor<Outcome<Sandbox>>((done) =>
+  const outcome = yield* waitFor<RuntimeResult<Sandbox>>((done) =>
     kubelet.runtime.runPodSandbox(config, done),
   );
   if (!outcome.ok) {
@@ -222,14 +222,14 @@ function* createAndStart(
   if (last?.state === 'running') return undefined;
   if (last?.state === 'created')
     yield* waitFor((done) => kubelet.runtime.stopContainer(last.id, 0, done));
-  const created = yield* waitFor<Outcome<Container>>((done) =>
+  const created = yield* waitFor<RuntimeResult<Container>>((done) =>
     kubelet.runtime.createContainer(sandbox.id, configured, done),
   );
   if (!created.ok) return failed('CreateContainerError', created.error.message);
   work.attempts.set(spec.name, configured.attempt + 1);
   const { id } = created.value;
   record(events.created(spec.name));
-  const started = yield* waitFor<Outcome<Container>>((done) =>
+  const started = yield* waitFor<RuntimeResult<Container>>((done) =>
     kubelet.runtime.startContainer(id, done),
   );
   if (!started.ok) return failed('RunContainerError', started.error.message);
@@ -347,7 +347,11 @@ export function* killPod(
   const { containers, sandboxes } = kubelet.runtime.recordsOf(uid);
   const running = containers.filter(({ state }) => state === 'running');
   const problems: string[] = [];
-  const failed = (what: string, target: string, { error }: Outcome<undefined> & { ok: false }) =>
+  const failed = (
+    what: string,
+    target: string,
+    { error }: RuntimeResult<undefined> & { ok: false },
+  ) =>
     problems.push(
       `failed to "${what}" for "${target}" with ${what}Error: ${goQuote(rpcText(error))}`,
     );
@@ -360,7 +364,7 @@ export function* killPod(
   );
   for (const { id, state } of sandboxes) {
     if (state === 'stopped' || state === 'failed') continue;
-    const outcome = yield* waitFor<Outcome<undefined>>((done) =>
+    const outcome = yield* waitFor<RuntimeResult<undefined>>((done) =>
       kubelet.runtime.stopPodSandbox(id, done),
     );
     if (!outcome.ok) failed('KillPodSandbox', uid, outcome);
@@ -380,7 +384,7 @@ function* killContainer(
   container: Container,
   message: string | undefined,
   graceSeconds: number | undefined,
-): Coroutine<Outcome<undefined>> {
+): Coroutine<RuntimeResult<undefined>> {
   const { pod } = work;
   const { name } = container.config;
   const spec = findContainer(pod, name);
@@ -394,7 +398,7 @@ function* killContainer(
     leftMs -= yield* preStop(kubelet, work, container, spec, leftMs);
   }
   const graceMs = Math.max(leftMs, timing.minimumGracePeriod);
-  return yield* waitFor<Outcome<undefined>>((done) =>
+  return yield* waitFor<RuntimeResult<undefined>>((done) =>
     kubelet.runtime.stopContainer(container.id, graceMs, done),
   );
 }

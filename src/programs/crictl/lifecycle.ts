@@ -3,7 +3,7 @@ import { Inbox, type Process, take } from '../../host/index.ts';
 import {
   type Container,
   type ContainerRuntime,
-  type Outcome,
+  type RuntimeResult,
   referenceOf,
   rpcText,
   type Sandbox,
@@ -14,11 +14,11 @@ import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 
 /** Calls a runtime method that takes a callback, and waits for its outcome. */
 function* callRuntime<T>(
-  ask: (done: (outcome: Outcome<T>) => void) => void,
-): Coroutine<Outcome<T>> {
-  const answer = new Inbox<Outcome<T>>();
+  ask: (done: (outcome: RuntimeResult<T>) => void) => void,
+): Coroutine<RuntimeResult<T>> {
+  const answer = new Inbox<RuntimeResult<T>>();
   ask((outcome) => answer.push(outcome));
-  return (yield* take(answer)) as Outcome<T>;
+  return (yield* take(answer)) as RuntimeResult<T>;
 }
 
 /** Returns the named containers or sandboxes, or all of them with `--all`. */

@@ -3,7 +3,7 @@
  * Follows kubectl pkg/cmd/wait/wait.go and client-go tools/watch.
  */
 import type { JsonObject } from '../../lib/json.ts';
-import { type Selected, select } from '../../host/index.ts';
+import { type SelectResult, select } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ServerMessage } from '../../k8s/client/index.ts';
 import type { Context } from './context.ts';
@@ -64,7 +64,7 @@ function* followWatch(
     for (;;) {
       const left = untilMs - context.process.site.now;
       if (left <= 0) return 'late';
-      const found: Selected | undefined = yield* select(
+      const found: SelectResult | undefined = yield* select(
         [open.inbox],
         left === Infinity ? undefined : left,
       );

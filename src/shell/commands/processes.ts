@@ -1,5 +1,5 @@
 /** Commands about processes. */
-import { type Process, type Program, type Signal, signalNamed } from '../../host/index.ts';
+import { type Process, type Program, type Signal, parseSignal } from '../../host/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith } from '../command.ts';
 import { commandLine, ps, shortName, visible } from './ps.ts';
@@ -39,7 +39,7 @@ const pidof = command('pidof', {}, function* (process, { operands, has }) {
 });
 
 const signalOf = (words: readonly string[]): Signal =>
-  signalNamed(words.find((word) => /^-(SIG)?([A-Z]+\d?|\d+)$/.test(word))?.slice(1)) ?? 'SIGTERM';
+  parseSignal(words.find((word) => /^-(SIG)?([A-Z]+\d?|\d+)$/.test(word))?.slice(1)) ?? 'SIGTERM';
 
 const pkill: Program = {
   name: 'pkill',

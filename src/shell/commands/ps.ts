@@ -8,7 +8,7 @@ import { isGnu } from './gnu.ts';
 /** Processes that somebody in this process's PID namespace sees. */
 export const visible = (viewer: Process): Process[] =>
   [...viewer.machine.processes.values()].filter(
-    (other) => viewer.seesMachine || other.pidNamespace === viewer.pidNamespace,
+    (other) => viewer.isInHostPidNamespace || other.pidNamespace === viewer.pidNamespace,
   );
 
 export const commandLine = (process: Process): string =>
@@ -25,7 +25,7 @@ function columnsOf(viewer: Process): ReadonlyMap<string, Column> {
   const isBusybox = !isGnu(viewer);
   // What was started from outside has no parent in a container.
   const parentOf = ({ parent, pidNamespace, pid }: Process) => {
-    if (viewer.seesMachine) return parent?.pid ?? (pid === 1 ? 0 : 1);
+    if (viewer.isInHostPidNamespace) return parent?.pid ?? (pid === 1 ? 0 : 1);
     return parent !== undefined && parent.pidNamespace === pidNamespace ? parent.visiblePid : 0;
   };
   const startOf = ({ startedAt }: Process) =>

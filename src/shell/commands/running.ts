@@ -5,7 +5,7 @@ import {
   type Program,
   type Signal,
   select,
-  signalNamed,
+  parseSignal,
   sleep as pass,
   take,
 } from '../../host/index.ts';
@@ -135,7 +135,7 @@ const timeout: Program = {
   name: 'timeout',
   *main(process) {
     const { s: asked = 'TERM', k: patience, rest: words } = leadingOptions(process.args, 'sk');
-    const signal = signalNamed(asked);
+    const signal = parseSignal(asked);
     if (signal === undefined)
       return failWith(process, `${quoteForError(process, asked)}: invalid signal`, 125);
     const [limit, ...args] = words;

@@ -3,7 +3,13 @@
  * other; what a container uses counts for its first process.
  */
 import { type Process, select, sleep } from '../../host/index.ts';
-import { busyMillisOf, cpuMsOf, loadOf, memoryOf, runningOn } from '../../host/runtime/index.ts';
+import {
+  busyMillisOf,
+  cpuMsOf,
+  loadOf,
+  memoryOf,
+  runningContainers,
+} from '../../host/runtime/index.ts';
 import { command } from '../command.ts';
 import { parseSecondsToMs } from '../numbers.ts';
 import { isGnu } from './gnu.ts';
@@ -12,7 +18,7 @@ import { uptimeLine } from './system.ts';
 
 /** The busiest first. */
 function rowsOf(viewer: Process) {
-  const containers = new Map(runningOn(viewer.machine).map((one) => [one.process, one]));
+  const containers = new Map(runningContainers(viewer.machine).map((one) => [one.process, one]));
   const { total } = memoryOf(viewer.machine);
   return visible(viewer)
     .map((process) => {

@@ -2,7 +2,13 @@
  * Scripts from outside: one bash for each, without a terminal, on the console's machine. What
  * they print is in the trace, piece by piece, and so is their end. For the command line.
  */
-import { Inbox, type Machine, type Process, type Sink, defaultPath } from '../../host/index.ts';
+import {
+  Inbox,
+  type Machine,
+  type Process,
+  type OutputSink,
+  defaultPath,
+} from '../../host/index.ts';
 import { homeOf } from '../../host/home.ts';
 
 /** A script to run. `run` is the outside's name for it; `stdin` is all that it can read. */
@@ -58,7 +64,7 @@ export class ScriptRuns {
     script.kill('SIGINT');
   }
 
-  private sink(run: number, stream: 'stdout' | 'stderr'): Sink {
+  private sink(run: number, stream: 'stdout' | 'stderr'): OutputSink {
     return {
       write: (text) => {
         this.machine.site.trace({ type: 'output', run, stream, text });

@@ -4,7 +4,12 @@
  */
 import { Inbox, type Program, select } from '../../../host/index.ts';
 import { isInCidr, resolverConfig } from '../../../host/net/index.ts';
-import { type Outcome, type Pulled, rpcText, runtimeOf } from '../../../host/runtime/index.ts';
+import {
+  type RuntimeResult,
+  type PullResult,
+  rpcText,
+  runtimeOf,
+} from '../../../host/runtime/index.ts';
 import { systemdOf } from '../../../host/systemd.ts';
 import { kubernetesReleases, kubernetesVersion, releaseOf } from '../../../k8s/client/index.ts';
 import { runtimeEndpointProblem } from '../../../k8s/kubelet/index.ts';
@@ -306,9 +311,9 @@ export function runtimeProblem(call: Call): string | undefined {
 export function* pull({ process }: Call, image: string): Coroutine<string | undefined> {
   const containerd = runtimeOf(process.machine);
   if (containerd === undefined || containerd.findImage(image) !== undefined) return undefined;
-  const inbox = new Inbox<Outcome<Pulled>>();
+  const inbox = new Inbox<RuntimeResult<PullResult>>();
   containerd.pullImage(image, (outcome) => inbox.push(outcome));
-  const outcome = (yield* select([inbox]))?.value as Outcome<Pulled>;
+  const outcome = (yield* select([inbox]))?.value as RuntimeResult<PullResult>;
   return outcome.ok ? undefined : `failed to pull image ${image}: ${rpcText(outcome.error)}`;
 }
 

@@ -1,5 +1,5 @@
 /** Input and output of an awk program: records, files, and commands, which run after it ends. */
-import { normalizePath, type Process, type Sink } from '../../../host/index.ts';
+import { normalizePath, type Process, type OutputSink } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from '../../posix-regexp.ts';
@@ -21,7 +21,7 @@ export function splitRecords(text: string, separator: string): string[] {
 export class AwkStreams {
   private readonly process: Process;
   private readonly read = new Map<string, Iterator<string, undefined>>();
-  private readonly written = new Map<string, Sink>();
+  private readonly written = new Map<string, OutputSink>();
   /** The text piped to each command so far. */
   private readonly pipes = new Map<string, string>();
   /** The commands to run, and the output printed after the first of them. */

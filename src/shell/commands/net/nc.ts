@@ -5,7 +5,7 @@ import {
   Inbox,
   type Process,
   type Program,
-  type Selected,
+  type SelectResult,
   select,
 } from '../../../host/index.ts';
 import { RequestReader, ResponseReader, textOfPayload } from '../../../host/net/http-text.ts';
@@ -216,7 +216,7 @@ function* pump(
 ): Coroutine {
   let isInputOpen = true;
   while (!endpoint.isDone) {
-    const selected: Selected | undefined = yield* select(
+    const selected: SelectResult | undefined = yield* select(
       isInputOpen ? [inbox, process.stdin] : [inbox],
     );
     if (selected === undefined) return;

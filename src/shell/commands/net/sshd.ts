@@ -8,7 +8,7 @@ import {
   Inbox,
   type Process,
   type Program,
-  type Sink,
+  type OutputSink,
   type Tty,
   interrupt,
   take,
@@ -112,7 +112,7 @@ class Session {
     this.shell.onExit(({ exitCode = 255 }) => this.send({ type: 'exit', code: exitCode }));
   }
 
-  private sink(type: 'stdout' | 'stderr'): Sink {
+  private sink(type: 'stdout' | 'stderr'): OutputSink {
     return {
       write: (text) => {
         if (this.connection.isOpen) this.send({ type, text });

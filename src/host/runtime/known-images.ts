@@ -1,4 +1,7 @@
-/** What Docker Hub has, as far as beginners' tutorials ask for it: to tell what is missing here from what is misspelt. */
+/**
+ * The Docker Hub names that beginners' tutorials use. They distinguish an image that Kubarium lacks
+ * from a misspelled one.
+ */
 
 /** Official images. */
 export const officialImages = (): ReadonlySet<string> =>
@@ -16,7 +19,7 @@ export const officialImages = (): ReadonlySet<string> =>
   wordpress xwiki yourls znc zookeeper`.split(/\s+/),
   );
 
-/** Who publishes so much there that whatever is asked for of theirs is taken to be there. */
+/** Large publishers. Any image of theirs is assumed to exist. */
 export const publishers = (): ReadonlySet<string> =>
   new Set(
     `alpine apache argoproj bitnami bitnamilegacy bmuschko calico cilium cloudflare confluentinc containous crossplane
@@ -27,7 +30,7 @@ export const publishers = (): ReadonlySet<string> =>
   tensorflow tigera traefik vault velero weaveworks wurstmeister`.split(/\s+/),
   );
 
-/** Other registries that anybody can pull from. */
+/** Other public registries. */
 export const registries = (): ReadonlySet<string> =>
   new Set(
     `registry.k8s.io k8s.gcr.io gcr.io quay.io ghcr.io mcr.microsoft.com public.ecr.aws us-docker.pkg.dev
