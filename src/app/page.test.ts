@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { midRollout, nodeLost } from '../scene/fixtures/moments.ts';
+import { midRollout, nodeLost } from '../scene/fixtures/sample-states.ts';
 import { applyUpdate, emptyModel } from '../scene/model.ts';
 import { nodeMonitorGracePeriodMs, type ViewUpdate, type Tick } from '../worker/protocol.ts';
 import { actionsFor } from './actions.ts';

@@ -1,10 +1,10 @@
-/** The canvas over the picture: drops on their way, and Pods too many for capsules. */
+/** Canvas drawing over the SVG: messages in flight, and dots for Pods too numerous for capsules. */
 import type { Flight, DisplayState } from '../worker/protocol.ts';
 import type { Dot, FlightGlyph } from './frame.ts';
 import type { Box, Point } from './geometry.ts';
-import { along, overlaps } from './geometry.ts';
-import { SPLASH_MS } from './model.ts';
-import { brief } from './text.ts';
+import { pointAlong, overlaps } from './geometry.ts';
+import { DROPPED_VISIBLE_MS } from './model.ts';
+import { shortenRequest } from './text.ts';
 
 export interface Camera {
   readonly x: number;
@@ -59,17 +59,21 @@ const LOOK_COLOUR: Readonly<Record<DisplayState, string>> = {
   failed: 'failed',
 };
 
-export function clear(context: CanvasRenderingContext2D): void {
+export function clearCanvas(context: CanvasRenderingContext2D): void {
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.clearRect(0, 0, context.canvas.width, context.canvas.height);
 }
 
-export function aim(context: CanvasRenderingContext2D, camera: Camera, ratio: number): void {
+export function applyCamera(
+  context: CanvasRenderingContext2D,
+  camera: Camera,
+  ratio: number,
+): void {
   const scale = camera.k * ratio;
   context.setTransform(scale, 0, 0, scale, camera.x * ratio, camera.y * ratio);
 }
 
-/** All dots, batched by look: one path for each. */
+/** Draws all dots, with one path for each display state. */
 export function drawDots(
   context: CanvasRenderingContext2D,
   dots: readonly Dot[],
@@ -108,7 +112,7 @@ function drawBatch(
     context.stroke();
     context.setLineDash([]);
   } else if (look === 'ready' && (batch[0]?.height ?? 0) > 6) {
-    // Lit from within, as a capsule is: a field of solid colour would drown what is wrong.
+    // A light fill, as in a capsule: many solid dots would hide the failing ones.
     context.fillStyle = palette['lit'] ?? colour;
     context.fill();
     context.strokeStyle = colour;
@@ -122,7 +126,7 @@ function drawBatch(
     strike(context, batch, palette);
 }
 
-/** A stroke across: what is wrong is told by form too. */
+/** Strikes dots through, so that a problem is shown by shape as well as by colour. */
 function strike(context: CanvasRenderingContext2D, batch: readonly Dot[], palette: Palette): void {
   context.beginPath();
   for (const { x, y, width, height } of batch) {
@@ -134,61 +138,64 @@ function strike(context: CanvasRenderingContext2D, batch: readonly Dot[], palett
   context.stroke();
 }
 
-export interface Motion {
+export interface FlightDrawOptions {
   readonly now: number;
-  /** Time stands. */
+  /** Whether playback is paused. */
   readonly isStill: boolean;
-  /** No movement: a message lights its whole way for as long as it lasts. */
+  /** Reduced motion: a message highlights its whole route instead of moving. */
   readonly isReduced: boolean;
-  /** The right edge of what is in view, in the picture's pixels. */
+  /** The right edge of the visible area, in scene pixels. */
   readonly right: number;
-  /** Radius of a drop in the picture's pixels; falls with the camera's scale. */
+  /** The radius of a message's marker in scene pixels. It shrinks as the camera zooms in. */
   readonly size: number;
-  /** What no label may cover. */
-  readonly told: readonly { readonly box: Box }[];
+  /** The glyphs that message labels must not cover. */
+  readonly obstacles: readonly { readonly box: Box }[];
 }
 
 const TAIL = 7;
 
-/** A vote must be seen to arrive before it is counted. */
-const shareOf = (flight: Flight, now: number): number =>
+/** Returns a flight's progress from 0 to 1. A vote must visibly arrive before it is counted. */
+const progressOf = (flight: Flight, now: number): number =>
   (now - flight.sentAt) / Math.max(flight.kind === 'vote' ? 0 : 1, flight.dueAt - flight.sentAt);
 
-/** Whether there is something to see of it: a drop, or its splash. */
-export function isInSight(flight: Flight, now: number): boolean {
-  const share = shareOf(flight, now);
+/** Whether a flight is visible, as a marker or as the cross of a dropped message. */
+export function isFlightVisible(flight: Flight, now: number): boolean {
+  const share = progressOf(flight, now);
   return share >= 0 && (share <= 1 || flight.isDropped === true);
 }
 
-/** How much of its way a message comes: one that is dropped gets half of it. */
+/** Returns the fraction of its route that a message travels: half if it is dropped. */
 const reachOf = ({ flight }: FlightGlyph): number => (flight.isDropped === true ? 0.5 : 1);
 
-/** Where its drop is. */
-export const spotOf = (glyph: FlightGlyph, now: number): Point =>
-  along(glyph.route, Math.min(1, shareOf(glyph.flight, now)) * reachOf(glyph));
+/** Returns the position of a flight's marker. */
+export const flightPosition = (glyph: FlightGlyph, now: number): Point =>
+  pointAlong(glyph.route, Math.min(1, progressOf(glyph.flight, now)) * reachOf(glyph));
 
-/** @param glyphs those that are in sight. */
+/**
+ * Draws the flights.
+ * @param glyphs the visible flights.
+ */
 export function drawFlights(
   context: CanvasRenderingContext2D,
   glyphs: readonly FlightGlyph[],
   palette: Palette,
-  motion: Motion,
+  motion: FlightDrawOptions,
 ): void {
-  const taken: Box[] = motion.told.map(({ box }) => box);
+  const taken: Box[] = motion.obstacles.map(({ box }) => box);
   const most = taken.length + (motion.right < 700 ? 3 : 8);
   for (const glyph of glyphs) {
     const { flight } = glyph;
-    const share = shareOf(flight, motion.now);
+    const share = progressOf(flight, motion.now);
     if (share > 1) {
-      drawSplash(context, glyph, palette, motion);
+      drawDropped(context, glyph, palette, motion);
       continue;
     }
-    const at = drawDrop(context, glyph, palette, { ...motion, share: share * reachOf(glyph) });
-    // One reads them while time stands. What happens is told elsewhere, so Events are not named.
+    const at = drawMarker(context, glyph, palette, { ...motion, share: share * reachOf(glyph) });
+    // Labels appear only while paused. Events, Leases and heartbeats get none.
     if (
       !motion.isStill ||
       taken.length >= most ||
-      /^\w+ (events|leases)|^MsgHeartbeat/.test(brief(flight.what))
+      /^\w+ (events|leases)|^MsgHeartbeat/.test(shortenRequest(flight.what))
     )
       continue;
     const place = drawLabel(context, glyph, at, palette, { ...motion, taken });
@@ -197,24 +204,24 @@ export function drawFlights(
   context.globalAlpha = 1;
 }
 
-function drawDrop(
+function drawMarker(
   context: CanvasRenderingContext2D,
   { flight, route }: FlightGlyph,
   palette: Palette,
-  motion: Motion & { share: number },
+  motion: FlightDrawOptions & { share: number },
 ): Point {
   const colour =
     palette[flight.kind === 'heartbeat' ? 'ready' : flight.kind] ?? palette['accent'] ?? '#fff';
   const isFaint = flight.kind === 'read' || flight.kind === 'watch' || flight.kind === 'heartbeat';
   const radius = motion.size * (isFaint ? 0.72 : flight.kind === 'packet' ? 1.25 : 1);
-  const at = along(route, motion.share);
+  const at = pointAlong(route, motion.share);
   context.strokeStyle = colour;
   context.fillStyle = colour;
-  if (motion.isReduced) return drawWay(context, route.points, at);
+  if (motion.isReduced) return drawRoute(context, route.points, at);
   const whole = route.lengths.at(-1) ?? 1;
   context.lineCap = 'round';
   for (let step = TAIL; step >= 1; step -= 1) {
-    const back = along(route, motion.share - (step * radius * 1.3) / Math.max(1, whole));
+    const back = pointAlong(route, motion.share - (step * radius * 1.3) / Math.max(1, whole));
     context.globalAlpha = (isFaint ? 0.28 : 0.5) * (1 - step / (TAIL + 1));
     disc(context, back, radius * (1 - step / (TAIL + 3)));
   }
@@ -224,7 +231,7 @@ function drawDrop(
   return at;
 }
 
-/** VXLAN: a drop inside a drop. */
+/** Draws a VXLAN packet: a disc inside a ring. */
 function drawWrapped(context: CanvasRenderingContext2D, at: Point, radius: number): void {
   context.beginPath();
   context.arc(at.x, at.y, radius * 1.9, 0, 2 * Math.PI);
@@ -239,7 +246,7 @@ function disc(context: CanvasRenderingContext2D, at: Point, radius: number): voi
   context.fill();
 }
 
-function drawWay(context: CanvasRenderingContext2D, points: readonly Point[], at: Point): Point {
+function drawRoute(context: CanvasRenderingContext2D, points: readonly Point[], at: Point): Point {
   context.globalAlpha = 0.7;
   context.lineWidth = 1.6;
   context.beginPath();
@@ -250,15 +257,15 @@ function drawWay(context: CanvasRenderingContext2D, points: readonly Point[], at
   return at;
 }
 
-function drawSplash(
+function drawDropped(
   context: CanvasRenderingContext2D,
   { flight, route }: FlightGlyph,
   palette: Palette,
-  motion: Motion,
+  motion: FlightDrawOptions,
 ): void {
-  const age = (motion.now - flight.dueAt) / SPLASH_MS;
+  const age = (motion.now - flight.dueAt) / DROPPED_VISIBLE_MS;
   if (age > 1) return;
-  const at = along(route, 0.5);
+  const at = pointAlong(route, 0.5);
   context.globalAlpha = 1 - age;
   context.strokeStyle = palette['failed'] ?? '#f66';
   context.lineWidth = motion.size * 0.45;
@@ -272,18 +279,20 @@ function drawSplash(
   context.stroke();
 }
 
-/** Gives where it is; undefined where it would cover something. */
+/** Draws a flight's label and returns its box, or undefined if it would cover something. */
 function drawLabel(
   context: CanvasRenderingContext2D,
   { flight }: FlightGlyph,
   at: Point,
   palette: Palette,
-  motion: Motion & { taken: readonly Box[] },
+  motion: FlightDrawOptions & { taken: readonly Box[] },
 ): Box | undefined {
   const unit = motion.size / 3.4;
-  const lines = [brief(flight.what), flight.inner, flight.outer && `vxlan ${flight.outer}`].filter(
-    (line): line is string => line !== undefined && line !== '',
-  );
+  const lines = [
+    shortenRequest(flight.what),
+    flight.inner,
+    flight.outer && `vxlan ${flight.outer}`,
+  ].filter((line): line is string => line !== undefined && line !== '');
   context.font = `500 ${11 * unit}px "JetBrains Mono Variable", monospace`;
   const width = Math.max(...lines.map((line) => context.measureText(line).width)) + 12 * unit;
   const height = (lines.length * 15 + 4) * unit;

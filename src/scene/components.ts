@@ -1,41 +1,48 @@
-/** Places of the components inside a tank: those of the control plane, daemons along the floor. */
+/** Lays out the components in a machine box: the control plane's in rows, daemons at the bottom. */
 import type { ComponentView } from '../worker/protocol.ts';
 import type { ComponentGlyph } from './frame.ts';
-import { componentKey, isLow } from './frame.ts';
+import { componentKey, isShortBox } from './frame.ts';
 import type { Box } from './geometry.ts';
-import type { Tank } from './tanks.ts';
+import type { MachineBox } from './machine-boxes.ts';
 import { sansWidth } from './text.ts';
 
-/** Who asks the API server above it, what it keeps below. */
-const DEEP = [['kube-scheduler', 'kube-controller-manager'], ['kube-apiserver'], ['etcd']] as const;
-/** In less height than `FLAT`. */
-const SHALLOW = [DEEP[0], [DEEP[1][0], DEEP[2][0]]] as const;
+/** The rows of the control plane: the API server's clients above it, etcd below. */
+const THREE_ROWS = [
+  ['kube-scheduler', 'kube-controller-manager'],
+  ['kube-apiserver'],
+  ['etcd'],
+] as const;
+/** The rows used when the height is less than `FLAT`. */
+const TWO_ROWS = [THREE_ROWS[0], [THREE_ROWS[1][0], THREE_ROWS[2][0]]] as const;
 const FLAT = 96;
-const CONTROL_PLANE: readonly string[] = DEEP.flat();
+const CONTROL_PLANE: readonly string[] = THREE_ROWS.flat();
 
 export const PILL_HEIGHT = 20;
 
-/** @param isOpen whether one looks into the machine: then everything says its name. */
+/**
+ * Lays out a machine's components.
+ * @param isOpen whether it is expanded, which labels them all.
+ */
 export function placeComponents(
-  tank: Tank,
+  machineBox: MachineBox,
   room: Box,
-  floor: Box,
+  footer: Box,
   isOpen: boolean,
 ): ComponentGlyph[] {
-  if (tank.detail !== 'full') return [];
-  const { components, name, role } = tank.machine;
+  if (machineBox.detail !== 'full') return [];
+  const { components, name, role } = machineBox.machine;
   const isControlPlane = (each: ComponentView) =>
     role === 'control-plane' && CONTROL_PLANE.includes(each.name);
   const daemons = components.filter((each) => !isControlPlane(each));
   return [
-    ...controlPlaneOf(name, components.filter(isControlPlane), room),
-    ...(isLow(tank.box) ? [] : pills(name, daemons, floor, isOpen)),
+    ...placeControlPlane(name, components.filter(isControlPlane), room),
+    ...(isShortBox(machineBox.box) ? [] : placeDaemons(name, daemons, footer, isOpen)),
   ];
 }
 
 const DAEMONS = ['kubelet', 'kube-proxy', 'containerd', 'flanneld'];
 
-/** The daemon that one asks about most comes first, and so keeps its name longest. */
+/** Returns a daemon's priority. The most important comes first and keeps its label longest. */
 function rank(name: string): number {
   const at = DAEMONS.indexOf(name);
   return at < 0 ? DAEMONS.length : at;
@@ -47,15 +54,15 @@ const SHORT: Readonly<Record<string, string>> = {
   'kube-scheduler': 'scheduler',
 };
 const GAP = 8;
-/** Beside a name, within its wall. */
+/** The padding on each side of a component's label. */
 const PAD = { least: 7, most: 14 };
 
-function controlPlaneOf(
+function placeControlPlane(
   machine: string,
   known: readonly ComponentView[],
   room: Box,
 ): ComponentGlyph[] {
-  const rows = room.height < FLAT ? SHALLOW : DEEP;
+  const rows = room.height < FLAT ? TWO_ROWS : THREE_ROWS;
   const step = room.height / rows.length;
   const height = Math.min(28, step - 6);
   return rows.flatMap((names, row) => {
@@ -83,21 +90,21 @@ function controlPlaneOf(
 
 const DOT = 14;
 
-/** Daemons that are named even while they run and the machine is not unfolded. */
+/** Daemons that are labelled even when they are running and the machine is collapsed. */
 const ALWAYS_NAMED: readonly string[] = ['kubelet', 'kube-proxy'];
 
-/** Lays the daemons out in a row. As far as there is room they have names; the others are dots. */
-export function pills(
+/** Lays the daemons out in a row. Those without room for a label become dots. */
+export function placeDaemons(
   machine: string,
   components: readonly ComponentView[],
-  floor: Box,
+  footer: Box,
   isOpen: boolean,
 ): ComponentGlyph[] {
   const daemons = components.toSorted((a, b) => rank(a.name) - rank(b.name));
   const namedWidth = (name: string): number => sansWidth(name) + 10;
   const isUrgent = ({ name, isRunning }: ComponentView): boolean =>
     name === 'kubelet' || !isRunning;
-  let spare = floor.width - DOT * daemons.length;
+  let spare = footer.width - DOT * daemons.length;
   const named = new Set<string>();
   for (const each of daemons.toSorted((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)))) {
     const need = namedWidth(each.name) - DOT;
@@ -105,11 +112,11 @@ export function pills(
     spare -= need;
     named.add(each.name);
   }
-  let x = floor.x;
+  let x = footer.x;
   return daemons.map((component) => {
     const { name } = component;
-    const width = named.has(name) ? namedWidth(name) : Math.min(DOT, floor.width / daemons.length);
-    const box = { x, y: floor.y, width, height: PILL_HEIGHT };
+    const width = named.has(name) ? namedWidth(name) : Math.min(DOT, footer.width / daemons.length);
+    const box = { x, y: footer.y, width, height: PILL_HEIGHT };
     x += width;
     const label = named.has(name) ? name : '';
     return { key: componentKey(machine, name), box, shape: 'pill', label, component };

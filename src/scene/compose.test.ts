@@ -4,7 +4,7 @@ import type { ViewUpdate } from '../worker/protocol.ts';
 import { compose } from './compose.ts';
 import { machine, pod, threeMachines } from './fixtures/cluster.ts';
 import { ENGLISH } from './fixtures/english.ts';
-import { crowd, justOpened, midRollout, nodeLost } from './fixtures/moments.ts';
+import { manyPods, justOpened, midRollout, nodeLost } from './fixtures/sample-states.ts';
 import type { Frame } from './frame.ts';
 import { overlaps } from './geometry.ts';
 import { applyUpdate, emptyModel } from './model.ts';
@@ -18,8 +18,8 @@ const PHONE: Size = [390, 600];
 
 function frameOf(update: ViewUpdate, [width, height]: Size): Frame {
   const viewport = { width, height, scale: 1, view: { x: 0, y: 0, width, height } };
-  const attention = { unfolded: new Set<string>(), speech: ENGLISH };
-  return compose(applyUpdate(emptyModel(), update), viewport, attention);
+  const viewState = { unfolded: new Set<string>(), speech: ENGLISH };
+  return compose(applyUpdate(emptyModel(), update), viewport, viewState);
 }
 
 const waitingIn = ({ pods }: Frame) => pods.filter((each) => each.pod.node === undefined);
@@ -83,7 +83,7 @@ it('a Pod without a node is shown even when the cards leave no room', () => {
 });
 
 it('a crashing Pod keeps its status when the others shrink to their names', () => {
-  const update = crowd(16, 2);
+  const update = manyPods(16, 2);
   const own = update.pods.filter(({ namespace }) => namespace === 'default');
   const pods = own.map((each, i) => ({ ...each, look: i === 9 ? 'backoff' : 'ready' }) as const);
   const frame = frameOf({ ...update, pods }, PHONE);
@@ -96,7 +96,7 @@ it('a crashing Pod keeps its status when the others shrink to their names', () =
   }
 });
 
-it('a node says how much of it is reserved once that is much', () => {
+it('a node shows its reserved share once that is high', () => {
   const busy = machine('worker-1', '192.168.10.11', { cpuRequested: 1300 });
   const machines = threeMachines().map((each) => (each.name === busy.name ? busy : each));
   const frame = frameOf({ ...justOpened(), machines }, DESKTOP);
@@ -113,14 +113,14 @@ it('kube-proxy has a label on every node', () => {
 });
 
 it.each([TABLET, PHONE])(
-  'low workers name kube-proxy until Pods need the room: %i x %i',
+  'short worker boxes label kube-proxy until Pods need the room: %i x %i',
   (width) => {
     const labels = (update: ViewUpdate) =>
       frameOf(update, [width, width < 400 ? 368 : 310]).components.filter(
         ({ label }) => label === 'kube-proxy',
       );
-    expect(labels(crowd(2, 2))).toHaveLength(2);
-    expect(labels(crowd(300, 2))).toHaveLength(0);
+    expect(labels(manyPods(2, 2))).toHaveLength(2);
+    expect(labels(manyPods(300, 2))).toHaveLength(0);
   },
 );
 

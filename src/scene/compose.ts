@@ -1,6 +1,6 @@
-/** From the model and the viewport to a frame: pure, and run only when one of them changed. */
+/** Computes a frame from the model and the viewport. It is pure and runs only when they change. */
 import type {
-  Attention,
+  ViewState,
   FocusGlyph,
   Frame,
   MachineGlyph,
@@ -9,77 +9,99 @@ import type {
   WireGlyph,
 } from './frame.ts';
 import type { Box } from './geometry.ts';
-import { fillTanks } from './inside.ts';
-import { controlPlaneLinks, ownerLines, podsByRelation, roofsOf, selectorLines } from './lines.ts';
+import { placeMachineContents } from './machine-contents.ts';
+import {
+  controlPlaneLinks,
+  ownerLines,
+  podsByRelation,
+  columnTopsOf,
+  selectorLines,
+} from './lines.ts';
 import type { SceneModel } from './model.ts';
 import {
-  emptySky,
-  floatingOf,
+  emptyOwnerArea,
+  ownerAreaItemsOf,
   isOwnService,
-  placeSky,
-  skyHeight,
+  placeOwnerArea,
+  ownerAreaHeight,
   versionsOf,
-  waitingRoomIn,
+  pendingAreaIn,
   widthNeeded,
-} from './sky.ts';
-import type { Tank } from './tanks.ts';
-import { NARROW, inOrder, placeTanks } from './tanks.ts';
+} from './owner-area.ts';
+import type { MachineBox } from './machine-boxes.ts';
+import { NARROW, sortMachines, placeMachines } from './machine-boxes.ts';
 import { isSystem, sansWidth } from './text.ts';
-import { placeWaiting } from './waiting.ts';
+import { placePendingPods } from './pending-pods.ts';
 
 export const MARGIN = 18;
-/** A row of cards. */
-const SHELF = 44;
-/** An upright phone's tanks need so much height to show Pods with their names. */
+/** The height of a row of cards. */
+const CARD_ROW_HEIGHT = 44;
+/** The height that machine boxes need on a portrait phone to show Pods with names. */
 const ROOM_FOR_CAPSULES = 200;
-/** Letters of the sentence that says what one looks at: the first line, and the second. */
-const SIZES = [19, 15];
+/** Font sizes of the two lines of the introduction. */
+const INTRO_FONT_SIZES = [19, 15];
 
-export function compose(model: SceneModel, viewport: Viewport, attention: Attention): Frame {
-  const { speech, overlay } = attention;
-  const machines = inOrder(model.machines.values());
-  const shelf = model.cards.size > 0 ? attention.shelf : undefined;
+export function compose(model: SceneModel, viewport: Viewport, attention: ViewState): Frame {
+  const { messages: speech, overlay } = attention;
+  const machines = sortMachines(model.machines.values());
+  const shelf = model.cards.size > 0 ? attention.cardArea : undefined;
   const related = podsByRelation(model.pods.values());
-  const floating = floatingOf(model);
-  const above = skyHeight(viewport.height);
-  const groundUnder = (shelfHeight: number) => {
-    const field = fieldOf(viewport, shelfHeight);
-    const tanks = overlay?.placeTanks(machines, field) ?? placeTanks(machines, field);
-    return { top: MARGIN + shelfHeight, field, tanks, workers: spanOfWorkers(tanks, field) };
+  const ownerItems = ownerAreaItemsOf(model);
+  const above = ownerAreaHeight(viewport.height);
+  const layoutBelow = (cardsHeight: number) => {
+    const machineArea = machineAreaOf(viewport, cardsHeight);
+    const tanks =
+      overlay?.placeMachines(machines, machineArea) ?? placeMachines(machines, machineArea);
+    return {
+      top: MARGIN + cardsHeight,
+      field: machineArea,
+      tanks,
+      workers: spanOfWorkers(tanks, machineArea),
+    };
   };
-  const usual = groundUnder(0);
-  // Where workers fill the width, or what floats needs it, cards have a row of their own over all.
+  const usual = layoutBelow(0);
+  // Cards get their own row at the top if the workers or the owners need the whole width.
   const isAside =
     viewport.width >= NARROW &&
     machines.some(({ role }) => role === 'worker') &&
     !overlay?.needsSide(model) &&
-    widthNeeded(floating, related.selectedBy) <= usual.workers.width;
-  const isOpen = attention.unfolded.has('cards');
+    widthNeeded(ownerItems, related.selectedBy) <= usual.workers.width;
+  const isOpen = attention.expanded.has('cards');
   const rows = isOpen ? Math.ceil(((model.cards.size + 1) * 118) / viewport.width) : 1;
-  const { top, field, tanks, workers } =
-    shelf === undefined || isAside ? usual : groundUnder(SHELF * rows);
-  const inside = fillTanks(model, tanks, viewport, attention);
-  const idle = idleComputers(model);
+  const {
+    top,
+    field: machineArea,
+    tanks,
+    workers,
+  } = shelf === undefined || isAside ? usual : layoutBelow(CARD_ROW_HEIGHT * rows);
+  const inside = placeMachineContents(model, tanks, viewport, attention);
+  const idle = idleNodeCount(model);
   const over = { ...workers, y: top, height: above };
-  const whole = shelf !== undefined && isAside ? over : { ...field, y: top, height: above };
+  const whole = shelf !== undefined && isAside ? over : { ...machineArea, y: top, height: above };
   const rooms = { sky: whole, workers: over, tanks, isEmpty: idle !== undefined };
   const shared = overlay?.share(model, rooms, attention);
-  const left = shared === undefined ? whole : shared.sky;
-  const sky = left ? placeSky(floating, left, related.selectedBy, attention, workers) : emptySky();
+  const left = shared === undefined ? whole : shared.ownerArea;
+  const sky = left
+    ? placeOwnerArea(ownerItems, left, related.selectedBy, attention, workers)
+    : emptyOwnerArea();
   if (idle !== undefined && left !== undefined) {
     sky.notes.push(...introduction(speech.first(idle), { ...workers, y: top }));
   }
-  const aside = { ...field, y: MARGIN, height: isAside ? above - 16 : SHELF * rows };
+  const aside = {
+    ...machineArea,
+    y: MARGIN,
+    height: isAside ? above - 16 : CARD_ROW_HEIGHT * rows,
+  };
   if (isAside) aside.width = workers.x - MARGIN - 24;
   const { cards = [], notes = [] } = shelf?.place(model, aside, { ...sky, top, isOpen }) ?? {};
-  const versions = versionsOf(floating);
-  // Pods may wait beside the cards, but not in a figure that shares the sky.
-  const area = left === whole ? { ...field, y: top, height: above } : left;
+  const versions = versionsOf(ownerItems);
+  // Unscheduled Pods may be placed beside the cards, but not over an overlay figure.
+  const area = left === whole ? { ...machineArea, y: top, height: above } : left;
   const waiting =
     area &&
-    placeWaiting(
-      floating.waiting,
-      waitingRoomIn(area, workers, sky, cards, [...sky.notes, ...notes]),
+    placePendingPods(
+      ownerItems.waiting,
+      pendingAreaIn(area, workers, sky, cards, [...sky.notes, ...notes]),
     );
   const pods = [...inside.pods, ...(waiting?.pods ?? [])].map((glyph) => {
     const version = versions.get(glyph.pod.owner ?? '');
@@ -87,7 +109,7 @@ export function compose(model: SceneModel, viewport: Viewport, attention: Attent
   });
   const marks = { ...inside, pods, owners: sky.owners, services: sky.services, cards };
   const places = placesOf(marks);
-  const ends = { places, groups: inside.groups, attention, roofs: roofsOf(inside.pods) };
+  const ends = { places, groups: inside.groups, attention, roofs: columnTopsOf(inside.pods) };
   const plain: Frame = {
     ...marks,
     bounds: boundsOf(marks.machines, sky.notes, viewport),
@@ -112,26 +134,23 @@ export function compose(model: SceneModel, viewport: Viewport, attention: Attent
   return { ...frame, focus: focusOf(frame.places, attention, model) };
 }
 
-/** Where the tanks stand: under the sky, and under so many pixels of cards. */
-function fieldOf({ width, height }: Viewport, shelfHeight: number): Box {
-  const above = skyHeight(height);
+/** Returns the area for the machine boxes: below the owner area and the rows of cards. */
+function machineAreaOf({ width, height }: Viewport, cardsHeight: number): Box {
+  const above = ownerAreaHeight(height);
   const free = height - 2 * MARGIN - above + 10;
-  // A wide stage has the laptop's screen, and tanks that show Pods by name.
+  // A wide view needs height for the laptop's screen and for Pods with names.
   const least = width < NARROW ? 120 : 150;
   return {
     x: MARGIN,
-    y: MARGIN + shelfHeight + above,
+    y: MARGIN + cardsHeight + above,
     width: width - 2 * MARGIN,
-    // Cards make the picture longer before they make Pods into dots.
-    height: Math.max(least, Math.min(free, ROOM_FOR_CAPSULES), free - shelfHeight),
+    // Cards make the scene taller rather than shrink Pods to dots.
+    height: Math.max(least, Math.min(free, ROOM_FOR_CAPSULES), free - cardsHeight),
   };
 }
 
-/**
- * How many machines work as one cluster, as long as nobody has given it anything to run; undefined
- * when somebody has.
- */
-export function idleComputers(model: SceneModel): number | undefined {
+/** Returns the number of nodes if the cluster has no user workloads or Services, else undefined. */
+export function idleNodeCount(model: SceneModel): number | undefined {
   const { machines, pods, owners, services } = model;
   const isIdle =
     [...pods.values(), ...owners.values()].every((each) => isSystem(each.namespace)) &&
@@ -140,22 +159,22 @@ export function idleComputers(model: SceneModel): number | undefined {
   return isIdle && machines.size > 0 ? nodes.length : undefined;
 }
 
-/** Where the learner's things will float. */
+/** Returns the notes of the introduction, which fill the empty owner area. */
 function introduction(lines: readonly string[], { x, y, width }: Box): NoteGlyph[] {
   return lines.map((text, line) => ({
     key: `first/${line}`,
     at: { x: x + width / 2, y: y + 22 + line * 26 },
     text,
-    size: Math.min(SIZES[line] ?? 0, (11 * width) / sansWidth(text)),
+    size: Math.min(INTRO_FONT_SIZES[line] ?? 0, (11 * width) / sansWidth(text)),
   }));
 }
 
-/** From the first worker's left wall to the last one's right: what floats hangs over it. */
-function spanOfWorkers(tanks: readonly Tank[], field: Box): Box {
+/** Returns the horizontal span of the workers. Owners and Services are centred above it. */
+function spanOfWorkers(tanks: readonly MachineBox[], machineArea: Box): Box {
   const workers = tanks.filter(({ machine }) => machine.role === 'worker');
-  if (workers.length === 0) return field;
+  if (workers.length === 0) return machineArea;
   const x = Math.min(...workers.map(({ box }) => box.x));
-  return { ...field, x, width: Math.max(...workers.map(({ box }) => box.x + box.width)) - x };
+  return { ...machineArea, x, width: Math.max(...workers.map(({ box }) => box.x + box.width)) - x };
 }
 
 function placesOf(
@@ -183,7 +202,7 @@ function boundsOf(
   notes: readonly NoteGlyph[],
   viewport: Viewport,
 ): Box {
-  // An unfolded rank ends with the note that folds it.
+  // An expanded row ends with the note that collapses it.
   const ends = notes.flatMap(({ at, isOpen }) => (isOpen === true ? [at.x + MARGIN] : []));
   let right = Math.max(viewport.width, ...ends);
   let bottom = viewport.height;
@@ -194,9 +213,12 @@ function boundsOf(
   return { x: 0, y: 0, width: right, height: bottom };
 }
 
-/** A trunk under each row of tanks, all joined by a riser; a drop from each machine to it. */
-function wiresOf(tanks: readonly Tank[]): WireGlyph[] {
-  const rows = new Map<number, Tank[]>();
+/**
+ * Returns the cables: a trunk under each row of machines, a riser that joins the trunks, and a
+ * short cable from each machine to its trunk.
+ */
+function wiresOf(tanks: readonly MachineBox[]): WireGlyph[] {
+  const rows = new Map<number, MachineBox[]>();
   for (const tank of tanks) rows.set(tank.trunkY, [...(rows.get(tank.trunkY) ?? []), tank]);
   const wires: WireGlyph[] = [];
   const riserX = tanks[0]?.riserX ?? MARGIN / 2;
@@ -229,7 +251,7 @@ function wiresOf(tanks: readonly Tank[]): WireGlyph[] {
 
 function focusOf(
   places: ReadonlyMap<string, Box>,
-  attention: Attention,
+  attention: ViewState,
   model: SceneModel,
 ): FocusGlyph[] {
   const ring = (key: FocusGlyph['key'], target = ''): FocusGlyph[] => {

@@ -1,21 +1,21 @@
 /**
- * The canvas of messages on their way. Without a GPU each of its pixels is copied twice for each frame,
- * so it covers no more than the drops do, and moves with them.
+ * The canvas for messages in flight. Without a GPU each of its pixels is copied twice per frame, so
+ * it covers only the area around the markers and moves with them.
  */
 import {
-  aim,
+  applyCamera,
   type Camera,
-  clear,
+  clearCanvas,
   drawFlights,
-  type Motion,
+  type FlightDrawOptions,
   type Palette,
-  spotOf,
+  flightPosition,
 } from './canvas.ts';
 import type { FlightGlyph } from './frame.ts';
 import type { Box } from './geometry.ts';
 
-/** The stage as it is seen: its size in CSS pixels, and how many of the screen's are one of them. */
-export interface Sight {
+/** The view's size in CSS pixels, its device pixel ratio, camera and colours. */
+export interface CanvasView {
   readonly width: number;
   readonly height: number;
   readonly ratio: number;
@@ -23,24 +23,24 @@ export interface Sight {
   readonly palette: Palette;
 }
 
-/** Pixels by which the canvas grows: each new size is new memory. */
+/** The canvas grows in steps of this many pixels, because each resize allocates memory. */
 const STEP = 64;
-/** How far a drop's tail or splash reaches, in radii. */
+/** The extent of a marker's tail or of a dropped message's cross, in marker radii. */
 const REACH = 13;
 
-/** Draws the drops of a moment; without any, the canvas is not shown. */
+/** Draws the flights at one time. Hides the canvas if there are none. */
 export function showFlights(
   canvas: HTMLCanvasElement,
   glyphs: readonly FlightGlyph[],
-  sight: Sight,
-  moment: Omit<Motion, 'size' | 'right'>,
+  view: CanvasView,
+  moment: Omit<FlightDrawOptions, 'size' | 'right'>,
 ): void {
   canvas.hidden = glyphs.length === 0;
   if (canvas.hidden) return;
-  const { camera, ratio } = sight;
+  const { camera, ratio } = view;
   const size = 3.4 / Math.min(1.8, Math.max(0.6, camera.k));
-  const motion = { ...moment, size, right: (sight.width - camera.x) / camera.k };
-  const box = covered(glyphs, sight, motion);
+  const motion = { ...moment, size, right: (view.width - camera.x) / camera.k };
+  const box = canvasBounds(glyphs, view, motion);
   const [width, height] = [Math.round(box.width * ratio), Math.round(box.height * ratio)];
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   Object.assign(canvas.style, {
@@ -49,18 +49,22 @@ export function showFlights(
     transform: `translate(${box.x}px,${box.y}px)`,
   });
   const context = canvas.getContext('2d') as CanvasRenderingContext2D;
-  clear(context);
-  aim(context, { x: camera.x - box.x, y: camera.y - box.y, k: camera.k }, ratio);
-  drawFlights(context, glyphs, sight.palette, motion);
+  clearCanvas(context);
+  applyCamera(context, { x: camera.x - box.x, y: camera.y - box.y, k: camera.k }, ratio);
+  drawFlights(context, glyphs, view.palette, motion);
 }
 
-function covered(glyphs: readonly FlightGlyph[], sight: Sight, motion: Motion): Box {
-  const { camera } = sight;
-  // Labels and lit ways may lie anywhere.
+function canvasBounds(
+  glyphs: readonly FlightGlyph[],
+  view: CanvasView,
+  motion: FlightDrawOptions,
+): Box {
+  const { camera } = view;
+  // Labels and highlighted routes may be anywhere in the view.
   if (motion.isStill || motion.isReduced) {
-    return { x: 0, y: 0, width: sight.width, height: sight.height };
+    return { x: 0, y: 0, width: view.width, height: view.height };
   }
-  const spots = glyphs.map((glyph) => spotOf(glyph, motion.now));
+  const spots = glyphs.map((glyph) => flightPosition(glyph, motion.now));
   const reach = REACH * motion.size * camera.k;
   const span = (axis: 'x' | 'y', most: number): [number, number] => {
     const all = spots.map((spot) => spot[axis] * camera.k + camera[axis]);
@@ -68,6 +72,6 @@ function covered(glyphs: readonly FlightGlyph[], sight: Sight, motion: Motion): 
     const to = Math.min(most, Math.ceil((Math.max(...all) + reach) / STEP) * STEP);
     return [from, Math.max(STEP, to - from)];
   };
-  const [[x, width], [y, height]] = [span('x', sight.width), span('y', sight.height)];
+  const [[x, width], [y, height]] = [span('x', view.width), span('y', view.height)];
   return { x, y, width, height };
 }

@@ -1,11 +1,11 @@
-/** The ways that messages take: out of a machine by its cable, along the trunk, into the other. */
+/** Routes messages: out through a machine's cable, along the trunk, and into the other machine. */
 import type { Flight, FlightEndpoint } from '../worker/protocol.ts';
 import type { FlightGlyph, Frame } from './frame.ts';
 import { componentKey, machineKey, memberKey } from './frame.ts';
 import type { Box, Point, Route } from './geometry.ts';
 import { centreOf, routeOf } from './geometry.ts';
 
-/** Routes between places, kept while the frame stands: hundreds of messages take the same few. */
+/** Returns a function that routes flights. Routes are cached per frame, since many share one. */
 export function flightPlanner(): (flights: readonly Flight[], frame: Frame) => FlightGlyph[] {
   let last: Frame | undefined;
   let routes = new Map<string, Route | undefined>();
@@ -14,9 +14,9 @@ export function flightPlanner(): (flights: readonly Flight[], frame: Frame) => F
     last = frame;
     const glyphs: FlightGlyph[] = [];
     for (const flight of flights) {
-      const way = `${nameOf(flight.from)} ${nameOf(flight.to)}`;
-      if (!routes.has(way)) routes.set(way, plan(flight, frame));
-      const route = routes.get(way);
+      const routeKey = `${nameOf(flight.from)} ${nameOf(flight.to)}`;
+      if (!routes.has(routeKey)) routes.set(routeKey, plan(flight, frame));
+      const route = routes.get(routeKey);
       if (route !== undefined) glyphs.push({ flight, route });
     }
     return glyphs;
@@ -27,7 +27,7 @@ const nameOf = ({ machine, component = '', pod = '' }: FlightEndpoint): string =
   `${machine}/${component}/${pod}`;
 
 function plan({ from, to }: Flight, frame: Frame): Route | undefined {
-  // Where etcd's members stand in a ring, they talk there.
+  // If the etcd members are drawn in a ring, their messages travel there.
   const [one, other] = [from, to].map(({ machine, component }) =>
     component === 'etcd' ? frame.places.get(memberKey(machine)) : undefined,
   );
@@ -60,15 +60,15 @@ function rimPoint(box: Box, towards: Point): Point {
   return { x: x + dx * share, y: y + dy * share };
 }
 
-function boxOf(place: FlightEndpoint, frame: Frame): Box | undefined {
+function boxOf(endpoint: FlightEndpoint, frame: Frame): Box | undefined {
   const box =
-    (place.component !== undefined
-      ? frame.places.get(componentKey(place.machine, place.component))
-      : undefined) ?? (place.pod !== undefined ? frame.places.get(place.pod) : undefined);
+    (endpoint.component !== undefined
+      ? frame.places.get(componentKey(endpoint.machine, endpoint.component))
+      : undefined) ?? (endpoint.pod !== undefined ? frame.places.get(endpoint.pod) : undefined);
   if (box !== undefined) return box;
-  const port = frame.ports.get(place.machine)?.at;
-  // No component of that name is drawn: the message comes from the machine as a whole, or its plug.
-  const whole = frame.places.get(machineKey(place.machine));
-  if (place.component !== undefined && whole !== undefined) return whole;
+  const port = frame.ports.get(endpoint.machine)?.at;
+  // If the component is not drawn, use the whole machine or its network port.
+  const whole = frame.places.get(machineKey(endpoint.machine));
+  if (endpoint.component !== undefined && whole !== undefined) return whole;
   return port === undefined ? undefined : { ...port, width: 0, height: 0 };
 }

@@ -1,4 +1,4 @@
-/** A frame: everything that the layers draw, with its place. Plain data, made by `compose`. */
+/** A frame: everything that the layers draw, with positions. Plain data, built by `compose`. */
 import type {
   CardView,
   ComponentView,
@@ -12,97 +12,99 @@ import type {
 import type { Box, Point, Route } from './geometry.ts';
 import type { Layer } from './layer.ts';
 import type { SceneModel } from './model.ts';
-import type { Tank } from './tanks.ts';
+import type { MachineBox } from './machine-boxes.ts';
 
-/** What is looked at: the stage's size in pixels, and the part of the picture in view. */
+/** The size of the cluster view in pixels, and the visible part of the scene. */
 export interface Viewport {
   readonly width: number;
   readonly height: number;
   /** Camera scale. */
   readonly scale: number;
-  /** What of the picture is in view, in the picture's own pixels. */
+  /** The visible part of the scene, in scene pixels. */
   readonly view: Box;
 }
 
-/** The few words on the stage that are the page's, not Kubernetes': in the reader's language. */
-export interface Speech {
-  /** A machine without power. */
+/** The cluster view's own texts, in the user's language. Kubernetes' terms are not translated. */
+export interface SceneMessages {
+  /** Labels a machine that is powered off. */
   readonly off: string;
-  /** One whose cable is cut. */
+  /** Labels a machine whose cable is cut. */
   readonly cut: string;
   readonly cordoned: string;
   readonly allReady: string;
   readonly notReady: string;
-  /** Revisions that are scaled to nothing: `2 old`. */
+  /** Labels revisions that are scaled to zero: `2 old`. */
   readonly old: string;
-  /** Says that a share of a node is reserved by requests: `65% reserved`. */
+  /** Formats the share of a node that requests reserve: `65% reserved`. */
   readonly reserved: (share: string) => string;
   readonly memory: string;
-  /** What one looks at, as long as nothing of one's own is there: a line each. */
+  /** The lines of the introduction, shown while the user has created nothing. */
   readonly first: (computers: number) => readonly string[];
 }
 
-/** What the learner points at: keys of marks (a uid, `machine/NAME`, `component/MACHINE/NAME`). */
-export interface Attention {
+/**
+ * The interaction state. Glyphs are named by key: a uid, `machine/NAME`, `component/MACHINE/NAME`.
+ */
+export interface ViewState {
   readonly selected?: string | undefined;
   readonly hovered?: string | undefined;
   readonly focused?: string | undefined;
-  /** What a lesson points at. */
+  /** The keys that a lesson highlights. */
   readonly cued?: readonly string[];
-  /** What shows all that it has: a machine (by name) its system Pods, `cards`, `floats`. */
-  readonly unfolded: ReadonlySet<string>;
-  readonly speech: Speech;
-  /** Without it there are no cards. */
-  readonly shelf?: Shelf | undefined;
+  /** The expanded parts: a machine's name (for its system Pods), `cards` or `floats` (owners). */
+  readonly expanded: ReadonlySet<string>;
+  readonly messages: SceneMessages;
+  /** Cards are drawn only once this has loaded. */
+  readonly cardArea?: CardArea | undefined;
   readonly overlay?: Overlay | undefined;
 }
 
-/** What comes to the page with the first bare machine, run of kubeadm, NotReady Node or Raft. */
+/** Extra figures, loaded with the first bare machine, kubeadm run, NotReady Node or Raft status. */
 export interface Overlay {
-  /** Undefined: as always. */
-  placeTanks(machines: readonly MachineView[], field: Box): Tank[] | undefined;
-  /** Whether it takes the room beside the workers, where cards would lie. */
+  /** Lays out the machines, or returns undefined to use the default layout. */
+  placeMachines(machines: readonly MachineView[], area: Box): MachineBox[] | undefined;
+  /** Whether it needs the space beside the workers, where cards would otherwise go. */
   needsSide(model: SceneModel): boolean;
-  /** Takes its part of the sky. Gives what is left, if anything, and what adds its figures. */
+  /** Takes its part of the owner area. Returns the rest, and a function that adds its figures. */
   share(
     model: SceneModel,
-    rooms: SkyRooms,
-    attention: Attention,
-  ): { readonly sky: Box | undefined; finish(frame: Frame): Frame };
+    rooms: OwnerAreaBounds,
+    viewState: ViewState,
+  ): { readonly ownerArea: Box | undefined; finish(frame: Frame): Frame };
 }
 
-/** The room above the tanks: all of it, and the part over the workers. */
-export interface SkyRooms {
-  readonly sky: Box;
+/** The space above the machines: all of it, and the part above the workers. */
+export interface OwnerAreaBounds {
+  readonly ownerArea: Box;
   readonly workers: Box;
-  readonly tanks: readonly Tank[];
-  /** Nothing of the learner's is in it. */
+  readonly machineBoxes: readonly MachineBox[];
+  /** Whether it contains none of the user's objects. */
   readonly isEmpty: boolean;
 }
 
-/** An element of SVG with its attributes. */
+/** An SVG element with its attributes. */
 export interface Shape {
   readonly tag: string;
   readonly words?: string;
   readonly [attribute: string]: string | number | undefined;
 }
 
-/** Shapes that change together. One that has a box can be pointed at. */
+/** Shapes that change together. A figure with a box can be hovered and selected. */
 export interface Figure {
   readonly key: string;
   readonly shapes: readonly Shape[];
   readonly box?: Box;
 }
 
-/** What comes to the page with the first card. */
-export interface Shelf {
+/** The layout and drawing of cards, loaded with the first card. */
+export interface CardArea {
   place(
     model: SceneModel,
     room: Box,
-    sky: {
-      /** Of the upper rank. */
+    ownerArea: {
+      /** The y of the upper row of owners. */
       readonly top: number;
-      /** Whether all cards are to be seen, however many there are. */
+      /** Whether to show all cards, however many there are. */
       readonly isOpen: boolean;
       readonly owners: readonly OwnerGlyph[];
       readonly services: readonly ServiceGlyph[];
@@ -112,33 +114,33 @@ export interface Shelf {
     model: SceneModel,
     cards: readonly CardGlyph[],
     places: ReadonlyMap<string, Box>,
-    attention: Attention,
+    viewState: ViewState,
   ): readonly LineGlyph[];
   readonly layer: Layer;
 }
 
-/** How much of a tank is drawn: all of it, or its name and dots. */
-export type TankDetail = 'full' | 'mini' | 'speck';
+/** The level of detail of a machine box: everything, its name and dots, or only dots. */
+export type MachineDetail = 'full' | 'mini' | 'speck';
 
-/** A tank too low for a floor: what the cluster itself runs in it is not told. */
-export const isLow = (box: Box): boolean => box.height < 178;
+/** Whether a machine box is too short for the footer with its daemons and system Pods. */
+export const isShortBox = (box: Box): boolean => box.height < 178;
 
 export interface MachineGlyph {
   readonly key: string;
   readonly box: Box;
-  readonly detail: TankDetail;
+  readonly detail: MachineDetail;
   readonly machine: MachineView;
-  readonly speech: Speech;
-  /** Heights of the waterlines, in the tank's own pixels; absent where nothing is allocatable. */
+  readonly messages: SceneMessages;
+  /** The y of the CPU and memory levels within the box. Absent if nothing is allocatable. */
   readonly cpuY?: number;
   readonly memoryY?: number;
   /** Facts beside its name, such as its address. The last are dropped first. */
   readonly facts: readonly string[];
-  /** Ways to say how much of it is reserved, the longest first. Absent while that is little. */
+  /** Texts for its reserved share, longest first. Absent while the share is low. */
   readonly reserved?: readonly string[];
   /** The last command that was typed on it. */
   readonly typed?: string;
-  /** Its plate has no room for its state: the overlay says that. */
+  /** Whether the overlay shows its status, because its name plate has no room. */
   readonly isPlain?: boolean;
 }
 
@@ -149,7 +151,7 @@ export interface PodGlyph {
   readonly box: Box;
   readonly size: PodSize;
   readonly pod: PodView;
-  /** While a Deployment runs several: which one it is. */
+  /** The Pod's version, while its Deployment runs several. */
   readonly version?: Version | undefined;
 }
 
@@ -159,7 +161,7 @@ export interface Version {
   readonly isNew: boolean;
 }
 
-/** Siblings gathered: says what it holds and what is wrong in it. */
+/** A group of sibling Pods, with its size and a summary of its problems. */
 export interface GroupGlyph {
   readonly key: string;
   readonly box: Box;
@@ -169,7 +171,7 @@ export interface GroupGlyph {
   readonly worst: DisplayState;
 }
 
-/** One Pod of a group, or of a tank too small for capsules: drawn on the canvas. */
+/** A Pod drawn as a dot on the canvas, in a group or in a box too small for capsules. */
 export interface Dot {
   readonly uid: string;
   readonly x: number;
@@ -209,20 +211,20 @@ export interface CardGlyph {
   readonly card: CardView;
 }
 
-/** A line with a meaning: owner to owned, selector to selected, component to component. */
+/** A line for a relation: owner to dependent, Service to Pod, or component to component. */
 export interface LineGlyph {
   readonly key: string;
   readonly kind: 'owns' | 'selects' | 'uses' | 'watches';
   readonly from: Point;
   readonly to: Point;
-  /** It goes round the Pods above its own: from here on straight down, beside them. */
+  /** Where the line turns straight down, to pass beside the Pods above its target. */
   readonly past?: Point;
-  /** Its ends are side by side, and it hangs this many pixels below them. */
+  /** For ends that are side by side: how many pixels the line hangs below them. */
   readonly sag?: number;
-  /** Wanted and actual differ, or the selected Pod is not ready: the line shows it. */
+  /** Whether desired and actual state differ, or the selected Pod is not ready. */
   readonly isTense: boolean;
   readonly weight: number;
-  /** One of its ends is pointed at. */
+  /** Whether one of its ends is hovered, focused or selected. */
   readonly isLit?: boolean;
   readonly hue?: number;
   readonly look?: DisplayState;
@@ -236,15 +238,15 @@ export interface WireGlyph {
   readonly isOff: boolean;
 }
 
-/** A short text that belongs to no single mark: a folded namespace, what was left out. */
+/** A short text that belongs to no glyph: an expand button, or a count of hidden items. */
 export interface NoteGlyph {
   readonly key: string;
   readonly at: Point;
   readonly text: string;
-  /** Machine whose system Pods it folds and unfolds. */
+  /** The part that it expands and collapses, such as a machine's system Pods. */
   readonly folds?: string;
   readonly isOpen?: boolean;
-  /** Said to whoever looks at the whole: the letters, in pixels. */
+  /** The font size in pixels, for the introduction. */
   readonly size?: number;
 }
 
@@ -254,7 +256,7 @@ export interface FlightGlyph {
 }
 
 export interface Frame {
-  /** What the camera shows when nothing is zoomed. */
+  /** The area that the camera shows when it is not zoomed. */
   readonly bounds: Box;
   readonly machines: readonly MachineGlyph[];
   readonly components: readonly ComponentGlyph[];
@@ -271,7 +273,7 @@ export interface Frame {
   readonly focus: readonly FocusGlyph[];
   /** Where each machine's cable leaves it, and the height of the trunk that it joins. */
   readonly ports: ReadonlyMap<string, Port>;
-  /** Where each key is, for the camera, the flights and the keyboard. */
+  /** The box of each key, for the camera, the flights and keyboard navigation. */
   readonly places: ReadonlyMap<string, Box>;
 }
 
@@ -293,5 +295,7 @@ export const machineKey = (name: string): string => `machine/${name}`;
 export const componentKey = (machine: string, name: string): string =>
   `component/${machine}/${name}`;
 
-/** A machine's etcd in the ring of Raft; to the inspector it is that component. */
+/**
+ * Returns the key of an etcd member in the Raft ring. The inspector treats it as that component.
+ */
 export const memberKey = (machine: string): string => `${componentKey(machine, 'etcd')}/raft`;

@@ -1,4 +1,4 @@
-/** Points and boxes of the picture, in stage pixels at a camera scale of 1. */
+/** Points and boxes of the scene, in pixels at a camera scale of 1. */
 
 export interface Point {
   readonly x: number;
@@ -26,8 +26,8 @@ export const inset = (box: Box, by: number): Box => ({
   height: Math.max(0, box.height - 2 * by),
 });
 
-/** The smallest box that holds all of these. */
-export function around(boxes: readonly Box[]): Box {
+/** Returns the smallest box that contains all of these. */
+export function boundingBox(boxes: readonly Box[]): Box {
   const x = Math.min(...boxes.map((box) => box.x));
   const y = Math.min(...boxes.map((box) => box.y));
   const right = Math.max(...boxes.map((box) => box.x + box.width));
@@ -38,10 +38,10 @@ export function around(boxes: readonly Box[]): Box {
 export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-/** One decimal: enough for the eye, short in the markup, and the same on every engine. */
+/** Rounds to one decimal, which keeps the markup short and the same in every browser. */
 export const round = (value: number): number => Math.round(value * 10) / 10;
 
-/** Where a drop is on its way: a polyline, and how far along each corner lies. */
+/** The path of a message: a polyline, with the distance to each corner. */
 export interface Route {
   readonly points: readonly Point[];
   /** Distance from the start to each point. */
@@ -57,8 +57,8 @@ export function routeOf(points: readonly Point[]): Route {
   return { points, lengths };
 }
 
-/** The point at a share (0 to 1) of the way. */
-export function along(route: Route, share: number): Point {
+/** Returns the point at a fraction (0 to 1) of a route. */
+export function pointAlong(route: Route, share: number): Point {
   const last = route.points.length - 1;
   const wanted = Math.min(1, Math.max(0, share)) * (route.lengths[last] as number);
   let index = 1;

@@ -1,4 +1,4 @@
-/** A layer: one D3 join. It touches only what changed since the frame before. */
+/** A layer: one D3 join that redraws only the glyphs that changed since the last frame. */
 import type { BaseType, Selection } from 'd3-selection';
 import type { Frame } from './frame.ts';
 
@@ -9,47 +9,46 @@ export interface Layer {
   draw(root: Root, frame: Frame): void;
 }
 
-interface Remembering {
+interface DrawnElement {
   __drawn?: Readonly<Record<string, unknown>>;
 }
 
-/** Whether a mark's glyph differs from the one it was last drawn from. */
-function isNews(element: Element, glyph: object): boolean {
-  const { __drawn: last } = element as Remembering;
+/** Whether a glyph differs from the one that its element was last drawn from. */
+function hasChanged(element: Element, glyph: object): boolean {
+  const { __drawn: last } = element as DrawnElement;
   return last === undefined || !isSame(last, glyph as Readonly<Record<string, unknown>>, 2);
 }
 
-/** Real ms that marks may take in this frame, since when they do, and whether some came too late. */
-let room = Infinity;
+/** This frame's drawing budget in real ms, when it started, and whether it has run out. */
+let budgetMs = Infinity;
 let since: number | undefined;
 let isBehind = false;
 
 /**
- * Draws marks for about so many real ms, so that a frame in which hundreds change is no long one.
- * Those that come too late stay as they are, and are news again in the next frame.
- * Gives whether everything was drawn.
+ * Calls `draw` with a budget of about `ms` real ms, to keep frames short when hundreds of glyphs
+ * change. Glyphs that miss the budget are drawn in the next frame. Returns whether all were drawn.
  */
-export function drawFor(ms: number, draw: () => void): boolean {
-  room = ms;
+export function drawWithBudget(ms: number, draw: () => void): boolean {
+  budgetMs = ms;
   since = undefined;
   isBehind = false;
   draw();
-  room = Infinity;
+  budgetMs = Infinity;
   return !isBehind;
 }
 
-function drawIfNews<G extends object>(
+function drawIfChanged<G extends object>(
   element: SVGGElement,
   glyph: G,
   draw: (element: SVGGElement, glyph: G) => void,
 ): void {
-  if (isBehind || !isNews(element, glyph)) return;
-  // Counted from the first mark on: at least one is drawn, or a slow computer would never get on.
+  if (isBehind || !hasChanged(element, glyph)) return;
+  // The budget starts at the first glyph, so even a slow computer draws at least one.
   since ??= performance.now();
-  isBehind = performance.now() - since > room;
+  isBehind = performance.now() - since > budgetMs;
   if (isBehind) return;
   draw(element, glyph);
-  (element as Remembering).__drawn = glyph as Readonly<Record<string, unknown>>;
+  (element as DrawnElement).__drawn = glyph as Readonly<Record<string, unknown>>;
 }
 
 function isSame(
@@ -74,8 +73,8 @@ export interface Keyed {
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-/** Makes an SVG child once; later calls find it again by its class. */
-export function part(parent: Element, tag: string, name: string): SVGElement {
+/** Returns the SVG child with this class, creating it on first use. */
+export function childOf(parent: Element, tag: string, name: string): SVGElement {
   for (let child = parent.firstElementChild; child !== null; child = child.nextElementSibling) {
     if (child.getAttribute('class') === name) return child as SVGElement;
   }
@@ -85,20 +84,23 @@ export function part(parent: Element, tag: string, name: string): SVGElement {
   return made;
 }
 
-/** Sets attributes in one go; `undefined` takes one away. Writes only what differs. */
-export function set(element: Element, values: Record<string, string | number | undefined>): void {
+/** Sets the attributes that differ. A value of `undefined` removes the attribute. */
+export function setAttrs(
+  element: Element,
+  values: Record<string, string | number | undefined>,
+): void {
   for (const [name, value] of Object.entries(values)) {
     if (value === undefined) element.removeAttribute(name);
     else if (element.getAttribute(name) !== String(value)) element.setAttribute(name, `${value}`);
   }
 }
 
-export function say(element: Element, text: string): void {
+export function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
-/** Joins glyphs to groups by key and draws those that are news, in a stable order. */
-export function join<G extends Keyed>(
+/** Joins glyphs to SVG groups by key, in a stable order, and draws those that changed. */
+export function joinGlyphs<G extends Keyed>(
   root: Root,
   name: string,
   glyphs: readonly G[],
@@ -115,6 +117,6 @@ export function join<G extends Keyed>(
     )
     .order()
     .each(function drawOne(glyph) {
-      drawIfNews(this, glyph, draw);
+      drawIfChanged(this, glyph, draw);
     });
 }

@@ -1,7 +1,7 @@
-/** Lines that mean something: who owns whom, who selects whom, who watches whom. */
+/** Computes the relation lines: ownership, Service selectors and control plane connections. */
 import type { OwnerView, PodView, ServiceView } from '../worker/protocol.ts';
 import type {
-  Attention,
+  ViewState,
   GroupGlyph,
   LineGlyph,
   ComponentGlyph,
@@ -12,21 +12,21 @@ import type { ServiceGlyph } from './frame.ts';
 import type { Box } from './geometry.ts';
 import { bottomOf, centreOf, topOf } from './geometry.ts';
 import { machineKey } from './frame.ts';
-import { matches } from './text.ts';
+import { matchesSelector } from './text.ts';
 
-/** Up to this many lines of a kind each leads to its Pod; of more, one leads to each machine. */
+/** Up to this many lines of a kind go to individual Pods. Beyond that, one goes to each machine. */
 const LINES_MAX = 8;
 
-export interface Ends {
+export interface LineContext {
   readonly places: ReadonlyMap<string, Box>;
   readonly groups: readonly GroupGlyph[];
-  readonly attention: Attention;
-  /** Of each column of Pods, by its left edge: the top of the uppermost. */
-  readonly roofs: ReadonlyMap<number, number>;
+  readonly viewState: ViewState;
+  /** The top of each column of Pods, by the column's left edge. */
+  readonly columnTops: ReadonlyMap<number, number>;
 }
 
-/** Columns of Pods that lie under one another in a tank. */
-export function roofsOf(pods: readonly PodGlyph[]): Map<number, number> {
+/** Returns the top of each column of Pods, by the column's left edge. */
+export function columnTopsOf(pods: readonly PodGlyph[]): Map<number, number> {
   const roofs = new Map<number, number>();
   for (const { box, size } of pods) {
     if (size !== 'quiet') roofs.set(box.x, Math.min(box.y, roofs.get(box.x) ?? Infinity));
@@ -34,24 +34,26 @@ export function roofsOf(pods: readonly PodGlyph[]): Map<number, number> {
   return roofs;
 }
 
-/** The way to a Pod under others: down the gap beside them, to its side. */
-function around(
+/** Routes a line to a Pod below other Pods: down the gap beside them, then to its side. */
+function routeAround(
   box: Box,
   isRight: boolean,
-  ends: Ends,
+  context: LineContext,
 ): Pick<LineGlyph, 'to' | 'past'> | undefined {
-  const roof = ends.roofs.get(box.x) ?? box.y;
-  if (roof >= box.y) return undefined;
+  const columnTop = context.columnTops.get(box.x) ?? box.y;
+  if (columnTop >= box.y) return undefined;
   const gap = box.height > 40 ? 5 : 3;
   const x = isRight ? box.x + box.width : box.x;
   return {
     to: { x, y: box.y + box.height / 2 },
-    past: { x: isRight ? x + gap : x - gap, y: roof },
+    past: { x: isRight ? x + gap : x - gap, y: columnTop },
   };
 }
 
-/** Returns the way to a Pod that waits beside or above `source`, and undefined for one below it. */
-function across(
+/**
+ * Routes a line to an unscheduled Pod beside or above `source`. Returns undefined for one below.
+ */
+function routeAcross(
   source: Box,
   pod: Box,
   shift: number,
@@ -63,46 +65,53 @@ function across(
 
 const isTense = (owner: OwnerView): boolean => owner.wanted !== owner.actual || owner.isTerminating;
 
-/** From each float down to what it owns: other floats, Pods, or a group of them. */
+/** Returns the lines from each owner to its dependents: other owners, Pods or Pod groups. */
 export function ownerLines(
   owners: readonly OwnerGlyph[],
   podsOf: (owner: OwnerView) => readonly PodView[],
-  ends: Ends,
+  context: LineContext,
 ): LineGlyph[] {
   const lines: LineGlyph[] = [];
   const toPods: PodLine[] = [];
   for (const { key, box, owner } of owners) {
     const from = bottomOf(box);
     const line = { kind: 'owns', isTense: false } as const;
-    const parent = ends.places.get(owner.owner ?? '');
+    const parent = context.places.get(owner.owner ?? '');
     if (parent !== undefined) {
       const up = { from: bottomOf(parent), to: topOf(box), weight: 1.6 };
       lines.push({ ...line, ...up, key, isTense: isTense(owner) });
     }
-    for (const group of ends.groups) {
+    for (const group of context.groups) {
       if (!group.key.endsWith(`/${key}`)) continue;
-      const way = { from, to: topOf(group.box), ...around(group.box, false, ends) };
-      lines.push({ ...line, ...way, key: `${key}>${group.key}`, weight: 3 });
+      const route = { from, to: topOf(group.box), ...routeAround(group.box, false, context) };
+      lines.push({ ...line, ...route, key: `${key}>${group.key}`, weight: 3 });
     }
     for (const pod of podsOf(owner)) {
-      const place = ends.places.get(pod.uid);
+      const place = context.places.get(pod.uid);
       if (place === undefined) continue;
       const make = (): LineGlyph => ({
         ...line,
-        ...{ from, to: topOf(place), ...around(place, false, ends), ...across(box, place, 0) },
+        ...{
+          from,
+          to: topOf(place),
+          ...routeAround(place, false, context),
+          ...routeAcross(box, place, 0),
+        },
         ...{ key: `${key}>${pod.uid}`, weight: 1.2, look: pod.look },
       });
       toPods.push({ from: key, pod, isTense: false, make });
     }
   }
-  return [...lit(lines, ends), ...few(toPods, ends)];
+  return [...markHighlighted(lines, context), ...limitLines(toPods, context)];
 }
 
-/** From each Service to the Pods and groups that its selector catches; broken where none is ready. */
+/**
+ * Returns the lines from each Service to the Pods and groups it selects; dashed if none is ready.
+ */
 export function selectorLines(
   services: readonly ServiceGlyph[],
   podsOf: (service: ServiceView) => readonly PodView[],
-  ends: Ends,
+  context: LineContext,
 ): LineGlyph[] {
   const lines: LineGlyph[] = [];
   const toPods: PodLine[] = [];
@@ -113,33 +122,33 @@ export function selectorLines(
     for (const pod of podsOf(service)) {
       const group = `group/${pod.node}/${pod.owner ?? 'others'}`;
       gathered.set(group, gathered.get(group) === true || ready.has(pod.uid));
-      const place = ends.places.get(pod.uid);
+      const place = context.places.get(pod.uid);
       if (place === undefined) continue;
       const isBroken = !ready.has(pod.uid);
       const make = (): LineGlyph => ({
         ...line,
         to: { x: place.x + place.width - Math.min(24, place.width / 4), y: place.y },
-        ...around(place, true, ends),
-        ...across(box, place, 16),
+        ...routeAround(place, true, context),
+        ...routeAcross(box, place, 16),
         ...{ key: `${key}>${pod.uid}`, isTense: isBroken, weight: 1.5 },
       });
       toPods.push({ from: key, pod, isTense: isBroken, make });
     }
-    for (const group of ends.groups) {
+    for (const group of context.groups) {
       const isServed = gathered.get(group.key);
       if (isServed === undefined) continue;
-      const way = {
+      const route = {
         to: { x: group.box.x + group.box.width - 24, y: group.box.y },
-        ...around(group.box, true, ends),
+        ...routeAround(group.box, true, context),
       };
-      const whole = { ...line, ...way, key: `${key}>${group.key}`, weight: 3 };
+      const whole = { ...line, ...route, key: `${key}>${group.key}`, weight: 3 };
       lines.push({ ...whole, isTense: !isServed });
     }
   }
-  return [...lit(lines, ends), ...few(toPods, ends)];
+  return [...markHighlighted(lines, context), ...limitLines(toPods, context)];
 }
 
-/** A line to a Pod, made when it is clear that it is to be drawn. */
+/** A line to a Pod. It is computed lazily, only if it will be drawn. */
 interface PodLine {
   readonly from: string;
   readonly pod: PodView;
@@ -147,43 +156,55 @@ interface PodLine {
   readonly make: () => LineGlyph;
 }
 
-const wantedBy = ({ selected, hovered, focused }: Attention): ReadonlySet<string | undefined> =>
+const highlightedKeys = ({
+  selected,
+  hovered,
+  focused,
+}: ViewState): ReadonlySet<string | undefined> =>
   new Set([selected, hovered, focused].filter((key) => key !== undefined));
 
-function lit(lines: readonly LineGlyph[], { attention }: Ends): LineGlyph[] {
-  const wanted = wantedBy(attention);
+function markHighlighted(
+  lines: readonly LineGlyph[],
+  { viewState: attention }: LineContext,
+): LineGlyph[] {
+  const wanted = highlightedKeys(attention);
   if (wanted.size === 0) return [...lines];
   return lines.map((line) =>
     line.key.split('>').some((end) => wanted.has(end)) ? { ...line, isLit: true } : line,
   );
 }
 
-/** All of them, or one for each machine, and those of what is pointed at. */
-function few(lines: readonly PodLine[], ends: Ends): LineGlyph[] {
-  const wanted = wantedBy(ends.attention);
+/**
+ * Returns all lines if they are few; otherwise one per machine, plus those of highlighted glyphs.
+ */
+function limitLines(lines: readonly PodLine[], context: LineContext): LineGlyph[] {
+  const wanted = highlightedKeys(context.viewState);
   const isFew = lines.length <= LINES_MAX;
-  const told: LineGlyph[] = [];
+  const shown: LineGlyph[] = [];
   const joint = new Map<string, PodLine>();
   for (const line of lines) {
     const { from, pod } = line;
     if (isFew || pod.node === undefined || wanted.has(from) || wanted.has(pod.uid)) {
-      told.push(line.make());
+      shown.push(line.make());
       continue;
     }
     const key = `${from}>${pod.node}`;
     if (joint.get(key)?.isTense !== false) joint.set(key, line);
   }
   for (const [key, { pod, isTense, make }] of joint) {
-    const tank = ends.places.get(machineKey(pod.node ?? ''));
-    if (tank === undefined) continue;
+    const machineBox = context.places.get(machineKey(pod.node ?? ''));
+    if (machineBox === undefined) continue;
     const { kind, from, hue } = make();
-    const to = { x: tank.x + tank.width * (kind === 'owns' ? 0.4 : 0.6), y: tank.y + 12 };
-    told.push({ key, kind, from, to, isTense, weight: 3, ...(hue === undefined ? {} : { hue }) });
+    const to = {
+      x: machineBox.x + machineBox.width * (kind === 'owns' ? 0.4 : 0.6),
+      y: machineBox.y + 12,
+    };
+    shown.push({ key, kind, from, to, isTense, weight: 3, ...(hue === undefined ? {} : { hue }) });
   }
-  return lit(told, ends);
+  return markHighlighted(shown, context);
 }
 
-/** A control plane's components talk to its API server, and that one alone to etcd. */
+/** Returns the links from each control plane component, including etcd, to its API server. */
 export function controlPlaneLinks(components: readonly ComponentGlyph[]): LineGlyph[] {
   const lines: LineGlyph[] = [];
   for (const hub of components.filter((each) => each.shape === 'hub')) {
@@ -219,7 +240,7 @@ function towards(hub: Box, other: Box): { x: number; y: number } {
   return { x: hub.x + hub.width * side, y: hub.y };
 }
 
-/** Pods by owner and by selector, looked up once a frame. */
+/** Indexes Pods for lookup by owner and by Service selector. Called once per frame. */
 export function podsByRelation(pods: Iterable<PodView>): {
   ownedBy(owner: OwnerView): readonly PodView[];
   selectedBy(service: ServiceView): readonly PodView[];
@@ -234,7 +255,7 @@ export function podsByRelation(pods: Iterable<PodView>): {
     ownedBy: (owner) => byOwner.get(owner.uid) ?? [],
     selectedBy: (service) =>
       (byNamespace.get(service.namespace) ?? []).filter((pod) =>
-        matches(service.selector, pod.labels),
+        matchesSelector(service.selector, pod.labels),
       ),
   };
 }

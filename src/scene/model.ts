@@ -1,6 +1,6 @@
 /**
- * What is known of the world at this moment, kept by applying the director's updates.
- * The one mutable thing of the scene: everything drawn is a function of it and of the clock.
+ * The page's copy of the cluster state, kept current by applying the director's updates. It is the
+ * scene's only mutable state: everything drawn is a function of it and of the clock.
  */
 import type {
   CardView,
@@ -17,7 +17,7 @@ import type {
 export interface SceneModel {
   /** Simulated milliseconds. */
   now: number;
-  /** Grows whenever something but the clock and the flights has changed. */
+  /** Increases whenever anything but the clock and the flights changes. */
   version: number;
   readonly machines: Map<string, MachineView>;
   readonly pods: Map<string, PodView>;
@@ -26,14 +26,14 @@ export interface SceneModel {
   readonly cards: Map<string, CardView>;
   flights: Flight[];
   ticks: Tick[];
-  /** The last sentences, oldest first. */
+  /** The latest narration sentences, oldest first. */
   story: readonly Activity[];
 }
 
-const STORY_MAX = 200;
+const MAX_SENTENCES = 200;
 
-/** A dropped message stays visible for this long after it was due: the splash. */
-export const SPLASH_MS = 400;
+/** How long a dropped message stays visible after it was due, in ms. */
+export const DROPPED_VISIBLE_MS = 400;
 
 export function emptyModel(): SceneModel {
   return {
@@ -52,7 +52,7 @@ export function emptyModel(): SceneModel {
 
 /** Applies one update in place. */
 export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
-  if (update.reset) forget(model, update.now);
+  if (update.reset) resetModel(model, update.now);
   const touched =
     update.reset ||
     (update.story ?? update.cards) !== undefined ||
@@ -66,22 +66,22 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   for (const owner of update.owners) model.owners.set(owner.uid, owner);
   for (const service of update.services) model.services.set(service.uid, service);
   for (const card of update.cards ?? []) model.cards.set(card.uid, card);
-  model.flights = inTheAir(model.flights, update);
+  model.flights = mergeFlights(model.flights, update);
   if (update.ticks.length > 0) model.ticks = mergeTicks(model.ticks, update.ticks);
   if (update.reset) model.story = [];
-  if (update.story !== undefined) model.story = mergeStory(model.story, update.story);
+  if (update.story !== undefined) model.story = mergeSentences(model.story, update.story);
   if (touched) model.version += 1;
   return model;
 }
 
-function forget(model: SceneModel, now: number): void {
+function resetModel(model: SceneModel, now: number): void {
   model.machines.clear();
   model.pods.clear();
   model.owners.clear();
   model.services.clear();
   model.cards.clear();
   model.flights = [];
-  // What lies ahead of a moment that was sought back to is still on the timeline.
+  // After seeking back, later ticks stay on the timeline.
   model.ticks = model.ticks.filter((tick) => tick.at > now);
 }
 
@@ -92,18 +92,21 @@ function remove(model: SceneModel, uid: string): void {
   model.cards.delete(uid);
 }
 
-function inTheAir(flights: readonly Flight[], update: ViewUpdate): Flight[] {
-  const kept = flights.filter((flight) => flight.dueAt + SPLASH_MS > update.now);
+function mergeFlights(flights: readonly Flight[], update: ViewUpdate): Flight[] {
+  const kept = flights.filter((flight) => flight.dueAt + DROPPED_VISIBLE_MS > update.now);
   if (update.flights.length === 0) return kept;
   const known = new Set(kept.map((flight) => flight.id));
   for (const flight of update.flights) if (!known.has(flight.id)) kept.push(flight);
   return kept;
 }
 
-/** A sentence that says more now stays where it stands. */
-function mergeStory(known: readonly Activity[], fresh: readonly Activity[]): readonly Activity[] {
+/** Merges sentences by id. An extended sentence keeps its position. */
+function mergeSentences(
+  known: readonly Activity[],
+  fresh: readonly Activity[],
+): readonly Activity[] {
   const all = new Map([...known, ...fresh].map((activity) => [activity.id, activity]));
-  return [...all.values()].slice(-STORY_MAX);
+  return [...all.values()].slice(-MAX_SENTENCES);
 }
 
 const keyOf = (tick: Tick): string => `${tick.at}\n${tick.kind}\n${tick.what}\n${tick.uid ?? ''}`;

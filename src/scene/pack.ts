@@ -1,18 +1,18 @@
-/** Packing of a tank's Pods: the largest capsules that fit; beyond some siblings, a group. */
+/** Packs a machine's Pods as the largest capsules that fit. Many siblings become a group. */
 import type { OwnerView, PodView } from '../worker/protocol.ts';
-import type { Dot, GroupGlyph, PodGlyph, PodSize, Speech } from './frame.ts';
+import type { Dot, GroupGlyph, PodGlyph, PodSize, SceneMessages } from './frame.ts';
 import type { Box } from './geometry.ts';
 import { overlaps } from './geometry.ts';
-import { badness, troubles } from './text.ts';
+import { severityOf, summarizeProblems } from './text.ts';
 
-/** More siblings than this in one tank gather into a group. */
+/** More siblings than this on one machine are drawn as a group. */
 export const SIBLINGS_MAX = 15;
 /** From this camera scale on, a group in view shows its Pods as capsules. */
 export const OPEN_SCALE = 2.2;
-/** And never more of them than this: the rest stay dots. */
+/** The maximum number of capsules in a zoomed group. The rest stay dots. */
 export const OPEN_MAX = 120;
 
-interface Measure {
+interface CapsuleSize {
   readonly size: PodSize;
   readonly least: number;
   readonly most: number;
@@ -22,49 +22,57 @@ interface Measure {
 }
 
 /** The smallest capsule that has room for a status such as CrashLoopBackOff. */
-const MEDIUM: Measure = { size: 'medium', least: 104, most: 150, height: 36, gapX: 10, gapY: 8 };
+const MEDIUM: CapsuleSize = {
+  size: 'medium',
+  least: 104,
+  most: 150,
+  height: 36,
+  gapX: 10,
+  gapY: 8,
+};
 
-const MEASURES: readonly Measure[] = [
+const CAPSULE_SIZES: readonly CapsuleSize[] = [
   { size: 'large', least: 150, most: 270, height: 66, gapX: 14, gapY: 22 },
   MEDIUM,
   { size: 'medium', least: 80, most: 103, height: 36, gapX: 8, gapY: 8 },
   { size: 'small', least: 52, most: 66, height: 22, gapX: 8, gapY: 5 },
 ];
 
-export interface Packed {
+export interface PackedPods {
   readonly pods: PodGlyph[];
   readonly groups: GroupGlyph[];
   readonly dots: Dot[];
 }
 
-/** What is needed to tell what is in view of a group. */
-export interface Lens {
+/** The camera's scale and the visible area, to find the visible part of a group. */
+export interface VisibleArea {
   readonly scale: number;
   readonly view: Box;
 }
 
-export interface Context {
+export interface PackContext {
   readonly machine: string;
-  /** How many machines the cluster's Pods go to, and how many are on the fullest of them. */
-  readonly homes: number;
+  /** The number of worker nodes, and the number of user Pods on the fullest one. */
+  readonly workerCount: number;
   readonly fullest: number;
   readonly owners: ReadonlyMap<string, OwnerView>;
-  readonly lens: Lens;
-  readonly speech: Speech;
+  readonly visible: VisibleArea;
+  readonly messages: SceneMessages;
 }
 
-export function packPods(pods: readonly PodView[], room: Box, context: Context): Packed {
+export function packPods(pods: readonly PodView[], room: Box, context: PackContext): PackedPods {
   const families = familiesOf(pods);
-  // Those that will soon be too many gather at once: no capsule appears only to turn into a cell.
-  const isCrowd = (family: readonly PodView[]): boolean => {
+  // Group Pods early if their owner wants many, so that no capsule appears and then turns into a
+  // dot.
+  const isTooMany = (family: readonly PodView[]): boolean => {
     const wanted = context.owners.get(family[0]?.owner ?? '')?.wanted ?? 0;
-    return Math.max(family.length, wanted / context.homes) > SIBLINGS_MAX;
+    return Math.max(family.length, wanted / context.workerCount) > SIBLINGS_MAX;
   };
-  const grouped = families.filter(isCrowd);
-  // All machines show their Pods in one size, if that leaves room for them here.
-  const measureOf = (count: number, share: Box): Measure | undefined =>
+  const grouped = families.filter(isTooMany);
+  // Use the same Pod size on all machines, if the Pods fit here at that size.
+  const measureOf = (count: number, share: Box): CapsuleSize | undefined =>
     measureFor(Math.max(count, context.fullest), share) ?? measureFor(count, share);
-  let single = families.filter((family) => !isCrowd(family));
+  let single = families.filter((family) => !isTooMany(family));
   let share = shareOf(single, grouped, room);
   let measure = measureOf(single.flat().length, share);
   while (measure === undefined && single.some((family) => family.length > 1)) {
@@ -73,7 +81,7 @@ export function packPods(pods: readonly PodView[], room: Box, context: Context):
     share = shareOf(single, grouped, room);
     measure = measureOf(single.flat().length, share);
   }
-  const packed: Packed = { pods: [], groups: [], dots: [] };
+  const packed: PackedPods = { pods: [], groups: [], dots: [] };
   const rest = single.flat();
   if (measure !== undefined) packed.pods.push(...capsules(rest, share, measure));
   else if (rest.length > 0) grouped.push(rest.splice(0));
@@ -82,7 +90,7 @@ export function packPods(pods: readonly PodView[], room: Box, context: Context):
   return packed;
 }
 
-/** Pods with one owner; those with none stand alone, oldest first. */
+/** Groups Pods by owner, oldest first. A Pod without an owner is its own group. */
 function familiesOf(pods: readonly PodView[]): PodView[][] {
   const families = new Map<string, PodView[]>();
   for (const pod of pods.toSorted(byAge)) {
@@ -97,7 +105,7 @@ function familiesOf(pods: readonly PodView[]): PodView[][] {
 const byAge = (a: PodView, b: PodView): number =>
   a.createdAt - b.createdAt || (a.uid < b.uid ? -1 : a.uid > b.uid ? 1 : 0);
 
-/** The upper part of the room, for single Pods: all of it where there are no groups. */
+/** Returns the upper part of the room, for ungrouped Pods; all of it if there are no groups. */
 function shareOf(single: readonly PodView[][], grouped: readonly PodView[][], room: Box): Box {
   const count = single.flat().length;
   if (grouped.length === 0) return room;
@@ -107,20 +115,20 @@ function shareOf(single: readonly PodView[][], grouped: readonly PodView[][], ro
   return { ...room, height: Math.min(room.height / 2, Math.max(room.height * 0.25, rows * 30)) };
 }
 
-const columnsIn = (width: number, measure: Measure): number =>
+const columnsIn = (width: number, measure: CapsuleSize): number =>
   Math.max(1, Math.floor((width + measure.gapX) / (measure.least + measure.gapX)));
 
-const heightOf = (count: number, width: number, measure: Measure): number =>
+const heightOf = (count: number, width: number, measure: CapsuleSize): number =>
   Math.ceil(count / columnsIn(width, measure)) * (measure.height + measure.gapY) - measure.gapY;
 
-function measureFor(count: number, room: Box): Measure | undefined {
-  return MEASURES.find(
+function measureFor(count: number, room: Box): CapsuleSize | undefined {
+  return CAPSULE_SIZES.find(
     (measure) => room.width >= measure.least && heightOf(count, room.width, measure) <= room.height,
   );
 }
 
 /** Lays Pods out in one size. If that is too small to show a status, stuck Pods get a larger one. */
-function capsules(pods: readonly PodView[], room: Box, measure: Measure): PodGlyph[] {
+function capsules(pods: readonly PodView[], room: Box, measure: CapsuleSize): PodGlyph[] {
   if (measure.size !== 'small' || room.width < MEDIUM.least) return inRows(pods, room, measure);
   const stuck = pods.filter(({ look }) => look === 'backoff');
   for (let count = stuck.length; count > 0; count -= 1) {
@@ -134,7 +142,7 @@ function capsules(pods: readonly PodView[], room: Box, measure: Measure): PodGly
   return inRows(pods, room, measure);
 }
 
-function inRows(pods: readonly PodView[], room: Box, measure: Measure): PodGlyph[] {
+function inRows(pods: readonly PodView[], room: Box, measure: CapsuleSize): PodGlyph[] {
   const columns = columnsIn(room.width, measure);
   const free = (room.width - (columns - 1) * measure.gapX) / columns;
   const width = Math.min(measure.most, free);
@@ -157,12 +165,12 @@ const GROUP_LEAST = GROUP_HEAD + 20;
 function placeGroups(
   families: readonly PodView[][],
   room: Box,
-  context: Context,
-  packed: Packed,
+  context: PackContext,
+  packed: PackedPods,
 ): void {
   const total = families.reduce((sum, family) => sum + Math.sqrt(family.length), 0);
   const gaps = 8 * Math.max(0, families.length - 1);
-  // Words and a row of cells first; what is left goes to those who are many.
+  // Each group gets its header and a row of dots. Larger groups get more of the remaining height.
   const least = Math.min(GROUP_LEAST, (room.height - gaps) / families.length);
   const left = room.height - gaps - least * families.length;
   let y = room.y;
@@ -172,13 +180,15 @@ function placeGroups(
     const first = family[0] as PodView;
     const owner = context.owners.get(first.owner ?? '');
     const isFamily = family.every((pod) => pod.owner === first.owner);
-    const sorted = family.toSorted((a, b) => badness(b.look) - badness(a.look) || byAge(a, b));
+    const sorted = family.toSorted(
+      (a, b) => severityOf(b.look) - severityOf(a.look) || byAge(a, b),
+    );
     packed.groups.push({
       key: `group/${context.machine}/${isFamily ? (first.owner ?? 'others') : 'others'}`,
       box,
       title: isFamily ? (owner?.name ?? '') : '',
       count: family.length,
-      trouble: troubles(family, context.speech.notReady) || context.speech.allReady,
+      trouble: summarizeProblems(family, context.messages.notReady) || context.messages.allReady,
       worst: (sorted[0] as PodView).look,
     });
     fillWithDots(
@@ -191,12 +201,12 @@ function placeGroups(
   }
 }
 
-/** Cells as large as lets all of them in; opened by the camera, those in view become capsules. */
+/** Fills a group with the largest dots that fit. When zoomed in, visible ones become capsules. */
 function fillWithDots(
   pods: readonly PodView[],
   box: Box,
-  packed: Packed,
-  context: { readonly lens: Lens; speech: Speech },
+  packed: PackedPods,
+  context: { readonly lens: VisibleArea; messages: SceneMessages },
 ): void {
   const inner = { x: box.x + 10, y: box.y, width: box.width - 20, height: box.height - 10 };
   const cell = cellFor(pods.length, inner);
@@ -226,7 +236,7 @@ function cellFor(count: number, box: Box): { width: number; height: number; gap:
   return { width: height * 1.8, height, gap: height > 8 ? 3 : 1 };
 }
 
-/** A tank too small for capsules: every Pod a dot. */
+/** Packs Pods as dots, for a machine box that is too small for capsules. */
 export function packDots(
   pods: readonly PodView[],
   box: Box,
@@ -234,7 +244,9 @@ export function packDots(
 ): Dot[] {
   const sorted = pods.toSorted(
     (a, b) =>
-      Number(isQuiet(a)) - Number(isQuiet(b)) || badness(b.look) - badness(a.look) || byAge(a, b),
+      Number(isQuiet(a)) - Number(isQuiet(b)) ||
+      severityOf(b.look) - severityOf(a.look) ||
+      byAge(a, b),
   );
   const cell = cellFor(sorted.length, { ...box, height: Math.max(8, box.height) });
   const small = { ...cell, width: Math.min(cell.width, 18), height: Math.min(cell.height, 10) };

@@ -1,54 +1,55 @@
-/** How text is fitted and what is said of states: pure, without measuring on the page. */
+/** Fits text into a width and summarizes Pod states. Pure: it measures nothing in the DOM. */
 import { isSystemNamespace, type DisplayState, type PodView } from '../worker/protocol.ts';
 
 /** Width of a character in pixels at the sizes of the scene's style sheet. */
 export const MONO_11 = 6.65;
 export const SANS_11 = 6.1;
 
-/** Width of a word at 11 px: thin letters take half of what others do, Chinese ones nearly twice. */
+/** Estimates the width of text at 11 px. Thin letters count half, Chinese ones nearly double. */
 export function sansWidth(text: string): number {
   const thin = text.match(/[filjt]/g)?.length ?? 0;
   const wide = text.match(/\p{Script=Han}/gu)?.length ?? 0;
   return thin * 3.4 + wide * 11 + (text.length - thin - wide) * 6.3;
 }
 
-/** Cuts the middle out, so that the telling end of a generated name stays. */
-export function fit(text: string, width: number, character = MONO_11): string {
+/** Shortens text in the middle, which keeps the distinguishing end of a generated name. */
+export function truncateMiddle(text: string, width: number, character = MONO_11): string {
   const room = Math.max(3, Math.floor(width / character));
   if (text.length <= room) return text;
   const tail = Math.min(5, Math.floor(room / 2));
   return `${text.slice(0, room - tail - 1)}…${text.slice(-tail)}`;
 }
 
-/** The fullest way to say it that there is room for; the shortest, cut, where there is for none. */
-export const fullest = (ways: readonly string[], width: number): string =>
-  ways.find((way) => sansWidth(way) <= width) ?? clip(ways.at(-1) ?? '', width, SANS_11);
+/** Returns the first variant that fits, or else the last one, truncated. */
+export const firstFitting = (variants: readonly string[], width: number): string =>
+  variants.find((variant) => sansWidth(variant) <= width) ??
+  truncateEnd(variants.at(-1) ?? '', width, SANS_11);
 
-/** Cuts the end off, where the beginning tells more. */
-export function clip(text: string, width: number, character = MONO_11): string {
+/** Shortens text at the end. */
+export function truncateEnd(text: string, width: number, character = MONO_11): string {
   const room = Math.max(3, Math.floor(width / character));
   return text.length <= room ? text : `${text.slice(0, room - 1)}…`;
 }
 
-/** The random end of a generated Pod name; all of any other, as of a StatefulSet's `web-0`. */
+/** Returns the random suffix of a generated Pod name, or the whole of a name such as `web-0`. */
 export function suffixOf({ name, owner }: PodView): string {
   return owner === undefined ? name : (/-(\w{5})$/.exec(name)?.[1] ?? name);
 }
 
-/** Kubernetes' alphabet for generated endings has no vowels: no word is taken for one. */
+/** Matches a generated suffix. Kubernetes' alphabet has no vowels, so real words do not match. */
 const GENERATED = /(-[bcdfghjklmnpqrstvwxz2456789]{6,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
 
-/** What a Pod is for, without what was generated: `coredns` for `coredns-674b8bbfcf-6hkz8`. */
+/** Returns a Pod's name without the generated part: `coredns` for `coredns-674b8bbfcf-6hkz8`. */
 export const stemOf = (pod: PodView): string =>
   pod.owner === undefined ? pod.name : pod.name.replace(GENERATED, '');
 
-/** A request in few words: `POST replicasets` for `POST /apis/apps/v1/namespaces/x/replicasets`. */
-export function brief(what: string): string {
+/** Shortens a request: `POST replicasets` for `POST /apis/apps/v1/namespaces/x/replicasets`. */
+export function shortenRequest(what: string): string {
   return what.replace(/\/apis?\/(?:[a-z0-9.-]+\/)?v\d\w*\/(?:namespaces\/[^/ ]+\/)?(?=\S)/, '');
 }
 
-/** The worse, the earlier: a group says the worst first, and shows it first. */
-const BADNESS: Readonly<Record<DisplayState, number>> = {
+/** The severity of each state. A group lists and draws the most severe first. */
+const SEVERITY: Readonly<Record<DisplayState, number>> = {
   failed: 9,
   backoff: 8,
   unknown: 7,
@@ -61,28 +62,28 @@ const BADNESS: Readonly<Record<DisplayState, number>> = {
   ready: 0,
 };
 
-/** From here on something is wrong. */
-export const TROUBLE = 7;
+/** The lowest severity that counts as a problem. */
+export const PROBLEM_SEVERITY = 7;
 
-export const badness = (look: DisplayState): number => BADNESS[look];
+export const severityOf = (look: DisplayState): number => SEVERITY[look];
 
-/** `2 CrashLoopBackOff · 1 Pending`: what is not Ready among Pods, worst first. */
-export function troubles(pods: readonly PodView[], notReady: string, kinds = 2): string {
+/** Summarizes the Pods that are not Ready, worst first: `2 CrashLoopBackOff · 1 Pending`. */
+export function summarizeProblems(pods: readonly PodView[], notReady: string, kinds = 2): string {
   const counts = new Map<string, { count: number; worst: number }>();
   for (const pod of pods) {
-    if (badness(pod.look) < 2) continue;
+    if (severityOf(pod.look) < 2) continue;
     const status = pod.look === 'running' ? notReady : pod.status;
-    const entry = counts.get(status) ?? { count: 0, worst: badness(pod.look) };
+    const entry = counts.get(status) ?? { count: 0, worst: severityOf(pod.look) };
     entry.count += 1;
     counts.set(status, entry);
   }
   const sorted = [...counts].sort((a, b) => b[1].worst - a[1].worst || b[1].count - a[1].count);
-  const said = sorted.slice(0, kinds).map(([status, { count }]) => `${count} ${status}`);
-  if (sorted.length > kinds) said.push('…');
-  return said.join(' · ');
+  const parts = sorted.slice(0, kinds).map(([status, { count }]) => `${count} ${status}`);
+  if (sorted.length > kinds) parts.push('…');
+  return parts.join(' · ');
 }
 
-/** Six hues that no state uses; the same pair gets the same one everywhere on the page. */
+/** The number of label hues. No state uses them, and a label has the same hue everywhere. */
 export const LABEL_HUES = 6;
 
 export function hueOf(key: string, value: string): number {
@@ -95,7 +96,7 @@ export function hueOf(key: string, value: string): number {
   return (hash >>> 0) % LABEL_HUES;
 }
 
-/** Labels worth a flag: what people write; hashes and uids are machinery. */
+/** Returns the labels to draw as flags. Generated ones, such as hashes and uids, are left out. */
 export function flagsOf(
   labels: Readonly<Record<string, string>>,
 ): readonly { readonly text: string; readonly hue: number }[] {
@@ -104,7 +105,7 @@ export function flagsOf(
     .map(([key, value]) => ({ text: `${key}=${value}`, hue: hueOf(key, value) }));
 }
 
-export function matches(
+export function matchesSelector(
   selector: Readonly<Record<string, string>>,
   labels: Readonly<Record<string, string>>,
 ): boolean {
@@ -112,8 +113,11 @@ export function matches(
   return pairs.length > 0 && pairs.every(([key, value]) => labels[key] === value);
 }
 
-/** The name, with its namespace where that is not the usual one. */
-export const withRoom = (object: { readonly namespace: string; readonly name: string }): string =>
+/** Returns an object's name, prefixed with its namespace unless that is `default`. */
+export const qualifiedName = (object: {
+  readonly namespace: string;
+  readonly name: string;
+}): string =>
   /^(default)?$/.test(object.namespace) ? object.name : `${object.namespace}/${object.name}`;
 
 /** Whether a namespace is the cluster's own. The cluster view draws its Pods small. */
@@ -130,17 +134,17 @@ export function wrapWords(text: string, columns: number, rows: number): string[]
     pieces.forEach((piece, index) => {
       const joined = `${lines.at(-1)}${index === 0 ? ' ' : ''}${piece}`;
       if (lines.length > 0 && joined.length <= columns) lines[lines.length - 1] = joined;
-      else lines.push(clip(piece, columns, 1));
+      else lines.push(truncateEnd(piece, columns, 1));
     });
   }
   if (lines.length <= rows) return lines;
   return lines
     .slice(0, rows)
-    .map((line, row) => (row < rows - 1 ? line : endedEarly(line, columns)));
+    .map((line, row) => (row < rows - 1 ? line : addEllipsis(line, columns)));
 }
 
-/** Marks a line as followed by more, at the cost of its last word if the line is full. */
-function endedEarly(line: string, columns: number): string {
+/** Ends a line with an ellipsis, which replaces its last word if the line is full. */
+function addEllipsis(line: string, columns: number): string {
   if (line.length < columns) return `${line}…`;
   return line.includes(' ') ? line.replace(/\S+$/, '…') : `${line.slice(0, -1)}…`;
 }

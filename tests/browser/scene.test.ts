@@ -3,14 +3,14 @@ import '../../src/app/theme.css';
 import '../../src/scene/scene.css';
 import { compose } from '../../src/scene/compose.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';
-import { crowd, moments } from '../../src/scene/fixtures/moments.ts';
-import type { Attention, Frame, Viewport } from '../../src/scene/frame.ts';
+import { manyPods, sampleStates } from '../../src/scene/fixtures/sample-states.ts';
+import type { ViewState, Frame, Viewport } from '../../src/scene/frame.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
-import type { Picture } from '../../src/scene/picture.ts';
-import { createPicture } from '../../src/scene/picture.ts';
+import type { SceneRenderer } from '../../src/scene/renderer.ts';
+import { createRenderer } from '../../src/scene/renderer.ts';
 import type { ViewUpdate } from '../../src/worker/protocol.ts';
 
-const NOTHING: Attention = { unfolded: new Set(), speech: ENGLISH };
+const NOTHING: ViewState = { expanded: new Set(), messages: ENGLISH };
 
 const wide: Viewport = {
   width: 1440,
@@ -24,7 +24,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 
 interface Bench {
   readonly svg: SVGSVGElement;
-  readonly picture: Picture;
+  readonly picture: SceneRenderer;
 }
 
 function bench(): Bench {
@@ -32,7 +32,7 @@ function bench(): Bench {
   const dots = document.createElement('canvas');
   const flights = document.createElement('canvas');
   document.body.replaceChildren(svg, dots, flights);
-  const picture = createPicture({ svg, dots, flights });
+  const picture = createRenderer({ svg, dots, flights });
   picture.resize(1440, 520, 1);
   picture.restyle();
   return { svg, picture };
@@ -51,7 +51,7 @@ function draw({ svg, picture }: Bench, update: ViewUpdate, viewport = wide): str
   return svg.innerHTML;
 }
 
-const moment = (name: string): ViewUpdate => (moments[name] as () => ViewUpdate)();
+const moment = (name: string): ViewUpdate => (sampleStates[name] as () => ViewUpdate)();
 
 beforeEach(() => {
   document.documentElement.dataset['theme'] = 'abyss';
@@ -66,7 +66,7 @@ function difference(a: string, b: string): string {
 }
 
 describe('a picture is a function of its frame', () => {
-  const names = Object.keys(moments);
+  const names = Object.keys(sampleStates);
   const pairs = names.map((name, index) => [name, names[(index + 1) % names.length] as string]);
 
   it.each(pairs)('%s, %s, and back again: the same marks, byte for byte', (a, b) => {
@@ -181,7 +181,7 @@ describe('states are told by form and word, not by colour alone', () => {
 
 describe('level of detail', () => {
   it('gathers more than fifteen siblings in a tank, and says what is wrong in them', () => {
-    const frame = frameOf(crowd(300, 3));
+    const frame = frameOf(manyPods(300, 3));
     expect(frame.groups).toHaveLength(3);
     expect(frame.dots).toHaveLength(300);
     expect(frame.groups.map((group) => group.count)).toEqual([100, 100, 100]);
@@ -189,14 +189,14 @@ describe('level of detail', () => {
   });
 
   it('gathers the first of many that are wanted: no capsule appears to vanish at once', () => {
-    const whole = crowd(300, 3);
+    const whole = manyPods(300, 3);
     const frame = frameOf({ ...whole, pods: whole.pods.slice(0, 20) });
     expect(frame.groups.length).toBeGreaterThan(0);
     expect(frame.pods.filter((glyph) => glyph.size !== 'quiet')).toHaveLength(0);
   });
 
   it('keeps fifteen siblings as capsules', () => {
-    const frame = frameOf(crowd(30, 2));
+    const frame = frameOf(manyPods(30, 2));
     expect(frame.groups).toHaveLength(0);
     expect(frame.pods.filter((glyph) => glyph.size !== 'quiet')).toHaveLength(30);
   });
@@ -208,15 +208,15 @@ describe('level of detail', () => {
     [3000, 100],
   ])('keeps the marks few: %i Pods on %i machines', (pods, nodes) => {
     const here = bench();
-    draw(here, crowd(pods, nodes));
+    draw(here, manyPods(pods, nodes));
     expect(here.svg.querySelectorAll('*').length).toBeLessThan(2500);
   });
 
   it('opens a group under the lens, and only what is in view of it', () => {
     const scale = 5;
-    const group = frameOf(crowd(300, 3)).groups[0];
+    const group = frameOf(manyPods(300, 3)).groups[0];
     const view = { x: group?.box.x ?? 0, y: group?.box.y ?? 0, width: 120, height: 90 };
-    const frame = frameOf(crowd(300, 3), { ...wide, scale, view });
+    const frame = frameOf(manyPods(300, 3), { ...wide, scale, view });
     const opened = frame.pods.filter((glyph) => glyph.size === 'small');
     expect(opened.length).toBeGreaterThan(5);
     expect(opened.length).toBeLessThanOrEqual(120);
@@ -231,7 +231,7 @@ describe('level of detail', () => {
         [300, 3],
         [3000, 100],
       ] as const) {
-        const frame = frameOf(crowd(pods, nodes), viewport);
+        const frame = frameOf(manyPods(pods, nodes), viewport);
         const shown = new Set([
           ...frame.pods.map((each) => each.key),
           ...frame.dots.map((each) => each.uid),
@@ -239,7 +239,7 @@ describe('level of detail', () => {
         const own = [...shown].filter((uid) => uid.startsWith('uid-web-'));
         expect(own).toHaveLength(
           new Set(
-            crowd(pods, nodes)
+            manyPods(pods, nodes)
               .pods.filter((each) => each.namespace === 'default')
               .map((each) => each.uid),
           ).size,
@@ -323,7 +323,7 @@ describe('more Services than the sky has room for', () => {
 });
 
 it('a small Pod of a StatefulSet has its whole name', () => {
-  const update = crowd(24, 2);
+  const update = manyPods(24, 2);
   const own = update.pods.filter(({ namespace }) => namespace === 'default');
   const pods = own.map((pod, index) => ({ ...pod, name: `web-${index}`, look: 'ready' as const }));
   const here = bench();
@@ -443,7 +443,7 @@ describe('cards', () => {
   });
 
   it('show the text of their labels on a phone', () => {
-    draw(bench(), crowd(8, 2), narrow);
+    draw(bench(), manyPods(8, 2), narrow);
     expect(texts('.flag .pair')).toEqual(Array(8).fill('app=web'));
   });
 });

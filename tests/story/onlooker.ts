@@ -9,7 +9,7 @@ import { ENGLISH } from '../../src/scene/fixtures/english.ts';
 import type { Frame, Shape } from '../../src/scene/frame.ts';
 import { type Box, overlaps } from '../../src/scene/geometry.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
-import { overlayIn } from '../../src/scene/overlay/overlay.ts';
+import { createOverlay } from '../../src/scene/overlay/overlay.ts';
 import { widthOf } from '../../src/scene/overlay/shapes.ts';
 import type { Observer } from '../../src/worker/observer/observer.ts';
 
@@ -71,7 +71,7 @@ export class Onlooker {
         const attention = {
           unfolded: new Set<string>(),
           speech: ENGLISH,
-          overlay: overlayIn(words),
+          overlay: createOverlay(words),
         };
         const frame = compose(model, { width, height, scale: 1, view }, attention);
         for (const flaw of flawsOf(frame)) this.flaws.add(`${width}x${height}: ${flaw}`);

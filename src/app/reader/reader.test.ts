@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { justOpened, midRollout, nodeLost } from '../../scene/fixtures/moments.ts';
+import { justOpened, midRollout, nodeLost } from '../../scene/fixtures/sample-states.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { hueOf } from '../../scene/text.ts';
 import type { GoalView, Shortfall, ViewUpdate, Tick } from '../../worker/protocol.ts';

@@ -3,7 +3,7 @@
  * what a cluster does by itself, then through what its owner does with it.
  */
 import type { SceneModel } from '../../scene/model.ts';
-import { isSystem, matches } from '../../scene/text.ts';
+import { isSystem, matchesSelector } from '../../scene/text.ts';
 import {
   type Fault,
   isForCluster,
@@ -50,7 +50,8 @@ const steps: readonly Step[] = [
       ? 'done'
       : pod && { text: words.tryDelete, command: `kubectl delete pod ${pod.name}` },
   ({ did, model, deployment: { name, selector }, words }) =>
-    did('expose ') || [...model.services.values()].some((each) => matches(each.selector, selector))
+    did('expose ') ||
+    [...model.services.values()].some((each) => matchesSelector(each.selector, selector))
       ? 'done'
       : { text: words.tryExpose, command: `kubectl expose deployment ${name} --port=80` },
   relabel,

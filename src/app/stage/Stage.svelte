@@ -1,13 +1,13 @@
 <script lang="ts">
   /** The stage: the picture, its camera, and what pointing at it means. */
   import { onMount, untrack } from 'svelte';
-  import type { Frame, Shelf } from '../../scene/frame.ts';
-  import { actingIn } from '../../scene/acting.ts';
+  import type { Frame, CardArea } from '../../scene/frame.ts';
+  import { activeComponentCheck } from '../../scene/active-component.ts';
   import { compose } from '../../scene/compose.ts';
-  import { around, type Box } from '../../scene/geometry.ts';
+  import { boundingBox, type Box } from '../../scene/geometry.ts';
   import { OPEN_SCALE } from '../../scene/pack.ts';
-  import type { Picture } from '../../scene/picture.ts';
-  import { createPicture } from '../../scene/picture.ts';
+  import type { SceneRenderer } from '../../scene/renderer.ts';
+  import { createRenderer } from '../../scene/renderer.ts';
   import { flagsOf } from '../../scene/text.ts';
   import Icon from '../Icon.svelte';
   import { settings } from '../settings.svelte.ts';
@@ -33,7 +33,7 @@
   let svg: SVGSVGElement;
   let dots: HTMLCanvasElement;
   let flights: HTMLCanvasElement;
-  let picture: Picture | undefined;
+  let picture: SceneRenderer | undefined;
   let camera: Camera | undefined;
   let frame: Frame | undefined;
   let width = $state(0);
@@ -51,7 +51,7 @@
 
   const CROWD = 60;
   const CROWD_FRAME_MS = 40;
-  let shelf: Shelf | undefined;
+  let shelf: CardArea | undefined;
   let composedAt = 0;
   /** Real ms that drawing may take of one frame: style, layout and paint come on top. */
   const DRAW_MS = 5;
@@ -121,7 +121,7 @@
   async function fetchShelf(): Promise<void> {
     if (isShelfAsked) return;
     isShelfAsked = true;
-    ({ shelf } = await import('../../scene/shelf/shelf.ts'));
+    ({ cardArea: shelf } = await import('../../scene/shelf/card-area.ts'));
     picture?.add(shelf.layer);
     drawn = '';
   }
@@ -153,18 +153,18 @@
       flights: model.flights,
       isStill: !playback.isPlaying,
       isReduced: settings.isMotionReduced,
-      isActing: actingIn(model.story.at(-1), world.now),
+      isActing: activeComponentCheck(model.story.at(-1), world.now),
     });
   }
 
   onMount(() => {
-    picture = createPicture({ svg, dots, flights });
+    picture = createRenderer({ svg, dots, flights });
     camera = new Camera(svg, (shot, isByHand) => {
       if (isByHand) {
         isZoomed = true;
         hide();
       }
-      picture?.aim(shot);
+      picture?.setCamera(shot);
       isFar = shot.k < 0.72;
     });
     const observer = new ResizeObserver(() => resize());
@@ -232,7 +232,7 @@
   export function lookAt(keys: readonly string[], closest = 1.4): void {
     const boxes = keys.flatMap((key) => frame?.places.get(key) ?? []);
     if (boxes.length === 0) return showAll();
-    const box = around(boxes);
+    const box = boundingBox(boxes);
     isZoomed = true;
     camera?.to(shotOf(box, width - covered, height, closest), settings.isMotionReduced);
   }

@@ -6,11 +6,11 @@ import type {
   PodView,
   ServiceView,
 } from '../../worker/protocol.ts';
-import { idleComputers } from '../../scene/compose.ts';
+import { idleNodeCount } from '../../scene/compose.ts';
 import { componentKey, machineKey } from '../../scene/frame.ts';
 import type { SceneModel } from '../../scene/model.ts';
-import { inOrder } from '../../scene/tanks.ts';
-import { badness, isSystem } from '../../scene/text.ts';
+import { sortMachines } from '../../scene/machine-boxes.ts';
+import { severityOf, isSystem } from '../../scene/text.ts';
 import type { Words } from '../words/en.ts';
 
 export interface Branch {
@@ -38,7 +38,7 @@ export function outline(
   more?: (machine: MachineView) => Branch[],
 ): Branch[] {
   const pods = [...model.pods.values()];
-  const machines = inOrder(model.machines.values()).map((machine) =>
+  const machines = sortMachines(model.machines.values()).map((machine) =>
     machineBranch(
       machine,
       pods.filter((pod) => pod.node === machine.name),
@@ -49,7 +49,7 @@ export function outline(
   const owners = [...model.owners.values()].filter((each) => !isSystem(each.namespace));
   const services = [...model.services.values()].filter((each) => !isSystem(each.namespace));
   const waiting = pods.filter((pod) => pod.node === undefined);
-  const idle = idleComputers(model);
+  const idle = idleNodeCount(model);
   return [
     {
       id: 'machines',
@@ -106,7 +106,7 @@ function podBranches(pods: readonly PodView[], words: Words): Branch[] {
   const sorted = pods.toSorted(
     (a, b) =>
       Number(isSystem(a.namespace)) - Number(isSystem(b.namespace)) ||
-      badness(b.look) - badness(a.look) ||
+      severityOf(b.look) - severityOf(a.look) ||
       (a.name < b.name ? -1 : 1),
   );
   const shown = sorted.slice(0, PODS_MAX).map((pod) => podBranch(pod, words));

@@ -1,7 +1,7 @@
 /** What the overlay shows of a machine, in words: for the stage's tree and for the inspector. */
 import { memberKey } from '../../scene/frame.ts';
-import { quorumOf, verdictOf } from '../../scene/overlay/quorum.ts';
-import { stepKey, stepNews, stepTitle } from '../../scene/overlay/rail.ts';
+import { quorumOf, quorumStatus } from '../../scene/overlay/quorum.ts';
+import { stepKey, describeStep, stepTitle } from '../../scene/overlay/kubeadm-steps.ts';
 import type { InventoryView, KubeadmRun, MachineView } from '../../worker/protocol.ts';
 import type { SetupWords } from '../words/setup.en.ts';
 
@@ -53,7 +53,7 @@ function raftSection(
   const quorum = quorumOf(all);
   const { role, raft } = quorum?.members.find((each) => each.name === name) ?? {};
   if (quorum === undefined || role === undefined || raft === undefined) return undefined;
-  const { standing, ways } = verdictOf(quorum, words);
+  const { standing, variants: ways } = quorumStatus(quorum, words);
   const chosen = quorum.members.filter((each) => each.raft?.member === raft.vote);
   return {
     id: 'raft',
@@ -74,7 +74,7 @@ const runSection = (machine: string, run: KubeadmRun, words: SetupWords): Sectio
     key: stepKey(machine, step.name),
     text: `${stepTitle(run, step.name, words)}: ${words.stepStates[step.state]}`,
     isAmiss: step.state === 'failed',
-    note: stepNews(run, step, words),
+    note: describeStep(run, step, words),
     quotes: [...step.images, ...step.files, ...step.objects],
   })),
 });

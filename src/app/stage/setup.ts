@@ -1,5 +1,5 @@
 /** All that the page needs of the overlay, in one piece: fetched when a machine first calls for it. */
-import { overlayIn } from '../../scene/overlay/overlay.ts';
+import { createOverlay } from '../../scene/overlay/overlay.ts';
 import type { MachineView } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
 import { setupWords } from '../words/setup.en.ts';
@@ -12,7 +12,7 @@ export { figures as layer } from '../../scene/overlay/layer.ts';
 const spoken = () => words.chinese?.setupWords ?? setupWords;
 
 /** In the language of now. */
-export const overlay = () => overlayIn(spoken());
+export const overlay = () => createOverlay(spoken());
 
 /** For the inspector. */
 export const sections = (machine: MachineView): Section[] =>

@@ -1,5 +1,5 @@
 /** What sentences on building a cluster and on Raft read from an activity, in any language. */
-import { clip } from '../../scene/text.ts';
+import { truncateEnd } from '../../scene/text.ts';
 import type {
   Activity,
   RaftActivityType,
@@ -22,7 +22,7 @@ export const fact = <T extends string = string>({ facts }: Activity, name: strin
 
 /** The beginning of what a program has said: the console and the inspector have all of it. */
 export const problemOf = (activity: Activity): Mark =>
-  code(clip(fact(activity, 'problem'), 140, 1));
+  code(truncateEnd(fact(activity, 'problem'), 140, 1));
 
 export const packagesOf = (activity: Activity, comma: string): Phrase =>
   fact(activity, 'names')

@@ -1,5 +1,5 @@
 /** English strings for cluster setup and for etcd's elections, in the cluster view and the inspector. */
-import type { OverlaySpeech } from '../../scene/overlay/speech.ts';
+import type { OverlayMessages } from '../../scene/overlay/messages.ts';
 import type {
   Awaited,
   KubeadmStep,
@@ -11,7 +11,7 @@ import type {
 /** An action and its reason. */
 export type Deed = readonly [what: string, why: string];
 
-export interface SetupWords extends OverlaySpeech {
+export interface SetupWords extends OverlayMessages {
   readonly settingReasons: Readonly<Record<SettingView['name'], string>>;
   readonly packageMeanings: Readonly<Record<PackageView['name'], string>>;
   readonly notReadyReasons: Readonly<Record<NotReadyReason['cause'], string>>;

@@ -1,5 +1,5 @@
 /** Building blocks for the narration's sentences, shared by both languages. */
-import { fit, hueOf } from '../../scene/text.ts';
+import { truncateMiddle, hueOf } from '../../scene/text.ts';
 import type { Activity, ActivityType, NarratedObject } from '../../worker/protocol.ts';
 
 /** A marked piece of a sentence: who acts, what it is about, or a word that a machine reads. */
@@ -56,7 +56,7 @@ export function nameOf({ kind, name, isGenerated }: NarratedObject): string {
 }
 
 export const shortName = (name: string | number | undefined): string =>
-  fit(String(name ?? ''), NAME_MOST, 1);
+  truncateMiddle(String(name ?? ''), NAME_MOST, 1);
 
 export const mark = (thing: NarratedObject): Mark => ({
   text: nameOf(thing),

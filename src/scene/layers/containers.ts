@@ -1,26 +1,26 @@
-/** Inside a capsule: the anchor (the pause process), and a square for each container. */
+/** Draws the inside of a Pod's capsule: an anchor for the pause process, a square per container. */
 import type { ContainerView } from '../../worker/protocol.ts';
 import type { PodGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
-import { join, part, say, set } from '../layer.ts';
-import { SANS_11, TROUBLE, badness, fit } from '../text.ts';
+import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
+import { SANS_11, PROBLEM_SEVERITY, severityOf, truncateMiddle } from '../text.ts';
 import { WIDE, waitOf } from './rings.ts';
 
 export const containers: Layer = {
   name: 'containers',
   draw(root, frame) {
-    join(root, 'inner', frame.pods.filter(showsInsides), drawInner);
+    joinGlyphs(root, 'inner', frame.pods.filter(showsContainers), drawInner);
   },
 };
 
-/** A medium capsule has room for its insides, or for a ring, or for the word for what is wrong. */
-export const showsInsides = (glyph: PodGlyph): boolean =>
+/** Whether a capsule shows its containers. A medium one has no room beside a ring or an error. */
+export const showsContainers = (glyph: PodGlyph): boolean =>
   glyph.size === 'large' ||
   (glyph.size === 'medium' &&
     glyph.box.width > WIDE &&
     waitOf(glyph) === undefined &&
-    badness(glyph.pod.look) < TROUBLE);
+    severityOf(glyph.pod.look) < PROBLEM_SEVERITY);
 
 const ANCHOR =
   'M0-5.2a1.7 1.7 0 1 1-.01 0M0-1.8V5.4M-3.2.2H3.2M-5 2.2C-4.6 4.4-2.4 5.6 0 5.6S4.6 4.4 5 2.2';
@@ -28,15 +28,15 @@ const ANCHOR =
 function drawInner(g: SVGGElement, { box, size, pod }: PodGlyph): void {
   const isLarge = size === 'large';
   if (g.getAttribute('data-size') !== size) g.replaceChildren();
-  set(g, {
+  setAttrs(g, {
     transform: `translate(${round(box.x)},${round(box.y)})`,
     'data-size': size,
     'data-look': pod.look,
   });
   const y = isLarge ? 32.5 : 26;
-  const anchor = part(g, 'path', 'anchor');
+  const anchor = childOf(g, 'path', 'anchor');
   const hasAnchor = pod.pausePid !== undefined;
-  set(anchor, {
+  setAttrs(anchor, {
     d: ANCHOR,
     transform: `translate(${isLarge ? 24 : round(box.width - 17)},${isLarge ? y : 26})`,
     'data-state': hasAnchor ? 'holding' : 'none',
@@ -75,23 +75,23 @@ function drawContainer(
   container: ContainerView,
   place: { x: number; y: number; room: number; isInit: boolean },
 ): void {
-  set(g, {
+  setAttrs(g, {
     transform: `translate(${round(place.x)},${round(place.y)})`,
     'data-look': container.look,
     'data-init': place.isInit ? 'yes' : undefined,
   });
   const side = place.room > 0 ? 12 : 9;
-  set(part(g, 'rect', 'outline'), { width: side, height: side, rx: 3.5 });
-  set(part(g, 'rect', 'core'), {
+  setAttrs(childOf(g, 'rect', 'outline'), { width: side, height: side, rx: 3.5 });
+  setAttrs(childOf(g, 'rect', 'core'), {
     x: side / 2 - 2.5,
     y: side / 2 - 2.5,
     width: 5,
     height: 5,
     rx: 1.6,
   });
-  const name = part(g, 'text', 'name');
-  set(name, { x: 17, y: 10 });
+  const name = childOf(g, 'text', 'name');
+  setAttrs(name, { x: 17, y: 10 });
   const again = container.restarts > 0 ? ` ↻${container.restarts}` : '';
   const room = place.room - again.length * SANS_11;
-  say(name, place.room > 20 ? `${fit(container.name, room, SANS_11)}${again}` : '');
+  setText(name, place.room > 20 ? `${truncateMiddle(container.name, room, SANS_11)}${again}` : '');
 }

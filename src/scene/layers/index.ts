@@ -1,29 +1,29 @@
-/** The layers, from the bottom of the sea to what is pointed at. */
+/** The layers, from back to front. */
 import type { Layer } from '../layer.ts';
 import { containers } from './containers.ts';
 import { focus } from './focus.ts';
 import { groups } from './groups.ts';
 import { labels } from './labels.ts';
 import { controlPlaneLinks, selectors, ownerLines, uses } from './lines.ts';
-import { machines, rims } from './machines.ts';
+import { machines, namePlates } from './machines.ts';
 import { notes } from './notes.ts';
 import { components } from './components.ts';
 import { owners } from './owners.ts';
 import { pods } from './pods.ts';
 import { rings } from './rings.ts';
 import { services } from './services.ts';
-import { waterline } from './waterline.ts';
+import { resourceLevels } from './resource-levels.ts';
 import { wires } from './wires.ts';
 
 export const layers: readonly Layer[] = [
   wires,
   machines,
-  waterline,
+  resourceLevels,
   ownerLines,
   selectors,
   uses,
   controlPlaneLinks,
-  rims,
+  namePlates,
   components,
   notes,
   groups,

@@ -1,9 +1,11 @@
-/** Labels as flags on the rim: the same pair has the same hue everywhere on the page. */
+/**
+ * Draws a Pod's labels as flags on its top edge. A label has the same hue everywhere on the page.
+ */
 import type { PodGlyph } from '../frame.ts';
 import { type Point, round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
-import { join, part, say, set } from '../layer.ts';
-import { MONO_11, clip, fit, flagsOf, isSystem } from '../text.ts';
+import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
+import { MONO_11, truncateEnd, truncateMiddle, flagsOf, isSystem } from '../text.ts';
 
 export const labels: Layer = {
   name: 'labels',
@@ -12,15 +14,15 @@ export const labels: Layer = {
       ({ size, pod, box }) => size !== 'quiet' && box.height > 14 && !isSystem(pod.namespace),
     );
     const flagged = shown.filter(({ pod }) => flagsOf(pod.labels).length > 0);
-    join(root, 'flags', flagged, drawFlags);
+    joinGlyphs(root, 'flags', flagged, drawFlags);
     const versioned = shown.filter(({ version }) => version !== undefined);
-    join(root, 'version', versioned, drawVersion);
+    joinGlyphs(root, 'version', versioned, drawVersion);
   },
 };
 
 /** Places a Pod's version: at the left of the rim, or instead of the name in a small capsule. */
 function versionPlate({ box, size, version }: PodGlyph): Point & { text: string; width: number } {
-  const text = clip(version?.text ?? '', box.width - 20);
+  const text = truncateEnd(version?.text ?? '', box.width - 20);
   const width = text.length * MONO_11 + 10;
   if (size === 'small') return { text, width, x: (box.width - width) / 2, y: box.height / 2 - 7 };
   return { text, width, x: size === 'large' ? 16 : 8, y: -8 };
@@ -29,14 +31,14 @@ function versionPlate({ box, size, version }: PodGlyph): Point & { text: string;
 function drawVersion(g: SVGGElement, glyph: PodGlyph): void {
   const { box, version } = glyph;
   const { text, width, x, y } = versionPlate(glyph);
-  set(g, {
+  setAttrs(g, {
     transform: `translate(${round(box.x + x)},${round(box.y + y)})`,
     'data-new': version?.isNew === true ? '' : undefined,
   });
-  set(part(g, 'rect', 'plate'), { width: round(width), height: 14, rx: 4 });
-  const said = part(g, 'text', 'text');
-  set(said, { x: 5, y: 10.8 });
-  say(said, text);
+  setAttrs(childOf(g, 'rect', 'plate'), { width: round(width), height: 14, rx: 4 });
+  const element = childOf(g, 'text', 'text');
+  setAttrs(element, { x: 5, y: 10.8 });
+  setText(element, text);
 }
 
 /** The width of a flag that shows only its colour. */
@@ -47,7 +49,7 @@ const READABLE = 7;
 /** Draws a Pod's labels from the right of its rim: with their text as far as there is room. */
 function drawFlags(g: SVGGElement, glyph: PodGlyph): void {
   const { box, size, pod } = glyph;
-  set(g, { transform: `translate(${round(box.x)},${round(box.y)})`, 'data-look': pod.look });
+  setAttrs(g, { transform: `translate(${round(box.x)},${round(box.y)})`, 'data-look': pod.look });
   const version = glyph.version === undefined || size === 'small' ? undefined : versionPlate(glyph);
   const left = version === undefined ? 8 : version.x + version.width + 2;
   let right = box.width - (size === 'large' ? 16 : 10);
@@ -56,7 +58,7 @@ function drawFlags(g: SVGGElement, glyph: PodGlyph): void {
     const room = size === 'small' ? 0 : right - left - 12;
     // Only the first label is worth cutting.
     const least = wanted.length === 0 ? Math.min(READABLE, whole.length) : whole.length;
-    const text = room >= least * MONO_11 ? fit(whole, room) : '';
+    const text = room >= least * MONO_11 ? truncateMiddle(whole, room) : '';
     const width = text === '' ? BLANK : text.length * MONO_11 + 12;
     if (wanted.length > 0 && right - width < left) break;
     wanted.push({ text, hue, width, x: right - width });
@@ -83,16 +85,16 @@ function flagAt(g: SVGGElement, index: number): Element {
 }
 
 function drawFlag(g: Element, flag: Flag, height: number): void {
-  set(g, {
+  setAttrs(g, {
     transform: `translate(${round(flag.x)},${round(-height / 2 - 1)})`,
     'data-hue': flag.hue,
   });
   const w = round(flag.width);
   const notch = height / 3;
-  set(part(g, 'path', 'cloth'), {
+  setAttrs(childOf(g, 'path', 'cloth'), {
     d: `M0 0H${w}L${round(w - notch)} ${height / 2}L${w} ${height}H0Z`,
   });
-  const text = part(g, 'text', 'pair');
-  set(text, { x: 4, y: 10.5 });
-  say(text, flag.text);
+  const text = childOf(g, 'text', 'pair');
+  setAttrs(text, { x: 4, y: 10.5 });
+  setText(text, flag.text);
 }

@@ -1,13 +1,13 @@
-/** Owner lines and selector lines: straight where wanted and actual differ, else they hang. */
+/** Draws relation lines: straight where desired and actual state differ, otherwise curved. */
 import type { LineGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
-import { join, part, set } from '../layer.ts';
+import { joinGlyphs, childOf, setAttrs } from '../layer.ts';
 
 const layerOf = (name: string, kind: LineGlyph['kind']): Layer => ({
   name,
   draw(root, frame) {
-    join(
+    joinGlyphs(
       root,
       kind,
       frame.lines.filter((line) => line.kind === kind),
@@ -22,7 +22,7 @@ export const uses = layerOf('uses', 'uses');
 export const controlPlaneLinks = layerOf('control-plane-links', 'watches');
 
 function drawLine(g: SVGGElement, line: LineGlyph): void {
-  set(g, {
+  setAttrs(g, {
     'data-tense': line.isTense ? 'yes' : 'no',
     'data-hue': line.hue,
     'data-look': line.look,
@@ -32,7 +32,7 @@ function drawLine(g: SVGGElement, line: LineGlyph): void {
   const end = past ?? to;
   const reach = (end.y - from.y) * (line.isTense && line.kind === 'owns' ? 0.15 : 0.55);
   const lean = line.isTense && line.kind === 'owns' ? (end.x - from.x) * 0.15 : 0;
-  set(part(g, 'path', 'line'), {
+  setAttrs(childOf(g, 'path', 'line'), {
     d:
       `M${round(from.x)} ${round(from.y)}C${round(from.x + lean)} ${round(from.y + (sag ?? reach))} ` +
       `${round(end.x - lean)} ${round(end.y + (sag ?? -reach))} ${round(end.x)} ${round(end.y)}` +
@@ -42,5 +42,5 @@ function drawLine(g: SVGGElement, line: LineGlyph): void {
     'stroke-width': line.weight,
   });
   if (line.kind === 'selects')
-    set(part(g, 'circle', 'hook'), { cx: round(to.x), cy: round(to.y), r: 2.6 });
+    setAttrs(childOf(g, 'circle', 'hook'), { cx: round(to.x), cy: round(to.y), r: 2.6 });
 }

@@ -1,28 +1,28 @@
-/** Tanks: glass that is open above, where owner lines come in; and the plates on their feet. */
+/** Draws the machine boxes, open at the top where owner lines enter, and their name plates. */
 import type { MachineView } from '../../worker/protocol.ts';
-import type { MachineGlyph, Speech } from '../frame.ts';
+import type { MachineGlyph, SceneMessages } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
-import { join, part, say, set } from '../layer.ts';
-import { MONO_11, SANS_11, fit, fullest, sansWidth, wrapWords } from '../text.ts';
+import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
+import { MONO_11, SANS_11, truncateMiddle, firstFitting, sansWidth, wrapWords } from '../text.ts';
 
 export const machines: Layer = {
   name: 'machines',
-  draw: (root, frame) => join(root, 'machine', frame.machines, drawGlass),
+  draw: (root, frame) => joinGlyphs(root, 'machine', frame.machines, drawBox),
 };
 
-export const rims: Layer = {
+export const namePlates: Layer = {
   name: 'rims',
   draw(root, frame) {
     const written = frame.machines.filter(({ detail }) => detail !== 'speck');
-    join(root, 'plate', written, drawPlate);
+    joinGlyphs(root, 'plate', written, drawPlate);
   },
 };
 
-function mark(g: SVGGElement, glyph: MachineGlyph): void {
+function setMachineAttrs(g: SVGGElement, glyph: MachineGlyph): void {
   const { box, machine, detail } = glyph;
   if (g.getAttribute('data-detail') !== detail) g.replaceChildren();
-  set(g, {
+  setAttrs(g, {
     transform: `translate(${round(box.x)},${round(box.y)})`,
     'data-role': machine.role,
     'data-detail': detail,
@@ -31,27 +31,27 @@ function mark(g: SVGGElement, glyph: MachineGlyph): void {
   });
 }
 
-function drawGlass(g: SVGGElement, glyph: MachineGlyph): void {
+function drawBox(g: SVGGElement, glyph: MachineGlyph): void {
   const { box, machine, detail } = glyph;
-  mark(g, glyph);
+  setMachineAttrs(g, glyph);
   const [width, height] = [round(box.width), round(box.height)];
   if (detail !== 'full' || machine.role === 'workstation') {
     const size = { width, height, rx: detail === 'full' ? 14 : 9 };
-    set(part(g, 'rect', 'glass'), size);
-    set(part(g, 'rect', 'rim'), size);
+    setAttrs(childOf(g, 'rect', 'glass'), size);
+    setAttrs(childOf(g, 'rect', 'rim'), size);
   } else {
-    const walls = vessel(width, height);
-    set(part(g, 'path', 'glass'), { d: `${walls}Z` });
-    set(part(g, 'path', 'shine'), { d: `M7 26V${round(height * 0.62)}` });
-    set(part(g, 'path', 'rim'), { d: walls });
+    const walls = openBoxPath(width, height);
+    setAttrs(childOf(g, 'path', 'glass'), { d: `${walls}Z` });
+    setAttrs(childOf(g, 'path', 'shine'), { d: `M7 26V${round(height * 0.62)}` });
+    setAttrs(childOf(g, 'path', 'rim'), { d: walls });
   }
   if (machine.role === 'workstation') drawScreen(g, glyph);
 }
 
 const CORNER = 18;
 
-/** Two walls with a lip each, and a floor. */
-function vessel(width: number, height: number): string {
+/** Returns the path of a box that is open at the top: two sides and a bottom. */
+function openBoxPath(width: number, height: number): string {
   const [side, low] = [round(width - CORNER), round(height - CORNER)];
   return (
     `M-5 0Q0 0 0 7V${low}Q0 ${height} ${CORNER} ${height}` +
@@ -60,43 +60,43 @@ function vessel(width: number, height: number): string {
 }
 
 function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
-  const { box, machine, detail, speech } = glyph;
-  mark(g, glyph);
+  const { box, machine, detail, messages: speech } = glyph;
+  setMachineAttrs(g, glyph);
   const isFull = detail === 'full';
   const isNarrow = box.width < (machine.role === 'workstation' ? 100 : 180);
   const edge = !isFull ? 8 : isNarrow ? 10 : 16;
   const room = box.width - 2 * edge;
-  // On a tank's foot; above the laptop's screen.
+  // The name is at the bottom of a machine box, but above the laptop's screen.
   const isBelow = isFull && machine.role !== 'workstation';
   const y = isBelow ? round(box.height - 11) : isFull ? 23 : 16;
   const letter = isFull ? 7.4 : 6.4;
   const status = glyph.isPlain
     ? ''
-    : statusWord(machine, speech, room - machine.name.length * letter - 12);
-  const name = part(g, 'text', 'name');
-  set(name, { x: edge, y });
+    : statusText(machine, speech, room - machine.name.length * letter - 12);
+  const name = childOf(g, 'text', 'name');
+  setAttrs(name, { x: edge, y });
   const left = room - (status === '' ? 0 : status.length * SANS_11 + 12);
-  const text = fit(machine.name, left, letter);
-  say(name, text);
-  const word = part(g, 'text', 'status');
-  set(word, { x: round(box.width - edge), y });
-  say(word, status);
-  const facts = part(g, 'text', 'facts');
+  const text = truncateMiddle(machine.name, left, letter);
+  setText(name, text);
+  const word = childOf(g, 'text', 'status');
+  setAttrs(word, { x: round(box.width - edge), y });
+  setText(word, status);
+  const facts = childOf(g, 'text', 'facts');
   const start = text.length * letter + 12;
-  set(facts, { x: round(edge + start), y });
+  setAttrs(facts, { x: round(edge + start), y });
   const { length } = glyph.facts;
-  const ways = glyph.facts.map((_, index) => glyph.facts.slice(0, length - index).join('  '));
+  const variants = glyph.facts.map((_, index) => glyph.facts.slice(0, length - index).join('  '));
   const { reserved = [] } = glyph;
-  const both = reserved.map((way) => [...glyph.facts, way].join('  '));
+  const both = reserved.map((variant) => [...glyph.facts, variant].join('  '));
   // The dots of an address are narrower than `sansWidth` assumes.
   const slack = glyph.facts.includes(machine.ip) ? 14 : 0;
-  const said = fullest([...both, ...reserved, ...ways, ''], left - start + slack);
-  say(facts, said);
+  const parts = firstFitting([...both, ...reserved, ...variants, ''], left - start + slack);
+  setText(facts, parts);
   const isNode = isBelow && machine.nodeStatus !== undefined;
-  const hasRoom = status === '' && start + sansWidth(`${said} Node`) <= left;
-  const kind = part(g, 'text', 'kind');
-  set(kind, { x: round(box.width - edge), y });
-  say(kind, isNode && hasRoom ? 'Node' : '');
+  const hasRoom = status === '' && start + sansWidth(`${parts} Node`) <= left;
+  const kind = childOf(g, 'text', 'kind');
+  setAttrs(kind, { x: round(box.width - edge), y });
+  setText(kind, isNode && hasRoom ? 'Node' : '');
 }
 
 function nodeState({ machine }: MachineGlyph): string {
@@ -106,45 +106,45 @@ function nodeState({ machine }: MachineGlyph): string {
 }
 
 /**
- * What `kubectl get nodes` says, and whether there is power: the two agree only after a while. A
- * healthy node needs no word.
+ * Returns the Node's status and the power and cable state, which disagree for a while after a
+ * fault. Returns '' for a healthy node.
  */
-function statusWord(
+function statusText(
   { nodeStatus = '', isOn, isCableCut }: MachineView,
-  speech: Speech,
+  speech: SceneMessages,
   room: number,
 ): string {
-  const said = nodeStatus.split(',').filter((word) => word !== 'Ready');
-  if (!isOn) said.push(speech.off);
-  if (isCableCut) said.push(speech.cut);
-  const last = said.at(-1) ?? '';
+  const parts = nodeStatus.split(',').filter((word) => word !== 'Ready');
+  if (!isOn) parts.push(speech.off);
+  if (isCableCut) parts.push(speech.cut);
+  const last = parts.at(-1) ?? '';
   const short = last === 'SchedulingDisabled' ? speech.cordoned : last;
-  return last === '' ? '' : fullest([said.filter(Boolean).join(' · '), short], room);
+  return last === '' ? '' : firstFitting([parts.filter(Boolean).join(' · '), short], room);
 }
 
 const LINE = 15;
 const ROWS = 5;
 
-/** What was typed at a prompt, or where the browser is. */
+/** Formats a typed command with a prompt. A URL is left as it is. */
 const shownOf = (typed: string): string => (/^https?:/.test(typed) ? typed : `$ ${typed}`);
 
-/** The learner's own machine: on its screen, what was typed last. */
+/** Draws the laptop's screen with the last typed command. */
 function drawScreen(g: SVGGElement, { box, typed }: MachineGlyph): void {
   const top = 34;
   const [width, height] = [box.width - 28, box.height - top - 12];
   const isShown = height >= 28;
   const screen = { x: 14, y: top, width: round(width), height: round(Math.max(0, height)), rx: 7 };
-  set(part(g, 'rect', 'screen'), { ...screen, visibility: isShown ? undefined : 'hidden' });
+  setAttrs(childOf(g, 'rect', 'screen'), { ...screen, visibility: isShown ? undefined : 'hidden' });
   const characters = Math.floor((width - 14) / MONO_11);
   const room = Math.min(ROWS, Math.floor((height - 8) / LINE));
   const lines = isShown ? wrapWords(shownOf(typed ?? ''), characters, room) : [];
   for (let row = 0; row < ROWS; row += 1) {
-    const text = part(g, 'text', `prompt row-${row}`);
-    set(text, { x: 22, y: top + 18 + row * LINE });
-    say(text, lines[row] ?? '');
+    const text = childOf(g, 'text', `prompt row-${row}`);
+    setAttrs(text, { x: 22, y: top + 18 + row * LINE });
+    setText(text, lines[row] ?? '');
   }
   const end = typed === undefined ? '$ '.length : (lines.at(-1)?.length ?? 0);
-  set(part(g, 'rect', 'cursor'), {
+  setAttrs(childOf(g, 'rect', 'cursor'), {
     x: round(22 + Math.min(end, characters) * MONO_11),
     y: top + 8 + Math.max(0, lines.length - 1) * LINE,
     width: isShown ? 6 : 0,

@@ -1,18 +1,18 @@
-/** Rings that count down a wait with a known end: back-off, grace, pull. Set by the clock alone. */
+/** Draws countdown rings for waits with a known end: back-off, grace period, image pull. */
 import type { Wait } from '../../worker/protocol.ts';
 import type { PodGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
-import { join, part, say, set } from '../layer.ts';
+import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
 
-/** A capsule of middle size that is no wider has its words, and no more. */
+/** A medium capsule up to this width has room only for its text. */
 export const WIDE = 103;
 
-/** The wait that a Pod's ring shows: its own end first, then its containers'. */
+/** Returns the wait that a Pod's ring shows: its grace period, or else a container's wait. */
 export const waitOf = ({ pod }: PodGlyph): Wait | undefined =>
   pod.grace ?? pod.containers.find((each) => each.wait !== undefined)?.wait;
 
-/** Where there is no room for one, the state's own form and word must do. */
+/** Whether a Pod has a wait, and room for a ring. */
 export const hasRing = (glyph: PodGlyph): boolean =>
   (glyph.size === 'large' || (glyph.size === 'medium' && glyph.box.width > WIDE)) &&
   waitOf(glyph) !== undefined;
@@ -21,11 +21,11 @@ export const rings: Layer = {
   name: 'rings',
   draw(root, frame) {
     const waiting = frame.pods.filter((glyph) => hasRing(glyph));
-    join(root, 'ring', waiting, drawRing);
+    joinGlyphs(root, 'ring', waiting, drawRing);
   },
 };
 
-/** Beside the words. */
+/** Returns the ring's transform, which puts it beside the text. */
 function placeOf({ box, size }: PodGlyph): string {
   const middle = box.y + box.height / 2;
   if (size === 'large') return `translate(${round(box.x + box.width - 22)},${round(middle + 8)})`;
@@ -37,32 +37,34 @@ function drawRing(g: SVGGElement, glyph: PodGlyph): void {
   const wait = waitOf(glyph) as Wait;
   const radius = size === 'large' ? 11 : 8;
   if (g.getAttribute('data-radius') !== `${radius}`) g.replaceChildren();
-  set(g, {
+  setAttrs(g, {
     transform: placeOf(glyph),
     'data-look': pod.look,
     'data-since': wait.since,
     'data-until': wait.until,
     'data-radius': radius,
   });
-  set(part(g, 'circle', 'track'), { r: radius });
-  set(part(g, 'circle', 'left'), { r: radius, transform: 'rotate(-90)' });
-  if (size === 'large') set(part(g, 'text', 'seconds'), { y: 4 });
+  setAttrs(childOf(g, 'circle', 'track'), { r: radius });
+  setAttrs(childOf(g, 'circle', 'left'), { r: radius, transform: 'rotate(-90)' });
+  if (size === 'large') setAttrs(childOf(g, 'text', 'seconds'), { y: 4 });
 }
 
 const STEPS = 60;
 
-/** Turns the rings to this moment; touches the page only when a ring moved by a step. */
-export function turnRings(root: Element, now: number): void {
+/** Updates the rings for the time `now`. Writes to the DOM only when a ring moves by a step. */
+export function updateRings(root: Element, now: number): void {
   for (const g of root.querySelectorAll('g.ring')) {
     const since = Number(g.getAttribute('data-since'));
     const until = Number(g.getAttribute('data-until'));
-    const around = 2 * Math.PI * Number(g.getAttribute('data-radius'));
+    const circumference = 2 * Math.PI * Number(g.getAttribute('data-radius'));
     const share = Math.min(1, Math.max(0, (until - now) / Math.max(1, until - since)));
     const stepped = Math.round(share * STEPS) / STEPS;
-    const arc = part(g, 'circle', 'left');
-    set(arc, { 'stroke-dasharray': `${round(around * stepped)} ${round(around)}` });
+    const arc = childOf(g, 'circle', 'left');
+    setAttrs(arc, {
+      'stroke-dasharray': `${round(circumference * stepped)} ${round(circumference)}`,
+    });
     const seconds = g.querySelector('text.seconds');
-    if (seconds !== null) say(seconds, secondsLeft(until - now));
+    if (seconds !== null) setText(seconds, secondsLeft(until - now));
   }
 }
 

@@ -1,16 +1,18 @@
-/** The network's cable: a trunk under the tanks, a drop to each; a cut one has a gap. */
+/**
+ * Draws the network cables: a trunk under the machines and a cable to each. A cut one has a gap.
+ */
 import type { WireGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
-import { join, part, set } from '../layer.ts';
+import { joinGlyphs, childOf, setAttrs } from '../layer.ts';
 
 export const wires: Layer = {
   name: 'wires',
-  draw: (root, frame) => join(root, 'wire', frame.wires, drawWire),
+  draw: (root, frame) => joinGlyphs(root, 'wire', frame.wires, drawWire),
 };
 
 function drawWire(g: SVGGElement, wire: WireGlyph): void {
-  set(g, {
+  setAttrs(g, {
     'data-cut': wire.cut === undefined ? 'no' : 'yes',
     'data-power': wire.isOff ? 'off' : 'on',
   });
@@ -22,13 +24,13 @@ function drawWire(g: SVGGElement, wire: WireGlyph): void {
     cut &&
     `M${round(from.x)} ${round(from.y)}V${round(cut.y - 4)}` +
       `M${round(to.x)} ${round(cut.y + 4)}V${round(to.y)}`;
-  set(part(g, 'path', 'cable'), { d: torn ?? whole });
-  const ends = part(g, 'path', 'ends');
+  setAttrs(childOf(g, 'path', 'cable'), { d: torn ?? whole });
+  const ends = childOf(g, 'path', 'ends');
   const frayed =
     cut &&
     `M${round(cut.x - 5)} ${round(cut.y - 2)}l5-2l5 2` +
       `M${round(cut.x - 5)} ${round(cut.y + 2)}l5 2l5-2`;
-  set(ends, { d: frayed });
+  setAttrs(ends, { d: frayed });
   if (wire.key.startsWith('drop/'))
-    set(part(g, 'circle', 'plug'), { cx: round(from.x), cy: round(from.y), r: 3.5 });
+    setAttrs(childOf(g, 'circle', 'plug'), { cx: round(from.x), cy: round(from.y), r: 3.5 });
 }

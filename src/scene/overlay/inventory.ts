@@ -1,6 +1,6 @@
 /**
- * A machine that is no node yet: its operating system is the ground, with the settings that matter;
- * on it are the places of the packages that a node needs, empty until they are installed.
+ * Draws a machine that is not a node yet: its operating system settings at the bottom, and above
+ * them a tile for each package that a node needs, empty until it is installed.
  */
 import type {
   InventoryView,
@@ -10,16 +10,25 @@ import type {
 } from '../../worker/protocol.ts';
 import type { MachineGlyph, Shape } from '../frame.ts';
 import type { Box } from '../geometry.ts';
-import { countdown, fitted, flow, rect, sign, type Standing, text, widthOf } from './shapes.ts';
-import type { OverlaySpeech } from './speech.ts';
+import {
+  countdown,
+  fitText,
+  flow,
+  rect,
+  statusIcon,
+  type Status,
+  text,
+  widthOf,
+} from './shapes.ts';
+import type { OverlayMessages } from './messages.ts';
 
-/** Nothing of a cluster runs on it, so its tank is free to show what it has. */
+/** Whether no cluster component runs on a machine, so that its box can show its inventory. */
 export const isBare = ({ inventory, nodeStatus, components }: MachineView): boolean =>
   inventory !== undefined &&
   nodeStatus === undefined &&
   components.every(({ name }) => name === 'containerd' || name === 'kubelet');
 
-const STANDINGS: Readonly<Record<PackageView['state'], Standing>> = {
+const PACKAGE_STATUS: Readonly<Record<PackageView['state'], Status>> = {
   absent: 'void',
   fetching: 'busy',
   installed: 'good',
@@ -29,12 +38,12 @@ const STANDINGS: Readonly<Record<PackageView['state'], Standing>> = {
   'no-cri': 'bad',
 };
 
-const standingOf = ({ isFit }: SettingView): Standing => (isFit ? 'good' : 'warn');
+const settingStatus = ({ isFit }: SettingView): Status => (isFit ? 'good' : 'warn');
 
-/** In as much detail as the tank has room for. */
+/** Returns the inventory's shapes, in as much detail as the box has room for. */
 export function inventoryShapes(
   { machine, box, detail }: MachineGlyph,
-  speech: OverlaySpeech,
+  messages: OverlayMessages,
 ): Shape[] {
   const { inventory } = machine;
   if (inventory === undefined || !machine.isOn) return [];
@@ -46,14 +55,22 @@ export function inventoryShapes(
     width: box.width - 2 * pad,
     height: box.height - top - foot,
   };
-  return strata(inventory, room, speech) ?? list(inventory, room, speech) ?? signs(inventory, room);
+  return (
+    fullLayout(inventory, room, messages) ??
+    listLayout(inventory, room, messages) ??
+    iconLayout(inventory, room)
+  );
 }
 
 const LINE = 20;
 const TILE = 42;
 const GAP = 6;
 
-function strata(inventory: InventoryView, room: Box, speech: OverlaySpeech): Shape[] | undefined {
+function fullLayout(
+  inventory: InventoryView,
+  room: Box,
+  messages: OverlayMessages,
+): Shape[] | undefined {
   const { settings, packages, system } = inventory;
   const height = (settings.length + 1) * LINE + 14;
   const ground = { ...room, y: room.y + room.height - height - GAP, height };
@@ -67,48 +84,48 @@ function strata(inventory: InventoryView, room: Box, speech: OverlaySpeech): Sha
     text(
       'strong',
       lineAt(0, 10),
-      fitted([system, system.replace(/ (\(.*|LTS)/, '')], room.width - 20),
+      fitText([system, system.replace(/ (\(.*|LTS)/, '')], room.width - 20),
     ),
     ...settings.flatMap((setting, i) => [
-      sign(standingOf(setting), lineAt(i + 1, 14)),
+      statusIcon(settingStatus(setting), lineAt(i + 1, 14)),
       text(
         setting.isFit ? 'soft' : 'warn',
         lineAt(i + 1, 26),
-        fitted([speech.setting(setting), setting.name], room.width - 30),
+        fitText([messages.setting(setting), setting.name], room.width - 30),
       ),
     ]),
     ...packages.flatMap((each, i) => {
       const x = room.x + (i % columns) * (width + GAP);
       const y = ground.y - (Math.floor(i / columns) + 1) * (TILE + GAP);
-      return tile(each, { x, y, width, height: TILE }, speech);
+      return tile(each, { x, y, width, height: TILE }, messages);
     }),
   ];
 }
 
-function tile(item: PackageView, box: Box, speech: OverlaySpeech): Shape[] {
+function tile(item: PackageView, box: Box, messages: OverlayMessages): Shape[] {
   const { name, state, wait, isHeld } = item;
-  const standing = STANDINGS[state];
+  const standing = PACKAGE_STATUS[state];
   const at = (x: number, y: number) => ({ x: box.x + x, y: box.y + y });
   const version = item.version.replace(/-.*/, '');
   const beside = box.width - 42 - widthOf(name, 'mono');
   return [
     rect(`tile ${standing}`, box, 10),
-    wait === undefined ? sign(standing, at(14, 21)) : countdown(at(14, 21), 5, wait),
+    wait === undefined ? statusIcon(standing, at(14, 21)) : countdown(at(14, 21), 5, wait),
     text(state === 'absent' ? 'mono soft' : 'mono strong', at(26, 13), name),
-    text('soft', at(26, 29), fitted([speech.packageStates[state]], box.width - 30)),
+    text('soft', at(26, 29), fitText([messages.packageStates[state]], box.width - 30)),
     text(
       'soft end',
       at(box.width - 10, 13),
-      fitted([isHeld ? `${version} · ${speech.held}` : version, version, ''], beside),
+      fitText([isHeld ? `${version} · ${messages.held}` : version, version, ''], beside),
     ),
   ];
 }
 
-/** Packages as small tiles, and the names of the settings under them. */
-function list(
+/** Returns the medium layout: packages as small tiles, with the settings' names below. */
+function listLayout(
   { packages, settings, system }: InventoryView,
   room: Box,
-  speech: OverlaySpeech,
+  messages: OverlayMessages,
 ): Shape[] | undefined {
   const isLow = room.height < 100;
   const [height, line] = isLow ? [17, 14] : [20, 16];
@@ -121,8 +138,10 @@ function list(
     height,
     { x: 3, y: 3 },
   );
-  // A tick beside `swap` alone would say that there is some.
-  const labels = settings.map((each) => (each.name === 'swap' ? speech.setting(each) : each.name));
+  // A tick beside the word `swap` alone would suggest that swap is on.
+  const labels = settings.map((each) =>
+    each.name === 'swap' ? messages.setting(each) : each.name,
+  );
   const y = (tiles.at(-1)?.y ?? room.y) + height + (isLow ? 2 : 6);
   const below = { ...room, y, height: room.y + room.height - y };
   const names = flow(
@@ -134,45 +153,49 @@ function list(
   if (tiles.length + names.length < packages.length + settings.length) return undefined;
   const end = (names.at(-1)?.y ?? y) + line;
   const spare = room.y + room.height - end;
-  // It lies on the floor, on the name of the system if there is room for that.
+  // The list sits at the bottom, above the system's name if there is room for that.
   const hasSystem = spare >= line + 4;
   const sunk = hasSystem ? spare - line - 4 : spare / 2;
-  const named = (name: string, standing: Standing, box: Box): Shape[] => {
+  const named = (name: string, standing: Status, box: Box): Shape[] => {
     const middle = box.y + sunk + box.height / 2;
     return [
-      sign(standing, { x: box.x + 8, y: middle }),
+      statusIcon(standing, { x: box.x + 8, y: middle }),
       text(standing === 'good' ? '' : standing, { x: box.x + 15, y: middle }, name),
     ];
   };
   return [
     ...packages.flatMap(({ name, state }, i) => {
       const box = tiles[i] as Box;
-      const standing = STANDINGS[state];
+      const standing = PACKAGE_STATUS[state];
       return [
         rect(`tile ${standing}`, { ...box, y: box.y + sunk }, 6),
         ...named(name, standing, box),
       ];
     }),
-    ...settings.flatMap((each, i) => named(labels[i] ?? '', standingOf(each), names[i] as Box)),
+    ...settings.flatMap((each, i) => named(labels[i] ?? '', settingStatus(each), names[i] as Box)),
     text(
       'soft',
       { x: room.x + 4, y: end + sunk + 10 },
-      hasSystem ? fitted([system], room.width - 4) : '',
+      hasSystem ? fitText([system], room.width - 4) : '',
     ),
   ];
 }
 
-/** A sign for each, and the name of the first that is amiss: the inspector has the rest. */
-function signs({ packages, settings }: InventoryView, room: Box): Shape[] {
+/** Returns the smallest layout: an icon per item, and the name of the first problem. */
+function iconLayout({ packages, settings }: InventoryView, room: Box): Shape[] {
   const all = [
-    ...settings.map((each) => ({ name: each.name, standing: standingOf(each) })),
-    ...packages.map(({ name, state }) => ({ name, standing: STANDINGS[state] })),
+    ...settings.map((each) => ({ name: each.name, standing: settingStatus(each) })),
+    ...packages.map(({ name, state }) => ({ name, standing: PACKAGE_STATUS[state] })),
   ];
   const step = Math.min(16, room.width / all.length);
   const y = room.y + room.height / 2;
-  const amiss = all.find(({ standing }) => standing !== 'good');
+  const problem = all.find(({ standing }) => standing !== 'good');
   return [
-    ...all.map(({ standing }, i) => sign(standing, { x: room.x + 4 + i * step, y: y - 7 })),
-    text(amiss?.standing ?? '', { x: room.x, y: y + 6 }, fitted([amiss?.name ?? ''], room.width)),
+    ...all.map(({ standing }, i) => statusIcon(standing, { x: room.x + 4 + i * step, y: y - 7 })),
+    text(
+      problem?.standing ?? '',
+      { x: room.x, y: y + 6 },
+      fitText([problem?.name ?? ''], room.width),
+    ),
   ];
 }

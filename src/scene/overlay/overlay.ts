@@ -1,66 +1,69 @@
 /**
- * What the stage shows of the cluster's own making and keeping: bare machines, kubeadm, why a Node is
- * NotReady, and Raft. It shares the sky with the learner's things, and adds figures to a frame.
+ * The overlay for cluster setup and health: bare machines, kubeadm, NotReady causes and Raft. It
+ * shares the owner area with the user's objects, and adds figures to a frame.
  */
 import type { MachineView } from '../../worker/protocol.ts';
 import {
-  type Attention,
+  type ViewState,
   componentKey,
   type ComponentGlyph,
   type Figure,
   type Frame,
   type MachineGlyph,
   type Overlay,
-  type SkyRooms,
+  type OwnerAreaBounds,
 } from '../frame.ts';
 import { type Box, overlaps } from '../geometry.ts';
 import type { SceneModel } from '../model.ts';
-import { boardFigures, leaderDot } from './board.ts';
+import { raftBoardFigures, leaderDot } from './raft-board.ts';
 import { inventoryShapes, isBare } from './inventory.ts';
-import { type Quorum, quorumOf, verdictOf } from './quorum.ts';
-import { railFigures } from './rail.ts';
+import { type Quorum, quorumOf, quorumStatus } from './quorum.ts';
+import { kubeadmFigures } from './kubeadm-steps.ts';
 import { placeInRows } from './rows.ts';
-import { fitted, text } from './shapes.ts';
-import type { OverlaySpeech } from './speech.ts';
+import { fitText, text } from './shapes.ts';
+import type { OverlayMessages } from './messages.ts';
 import { memberShapes, tagShapes } from './status.ts';
 
-/** The overlay in a language. */
-export const overlayIn = (speech: OverlaySpeech): Overlay => ({
-  placeTanks: placeInRows,
+/** Creates the overlay with the texts of one language. */
+export const createOverlay = (messages: OverlayMessages): Overlay => ({
+  placeMachines: placeInRows,
   needsSide: (model) =>
-    [...model.machines.values()].some((each) => each.raft || isNews(each, model)),
-  share(model, rooms, attention) {
+    [...model.machines.values()].some((each) => each.raft || hasRecentRun(each, model)),
+  share(model, rooms, viewState) {
     const quorum = quorumOf([...model.machines.values()]);
-    const runner = runnerOf(model, rooms.isEmpty, attention);
+    const runner = runnerOf(model, rooms.isEmpty, viewState);
     const isAsked =
-      !attention.selected?.includes('/step/') &&
-      model.machines.get(machineIn(attention.selected))?.raft !== undefined;
+      !viewState.selected?.includes('/step/') &&
+      model.machines.get(machineIn(viewState.selected))?.raft !== undefined;
     const { rail, board, sky } = divide(rooms, runner !== undefined, quorum !== undefined, isAsked);
     const figures = [
       ...(rail && runner?.kubeadm
-        ? railFigures(runner.name, runner.kubeadm, rail, attention, speech)
+        ? kubeadmFigures(runner.name, runner.kubeadm, rail, viewState, messages)
         : []),
-      ...(board && quorum ? boardFigures(quorum, board, speech) : []),
+      ...(board && quorum ? raftBoardFigures(quorum, board, messages) : []),
     ];
-    return { sky, finish: (frame) => finish(frame, figures, quorum, speech) };
+    return { ownerArea: sky, finish: (frame) => finish(frame, figures, quorum, messages) };
   },
 });
 
 const machineIn = (key = ''): string => key.split('/')[1] ?? '';
 
-/** kubeadm runs there, or has ended without a Ready Node and nothing has been typed since. */
-function isNews({ kubeadm: run }: MachineView, { ticks, now }: SceneModel): boolean {
+/** Whether kubeadm is running, or has ended without a Ready Node and nothing was typed since. */
+function hasRecentRun({ kubeadm: run }: MachineView, { ticks, now }: SceneModel): boolean {
   if (run === undefined) return false;
   if (run.state === 'running') return true;
   if (run.state === 'done' && (run.isSettled || !/init|join/.test(run.command))) return false;
   return !ticks.some(({ kind, at }) => kind === 'input' && at > run.changedAt && at <= now);
 }
 
-/** Whose run is shown. While the sky is empty, one that has not led to a Ready Node yet stays. */
+/**
+ * Returns the machine whose kubeadm run is shown. While the owner area is empty, a run stays until
+ * its Node is Ready.
+ */
 function runnerOf(
   model: SceneModel,
   isEmpty: boolean,
-  { selected }: Attention,
+  { selected }: ViewState,
 ): MachineView | undefined {
   const all = [...model.machines.values()]
     .filter(({ kubeadm }) => kubeadm !== undefined)
@@ -69,33 +72,41 @@ function runnerOf(
   return (
     all.find(({ kubeadm }) => kubeadm?.state === 'running') ??
     kept.find(({ name }) => selected?.startsWith('machine/') && name === machineIn(selected)) ??
-    all.find((each) => isNews(each, model)) ??
+    all.find((each) => hasRecentRun(each, model)) ??
     kept.find(({ kubeadm, nodeStatus }) => !kubeadm?.isSettled && nodeStatus !== 'Ready')
   );
 }
 
-/** Who gets which room; `sky` is what is left for the learner's things. */
+/** How the space above the machines is divided. `ownerArea` is left for the user's objects. */
 interface Division {
   readonly rail?: Box;
   readonly board?: Box;
   readonly sky?: Box;
 }
 
-/** Beside the workers less than this is no room. */
-const SIDE_LEAST = 340;
+/** The minimum usable width beside the workers. */
+const MIN_SIDE_WIDTH = 340;
 
-/** @param isAsked whether a member of etcd is selected: then its board comes before all else. */
-function divide(rooms: SkyRooms, hasRail: boolean, hasBoard: boolean, isAsked: boolean): Division {
-  const { sky, workers, tanks, isEmpty } = rooms;
+/**
+ * Divides the space.
+ * @param isAsked whether an etcd member is selected; its board then has priority.
+ */
+function divide(
+  rooms: OwnerAreaBounds,
+  hasRail: boolean,
+  hasBoard: boolean,
+  isAsked: boolean,
+): Division {
+  const { ownerArea: sky, workers, machineBoxes: tanks, isEmpty } = rooms;
   if (!hasRail && !hasBoard) return { sky };
   const y = sky.y - 8;
   const down = (x: number, width: number): Box => {
     const below = tanks.filter(({ box }) => box.x < x + width && box.x + box.width > x);
-    // The tags on their rims stay free.
+    // Leave room for the status tags on top of the machine boxes.
     return { x, y, width, height: Math.min(...below.map(({ box }) => box.y)) - 14 - y };
   };
   const whole = down(sky.x, sky.width);
-  if (workers.x - sky.x < SIDE_LEAST) {
+  if (workers.x - sky.x < MIN_SIDE_WIDTH) {
     if (hasRail && !isAsked) return { rail: whole };
     return isEmpty || isAsked ? { board: whole } : { sky };
   }
@@ -109,7 +120,7 @@ function finish(
   frame: Frame,
   above: readonly Figure[],
   quorum: Quorum | undefined,
-  speech: OverlaySpeech,
+  messages: OverlayMessages,
 ): Frame {
   const isBalanced = frame.machines.some(({ machine }) => machine.role === 'load-balancer');
   const machines = frame.machines.map((glyph): MachineGlyph => {
@@ -119,20 +130,20 @@ function finish(
     return { ...glyph, facts, isPlain: isBalanced };
   });
   const figures = [...above];
-  /** Tanks that the overlay fills by itself. */
+  /** The machine boxes whose contents the overlay draws itself. */
   const filled: Box[] = [];
   for (const glyph of machines) {
     const { machine, box, detail } = glyph;
     const member = quorum?.members.find(({ name }) => name === machine.name);
     const inside = isBare(machine)
-      ? inventoryShapes(glyph, speech)
+      ? inventoryShapes(glyph, messages)
       : member && detail === 'mini'
-        ? memberShapes(glyph, member, speech)
+        ? memberShapes(glyph, member, messages)
         : [];
     if (inside.length > 0) filled.push(box);
-    // In a crowd there is no room between the tanks.
+    // With many nodes there is no room for tags between the boxes.
     const hasTag = detail === 'full' || isBalanced || machine.inventory !== undefined;
-    const shapes = [...inside, ...(hasTag ? tagShapes(glyph, speech) : [])];
+    const shapes = [...inside, ...(hasTag ? tagShapes(glyph, messages) : [])];
     if (shapes.length > 0) figures.push({ key: `state/${machine.name}`, shapes });
   }
   const isFree = (box: Box) => !filled.some((other) => overlaps(box, other));
@@ -143,14 +154,14 @@ function finish(
   if (quorum !== undefined) {
     figures.push(leaders(quorum, frame));
     if (!above.some(({ key }) => key === 'quorum'))
-      figures.push(...shortVerdict(quorum, frame, speech));
+      figures.push(...quorumSummary(quorum, frame, messages));
   }
   const places = new Map(frame.places);
   for (const { key, box } of [...components, ...figures]) if (box) places.set(key, box);
   return { ...frame, machines, components, figures, places, dots: frame.dots.filter(isFree) };
 }
 
-/** The one program of a load balancer, where its tank has room. */
+/** Returns the glyph of a load balancer's only program, if its box has room. */
 function balancerOf({ machine, box }: MachineGlyph): ComponentGlyph[] {
   if (machine.role !== 'load-balancer' || box.height < 48) return [];
   return machine.components.map((component) => ({
@@ -162,7 +173,7 @@ function balancerOf({ machine, box }: MachineGlyph): ComponentGlyph[] {
   }));
 }
 
-/** A dot on the one of each kind that leads: etcd, scheduler, controller manager. */
+/** Returns the dots that mark the leading etcd member, scheduler and controller manager. */
 function leaders({ members }: Quorum, { components }: Frame): Figure {
   const keys = members.flatMap(({ name, role, raft }) =>
     [...(role === 'leader' ? ['etcd'] : []), ...(raft?.leases ?? [])].map((each) =>
@@ -175,23 +186,23 @@ function leaders({ members }: Quorum, { components }: Frame): Figure {
   return { key: 'leaders', shapes };
 }
 
-/** Without the board the quorum is told beside the load balancer, if nothing stands there. */
-function shortVerdict(
+/** Shows the quorum status beside the load balancer, if the board is hidden and there is room. */
+function quorumSummary(
   quorum: Quorum,
   { machines, bounds }: Frame,
-  speech: OverlaySpeech,
+  messages: OverlayMessages,
 ): Figure[] {
   const box = machines.find(({ machine }) => machine.role === 'load-balancer')?.box;
   if (box === undefined) return [];
   const x = box.x + box.width + 10;
-  // In the corner are the buttons of the lens.
+  // The zoom buttons are in the corner.
   const room = { ...box, x, width: bounds.width - x - 72 };
   if (machines.some((each) => overlaps(each.box, room))) return [];
-  const { standing, ways } = verdictOf(quorum, speech);
+  const { standing, variants: ways } = quorumStatus(quorum, messages);
   return [
     {
       key: 'quorum',
-      shapes: [text(standing, { x, y: box.y + box.height / 2 }, fitted(ways, room.width))],
+      shapes: [text(standing, { x, y: box.y + box.height / 2 }, fitText(ways, room.width))],
     },
   ];
 }

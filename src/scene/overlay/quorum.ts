@@ -1,27 +1,27 @@
-/** etcd as a whole, out of what each of its members believes. */
+/** Derives the state of the etcd cluster from the status of each member. */
 import type { MachineView, RaftView } from '../../worker/protocol.ts';
-import type { Standing } from './shapes.ts';
-import type { OverlaySpeech } from './speech.ts';
+import type { Status } from './shapes.ts';
+import type { OverlayMessages } from './messages.ts';
 
-export interface Member {
-  /** Its machine's; its address where there is no such machine. */
+export interface EtcdMember {
+  /** Its machine's name, or its address if there is no such machine. */
   readonly name: string;
   readonly role: RaftView['role'] | 'down';
-  /** It runs, and has its cable. */
+  /** Whether it is running and its cable is connected. */
   readonly isReachable: boolean;
   /** Absent until it has started. */
   readonly raft: RaftView | undefined;
 }
 
 export interface Quorum {
-  readonly members: readonly Member[];
+  readonly members: readonly EtcdMember[];
   readonly voters: number;
-  /** Voters that can be reached, and how many it takes. */
+  /** The number of reachable voters, and the number needed for a quorum. */
   readonly up: number;
   readonly needed: number;
 }
 
-/** Undefined where etcd has always been alone. Who belongs to it, the most advanced member knows. */
+/** Returns the membership according to the most advanced member. Undefined for a single etcd. */
 export function quorumOf(machines: readonly MachineView[]): Quorum | undefined {
   const runs = ({ components }: MachineView) =>
     components.some(({ name, isRunning }) => name === 'etcd' && isRunning);
@@ -31,7 +31,7 @@ export function quorumOf(machines: readonly MachineView[]): Quorum | undefined {
       .sort((a, b) => b.commitIndex - a.commitIndex)[0];
   const newest = newestOf(machines.filter(runs)) ?? newestOf(machines);
   if (newest === undefined) return undefined;
-  const memberOf = ({ id, ip }: RaftView['voters'][number]): Member => {
+  const memberOf = ({ id, ip }: RaftView['voters'][number]): EtcdMember => {
     const machine = machines.find((each) => each.ip === ip);
     const raft = machine?.raft?.member === id ? machine.raft : undefined;
     const role = machine && raft && runs(machine) ? raft.role : 'down';
@@ -53,23 +53,23 @@ export function quorumOf(machines: readonly MachineView[]): Quorum | undefined {
   };
 }
 
-/** Whether anything can be written, and ways to say so, the fullest first. */
-export function verdictOf(
+/** Returns whether etcd can accept writes, as a status and as texts, longest first. */
+export function quorumStatus(
   { members, up, voters, needed }: Quorum,
-  speech: OverlaySpeech,
-): { readonly standing: Standing; readonly ways: readonly string[] } {
-  const ways = speech.quorum(up, voters, needed);
-  if (up < needed) return { standing: 'bad', ways };
+  messages: OverlayMessages,
+): { readonly standing: Status; readonly variants: readonly string[] } {
+  const ways = messages.quorum(up, voters, needed);
+  if (up < needed) return { standing: 'bad', variants: ways };
   const isLed = members.some(({ role, isReachable }) => role === 'leader' && isReachable);
-  if (isLed) return { standing: 'good', ways };
+  if (isLed) return { standing: 'good', variants: ways };
   return {
     standing: 'warn',
-    ways: [...ways.map((way) => `${way} · ${speech.noLeader}`), speech.noLeader],
+    variants: [...ways.map((variant) => `${variant} · ${messages.noLeader}`), messages.noLeader],
   };
 }
 
-/** The tone of a role. */
-export const toneOf = (role: Member['role']): string =>
+/** Returns the CSS class for a role's colour. */
+export const roleClass = (role: EtcdMember['role']): string =>
   ({
     leader: 'good',
     candidate: 'warn',

@@ -1,14 +1,16 @@
-/** What is said at a tank: why its Node is NotReady, and what a small one has no other room for. */
+/**
+ * Status texts on a machine box: why its Node is NotReady, and what a small box has no room for.
+ */
 import type { MachineView } from '../../worker/protocol.ts';
 import type { MachineGlyph, Shape } from '../frame.ts';
-import { type Member, toneOf } from './quorum.ts';
-import { fitted, rect, text, widthOf } from './shapes.ts';
-import type { OverlaySpeech } from './speech.ts';
+import { type EtcdMember, roleClass } from './quorum.ts';
+import { fitText, rect, text, widthOf } from './shapes.ts';
+import type { OverlayMessages } from './messages.ts';
 
-/** Why a Node is NotReady; and what a machine that is one lacks for Pods to reach each other. */
-export function troublesOf(
+/** Returns why a Node is NotReady, and the settings that a node still needs for Pod networking. */
+export function machineProblems(
   { notReady, inventory, nodeStatus }: MachineView,
-  speech: OverlaySpeech,
+  speech: OverlayMessages,
 ): string[] {
   const lacking = (nodeStatus === undefined ? [] : (inventory?.settings ?? [])).filter(
     ({ name, isFit }) => !isFit && /swap|ip_forward|br_netfilter/.test(name),
@@ -16,34 +18,34 @@ export function troublesOf(
   return [...(notReady ? [speech.notReady[notReady.cause]] : []), ...lacking.map(speech.setting)];
 }
 
-/** Ways to say what is wrong, the fullest first; none when all is well. */
-function waysOf(
-  { machine, speech: { off, cut, cordoned }, isPlain }: MachineGlyph,
-  speech: OverlaySpeech,
+/** Returns variants of a machine's problem text, longest first. Empty if there is no problem. */
+function problemVariants(
+  { machine, messages: { off, cut, cordoned }, isPlain }: MachineGlyph,
+  speech: OverlayMessages,
 ): string[] {
   const { isOn, isCableCut, notReady, nodeStatus } = machine;
-  const troubles = troublesOf(machine, speech);
-  const [cause, ...others] = troubles;
+  const problems = machineProblems(machine, speech);
+  const [cause, ...others] = problems;
   const hardware = !isOn ? [off] : isCableCut ? [cut] : [];
   const plate = isPlain
     ? [...hardware, ...(nodeStatus?.includes('Disabled') ? [cordoned] : [])]
     : [];
-  const ways = notReady
+  const variants = notReady
     ? [
         [...plate, `NotReady: ${cause}`, ...others],
-        ...(isPlain ? [] : [troubles]),
+        ...(isPlain ? [] : [problems]),
         [...plate, `NotReady: ${cause}`],
         plate.length > 0 ? [...plate, 'NotReady'] : [cause],
         [plate[0] ?? 'NotReady'],
       ]
-    : [[...plate, ...troubles]];
-  return ways.map((way) => way.join(' · ')).filter(Boolean);
+    : [[...plate, ...problems]];
+  return variants.map((variant) => variant.join(' · ')).filter(Boolean);
 }
 
-/** A tag on the rim of a tank. */
-export function tagShapes(glyph: MachineGlyph, speech: OverlaySpeech): Shape[] {
+/** Returns the status tag on the top edge of a machine box. */
+export function tagShapes(glyph: MachineGlyph, speech: OverlayMessages): Shape[] {
   const { box, machine } = glyph;
-  const words = fitted(waysOf(glyph, speech), box.width - 16);
+  const words = fitText(problemVariants(glyph, speech), box.width - 16);
   if (words === '') return [];
   const tone = machine.notReady || !machine.isOn || machine.isCableCut ? 'bad' : 'warn';
   const width = widthOf(words) + 16;
@@ -54,11 +56,11 @@ export function tagShapes(glyph: MachineGlyph, speech: OverlaySpeech): Shape[] {
   ];
 }
 
-/** In a tank too small for components: what its member of etcd is. */
+/** Returns the etcd member's role and term, for a box too small for components. */
 export function memberShapes(
   { box }: MachineGlyph,
-  { role, raft }: Member,
-  speech: OverlaySpeech,
+  { role, raft }: EtcdMember,
+  speech: OverlayMessages,
 ): Shape[] {
   const at = (y: number) => ({ x: box.x + 8, y: box.y + y });
   const term =
@@ -67,10 +69,10 @@ export function memberShapes(
       : [`${speech.term(raft.term)} · #${raft.lastIndex}`, speech.term(raft.term)];
   return [
     text(
-      `strong ${toneOf(role)}`,
+      `strong ${roleClass(role)}`,
       at(27),
-      fitted([`etcd ${speech.roles[role]}`, speech.roles[role]], box.width - 12),
+      fitText([`etcd ${speech.roles[role]}`, speech.roles[role]], box.width - 12),
     ),
-    text('soft', at(41), fitted(term, box.width - 12)),
+    text('soft', at(41), fitText(term, box.width - 12)),
   ];
 }

@@ -1,16 +1,16 @@
-/** The picture on the page: SVG for objects, two canvases over it for what swarms and moves. */
+/** The renderer: SVG for objects, with two canvases over it for Pod dots and moving messages. */
 import { select } from 'd3-selection';
 import type { Flight } from '../worker/protocol.ts';
 import type { Camera, Palette } from './canvas.ts';
-import { aim, clear, drawDots, isInSight, readPalette } from './canvas.ts';
+import { applyCamera, clearCanvas, drawDots, isFlightVisible, readPalette } from './canvas.ts';
 import { showFlights } from './flight-canvas.ts';
 import { flightPlanner } from './flights.ts';
 import type { Frame } from './frame.ts';
 import type { Point } from './geometry.ts';
 import { layers } from './layers/index.ts';
-import { turnRings } from './layers/rings.ts';
+import { updateRings } from './layers/rings.ts';
 import type { Layer, Root } from './layer.ts';
-import { drawFor, set } from './layer.ts';
+import { drawWithBudget, setAttrs } from './layer.ts';
 
 export interface Surfaces {
   readonly svg: SVGSVGElement;
@@ -18,34 +18,36 @@ export interface Surfaces {
   readonly flights: HTMLCanvasElement;
 }
 
-export interface Moment {
+export interface AnimationState {
   readonly now: number;
   readonly flights: readonly Flight[];
   readonly isStill: boolean;
   readonly isReduced: boolean;
-  /** Whether a component does what is being told. */
+  /** Whether a component acts in the current narration sentence. */
   readonly isActing: (machine: string, component: string) => boolean;
 }
 
-export interface Picture {
+export interface SceneRenderer {
   /**
-   * Draws a frame: what changed since the last one. Stops after about so many real ms and gives
-   * whether all of it is drawn: if not, the same frame can be drawn on.
+   * Draws the changes since the last frame, for at most about `ms` real ms. Returns whether it
+   * finished; if not, call it again with the same frame.
    */
   draw(frame: Frame, ms?: number): boolean;
-  /** Sets everything that follows from the clock: drops, rings, glows. Gives whether it is another moment. */
-  tick(moment: Moment): boolean;
-  aim(camera: Camera): void;
+  /**
+   * Updates all that depends on the clock: flights, rings, highlights. Returns false if unchanged.
+   */
+  tick(state: AnimationState): boolean;
+  setCamera(camera: Camera): void;
   resize(width: number, height: number, ratio: number): void;
   /** Reads the colours of the theme again. */
   restyle(): void;
-  /** Draws more from now on, over the rest. */
+  /** Adds a layer on top of the others. */
   add(layer: Layer): void;
-  /** The key of what lies at a point of the stage (pixels from its corner). */
+  /** Returns the uid of the Pod dot at a point, given in pixels from the view's corner. */
   hit(at: Point): string | undefined;
 }
 
-export function createPicture(surfaces: Surfaces): Picture {
+export function createRenderer(surfaces: Surfaces): SceneRenderer {
   const root = select(surfaces.svg).append('g').attr('class', 'camera') as unknown as Root;
   const planeOf = (layer: Layer) => ({
     layer,
@@ -59,18 +61,18 @@ export function createPicture(surfaces: Surfaces): Picture {
   let palette: Palette = {};
   let ratio = 1;
   let size = { width: 0, height: 0 };
-  /** The moment that is shown; none when what lies under it has changed. */
-  let shown: Moment | undefined;
+  /** The state that was last drawn. Undefined if the frame or the camera has changed since. */
+  let shown: AnimationState | undefined;
   surfaces.flights.hidden = true;
   let hadActors = false;
 
   function redrawDots(): void {
     shown = undefined;
-    // A canvas costs as much to show when it is empty.
+    // An empty canvas costs as much to composite as a full one, so hide it.
     surfaces.dots.hidden = frame === undefined || frame.dots.length === 0;
     if (frame === undefined || surfaces.dots.hidden) return;
-    clear(dotsContext);
-    aim(dotsContext, camera, ratio);
+    clearCanvas(dotsContext);
+    applyCamera(dotsContext, camera, ratio);
     drawDots(dotsContext, frame.dots, palette);
   }
 
@@ -80,28 +82,33 @@ export function createPicture(surfaces: Surfaces): Picture {
       const hadDots = (frame?.dots.length ?? 0) > 0;
       frame = next;
       shown = undefined;
-      const isWhole = drawFor(ms, () => {
+      const isWhole = drawWithBudget(ms, () => {
         for (const { layer, plane } of planes) layer.draw(plane, next);
       });
       if (isOther && (hadDots || next.dots.length > 0)) redrawDots();
       return isWhole;
     },
-    tick(moment) {
-      if (frame === undefined || isSame(moment, shown)) return false;
-      shown = moment;
-      turnRings(surfaces.svg, moment.now);
-      const actors = actorsIn(frame, moment.isActing);
-      if (actors.length > 0 || hadActors) glow(surfaces.svg, actors);
+    tick(state) {
+      if (frame === undefined || isSame(state, shown)) return false;
+      shown = state;
+      updateRings(surfaces.svg, state.now);
+      const actors = actorsIn(frame, state.isActing);
+      if (actors.length > 0 || hadActors) highlight(surfaces.svg, actors);
       hadActors = actors.length > 0;
-      const flights = moment.flights.filter((flight) => isInSight(flight, moment.now));
-      const told = moment.isStill ? [...frame.pods, ...frame.owners, ...frame.services] : [];
-      const sight = { ...size, ratio, camera, palette };
-      showFlights(surfaces.flights, planFlights(flights, frame), sight, { ...moment, told });
+      const flights = state.flights.filter((flight) => isFlightVisible(flight, state.now));
+      const told = state.isStill ? [...frame.pods, ...frame.owners, ...frame.services] : [];
+      const view = { ...size, ratio, camera, palette };
+      showFlights(surfaces.flights, planFlights(flights, frame), view, {
+        ...state,
+        obstacles: told,
+      });
       return true;
     },
-    aim(next) {
+    setCamera(next) {
       camera = next;
-      set(root.node() as Element, { transform: `translate(${next.x},${next.y}) scale(${next.k})` });
+      setAttrs(root.node() as Element, {
+        transform: `translate(${next.x},${next.y}) scale(${next.k})`,
+      });
       redrawDots();
     },
     resize(width, height, nextRatio) {
@@ -126,11 +133,11 @@ export function createPicture(surfaces: Surfaces): Picture {
   };
 }
 
-const isSame = (one: Moment, other: Moment | undefined): boolean =>
+const isSame = (one: AnimationState, other: AnimationState | undefined): boolean =>
   (['now', 'flights', 'isStill', 'isReduced'] as const).every((key) => one[key] === other?.[key]);
 
-/** Keys of who acts; where no component is drawn that does, its machine lights up. */
-function actorsIn({ components, machines }: Frame, isActing: Moment['isActing']): string[] {
+/** Returns the keys of the acting components, or of their machines if they are not drawn. */
+function actorsIn({ components, machines }: Frame, isActing: AnimationState['isActing']): string[] {
   const lit = components.flatMap(({ key, component: { name } }) =>
     isActing(key.split('/')[1] ?? '', name) ? [key] : [],
   );
@@ -139,19 +146,19 @@ function actorsIn({ components, machines }: Frame, isActing: Moment['isActing'])
     const programs =
       role === 'workstation' ? ['kubectl'] : machine.components.map((each) => each.name);
     const acts = programs.some((program) => isActing(name, program));
-    const isTold = lit.some((other) => other.startsWith(`component/${name}/`));
-    if (acts && !isTold) lit.push(key);
+    const hasLitComponent = lit.some((other) => other.startsWith(`component/${name}/`));
+    if (acts && !hasLitComponent) lit.push(key);
   }
   return lit;
 }
 
-function glow(root: Element, actors: readonly string[]): void {
+function highlight(root: Element, actors: readonly string[]): void {
   for (const element of root.querySelectorAll('[data-acting]')) {
     if (!actors.includes(element.getAttribute('data-key') ?? ''))
-      set(element, { 'data-acting': undefined });
+      setAttrs(element, { 'data-acting': undefined });
   }
   for (const key of actors) {
     const element = root.querySelector(`[data-key="${key}"]:is(.component, .machine)`);
-    if (element !== null) set(element, { 'data-acting': '' });
+    if (element !== null) setAttrs(element, { 'data-acting': '' });
   }
 }

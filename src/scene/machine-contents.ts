@@ -1,59 +1,59 @@
-/** What is in each tank: Pods, the control plane's components, and the row along its floor. */
+/** The layout inside a machine box: Pods, control plane components, and the footer. */
 import type { ResourceLevel, PodView } from '../worker/protocol.ts';
 import type {
-  Attention,
+  ViewState,
   MachineGlyph,
   NoteGlyph,
   ComponentGlyph,
   PodGlyph,
-  Speech,
+  SceneMessages,
   Viewport,
 } from './frame.ts';
-import { isLow, machineKey } from './frame.ts';
+import { isShortBox, machineKey } from './frame.ts';
 import { type Box, overlaps } from './geometry.ts';
 import type { SceneModel } from './model.ts';
-import { PILL_HEIGHT, pills, placeComponents } from './components.ts';
-import type { Context, Packed } from './pack.ts';
+import { PILL_HEIGHT, placeDaemons, placeComponents } from './components.ts';
+import type { PackContext, PackedPods } from './pack.ts';
 import { packDots, packPods } from './pack.ts';
-import type { Tank } from './tanks.ts';
+import type { MachineBox } from './machine-boxes.ts';
 import { isSystem } from './text.ts';
 
-/** Under the open top of a tank: room for the flags of the first Pods. */
+/** The space at the top of a machine box, for the labels of the first Pods. */
 const RIM = 20;
-/** On its foot: the name, and over it what the cluster itself runs there. */
+/** The height of the name plate at the bottom. The footer is above it. */
 const PLATE = 28;
-const footOf = (box: Box): number => PLATE + (isLow(box) ? 0 : PILL_HEIGHT);
-/** Whether a low tank is a worker's that can show its daemons while its Pods leave the room. */
-const hasSpareFloor = ({ box, machine, detail }: Tank): boolean =>
-  detail === 'full' && machine.role === 'worker' && isLow(box) && box.height >= 120;
-/** The most that the control plane's components take, so that they stay where they are. */
-const COMPONENTS_MOST = 150;
+const footerHeight = (box: Box): number => PLATE + (isShortBox(box) ? 0 : PILL_HEIGHT);
+/** Whether a short worker box can show its daemons if its Pods leave enough room. */
+const hasSpareFooter = ({ box, machine, detail }: MachineBox): boolean =>
+  detail === 'full' && machine.role === 'worker' && isShortBox(box) && box.height >= 120;
+/** The maximum height of the control plane's components, so that they do not move. */
+const MAX_COMPONENTS_HEIGHT = 150;
 /** The width of a node's daemons when the kubelet and kube-proxy are named. */
 const DAEMONS_WIDTH = 152;
-/** From this share on it matters how full a machine is. */
+/** The reserved share of a machine is shown from this value on. */
 const FULL = 0.6;
 
 const isOwn = ({ namespace }: PodView): boolean => !isSystem(namespace);
 
-export interface Inside extends Packed {
+export interface MachineContents extends PackedPods {
   readonly machines: MachineGlyph[];
   readonly components: ComponentGlyph[];
   readonly notes: NoteGlyph[];
 }
 
-export function fillTanks(
+export function placeMachineContents(
   model: SceneModel,
-  tanks: readonly Tank[],
+  machineBoxes: readonly MachineBox[],
   viewport: Viewport,
-  attention: Attention,
-): Inside {
+  viewState: ViewState,
+): MachineContents {
   const byNode = new Map<string, PodView[]>();
   for (const pod of model.pods.values()) {
     const list = byNode.get(pod.node ?? '');
     if (list === undefined) byNode.set(pod.node ?? '', [pod]);
     else list.push(pod);
   }
-  const inside: Inside = {
+  const contents: MachineContents = {
     machines: [],
     components: [],
     pods: [],
@@ -62,119 +62,121 @@ export function fillTanks(
     notes: [],
   };
   const typed = model.ticks.findLast(({ kind, at }) => kind === 'input' && at <= model.now)?.what;
-  // An address of a machine matters when a Service opens a port on it.
+  // A machine's address matters when a Service opens a node port.
   const hasPorts = [...model.services.values()].some(({ type }) => /^(Node|Load)/.test(type));
-  const homes = tanks.flatMap(({ machine: { name, role } }) =>
+  const homes = machineBoxes.flatMap(({ machine: { name, role } }) =>
     role === 'worker' ? [byNode.get(name)?.filter(isOwn).length ?? 0] : [],
   );
-  for (const tank of tanks) {
-    const { name, role } = tank.machine;
-    const isOpen = attention.unfolded.has(name);
-    const glyph = machineGlyph(tank, attention.speech, isOpen, hasPorts);
+  for (const machineBox of machineBoxes) {
+    const { name, role } = machineBox.machine;
+    const isOpen = viewState.expanded.has(name);
+    const glyph = machineGlyph(machineBox, viewState.messages, isOpen, hasPorts);
     const isLaptop = role === 'workstation' && typed !== undefined;
-    inside.machines.push(isLaptop ? { ...glyph, typed } : glyph);
+    contents.machines.push(isLaptop ? { ...glyph, typed } : glyph);
     const context = {
       machine: name,
       homes: Math.max(1, homes.length),
       fullest: Math.max(0, ...homes),
       owners: model.owners,
       lens: viewport,
-      speech: attention.speech,
+      speech: viewState.messages,
     };
-    fillTank(tank, byNode.get(name) ?? [], context, isOpen, inside);
+    fillMachineBox(machineBox, byNode.get(name) ?? [], context, isOpen, contents);
   }
-  return inside;
+  return contents;
 }
 
-function fillTank(
-  tank: Tank,
+function fillMachineBox(
+  machineBox: MachineBox,
   pods: readonly PodView[],
-  context: Context,
+  context: PackContext,
   isOpen: boolean,
-  inside: Inside,
+  contents: MachineContents,
 ): void {
-  const { box, machine } = tank;
+  const { box, machine } = machineBox;
   if (machine.role === 'workstation') return;
-  if (tank.detail !== 'full') {
-    const head = tank.detail === 'mini' ? 24 : 6;
+  if (machineBox.detail !== 'full') {
+    const head = machineBox.detail === 'mini' ? 24 : 6;
     const room = {
       x: box.x + 8,
       y: box.y + head,
       width: box.width - 14,
       height: box.height - head - 6,
     };
-    inside.dots.push(...packDots(pods, room, (pod) => !isOwn(pod)));
+    contents.dots.push(...packDots(pods, room, (pod) => !isOwn(pod)));
     return;
   }
-  const quiet = pods.filter((pod) => !isOwn(pod));
+  const systemPods = pods.filter((pod) => !isOwn(pod));
   const own = isOpen ? pods : pods.filter(isOwn);
   const pad = 14;
   const x = box.x + pad;
   const width = box.width - 2 * pad;
-  const floor = {
+  const footer = {
     x: x - 6,
-    y: box.y + box.height - footOf(box),
+    y: box.y + box.height - footerHeight(box),
     width: width + 12,
     height: PILL_HEIGHT,
   };
-  const top = box.y + (isLow(box) ? 10 : RIM + 4);
-  let bottom = floor.y - (isLow(box) ? 2 : 8);
-  const left = isLow(box) ? floor.x : placeSystemPods(machine.name, quiet, floor, isOpen, inside);
+  const top = box.y + (isShortBox(box) ? 10 : RIM + 4);
+  let bottom = footer.y - (isShortBox(box) ? 2 : 8);
+  const left = isShortBox(box)
+    ? footer.x
+    : placeSystemPods(machine.name, systemPods, footer, isOpen, contents);
   const isControlPlane = machine.role === 'control-plane';
-  // Where Pods may come, room is kept for them: the components need not move.
+  // Keep room for Pods unless the node is tainted, so that the components need not move later.
   const isShut = own.length === 0 && machine.taints.some((taint) => taint.endsWith(':NoSchedule'));
-  const height = Math.min(COMPONENTS_MOST, (bottom - top) * (isShut ? 1 : 0.55));
-  const room = { x: floor.x, y: bottom - height, width: floor.width, height };
-  inside.components.push(
-    ...placeComponents(tank, room, { ...floor, width: left - floor.x }, isOpen),
+  const height = Math.min(MAX_COMPONENTS_HEIGHT, (bottom - top) * (isShut ? 1 : 0.55));
+  const room = { x: footer.x, y: bottom - height, width: footer.width, height };
+  contents.components.push(
+    ...placeComponents(machineBox, room, { ...footer, width: left - footer.x }, isOpen),
   );
   if (isControlPlane) bottom -= height + 12;
   const packed = packPods(own, { x, y: top, width, height: Math.max(30, bottom - top) }, context);
-  inside.pods.push(...packed.pods);
-  inside.groups.push(...packed.groups);
-  inside.dots.push(...packed.dots);
-  const spare = { ...floor, y: floor.y - PILL_HEIGHT };
+  contents.pods.push(...packed.pods);
+  contents.groups.push(...packed.groups);
+  contents.dots.push(...packed.dots);
+  const spare = { ...footer, y: footer.y - PILL_HEIGHT };
   const isTaken = [...packed.pods, ...packed.groups].some((each) => overlaps(each.box, spare));
-  if (hasSpareFloor(tank) && !isTaken) {
-    inside.components.push(...pills(machine.name, machine.components, spare, isOpen));
+  if (hasSpareFooter(machineBox) && !isTaken) {
+    contents.components.push(...placeDaemons(machine.name, machine.components, spare, isOpen));
   }
 }
 
 /**
- * The cluster's own Pods lie small at the right of the floor, with a sign that unfolds them.
- * Gives where they begin.
+ * Places the system Pods small at the right of the footer, with a button that expands them. Returns
+ * their left edge.
  */
 function placeSystemPods(
   machine: string,
   pods: readonly PodView[],
-  floor: Box,
+  footer: Box,
   isOpen: boolean,
-  inside: Inside,
+  contents: MachineContents,
 ): number {
-  const right = floor.x + floor.width - 10;
+  const right = footer.x + footer.width - 10;
   if (pods.length === 0) return right;
-  const at = { x: right, y: floor.y + 14 };
-  inside.notes.push({ key: `fold/${machine}`, at, text: '', folds: machine, isOpen });
+  const at = { x: right, y: footer.y + 14 };
+  contents.notes.push({ key: `fold/${machine}`, at, text: '', folds: machine, isOpen });
   if (isOpen) return right - 8;
   // They move closer together if that leaves room for the daemons' names.
-  const tight = (floor.width - 16 - DAEMONS_WIDTH) / pods.length;
-  const step = Math.min(15, tight >= 8 ? tight : (floor.width * 0.5) / pods.length);
+  const tight = (footer.width - 16 - DAEMONS_WIDTH) / pods.length;
+  const step = Math.min(15, tight >= 8 ? tight : (footer.width * 0.5) / pods.length);
   const left = right - 6 - pods.length * step;
   const sorted = pods.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   sorted.forEach((pod, index) => {
-    const box = { x: left + index * step, y: floor.y + 6, width: step - 4, height: 8 };
-    inside.pods.push({ key: pod.uid, size: 'quiet', pod, box } satisfies PodGlyph);
+    const box = { x: left + index * step, y: footer.y + 6, width: step - 4, height: 8 };
+    contents.pods.push({ key: pod.uid, size: 'quiet', pod, box } satisfies PodGlyph);
   });
   return left;
 }
 
 function machineGlyph(
-  tank: Tank,
-  speech: Speech,
+  machineBox: MachineBox,
+  speech: SceneMessages,
   isOpen: boolean,
   hasPorts: boolean,
 ): MachineGlyph {
-  const { machine, box, detail } = tank;
+  const { machine, box, detail } = machineBox;
   const { cpu, memory, ip, role } = machine;
   const isNode = role !== 'workstation' && detail === 'full';
   const facts = isNode && (isOpen || hasPorts) ? [ip] : [];
@@ -186,19 +188,19 @@ function machineGlyph(
     { name: 'CPU', share: share(cpu) },
     { name: speech.memory, share: share(memory) },
   ].filter((each) => isNode && (isOpen || each.share >= FULL));
-  // The floor, where daemons and the cluster's own Pods lie, is under water always.
-  const foot = footOf(box) + (hasSpareFloor(tank) ? PILL_HEIGHT : 0);
+  // The fill level always covers the footer.
+  const foot = footerHeight(box) + (hasSpareFooter(machineBox) ? PILL_HEIGHT : 0);
   const ground = detail === 'full' ? box.height - foot : box.height;
   const depth = ground - (detail === 'full' ? RIM : 24);
   const height = (level: ResourceLevel): number => ground - share(level) * depth;
-  const reserved = waysToSayReserved(shares, speech);
+  const reserved = reservedTexts(shares, speech);
   return { ...base, reserved, cpuY: height(cpu), memoryY: height(memory) };
 }
 
 /** Returns `CPU 65% · memory 20% reserved` and shorter forms, down to `65% reserved`. */
-function waysToSayReserved(
+function reservedTexts(
   shares: readonly { name: string; share: number }[],
-  speech: Speech,
+  speech: SceneMessages,
 ): string[] {
   const [largest] = shares.toSorted((a, b) => b.share - a.share);
   if (largest === undefined) return [];

@@ -1,11 +1,13 @@
-/** Whoever acts in the sentence that is told glows, and nobody else. */
+/**
+ * Finds the component that acts in the current narration sentence, so that it can be highlighted.
+ */
 import type { Activity } from '../worker/protocol.ts';
 
-/** Simulated ms for which an activity is of now, when no wait begins with it. */
+/** Simulated ms for which an activity without a wait counts as current. */
 const FRESH_MS = 3_000;
 
-/** Gives whether a component acts in the newest sentence. */
-export function actingIn(
+/** Returns a function that checks whether a component acts in the newest sentence. */
+export function activeComponentCheck(
   newest: Activity | undefined,
   now: number,
 ): (machine: string, component: string) => boolean {
@@ -14,7 +16,7 @@ export function actingIn(
   }
   const { by, things } = newest;
   const own = /^system:node:(.+)/.exec(by)?.[1];
-  // One of several of its kind: etcd, or a scheduler that takes over.
+  // A component with several replicas: etcd, or a scheduler that becomes the leader.
   if (/^(etcd|kube-)/.test(by)) {
     return (machine, component) => component === by && machine === things[0]?.name;
   }
@@ -22,7 +24,7 @@ export function actingIn(
     const program = programOf(by);
     return (_, component) => component === program;
   }
-  // The same was done by the kubelets of the others.
+  // The sentence may also cover the kubelets of other nodes.
   const machines = new Set([
     own,
     ...things.map(({ kind, name, node }) => node ?? (kind === 'Node' ? name : own)),
@@ -30,7 +32,7 @@ export function actingIn(
   return (machine, component) => component === 'kubelet' && machines.has(machine);
 }
 
-/** Controllers live together in one program; the learner's is on the laptop. */
+/** Returns the program that acts as a user. All controllers run in kube-controller-manager. */
 function programOf(user: string): string {
   if (user === 'kubernetes-admin') return 'kubectl';
   if (user === 'system:kube-scheduler') return 'kube-scheduler';

@@ -1,35 +1,37 @@
 /**
- * Cards for what has no other form: settings, volumes, ways in, namespaces. They lie in the sky
- * beside the owners; a way in hangs over the Service that it leads to. The page fetches this when the
- * first card comes.
+ * Lays out the cards for ConfigMaps, volumes, Ingresses, Namespaces and so on. They go beside the
+ * owners; an Ingress goes above its Service. The page loads this file with the first card.
  */
 import type { CardView } from '../../worker/protocol.ts';
-import type { Attention, CardGlyph, LineGlyph, NoteGlyph, Shelf } from '../frame.ts';
+import type { ViewState, CardGlyph, LineGlyph, NoteGlyph, CardArea } from '../frame.ts';
 import type { Box } from '../geometry.ts';
 import { bottomOf, overlaps, topOf } from '../geometry.ts';
 import type { SceneModel } from '../model.ts';
-import { matches } from '../text.ts';
+import { matchesSelector } from '../text.ts';
 import { cards } from './cards.ts';
 
 const GAP = 8;
 const CARD = { least: 104, most: 168, height: 36 };
-/** Up to so many lines each leads to its Pod; of more, one leads to each owner, until it is pointed at. */
+/**
+ * Up to this many lines go to individual Pods. Beyond that they go to owners, unless highlighted.
+ */
 const LINES_MAX = 3;
 
-export const shelf: Shelf = { place, lines: linesOf, layer: cards };
+export const cardArea: CardArea = { place, lines: linesOf, layer: cards };
 
 function place(
   model: SceneModel,
   room: Box,
-  sky: Parameters<Shelf['place']>[2],
-): ReturnType<Shelf['place']> {
+  ownerArea: Parameters<CardArea['place']>[2],
+): ReturnType<CardArea['place']> {
   const placed: CardGlyph[] = [];
   const rest: CardView[] = [];
   for (const card of model.cards.values()) {
-    const below = sky.services.find(({ service }) => leadsTo(card, 'Service', service));
-    const box = below && { ...below.box, y: sky.top };
+    const below = ownerArea.services.find(({ service }) => leadsTo(card, 'Service', service));
+    const box = below && { ...below.box, y: ownerArea.top };
     const isFree =
-      box !== undefined && ![...sky.owners, ...placed].some((other) => overlaps(other.box, box));
+      box !== undefined &&
+      ![...ownerArea.owners, ...placed].some((other) => overlaps(other.box, box));
     if (isFree) placed.push({ key: card.uid, box, card });
     else rest.push(card);
   }
@@ -44,7 +46,7 @@ function place(
   );
   const width = Math.min(CARD.most, (room.width + GAP) / columns - GAP);
   const isAll = rest.length <= columns * rows;
-  const shown = isAll || sky.isOpen ? rest : rest.slice(0, columns * rows - 1);
+  const shown = isAll || ownerArea.isOpen ? rest : rest.slice(0, columns * rows - 1);
   const at = (index: number): Box => ({
     x: room.x + (index % columns) * (width + GAP),
     y: room.y + Math.floor(index / columns) * (CARD.height + GAP),
@@ -53,7 +55,7 @@ function place(
   });
   shown.forEach((card, index) => placed.push({ key: card.uid, box: at(index), card }));
   const next = at(shown.length);
-  const isWhole = isAll && !sky.isOpen;
+  const isWhole = isAll && !ownerArea.isOpen;
   const notes: NoteGlyph[] = isWhole
     ? []
     : [
@@ -62,7 +64,7 @@ function place(
           at: { x: next.x + 8, y: next.y + 22 },
           text: `+${rest.length - shown.length}`,
           folds: 'cards',
-          isOpen: sky.isOpen,
+          isOpen: ownerArea.isOpen,
         },
       ];
   return { cards: placed, notes };
@@ -77,14 +79,16 @@ const leadsTo = (card: CardView, kind: string, { namespace, name }: Named): bool
   (card.namespace === namespace || namespace === '') &&
   card.leadsTo?.includes(`${kind}/${name}`) === true;
 
-/** From each card to what it names, and to the Pods that name it, or that it is about. */
+/**
+ * Returns the lines from each card to the objects it refers to, and to Pods that use or match it.
+ */
 function linesOf(
   model: SceneModel,
   glyphs: readonly CardGlyph[],
   places: ReadonlyMap<string, Box>,
-  attention: Attention,
+  viewState: ViewState,
 ): LineGlyph[] {
-  const wanted = [attention.selected, attention.hovered, attention.focused];
+  const wanted = [viewState.selected, viewState.hovered, viewState.focused];
   const all = glyphs.map((glyph) => ({ ...glyph, ends: endsOf(model, glyph.card) }));
   const isFew =
     all.flatMap(({ ends }) => ends).filter((uid) => model.pods.has(uid)).length <= LINES_MAX;
@@ -101,7 +105,7 @@ function linesOf(
         {
           key: `${key}>${uid}`,
           kind: 'uses',
-          // Up, down, or to what lies beside it.
+          // The target may be above, below or beside the card.
           from: to.y < box.y ? topOf(box) : bottomOf(box),
           to: model.pods.has(uid) ? { x: to.x + Math.min(26, to.width / 4), y: to.y } : topOf(to),
           isTense: false,
@@ -121,7 +125,7 @@ function endsOf(model: SceneModel, card: CardView): string[] {
       (kind === 'Namespace' && pod.namespace === name) ||
       (pod.namespace === namespace &&
         (pod.uses?.includes(ref) === true ||
-          (selector !== undefined && isAbout(selector, pod.labels)))),
+          (selector !== undefined && selects(selector, pod.labels)))),
   );
   const others = [
     ...[...model.services.values()].filter((each) => leadsTo(card, 'Service', each)),
@@ -131,8 +135,8 @@ function endsOf(model: SceneModel, card: CardView): string[] {
   return [...pods, ...others].map(({ uid }) => uid);
 }
 
-/** A rule without a selector is about all Pods of its namespace. */
-const isAbout = (
+/** Whether a policy selects a Pod. An empty selector selects all Pods in its namespace. */
+const selects = (
   selector: Readonly<Record<string, string>>,
   labels: Readonly<Record<string, string>>,
-): boolean => Object.keys(selector).length === 0 || matches(selector, labels);
+): boolean => Object.keys(selector).length === 0 || matchesSelector(selector, labels);

@@ -1,7 +1,9 @@
-/** What floats above the tanks: owners in ranks, and Services in the lower one. */
+/**
+ * Lays out the owner area above the machines: owners in two rows, with Services in the lower row.
+ */
 import type { OwnerView, PodView, ServiceView } from '../worker/protocol.ts';
 import type {
-  Attention,
+  ViewState,
   CardGlyph,
   NoteGlyph,
   OwnerGlyph,
@@ -11,51 +13,54 @@ import type {
 import { type Box, centreOf } from './geometry.ts';
 import type { SceneModel } from './model.ts';
 import { hueOf, isSystem } from './text.ts';
-import { WAITING_LEAST, type WaitingRoom } from './waiting.ts';
+import { MIN_PENDING_WIDTH, type PendingArea } from './pending-pods.ts';
 
-/** Heights: of a float, between two ranks, and under them, for owner lines. */
+/** The heights of a card, of the gap between the rows, and of the space below them for lines. */
 const ROOMY = { float: 42, gap: 18, basin: 44 };
 const TIGHT = { float: 36, gap: 10, basin: 32 };
 const FLAT = { float: 36, gap: 6, basin: 20 };
-/** A stage lower than these has a lower sky. */
+/** Below these view heights the owner area gets shorter. */
 const LOW = 440;
 const LOWEST = 300;
 
-type Ranks = typeof ROOMY;
-const ranksOf = (stage: number): Ranks => (stage < LOWEST ? FLAT : stage < LOW ? TIGHT : ROOMY);
-const heightOf = ({ float, gap, basin }: Ranks): number => 2 * float + gap + basin;
-const ranksIn = ({ height }: Box): Ranks =>
+type RowHeights = typeof ROOMY;
+const rowHeightsFor = (viewHeight: number): RowHeights =>
+  viewHeight < LOWEST ? FLAT : viewHeight < LOW ? TIGHT : ROOMY;
+const heightOf = ({ float, gap, basin }: RowHeights): number => 2 * float + gap + basin;
+const rowHeightsIn = ({ height }: Box): RowHeights =>
   [FLAT, TIGHT].find((each) => heightOf(each) === height) ?? ROOMY;
 
-/** Kept free from the start: nothing sinks when the first Deployment comes. */
-export const skyHeight = (stage: number): number => heightOf(ranksOf(stage));
+/**
+ * Returns the owner area's height. It is always reserved, so the first Deployment moves nothing.
+ */
+export const ownerAreaHeight = (viewHeight: number): number => heightOf(rowHeightsFor(viewHeight));
 
-/** A float is as wide as lets the rank hang over the workers, within these; squeezed, it is still read. */
+/** The limits of a card's width, which is chosen to fit the row above the workers. */
 const WIDTH = { squeezed: 100, least: 164, most: 204 };
 const GAP = 12;
-/** Beside a rank that has no room for all, for the note that unfolds it. */
+/** The width of the note that expands a row which has no room for all its cards. */
 const MORE = 30;
 
-/** What floats, before it has a place. */
-export interface Floating {
+/** The objects of the owner area, before layout. */
+export interface OwnerAreaItems {
   /** Owners of owners. */
   readonly upper: readonly OwnerView[];
-  /** What has lines down to Pods, with nothing in their way: owners of Pods. */
+  /** Direct owners of Pods. They are in the lower row so that nothing blocks their lines. */
   readonly lower: readonly OwnerView[];
   readonly services: readonly ServiceView[];
   readonly waiting: readonly PodView[];
   readonly oldRevisions: ReadonlyMap<string, number>;
 }
 
-export interface Sky {
+export interface OwnerArea {
   readonly owners: OwnerGlyph[];
   readonly services: ServiceGlyph[];
   readonly notes: NoteGlyph[];
 }
 
-export const emptySky = (): Sky => ({ owners: [], services: [], notes: [] });
+export const emptyOwnerArea = (): OwnerArea => ({ owners: [], services: [], notes: [] });
 
-export function floatingOf(model: SceneModel): Floating {
+export function ownerAreaItemsOf(model: SceneModel): OwnerAreaItems {
   const own = [...model.owners.values()].filter((owner) => !isSystem(owner.namespace));
   const waiting = [...model.pods.values()].filter(
     (pod) => pod.node === undefined && !isSystem(pod.namespace),
@@ -74,7 +79,7 @@ export function floatingOf(model: SceneModel): Floating {
     parents.has(owner.uid) || /^(Deployment|CronJob)$/.test(owner.kind);
   return {
     upper: alive.filter(isUpper),
-    // The old version to the left, the new one to the right.
+    // The old version goes on the left and the new one on the right.
     lower: alive
       .filter((owner) => !isUpper(owner))
       .sort((a, b) => (a.revision ?? 0) - (b.revision ?? 0)),
@@ -84,8 +89,8 @@ export function floatingOf(model: SceneModel): Floating {
   };
 }
 
-/** Of Deployments that have Pods of several versions: which one each ReplicaSet is, by its uid. */
-export function versionsOf({ lower }: Floating): ReadonlyMap<string, Version> {
+/** Returns each ReplicaSet's version by uid, for Deployments that run several versions. */
+export function versionsOf({ lower }: OwnerAreaItems): ReadonlyMap<string, Version> {
   const versions = new Map<string, Version>();
   for (const { uid, owner, note, revision } of lower) {
     const all = lower.filter((each) => each.owner === owner && each.revision !== undefined);
@@ -97,23 +102,23 @@ export function versionsOf({ lower }: Floating): ReadonlyMap<string, Version> {
   return versions;
 }
 
-/** The `kubernetes` Service has no selector: it belongs to the cluster, not to the learner. */
+/** Whether a Service is the user's. The `kubernetes` Service belongs to the cluster. */
 export const isOwnService = (service: ServiceView): boolean =>
   !isSystem(service.namespace) &&
   !(service.namespace === 'default' && service.name === 'kubernetes');
 
-/** A place in the lower rank: of an owner, of a Service, or of what a Deployment is about to make. */
+/** A position in the lower row: for an owner, a Service, or a Deployment's future ReplicaSet. */
 interface Slot {
   readonly thing?: OwnerView | ServiceView;
   readonly parent?: string | undefined;
 }
 
 /**
- * Families side by side: what a Deployment made, then the Services that find its Pods. The order is
- * that in which they were created, whatever becomes of their Pods: so they stay where they are.
+ * Orders the lower row: each Deployment's ReplicaSets, then the Services that select its Pods.
+ * Creation order is used, so that cards do not move when their Pods change.
  */
 function slotsOf(
-  { upper, lower, services }: Floating,
+  { upper, lower, services }: OwnerAreaItems,
   selectedBy: (service: ServiceView) => readonly PodView[],
 ): Slot[] {
   const left = new Set(services);
@@ -137,27 +142,27 @@ function slotsOf(
   ];
 }
 
-/** The least width in which nothing that floats is left out. */
+/** Returns the minimum width that fits all owners and Services. */
 export const widthNeeded = (
-  floating: Floating,
+  items: OwnerAreaItems,
   selectedBy: (service: ServiceView) => readonly PodView[],
-): number => spanOf(slotsOf(floating, selectedBy).length, WIDTH.squeezed);
+): number => spanOf(slotsOf(items, selectedBy).length, WIDTH.squeezed);
 
 const spanOf = (count: number, width: number): number => count * (width + GAP) - GAP;
 
 /**
- * Places all of it in two ranks over the workers. What has no room in `whole` is counted in a note;
- * unfolded, the ranks go on beyond it.
+ * Places owners and Services in two rows above the workers. Those that do not fit in `whole` are
+ * counted in a note; when expanded, the rows extend beyond it.
  */
-export function placeSky(
-  floating: Floating,
+export function placeOwnerArea(
+  items: OwnerAreaItems,
   whole: Box,
   selectedBy: (service: ServiceView) => readonly PodView[],
-  { speech, unfolded }: Attention,
+  { messages: speech, expanded: unfolded }: ViewState,
   workers: Box,
-): Sky {
-  const sky = emptySky();
-  const slots = slotsOf(floating, selectedBy);
+): OwnerArea {
+  const ownerArea = emptyOwnerArea();
+  const slots = slotsOf(items, selectedBy);
   const needed = spanOf(slots.length, WIDTH.squeezed);
   const isCrowded = needed > whole.width;
   const isOpen = isCrowded && unfolded.has('floats');
@@ -169,13 +174,13 @@ export function placeSky(
   // On a phone, a Pod without a node has to fit beside a single owner.
   const widest = Math.min(
     WIDTH.most,
-    Math.max(WIDTH.least, area.width - 2 * (WAITING_LEAST + GAP)),
+    Math.max(WIDTH.least, area.width - 2 * (MIN_PENDING_WIDTH + GAP)),
   );
   const width = Math.min(widest, each(area.width), Math.max(WIDTH.least, each(workers.width)));
   const span = spanOf(shown.length, width);
   const limit = area.x + area.width - span;
   const first = Math.max(area.x, Math.min(limit, workers.x + (workers.width - span) / 2));
-  const { float: height, gap } = ranksIn(area);
+  const { float: height, gap } = rowHeightsIn(area);
   const lowerY = area.y + height + gap;
   const boxAt = (slot: number, y: number): Box => ({
     x: first + slot * (width + GAP),
@@ -186,25 +191,25 @@ export function placeSky(
   shown.forEach(({ thing }, slot) => {
     if (thing === undefined) return;
     const box = boxAt(slot, lowerY);
-    if ('clusterIP' in thing) sky.services.push(serviceGlyph(thing, box));
-    else sky.owners.push({ key: thing.uid, box, owner: thing, old: '' });
+    if ('clusterIP' in thing) ownerArea.services.push(serviceGlyph(thing, box));
+    else ownerArea.owners.push({ key: thing.uid, box, owner: thing, old: '' });
   });
   let hidden = slots.slice(most).filter(({ thing }) => thing !== undefined).length;
-  for (const owner of floating.upper) {
+  for (const owner of items.upper) {
     const own = shown.flatMap(({ parent }, slot) => (parent === owner.uid ? [slot] : []));
     if (own.length === 0) hidden += 1;
     else {
       const middle = ((own[0] as number) + (own.at(-1) as number)) / 2;
-      const count = floating.oldRevisions.get(owner.uid) ?? 0;
+      const count = items.oldRevisions.get(owner.uid) ?? 0;
       const old = count > 0 ? `+${count} ${speech.old}` : '';
-      sky.owners.push({ key: owner.uid, box: boxAt(middle, area.y), owner, old });
+      ownerArea.owners.push({ key: owner.uid, box: boxAt(middle, area.y), owner, old });
     }
   }
   if (isCrowded) {
     const at = { x: first + span + GAP, y: lowerY + height / 2 + 4 };
-    sky.notes.push({ key: 'more/floats', at, text: `+${hidden}`, folds: 'floats', isOpen });
+    ownerArea.notes.push({ key: 'more/floats', at, text: `+${hidden}`, folds: 'floats', isOpen });
   }
-  return sky;
+  return ownerArea;
 }
 
 function serviceGlyph(service: ServiceView, box: Box): ServiceGlyph {
@@ -212,21 +217,24 @@ function serviceGlyph(service: ServiceView, box: Box): ServiceGlyph {
   return { key: service.uid, box, service, hue: hueOf(key, value) };
 }
 
-/** Describes the room that Pods without a node have in `area`, around what `sky` and `cards` hold. */
-export function waitingRoomIn(
+/** Returns the space for unscheduled Pods in `area`, around the owners, Services and cards. */
+export function pendingAreaIn(
   area: Box,
   workers: Box,
-  sky: Sky,
+  ownerArea: OwnerArea,
   cards: readonly CardGlyph[],
   notes: readonly NoteGlyph[],
-): WaitingRoom {
-  const { basin } = ranksIn(area);
-  const centres = new Map(sky.owners.map(({ key, box }) => [key, centreOf(box).x]));
+): PendingArea {
+  const { basin } = rowHeightsIn(area);
+  const centres = new Map(ownerArea.owners.map(({ key, box }) => [key, centreOf(box).x]));
   const noted = notes.map(({ at }) => ({ x: at.x - 8, y: at.y - 17, width: MORE, height: 24 }));
   return {
     band: { ...area, height: area.height - basin },
     below: basin,
-    taken: [...[...sky.owners, ...sky.services, ...cards].map(({ box }) => box), ...noted],
+    taken: [
+      ...[...ownerArea.owners, ...ownerArea.services, ...cards].map(({ box }) => box),
+      ...noted,
+    ],
     // A Pod without an owner waits over the scheduler, left of the workers.
     anchorOf: ({ owner = '' }) => centres.get(owner) ?? workers.x - WIDTH.least,
   };

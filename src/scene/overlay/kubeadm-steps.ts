@@ -1,48 +1,51 @@
-/** A run of kubeadm: its steps on a line, and under them what one of them is for and has made. */
+/** Draws a kubeadm run: its steps on a line, and below them one step's purpose and outputs. */
 import type { KubeadmRun, KubeadmStep } from '../../worker/protocol.ts';
-import { type Attention, type Figure, machineKey, type Shape } from '../frame.ts';
+import { type ViewState, type Figure, machineKey, type Shape } from '../frame.ts';
 import type { Box } from '../geometry.ts';
 import {
-  around,
+  squareAround,
   circle,
   countdown,
-  fitted,
+  fitText,
   flow,
   line,
   path,
   rect,
-  sign,
-  type Standing,
+  statusIcon,
+  type Status,
   text,
   widthOf,
-  wrapped,
+  wrapText,
 } from './shapes.ts';
-import type { OverlaySpeech } from './speech.ts';
+import type { OverlayMessages } from './messages.ts';
 
-/** To the inspector it is the machine. */
+/** Returns a step's key. The inspector treats it as the machine. */
 export const stepKey = (machine: string, step: string): string =>
   `${machineKey(machine)}/step/${step}`;
 
-/** What a step is called. */
-export const stepTitle = ({ command }: KubeadmRun, name: string, speech: OverlaySpeech): string =>
-  (command === 'join' ? speech.joinSteps[name] : undefined) ?? name;
+/** Returns a step's title. */
+export const stepTitle = (
+  { command }: KubeadmRun,
+  name: string,
+  messages: OverlayMessages,
+): string => (command === 'join' ? messages.joinSteps[name] : undefined) ?? name;
 
-const STANDINGS: Readonly<Record<KubeadmStep['state'], Standing>> = {
+const STEP_STATUS: Readonly<Record<KubeadmStep['state'], Status>> = {
   ahead: 'void',
   running: 'busy',
   done: 'good',
   failed: 'bad',
 };
 
-/** Steps that have less than `named` say their name only when it is their turn. */
+/** The spacing of steps. Closer than `named`, only the current step's name is shown. */
 const PITCH = { named: 73, most: 150 };
 
-export function railFigures(
+export function kubeadmFigures(
   machine: string,
   run: KubeadmRun,
   room: Box,
-  { hovered, focused, selected }: Attention,
-  speech: OverlaySpeech,
+  { hovered, focused, selected }: ViewState,
+  messages: OverlayMessages,
 ): Figure[] {
   const { steps } = run;
   const [pointed] = [hovered, focused, selected].flatMap((key) =>
@@ -60,11 +63,11 @@ export function railFigures(
   const lines = pitch < PITCH.most ? 2 : 1;
   const isNamed = pitch >= PITCH.named && room.height >= 90 + lines * 12;
   const radius = Math.min(8, pitch / 2 - 3);
-  const beads = steps.map((step, i): Figure => {
+  const stepFigures = steps.map((step, i): Figure => {
     const at = { x: room.x + i * pitch + radius + 1, y: room.y + 30 };
-    const standing = STANDINGS[step.state];
+    const standing = STEP_STATUS[step.state];
     const wait = step.name === run.current ? run.wait : undefined;
-    const names = isNamed ? wrapped(stepTitle(run, step.name, speech), pitch - 2, lines) : [];
+    const names = isNamed ? wrapText(stepTitle(run, step.name, messages), pitch - 2, lines) : [];
     const next = steps[i + 1];
     const thread = next?.state === 'ahead' ? 'thread dashed' : 'thread good';
     const shapes = [
@@ -73,20 +76,20 @@ export function railFigures(
         ? [line(thread, { ...at, x: at.x + radius }, { ...at, x: at.x + pitch - radius })]
         : []),
       wait === undefined ? circle(`tile ${standing}`, at, radius) : countdown(at, radius, wait),
-      ...(step.state === 'ahead' ? [] : [sign(standing, at)]),
+      ...(step.state === 'ahead' ? [] : [statusIcon(standing, at)]),
       ...names.map((name, row) =>
         text(step === shown ? '' : 'soft', { x: at.x - radius - 1, y: at.y + 18 + row * 12 }, name),
       ),
     ];
-    return { key: stepKey(machine, step.name), box: around(at, radius), shapes };
+    return { key: stepKey(machine, step.name), box: squareAround(at, radius), shapes };
   });
   const head = isNamed ? 49 + lines * 12 : 44;
   const below = { ...room, y: room.y + head, height: room.height - head };
   const shapes = [
-    ...heading(machine, run, shown, room, speech),
-    ...details(run, shown, below, speech),
+    ...heading(machine, run, shown, room, messages),
+    ...details(run, shown, below, messages),
   ];
-  return [{ key: 'kubeadm', shapes }, ...beads];
+  return [{ key: 'kubeadm', shapes }, ...stepFigures];
 }
 
 function heading(
@@ -94,48 +97,48 @@ function heading(
   run: KubeadmRun,
   step: KubeadmStep | undefined,
   room: Box,
-  speech: OverlaySpeech,
+  messages: OverlayMessages,
 ): Shape[] {
   const title = `kubeadm ${run.command}`;
   const left = widthOf(title, 'mono title') + 12;
   const count = step && !run.isPartial ? `${run.steps.indexOf(step) + 1}/${run.steps.length} ` : '';
-  const which = step && count + stepTitle(run, step.name, speech);
-  const ways = which === undefined ? [machine] : [`${machine}  ·  ${which}`, which];
+  const which = step && count + stepTitle(run, step.name, messages);
+  const variants = which === undefined ? [machine] : [`${machine}  ·  ${which}`, which];
   const y = room.y + 8;
   return [
     text('mono title', { x: room.x, y }, title),
-    text('soft', { x: room.x + left, y }, fitted(ways, room.width - left)),
+    text('soft', { x: room.x + left, y }, fitText(variants, room.width - left)),
   ];
 }
 
-/** Why a step has failed, what it waits for, or what it is for; without a step, the sum of all. */
-export function stepNews(
+/** Describes a step's failure, wait or purpose. Without a step, summarizes the whole run. */
+export function describeStep(
   run: KubeadmRun,
   step: KubeadmStep | undefined,
-  speech: OverlaySpeech,
+  messages: OverlayMessages,
 ): string {
   if (step === undefined) {
     const count = (made: 'files' | 'objects') =>
       new Set(run.steps.flatMap((each) => each[made])).size;
-    return run.state === 'done' ? speech.made(count('files'), count('objects')) : '';
+    return run.state === 'done' ? messages.made(count('files'), count('objects')) : '';
   }
-  if (step.name !== run.current) return speech.step(run.command, step.name);
-  if (step.state === 'failed') return run.problem ?? speech.interrupted;
+  if (step.name !== run.current) return messages.step(run.command, step.name);
+  if (step.state === 'failed') return run.problem ?? messages.interrupted;
   return run.awaited === undefined
-    ? speech.step(run.command, step.name)
-    : speech.waitingFor(run.awaited);
+    ? messages.step(run.command, step.name)
+    : messages.waitingFor(run.awaited);
 }
 
 function details(
   run: KubeadmRun,
   step: KubeadmStep | undefined,
   room: Box,
-  speech: OverlaySpeech,
+  messages: OverlayMessages,
 ): Shape[] {
   const isFailed = step?.state === 'failed';
   const look = isFailed ? 'bad' : room.width > 700 ? 'large' : '';
   const most = isFailed ? Math.floor(room.height / 15) : 2;
-  const lines = wrapped(stepNews(run, step, speech), room.width, most, look);
+  const lines = wrapText(describeStep(run, step, messages), room.width, most, look);
   const taken = lines.length * 15 + 6;
   const rest = { ...room, y: room.y + taken, height: room.height - taken };
   return [
@@ -146,7 +149,7 @@ function details(
 
 const CHIP = 19;
 
-/** Files are paper with a corner turned down; objects and images are round. */
+/** Draws a step's outputs: files with a folded corner, objects and images rounded. */
 function chips({ files, objects, images }: KubeadmStep, room: Box): Shape[] {
   const names = [
     ...fileNames(files),
@@ -154,9 +157,9 @@ function chips({ files, objects, images }: KubeadmStep, room: Box): Shape[] {
     ...images.map((each) => each.replace(/.*\//, '')),
   ];
   const papers = names.length - objects.length - images.length;
-  // At the right is room for how many more there are.
+  // Leave room on the right for the count of hidden items.
   const width = room.width - 26;
-  const labels = names.map((name) => fitted([name], width - 14, 'mono'));
+  const labels = names.map((name) => fitText([name], width - 14, 'mono'));
   const widths = labels.map((label) => widthOf(label, 'mono') + 14);
   const boxes = flow(widths, { ...room, width }, CHIP, { x: 5, y: 4 });
   const shapes = boxes.flatMap((box, i) => [
@@ -175,7 +178,7 @@ function chips({ files, objects, images }: KubeadmStep, room: Box): Shape[] {
   return [...shapes, text('soft', at, `+${names.length - boxes.length}`)];
 }
 
-/** Without the folders that all have; a certificate and its key as one. */
+/** Shortens paths: drops the common directory, and merges a certificate with its key. */
 function fileNames(paths: readonly string[]): string[] {
   const isPair = (file: string) =>
     /\.(crt|key)$/.test(file) &&

@@ -1,4 +1,4 @@
-/** Places the Pods that have no node yet: in free room beside their owners, clear of their lines. */
+/** Places unscheduled Pods in free space beside their owners, clear of the owners' lines. */
 import type { PodView } from '../worker/protocol.ts';
 import type { NoteGlyph, PodGlyph, PodSize } from './frame.ts';
 import type { Box } from './geometry.ts';
@@ -6,9 +6,9 @@ import { centreOf, overlaps } from './geometry.ts';
 
 const GAP = 12;
 /** More Pods than this are counted in a note. */
-const MOST = 8;
-/** The least width of a capsule that shows its name and its status. */
-export const WAITING_LEAST = 80;
+const MAX_PODS = 8;
+/** The minimum width of a capsule that shows its name and its status. */
+export const MIN_PENDING_WIDTH = 80;
 /** The room that the "+3 Pending" note needs. */
 const NOTE_WIDTH = 76;
 
@@ -23,28 +23,28 @@ const SHAPES: readonly Shape[] = [
   { size: 'large', width: 230, height: 66 },
   { size: 'large', width: 160, height: 66 },
   { size: 'medium', width: 150, height: 36 },
-  { size: 'medium', width: WAITING_LEAST, height: 36 },
+  { size: 'medium', width: MIN_PENDING_WIDTH, height: 36 },
 ];
 
-export interface WaitingRoom {
-  /** The two ranks of owners and Services, as wide as Pods may spread. */
+export interface PendingArea {
+  /** The two rows of owners and Services, as wide as Pods may spread. */
   readonly band: Box;
   /** The height between the band and the machines. */
   readonly below: number;
-  /** Everything that is already there. */
+  /** The boxes that are already occupied. */
   readonly taken: readonly Box[];
   /** Returns the x near which a Pod belongs. */
   readonly anchorOf: (pod: PodView) => number;
 }
 
-/** Gives the Pods the largest shape at which all fit. Nothing else moves to make room for them. */
-export function placeWaiting(
+/** Places the Pods in the largest shape at which all fit. Nothing else moves to make room. */
+export function placePendingPods(
   pods: readonly PodView[],
-  room: WaitingRoom,
+  room: PendingArea,
 ): { readonly pods: PodGlyph[]; readonly notes: NoteGlyph[] } {
   const oldest = pods
     .toSorted((a, b) => a.createdAt - b.createdAt || (a.uid < b.uid ? -1 : 1))
-    .slice(0, MOST);
+    .slice(0, MAX_PODS);
   let placed: PodGlyph[] = [];
   for (const shape of SHAPES) {
     placed = placeAll(oldest, shape, room);
@@ -61,7 +61,7 @@ export function placeWaiting(
   return { pods: shown, notes: [{ key: 'waiting', at, text }] };
 }
 
-function placeAll(pods: readonly PodView[], shape: Shape, room: WaitingRoom): PodGlyph[] {
+function placeAll(pods: readonly PodView[], shape: Shape, room: PendingArea): PodGlyph[] {
   const placed: PodGlyph[] = [];
   const taken = [...room.taken];
   for (const pod of pods) {
@@ -73,7 +73,7 @@ function placeAll(pods: readonly PodView[], shape: Shape, room: WaitingRoom): Po
   return placed;
 }
 
-/** Returns the free place nearest to `anchor`, in the lower rank if that is as near. */
+/** Returns the free box nearest to `anchor`, preferring the lower row. */
 function nearestFree(
   { size, width, height }: Shape,
   anchor: number,
@@ -102,17 +102,17 @@ const widened = ({ x, y, width, height }: Box): Box => ({
   height: height + 6,
 });
 
-/** Where the ranks are full, one Pod lies between them and the machines, on top of the lines. */
-function belowBand(pod: PodView, { band, below, anchorOf }: WaitingRoom): PodGlyph {
+/** Places one Pod between the rows and the machines, over the lines, when the rows are full. */
+function belowBand(pod: PodView, { band, below, anchorOf }: PendingArea): PodGlyph {
   const isTall = below >= 32;
-  const [width, height] = [isTall ? 130 : WAITING_LEAST, isTall ? 36 : 22];
+  const [width, height] = [isTall ? 130 : MIN_PENDING_WIDTH, isTall ? 36 : 22];
   const right = band.x + band.width - width - NOTE_WIDTH;
   const x = Math.max(band.x, Math.min(right, anchorOf(pod) - width / 2));
   const y = band.y + band.height + Math.max(2, below - height);
   return { key: pod.uid, size: isTall ? 'medium' : 'small', pod, box: { x, y, width, height } };
 }
 
-function besideOnly({ box }: PodGlyph, { band }: WaitingRoom): NoteGlyph['at'] {
+function besideOnly({ box }: PodGlyph, { band }: PendingArea): NoteGlyph['at'] {
   const bottom = band.y + band.height;
   if (box.y >= bottom) return { x: box.x + box.width + 6, y: centreOf(box).y + 4 };
   return { x: Math.min(box.x, band.x + band.width - NOTE_WIDTH), y: bottom + 16 };

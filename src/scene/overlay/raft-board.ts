@@ -1,24 +1,24 @@
 /**
- * Raft: etcd's members in a ring, between whom heartbeats and votes fly, and beside it their logs
- * one under the other, so that one sees who has what.
+ * Draws the Raft board: etcd's members in a ring, where heartbeats and votes travel, and their logs
+ * beside it, one above the other for comparison.
  */
 import { type Figure, memberKey, type Shape } from '../frame.ts';
 import type { Box, Point } from '../geometry.ts';
-import { type Member, type Quorum, toneOf, verdictOf } from './quorum.ts';
-import { around, circle, fitted, line, rect, sign, text, widthOf } from './shapes.ts';
-import type { OverlaySpeech } from './speech.ts';
+import { type EtcdMember, type Quorum, roleClass, quorumStatus } from './quorum.ts';
+import { squareAround, circle, fitText, line, rect, statusIcon, text, widthOf } from './shapes.ts';
+import type { OverlayMessages } from './messages.ts';
 
 const HEAD = 22;
-const MOST = { height: 250, width: 680, entries: 16 };
+const MAX = { height: 250, width: 680, entries: 16 };
 
-export function boardFigures(quorum: Quorum, whole: Box, speech: OverlaySpeech): Figure[] {
+export function raftBoardFigures(quorum: Quorum, whole: Box, messages: OverlayMessages): Figure[] {
   const { members } = quorum;
-  const height = Math.min(whole.height, MOST.height);
+  const height = Math.min(whole.height, MAX.height);
   const room = {
     ...whole,
     y: whole.y + (whole.height - height) / 4,
     height,
-    width: Math.min(whole.width, MOST.width),
+    width: Math.min(whole.width, MAX.width),
   };
   const isTall = height >= 70 + members.length * 44;
   const head = isTall ? HEAD + 14 : HEAD;
@@ -29,35 +29,35 @@ export function boardFigures(quorum: Quorum, whole: Box, speech: OverlaySpeech):
   };
   const left = ring.width + (isTall ? 28 : 12);
   const logs = { ...body, x: room.x + left, width: room.width - left };
-  const { standing, ways } = verdictOf(quorum, speech);
+  const { standing, variants: ways } = quorumStatus(quorum, messages);
   const at = (x: number) => ({ x: room.x + x, y: room.y + 8 });
   const look = `${isTall ? 'large' : ''} ${standing === 'good' ? 'soft' : standing}`;
   const shapes = [
     text('mono title', at(0), 'etcd'),
-    sign(standing, at(46)),
-    text(look, at(56), fitted(ways, room.width - 56, look)),
+    statusIcon(standing, at(46)),
+    text(look, at(56), fitText(ways, room.width - 56, look)),
   ];
   if (whole.height >= height + 30) {
     const y = whole.y + whole.height - 12;
     shapes.push(
       leaderDot({ x: room.x + 5, y }),
-      text('soft', { x: room.x + 16, y }, fitted([speech.dotLegend], room.width - 16)),
+      text('soft', { x: room.x + 16, y }, fitText([messages.dotLegend], room.width - 16)),
     );
   }
   return [
     { key: 'quorum', shapes },
     ...ringFigures(members, ring),
-    ...logFigures(members, logs, isTall, speech),
+    ...logFigures(members, logs, isTall, messages),
   ];
 }
 
-/** Marks the one of several that leads. */
+/** Returns the dot that marks a leader. */
 export const leaderDot = (at: Point): Shape => circle('tile good strong', at, 3);
 
 /** `2` for control-plane-2. */
-const numberOf = ({ name }: Member): string => /\d+$/.exec(name)?.[0] ?? name.slice(0, 1);
+const numberOf = ({ name }: EtcdMember): string => /\d+$/.exec(name)?.[0] ?? name.slice(0, 1);
 
-function ringFigures(members: readonly Member[], room: Box): Figure[] {
+function ringFigures(members: readonly EtcdMember[], room: Box): Figure[] {
   const radius = Math.round(Math.max(11, Math.min(24, room.width / 8)));
   const reach = Math.min(
     room.width / 2 - radius,
@@ -67,45 +67,45 @@ function ringFigures(members: readonly Member[], room: Box): Figure[] {
     x: room.x + room.width / 2,
     y: room.y + room.height / 2 + (members.length === 3 ? reach / 4 : 0),
   };
-  // Clockwise from the lower left, so that they stand as their machines do.
+  // Clockwise from the lower left, to match the order of their machines.
   const places = members.map((_, i): Point => {
     const turn = (2 * Math.PI * (i + 0.5)) / members.length;
     return { x: centre.x - reach * Math.sin(turn), y: centre.y + reach * Math.cos(turn) };
   });
-  const threads = members.flatMap((one, i) =>
+  const links = members.flatMap((one, i) =>
     members
       .slice(0, i)
-      .map((other, j) => line(threadLook(one, other), places[i] as Point, places[j] as Point)),
+      .map((other, j) => line(linkClass(one, other), places[i] as Point, places[j] as Point)),
   );
   const discs = members.map((member, i): Figure => {
     const { role, name } = member;
     const at = places[i] as Point;
     const form = role === 'leader' ? 'strong' : /down|learner/.test(role) ? 'dashed' : '';
     const shapes = [
-      circle(`tile ${toneOf(role)} ${form}`, at, radius),
+      circle(`tile ${roleClass(role)} ${form}`, at, radius),
       text(
         `middle title ${role === 'down' ? 'bad' : ''}`,
         { ...at, y: at.y + 0.5 },
         numberOf(member),
       ),
     ];
-    return { key: memberKey(name), box: around(at, radius), shapes };
+    return { key: memberKey(name), box: squareAround(at, radius), shapes };
   });
-  return [{ key: 'peers', shapes: threads }, ...discs];
+  return [{ key: 'peers', shapes: links }, ...discs];
 }
 
-function threadLook(one: Member, other: Member): string {
+function linkClass(one: EtcdMember, other: EtcdMember): string {
   if (!one.isReachable || !other.isReachable) return 'thread dashed';
-  const follows = (a: Member, b: Member) =>
+  const follows = (a: EtcdMember, b: EtcdMember) =>
     b.role === 'leader' && a.raft?.leader === b.raft?.member;
   return follows(one, other) || follows(other, one) ? 'thread good' : 'thread';
 }
 
 function logFigures(
-  members: readonly Member[],
+  members: readonly EtcdMember[],
   room: Box,
   isTall: boolean,
-  speech: OverlaySpeech,
+  messages: OverlayMessages,
 ): Figure[] {
   const hasLegend = room.height >= members.length * 22 + 16;
   const pitch = Math.min(isTall ? 60 : 28, (room.height - (hasLegend ? 16 : 0)) / members.length);
@@ -126,31 +126,39 @@ function logFigures(
       height: size,
     };
     const shapes = [
-      text('', at(0), isNamed ? fitted([name], columns.role - 2) : numberOf(member)),
-      text(`strong ${toneOf(role)}`, at(columns.role), speech.roles[role]),
-      text('soft', at(columns.term), raft === undefined ? '' : speech.term(raft.term)),
-      ...entries(member, end, strip, speech),
+      text('', at(0), isNamed ? fitText([name], columns.role - 2) : numberOf(member)),
+      text(`strong ${roleClass(role)}`, at(columns.role), messages.roles[role]),
+      text('soft', at(columns.term), raft === undefined ? '' : messages.term(raft.term)),
+      ...entries(member, end, strip, messages),
     ];
     return { key: `log/${name}`, shapes };
   });
   const legend = text(
     'soft',
     { x: room.x, y: top + pitch * members.length + 9 },
-    fitted(speech.logLegend, room.width),
+    fitText(messages.logLegend, room.width),
   );
   return hasLegend ? [...rows, { key: 'legend', shapes: [legend] }] : rows;
 }
 
-/** @param end the longest log's last index: all strips show the same stretch. */
-function entries({ raft }: Member, end: number, strip: Box, speech: OverlaySpeech): Shape[] {
+/**
+ * Draws a member's log.
+ * @param end the longest log's last index, so all show the same range.
+ */
+function entries(
+  { raft }: EtcdMember,
+  end: number,
+  strip: Box,
+  messages: OverlayMessages,
+): Shape[] {
   if (raft === undefined) return [];
   const { log, lastIndex, commitIndex } = raft;
   const step = strip.height + 2;
   const count = Math.min(
-    MOST.entries,
+    MAX.entries,
     Math.floor((strip.width - widthOf(`#${end} `, 'mono')) / step),
   );
-  // It moves on by half of its length: one that slid with each entry would seem to stand still.
+  // The range jumps by half its length. If it slid with each entry, it would seem not to move.
   const leap = Math.max(1, Math.floor(count / 2));
   const first = Math.ceil(end / leap) * leap - count + 1;
   const y = strip.y + strip.height / 2;
@@ -159,7 +167,7 @@ function entries({ raft }: Member, end: number, strip: Box, speech: OverlaySpeec
     const gap = end - lastIndex;
     return [
       index,
-      text('warn', { x: strip.x, y }, fitted([speech.behind(gap), `−${gap}`], count * step)),
+      text('warn', { x: strip.x, y }, fitText([messages.behind(gap), `−${gap}`], count * step)),
     ];
   }
   const cells = Array.from({ length: count }, (_, i) => {

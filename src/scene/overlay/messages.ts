@@ -1,4 +1,4 @@
-/** The overlay's words, in the reader's language. */
+/** The overlay's texts, in the user's language. */
 import type {
   Awaited,
   NotReadyReason,
@@ -7,15 +7,15 @@ import type {
   SettingView,
 } from '../../worker/protocol.ts';
 
-export interface OverlaySpeech {
+export interface OverlayMessages {
   /** `swap is on`. */
   readonly setting: (setting: Pick<SettingView, 'name' | 'isOn'>) => string;
   readonly packageStates: Readonly<Record<PackageView['state'], string>>;
   readonly held: string;
   readonly notReady: Readonly<Record<NotReadyReason['cause'], string>>;
-  /** What the five steps of `join` are called; phases have kubeadm's own names. */
+  /** The titles of the five steps of `join`. Phases use kubeadm's own names. */
   readonly joinSteps: Readonly<Record<string, string>>;
-  /** What a step is for, in a sentence. */
+  /** Describes a step's purpose in one sentence. */
   readonly step: (command: string, name: string) => string;
   readonly waitingFor: (awaited: Awaited) => string;
   readonly made: (files: number, objects: number) => string;
@@ -23,10 +23,10 @@ export interface OverlaySpeech {
   readonly roles: Readonly<Record<RaftView['role'] | 'down', string>>;
   readonly term: (term: number) => string;
   readonly behind: (entries: number) => string;
-  /** The fullest way to say it first. */
+  /** Variants of the quorum status, longest first. */
   readonly quorum: (up: number, voters: number, needed: number) => readonly string[];
   readonly dotLegend: string;
   readonly noLeader: string;
-  /** How to read the logs; the fullest way first. */
+  /** Variants of the legend for the logs, longest first. */
   readonly logLegend: readonly string[];
 }

@@ -1,13 +1,13 @@
-/** Where the tanks stand: rows of machines that fill the stage at a camera scale of 1. */
+/** Lays out the machine boxes, in rows that fill the view at a camera scale of 1. */
 import type { MachineView } from '../worker/protocol.ts';
-import type { TankDetail } from './frame.ts';
+import type { MachineDetail } from './frame.ts';
 import type { Box, Point } from './geometry.ts';
 
-export interface Tank {
+export interface MachineBox {
   readonly machine: MachineView;
   readonly box: Box;
-  readonly detail: TankDetail;
-  /** Where its cable leaves the glass, and the height of the trunk that it joins. */
+  readonly detail: MachineDetail;
+  /** Where its cable leaves the box, and the y of the trunk that it joins. */
   readonly port: Point;
   readonly trunkY: number;
   /** Where trunks at different heights are joined. */
@@ -20,25 +20,25 @@ export const TRUNK = 26;
 const LAPTOP_WIDTH = 124;
 /** Room for a control plane's four components with their whole names. */
 const CONTROL_PLANE_WIDTH = 294;
-/** Tanks narrower than this stand in several rows. */
+/** Boxes that would be narrower than this are placed in several rows. */
 const ROW_LEAST = 220;
-/** A worker's tank has room for a whole capsule. */
+/** The minimum width of a worker's box, which fits a large capsule. */
 const WORKER_LEAST = 186;
 const LEAST = { width: 92, height: 46 };
 
-/** More nodes than this, and the workers' tanks are small. */
-const CROWD = 12;
-/** A stage narrower than this stands its tanks in two rows. */
+/** With more nodes than this, the workers' boxes are small. */
+const MANY_NODES = 12;
+/** A view narrower than this has two rows of machines. */
 export const NARROW = 700;
 
-type Placed = Omit<Tank, 'riserX'>;
+type Placed = Omit<MachineBox, 'riserX'>;
 
 const asideOf = (area: Box): number => Math.min(286, area.width * 0.3);
 
 const ROLES = ['workstation', 'load-balancer', 'control-plane', 'worker'];
 
-/** Workstation first, then control planes, then workers by name, numbers as numbers. */
-export function inOrder(machines: Iterable<MachineView>): MachineView[] {
+/** Sorts machines: the workstation, then control planes, then workers in natural name order. */
+export function sortMachines(machines: Iterable<MachineView>): MachineView[] {
   return [...machines].sort(
     (a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role) || byName(a.name, b.name),
   );
@@ -50,17 +50,17 @@ function byName(a: string, b: string): number {
   return stem || Number(x?.[2] || 0) - Number(y?.[2] || 0);
 }
 
-export function placeTanks(machines: readonly MachineView[], area: Box): Tank[] {
+export function placeMachines(machines: readonly MachineView[], area: Box): MachineBox[] {
   const nodes = machines.filter((machine) => machine.role !== 'workstation');
-  const isCrowd = nodes.length > CROWD && area.width >= NARROW;
-  const riserX = isCrowd ? area.x + asideOf(area) + GAP / 2 : area.x / 2;
-  return place(machines, area).map((tank) => ({ ...tank, riserX }));
+  const isMany = nodes.length > MANY_NODES && area.width >= NARROW;
+  const riserX = isMany ? area.x + asideOf(area) + GAP / 2 : area.x / 2;
+  return place(machines, area).map((machineBox) => ({ ...machineBox, riserX }));
 }
 
 function place(machines: readonly MachineView[], area: Box): Placed[] {
   const laptops = machines.filter((machine) => machine.role === 'workstation');
   const nodes = machines.filter((machine) => machine.role !== 'workstation');
-  if (area.width >= NARROW || nodes.length > CROWD) return placeWide(laptops, nodes, area);
+  if (area.width >= NARROW || nodes.length > MANY_NODES) return placeWide(laptops, nodes, area);
   const isFlat = area.height < FLAT && nodes.length <= 4;
   return (isFlat ? placeFlat : placeTall)(laptops, nodes, area);
 }
@@ -68,22 +68,22 @@ function place(machines: readonly MachineView[], area: Box): Placed[] {
 function placeWide(laptops: MachineView[], nodes: MachineView[], area: Box): Placed[] {
   const workers = nodes.filter((machine) => machine.role === 'worker');
   const controlPlanes = nodes.filter((machine) => machine.role !== 'worker');
-  if (nodes.length > CROWD && controlPlanes.length > 0)
-    return placeCrowd(laptops, controlPlanes, workers, area);
+  if (nodes.length > MANY_NODES && controlPlanes.length > 0)
+    return placeMany(laptops, controlPlanes, workers, area);
   const aside = laptops.length > 0 ? LAPTOP_WIDTH + GAP : 0;
   const field = { ...area, x: area.x + aside, width: area.width - aside };
-  const tanks = inOneRow(controlPlanes, workers, field) ?? grid(nodes, field);
-  const floor = tanks[0] ?? { trunkY: area.y + area.height - 8 };
+  const machineBoxes = inOneRow(controlPlanes, workers, field) ?? grid(nodes, field);
+  const floor = machineBoxes[0] ?? { trunkY: area.y + area.height - 8 };
   const height = 132;
   laptops.forEach((machine, index) => {
     const y = floor.trunkY - TRUNK + 8 - height - index * (height + GAP);
     const box = { x: area.x, y: Math.max(area.y, y), width: LAPTOP_WIDTH, height };
-    tanks.push(tankIn(machine, box, floor.trunkY));
+    machineBoxes.push(machineBoxOf(machine, box, floor.trunkY));
   });
-  return tanks;
+  return machineBoxes;
 }
 
-/** A few machines side by side: those that Pods go to are the wider ones. */
+/** Places a few machines side by side. Workers get the wider boxes. */
 function inOneRow(
   controlPlanes: MachineView[],
   workers: MachineView[],
@@ -103,8 +103,8 @@ function inOneRow(
   ];
 }
 
-/** Many workers: they share the field; laptop and control planes keep a column of their own. */
-function placeCrowd(
+/** Places many workers in a grid. The laptop and the control planes get their own column. */
+function placeMany(
   laptops: MachineView[],
   controlPlanes: MachineView[],
   workers: MachineView[],
@@ -114,20 +114,20 @@ function placeCrowd(
   const laptopHeight = laptops.length > 0 ? 122 : 0;
   const upper = { ...area, width: aside, height: area.height - laptopHeight };
   const field = { ...area, x: area.x + aside + GAP, width: area.width - aside - GAP };
-  const tanks = [...grid(controlPlanes, upper, 1), ...grid(workers, field)];
+  const machineBoxes = [...grid(controlPlanes, upper, 1), ...grid(workers, field)];
   const trunkY = area.y + area.height - TRUNK + 18;
   for (const machine of laptops) {
     const height = laptopHeight - TRUNK;
     const box = { x: area.x, y: area.y + area.height - TRUNK - height, width: aside, height };
-    tanks.push(tankIn(machine, box, trunkY));
+    machineBoxes.push(machineBoxOf(machine, box, trunkY));
   }
-  return tanks;
+  return machineBoxes;
 }
 
-/** A narrow stage that is no higher than this has its tanks in one row: a phone that lies. */
+/** A narrow view shorter than this, such as a landscape phone, has one row of machines. */
 const FLAT = 180;
 
-/** Workers have all of the height; at their left stands what has no Pods of the learner's. */
+/** Gives workers the full height, with the other machines in a column to their left. */
 function placeFlat(laptops: MachineView[], nodes: MachineView[], area: Box): Placed[] {
   const others = nodes.filter(({ role }) => role === 'control-plane');
   const workers = nodes.filter(({ role }) => role !== 'control-plane');
@@ -140,22 +140,26 @@ function placeFlat(laptops: MachineView[], nodes: MachineView[], area: Box): Pla
   return [
     ...workers.map((machine, index): Placed => {
       const x = area.x + aside + gap + index * (width + gap);
-      return { ...tankIn(machine, { x, y: area.y, width, height }, trunkY), detail: 'full' };
+      return { ...machineBoxOf(machine, { x, y: area.y, width, height }, trunkY), detail: 'full' };
     }),
     ...column.map((machine, index) => {
-      // The cables of those above pass at the left of those below.
+      // The cables of upper machines pass to the left of the lower ones.
       const shift = index * sill;
       const [x, y] = [area.x + shift, area.y + index * (each + gap)];
-      const tank = tankIn(machine, { x, y, width: aside - shift, height: each }, trunkY);
-      return { ...tank, port: { x: x + sill / 2, y: y + each } };
+      const machineBox = machineBoxOf(
+        machine,
+        { x, y, width: aside - shift, height: each },
+        trunkY,
+      );
+      return { ...machineBox, port: { x: x + sill / 2, y: y + each } };
     }),
   ];
 }
 
-/** What has no Pods of the learner's is low on a narrow stage: its name, and what runs on it. */
+/** The height of the laptop's and the control plane's boxes in a narrow view. */
 const LOW = 46;
 
-/** A narrow stage: workers above in two columns, near what floats; the rest below them. */
+/** Places machines in a narrow view: workers on top in two columns, the rest below. */
 function placeTall(laptops: MachineView[], nodes: MachineView[], area: Box): Placed[] {
   const controlPlanes = nodes.filter((machine) => machine.role === 'control-plane');
   const workers = nodes.filter((machine) => machine.role !== 'control-plane');
@@ -164,31 +168,31 @@ function placeTall(laptops: MachineView[], nodes: MachineView[], area: Box): Pla
   const y = area.y + upper.height;
   const aside = laptops.length > 0 ? 84 : 0;
   const lower = { x: area.x + aside, y, width: area.width - aside, height: low };
-  const tanks = [
+  const machineBoxes = [
     ...grid(workers, upper, Math.min(2, workers.length)),
     ...grid(controlPlanes, lower, controlPlanes.length),
   ];
   for (const machine of laptops) {
     const height = Math.min(120, low - TRUNK);
     const box = { x: area.x, y: y + low - TRUNK - height, width: 76, height };
-    tanks.push(tankIn(machine, box, y + low - 8));
+    machineBoxes.push(machineBoxOf(machine, box, y + low - 8));
   }
-  return tanks;
+  return machineBoxes;
 }
 
-/** Rows and columns that make the smallest side of a tank as large as it can be. */
+/** Places machines in the grid that maximizes the shorter side of a box. */
 function grid(machines: readonly MachineView[], area: Box, columns?: number): Placed[] {
   if (machines.length === 0) return [];
   const across = columns ?? bestColumns(machines.length, area);
   const rows = Math.ceil(machines.length / across);
-  const gap = machines.length > CROWD ? 8 : GAP;
-  const trunk = machines.length > CROWD ? 14 : TRUNK;
+  const gap = machines.length > MANY_NODES ? 8 : GAP;
+  const trunk = machines.length > MANY_NODES ? 14 : TRUNK;
   const width = Math.max(LEAST.width, (area.width - gap * (across - 1)) / across);
   const height = Math.max(LEAST.height, area.height / rows - trunk);
   return machines.map((machine, index) => {
     const x = area.x + (index % across) * (width + gap);
     const y = area.y + Math.floor(index / across) * (height + trunk);
-    return tankIn(machine, { x, y, width, height }, y + height + trunk - 8);
+    return machineBoxOf(machine, { x, y, width, height }, y + height + trunk - 8);
   });
 }
 
@@ -196,9 +200,9 @@ function bestColumns(count: number, area: Box): number {
   let best = { columns: Math.ceil(Math.sqrt(count * 2)), score: 0 };
   for (let columns = 1; columns <= count; columns += 1) {
     const rows = Math.ceil(count / columns);
-    const width = area.width / columns - (count > CROWD ? 8 : GAP);
-    const height = area.height / rows - (count > CROWD ? 14 : TRUNK);
-    // A tank too small to be one counts for little, so that the overflow stays even.
+    const width = area.width / columns - (count > MANY_NODES ? 8 : GAP);
+    const height = area.height / rows - (count > MANY_NODES ? 14 : TRUNK);
+    // Penalize boxes below the minimum size, so that any overflow is even.
     const fits = width >= LEAST.width && height >= LEAST.height ? 1 : 0.5;
     const score = fits * (Math.min(width / 1.5, height) - (columns * rows - count) * 0.1);
     if (score > best.score) best = { columns, score };
@@ -206,13 +210,13 @@ function bestColumns(count: number, area: Box): number {
   return best.columns;
 }
 
-function tankIn(machine: MachineView, box: Box, trunkY: number): Placed {
+function machineBoxOf(machine: MachineView, box: Box, trunkY: number): Placed {
   const detail = detailOf(machine, box);
   const port = { x: box.x + Math.min(24, box.width / 4), y: box.y + box.height };
   return { machine, box, detail, port, trunkY };
 }
 
-function detailOf(machine: MachineView, box: Box): TankDetail {
+function detailOf(machine: MachineView, box: Box): MachineDetail {
   if (machine.role === 'workstation') return 'full';
   if (box.width < 92 || box.height < 46) return 'speck';
   return box.width < 150 || box.height < 100 ? 'mini' : 'full';

@@ -1,24 +1,24 @@
-/** How full a machine is: CPU and memory that its Pods asked for, of what it can give. */
+/** Draws a machine's fill level: the CPU and memory requests as a share of its allocatable. */
 import type { MachineGlyph } from '../frame.ts';
 import { round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
-import { join, part, set } from '../layer.ts';
+import { joinGlyphs, childOf, setAttrs } from '../layer.ts';
 
-export const waterline: Layer = {
+export const resourceLevels: Layer = {
   name: 'waterline',
   draw(root, frame) {
     const filled = frame.machines.filter((glyph) => glyph.cpuY !== undefined);
-    join(root, 'water', filled, drawWater);
+    joinGlyphs(root, 'water', filled, drawLevel);
   },
 };
 
-function drawWater(g: SVGGElement, glyph: MachineGlyph): void {
+function drawLevel(g: SVGGElement, glyph: MachineGlyph): void {
   const { box, detail } = glyph;
   const cpuY = round(glyph.cpuY ?? 0);
   const memoryY = round(glyph.memoryY ?? 0);
   const width = round(box.width);
   if (g.getAttribute('data-detail') !== detail) g.replaceChildren();
-  set(g, {
+  setAttrs(g, {
     transform: `translate(${round(box.x)},${round(box.y)})`,
     'data-detail': detail,
     'data-power': glyph.machine.isOn ? 'on' : 'off',
@@ -26,12 +26,12 @@ function drawWater(g: SVGGElement, glyph: MachineGlyph): void {
   const bottom = round(box.height);
   const radius = Math.min(detail === 'full' ? 20 : 9, (bottom - cpuY) / 2);
   const [side, low] = [round(width - radius), round(bottom - radius)];
-  set(part(g, 'path', 'fill'), {
+  setAttrs(childOf(g, 'path', 'fill'), {
     d:
       `M0 ${cpuY}H${width}V${low}Q${width} ${bottom} ${side} ${bottom}` +
       `H${round(radius)}Q0 ${bottom} 0 ${low}Z`,
   });
   if (detail !== 'full') return;
-  set(part(g, 'path', 'cpu'), { d: `M1 ${cpuY}H${width - 1}` });
-  set(part(g, 'path', 'memory'), { d: `M1 ${memoryY}H${width - 1}` });
+  setAttrs(childOf(g, 'path', 'cpu'), { d: `M1 ${cpuY}H${width - 1}` });
+  setAttrs(childOf(g, 'path', 'memory'), { d: `M1 ${memoryY}H${width - 1}` });
 }
