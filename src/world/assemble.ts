@@ -46,7 +46,7 @@ import { kubeadm } from '../programs/kubeadm/kubeadm-program.ts';
 import { finishedOf } from './disks/finished-cluster.ts';
 import { haproxy } from '../programs/haproxy/haproxy.ts';
 import { rigUnits } from './rig/units.ts';
-import { busybox } from '../shell/commands/running.ts';
+import { busybox } from '../shell/commands/wrappers.ts';
 import { busyboxHttpd } from '../shell/commands/net/busybox-httpd.ts';
 
 /** Programs of every machine, by name. */

@@ -1,5 +1,5 @@
 import { civilTime } from '../../kernel/calendar.ts';
-import { utc, type Zone } from './time-zones.ts';
+import { utc, type TimeZone } from './time-zones.ts';
 
 const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 const months = [
@@ -19,7 +19,7 @@ const months = [
 const two = (n: number) => String(n).padStart(2, '0');
 
 /** Formats a time with the common strftime conversions. */
-export function formatDate(epochMs: number, format: string, zone: Zone = utc): string {
+export function formatDate(epochMs: number, format: string, zone: TimeZone = utc): string {
   const t = civilTime(epochMs + zone.minutes * 60_000);
   const ahead = Math.abs(zone.minutes);
   const offset = [`${zone.minutes < 0 ? '-' : '+'}${two(Math.floor(ahead / 60))}`, two(ahead % 60)];

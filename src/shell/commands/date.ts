@@ -4,7 +4,7 @@ import { formatTime, parseTime } from '../../kernel/calendar.ts';
 import { checkOptions, command, failWith, parseArgs, type ParsedArgs } from '../command.ts';
 import { formatDate } from './date-format.ts';
 import { quoteForError, gnuOrBusybox } from './gnu.ts';
-import { utc, zoneOf } from './time-zones.ts';
+import { utc, timeZoneOf } from './time-zones.ts';
 
 const options = {
   valued: 'drs',
@@ -47,7 +47,7 @@ export const date = command('date', {}, function* (process) {
       : failWith(process, `invalid date ${quoteForError(process, first)}`);
   }
   const status = words.has('s') ? refuseToSet(process) : 0;
-  process.print(`${formatDate(at, formatOf(words), words.has('u') ? utc : zoneOf(process))}\n`);
+  process.print(`${formatDate(at, formatOf(words), words.has('u') ? utc : timeZoneOf(process))}\n`);
   return status;
 });
 

@@ -5,7 +5,7 @@ import { command, failWith } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { diskUsageKiB } from './viewers.ts';
-import { readable, shortened } from './readable.ts';
+import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
 
 /** The usage of one file system, in KiB. */
 interface DiskUsage {
@@ -81,7 +81,7 @@ const isListed =
 const usePercent = ({ used, total }: DiskUsage): string => `${Math.ceil((used / total) * 100)}%`;
 
 function gnuTable(spaces: readonly DiskUsage[], isReadable: boolean, hasType: boolean): string {
-  const shown = (kibibytes: number) => (isReadable ? readable(kibibytes) : String(kibibytes));
+  const shown = (kibibytes: number) => (isReadable ? humanSizeGnu(kibibytes) : String(kibibytes));
   const head = isReadable ? ['Size', 'Used', 'Avail'] : ['1K-blocks', 'Used', 'Available'];
   const rows = [
     ['Filesystem', 'Type', ...head, 'Use%', 'Mounted on'],
@@ -109,7 +109,7 @@ function gnuTable(spaces: readonly DiskUsage[], isReadable: boolean, hasType: bo
 
 function busyboxTable(spaces: readonly DiskUsage[], isReadable: boolean): string {
   const shown = (kibibytes: number) =>
-    (isReadable ? shortened(kibibytes) : String(kibibytes)).padStart(9);
+    (isReadable ? humanSizeBusybox(kibibytes) : String(kibibytes)).padStart(9);
   const size = isReadable ? '     Size' : '1K-blocks';
   const rows = spaces.map((one) => {
     const numbers = [one.total, one.used, one.total - one.used].map(shown).join(' ');

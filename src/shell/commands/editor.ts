@@ -13,7 +13,7 @@ import {
   select,
 } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { editText } from './sed/index.ts';
+import { applySedScript } from './sed/index.ts';
 
 function* edit(process: Process): Coroutine<number> {
   const name = process.args.slice(1).find((word) => !/^[-+]/.test(word));
@@ -67,7 +67,7 @@ function* runExCommand(process: Process, line: string, text: string): Coroutine<
     process.print(text);
     return text;
   }
-  const edited = yield* editText(process, text, line.replace(/^%/, ''));
+  const edited = yield* applySedScript(process, text, line.replace(/^%/, ''));
   if (edited === undefined) process.print(`E492: Not an editor command: ${line}\n`);
   return edited ?? text;
 }

@@ -13,7 +13,7 @@ import { errnoMessage } from '../streams.ts';
 import { accountId, accountName } from './accounts.ts';
 import { baseName, cannotMessage, joinPath } from './file-helpers.ts';
 import { quoteForError, gnuOrBusybox } from './gnu.ts';
-import { runCommand } from './running.ts';
+import { runCommand } from './wrappers.ts';
 import { expandEscapes } from '../printf.ts';
 import { posixToRegExpSource } from '../posix-regexp.ts';
 

@@ -16,23 +16,23 @@ import { jq } from './jq/index.ts';
 import { viewerCommands } from './viewers.ts';
 import { openssl } from './openssl.ts';
 import { aptPrograms } from './packages/apt.ts';
-import { processes } from './processes.ts';
-import { running } from './running.ts';
-import { roots } from './roots.ts';
-import { sizes } from './sizes.ts';
-import { small } from './small.ts';
-import { system } from './system.ts';
+import { processCommands } from './processes.ts';
+import { wrapperCommands } from './wrappers.ts';
+import { mountCommands } from './mounts.ts';
+import { sizeCommands } from './sizes.ts';
+import { miscCommands } from './misc.ts';
+import { systemCommands } from './system.ts';
 import { tar } from './tar.ts';
-import { terminal } from './terminal.ts';
-import { text } from './text.ts';
+import { terminalCommands } from './terminal.ts';
+import { textCommands } from './text.ts';
 import { top } from './top.ts';
 
 export const commands: readonly Program[] = [
-  ...text,
+  ...textCommands,
   ...fileCommands,
-  ...processes,
-  ...system,
-  ...running,
+  ...processCommands,
+  ...systemCommands,
+  ...wrapperCommands,
   ...editors,
   ...gzipCommands,
   tar,
@@ -45,10 +45,10 @@ export const commands: readonly Program[] = [
   bc,
   ...digestCommands,
   ...dumpCommands,
-  ...sizes,
+  ...sizeCommands,
   ...viewerCommands,
-  ...small,
-  ...roots,
-  ...terminal,
+  ...miscCommands,
+  ...mountCommands,
+  ...terminalCommands,
   ...aptPrograms,
 ].map(withErrorReporting);

@@ -1,10 +1,10 @@
-/** Commands about processes. */
+/** Commands that find and signal processes. */
 import { type Process, type Program, type Signal, parseSignal } from '../../host/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith } from '../command.ts';
-import { commandLine, ps, shortName, visible } from './ps.ts';
+import { commandLine, ps, shortName, visibleProcesses } from './ps.ts';
 
-/** Those that a pattern finds, as pgrep and pkill look for them. */
+/** Returns the processes that match a pattern, as pgrep and pkill search. */
 function matching(process: Process, pattern = '^$', isFull: boolean): Process[] {
   if (!isFull && /^[^[\]()*+?|^$]{16,}$/.test(pattern)) {
     process.printError(
@@ -14,7 +14,7 @@ function matching(process: Process, pattern = '^$', isFull: boolean): Process[] 
     );
   }
   const isMatch = linearRegExp(pattern);
-  return visible(process).filter(
+  return visibleProcesses(process).filter(
     (other) => other !== process && isMatch.test(isFull ? commandLine(other) : shortName(other)),
   );
 }
@@ -31,7 +31,9 @@ const pgrep = command('pgrep', {}, function* (process, { operands, has }) {
 const isNamed = (name: string) => (other: Process) => other.program.name === name;
 
 const pidof = command('pidof', {}, function* (process, { operands, has }) {
-  const found = operands.flatMap((name) => visible(process).filter(isNamed(name)).reverse());
+  const found = operands.flatMap((name) =>
+    visibleProcesses(process).filter(isNamed(name)).reverse(),
+  );
   if (found.length === 0) return 1;
   const shown = has('s') ? found.slice(0, 1) : found;
   process.print(`${shown.map((other) => other.pidFor(process)).join(' ')}\n`);
@@ -57,14 +59,14 @@ const killall: Program = {
   *main(process) {
     const words = process.args.slice(1);
     const name = words.findLast((word) => !word.startsWith('-')) ?? '';
-    const found = visible(process).filter(isNamed(name));
+    const found = visibleProcesses(process).filter(isNamed(name));
     if (found.length === 0) return failWith(process, `${name}: no process found`);
     for (const other of found) other.kill(signalOf(words), process);
     return 0;
   },
 };
 
-/** The executable, for whoever has no shell around it: `kubectl exec POD -- kill 1`. */
+/** The `kill` executable, for use without a shell: `kubectl exec POD -- kill 1`. */
 const kill: Program = {
   name: 'kill',
   *main(process) {
@@ -82,4 +84,4 @@ const kill: Program = {
   },
 };
 
-export const processes: readonly Program[] = [ps, pgrep, pkill, killall, pidof, kill];
+export const processCommands: readonly Program[] = [ps, pgrep, pkill, killall, pidof, kill];

@@ -1,12 +1,12 @@
-/** `ps`, of procps and of busybox. What each process takes is kept by container only: no sizes here. */
+/** `ps`, as in procps and BusyBox. Resource usage is tracked only per container, so sizes are 0. */
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { command, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { isGnu } from './gnu.ts';
 
-/** Processes that somebody in this process's PID namespace sees. */
-export const visible = (viewer: Process): Process[] =>
+/** Returns the processes visible in the viewer's PID namespace. */
+export const visibleProcesses = (viewer: Process): Process[] =>
   [...viewer.machine.processes.values()].filter(
     (other) => viewer.isInHostPidNamespace || other.pidNamespace === viewer.pidNamespace,
   );
@@ -14,16 +14,16 @@ export const visible = (viewer: Process): Process[] =>
 export const commandLine = (process: Process): string =>
   process.args.join(' ') || process.program.name;
 
-/** What the kernel keeps of a program's name: 15 characters. */
+/** Returns the kernel's name for a process (comm), at most 15 characters. */
 export const shortName = ({ program }: Process): string => program.name.slice(0, 15);
 
-/** A heading, a width (below 0: to the left), and what stands there of a process. */
+/** A column's heading, width (negative for left-aligned) and cell function. */
 type Column = readonly [heading: string, width: number, cell: (one: Process) => string | number];
 
 function columnsOf(viewer: Process): ReadonlyMap<string, Column> {
   const { site } = viewer;
   const isBusybox = !isGnu(viewer);
-  // What was started from outside has no parent in a container.
+  // A process started from outside a container has no parent inside it.
   const parentOf = ({ parent, pidNamespace, pid }: Process) => {
     if (viewer.isInHostPidNamespace) return parent?.pid ?? (pid === 1 ? 0 : 1);
     return parent !== undefined && parent.pidNamespace === pidNamespace ? parent.visiblePid : 0;
@@ -54,7 +54,7 @@ function columnsOf(viewer: Process): ReadonlyMap<string, Column> {
   ]);
 }
 
-/** The columns that its options stand for. */
+/** Returns the column list that the options select. */
 function formatOf(process: Process, { has, operands: [bsd = ''] }: ParsedArgs): string {
   const given = process.args.filter((_, at) => /^-?[a-z]*o$/i.test(process.args[at - 1] ?? ''));
   if (given.length > 0) return given.join(',');
@@ -64,10 +64,13 @@ function formatOf(process: Process, { has, operands: [bsd = ''] }: ParsedArgs): 
   return has('f') ? 'user=UID,pid,ppid,c,stime,tty,time,cmd' : 'pid,tty,time,comm=CMD';
 }
 
-function chosen(process: Process, { has, value, operands: [bsd = ''] }: ParsedArgs): Process[] {
+function selectProcesses(
+  process: Process,
+  { has, value, operands: [bsd = ''] }: ParsedArgs,
+): Process[] {
   const [pids, names] = ['p', 'C'].map((letter) => value(letter)?.split(/[, ]/));
   const isAll = !isGnu(process) || has('e') || has('A') || has('a') || /[ax]/.test(bsd);
-  return visible(process).filter(
+  return visibleProcesses(process).filter(
     (one) =>
       pids?.includes(String(one.pidFor(process))) ??
       names?.includes(shortName(one)) ??
@@ -95,7 +98,7 @@ export const ps = command('ps', { valued: 'Cop' }, function* (process, words) {
   };
   if (!words.has('no-headers') && columns.some(([heading]) => heading !== ''))
     line(([heading]) => heading, !isGnu(process));
-  const shown = chosen(process, words);
+  const shown = selectProcesses(process, words);
   for (const one of shown) line(([, , cell]) => cell(one));
   return Number(shown.length === 0);
 });

@@ -1,4 +1,4 @@
-/** Files of a given size, and parts of files: fallocate, truncate, split, stat. */
+/** fallocate, truncate, split and stat. */
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
 import { mountsOf } from '../../host/runtime/index.ts';
 import { byteLength, bytesOf, textOf } from '../../kernel/bytes.ts';
@@ -10,8 +10,8 @@ import { accountName } from './accounts.ts';
 import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { formatMode } from './ls.ts';
 
-/** More has no room. */
-const bytesMost = 128 * 1024 * 1024;
+/** The largest file that these commands create. */
+const maxBytes = 128 * 1024 * 1024;
 
 const fallocate = command(
   'fallocate',
@@ -23,14 +23,14 @@ const fallocate = command(
     if (path === undefined) return failWith(process, 'no filename specified');
     const size = parseCount(process, length, 'invalid length value specified', { least: 1 });
     const { container, machine, files, cwd } = process;
-    if (size > bytesMost && container === undefined && size < machine.description.diskBytes / 2) {
-      // A machine's swap file: it says how large it is, and takes no such room.
+    if (size > maxBytes && container === undefined && size < machine.description.diskBytes / 2) {
+      // For a machine's swap file, write a placeholder that records the size.
       const error = files.write(normalizePath(path, cwd), `room for ${size} bytes\n`);
       return error === undefined
         ? 0
         : failWith(process, `cannot open ${path}: ${errnoMessage(error)}`);
     }
-    if (size > bytesMost) return failWith(process, 'fallocate failed: No space left on device');
+    if (size > maxBytes) return failWith(process, 'fallocate failed: No space left on device');
     return resize(process, path, (old) => Math.max(old, size));
   },
 );
@@ -54,7 +54,7 @@ const truncate = command(
           '<': Math.min(old, size),
           '>': Math.max(old, size),
         })[sign] ?? size;
-      if (sizeFor(0) > bytesMost)
+      if (sizeFor(0) > maxBytes)
         return failWith(
           process,
           `failed to truncate ${quoteForError(process, path)} at ${size} bytes: File too large`,
@@ -65,7 +65,7 @@ const truncate = command(
   },
 );
 
-/** Cuts a file, or fills it up with zeros. */
+/** Truncates a file, or pads it with zeros. */
 function resize(process: Process, path: string, sizeFor: (old: number) => number): number {
   const at = normalizePath(path, process.cwd);
   const old = bytesOf(process.files.read(at) ?? '');
@@ -83,8 +83,8 @@ function resize(process: Process, path: string, sizeFor: (old: number) => number
 }
 
 const alphabet = 'abcdefghijklmnopqrstuvwxyz';
-/** So many files of one split have a name. */
-const partsMost = 676;
+/** The number of two-letter suffixes. */
+const maxParts = 676;
 
 const split = command(
   'split',
@@ -111,7 +111,7 @@ const split = command(
                 parseCount(process, chunks ?? '', 'invalid number of chunks', { least: 1 }),
             ) || 1
           : parseCount(process, bytes, 'invalid number of bytes', { least: 1 });
-      if (all.length / size > partsMost) return failWith(process, 'output file suffixes exhausted');
+      if (all.length / size > maxParts) return failWith(process, 'output file suffixes exhausted');
       for (let from = 0; from < all.length; from += size)
         pieces.push(textOf(all.subarray(from, from + size)));
     } else {
@@ -119,7 +119,7 @@ const split = command(
         least: 1,
       });
       const lines = splitLines(text);
-      if (lines.length / size > partsMost)
+      if (lines.length / size > maxParts)
         return failWith(process, 'output file suffixes exhausted');
       for (let from = 0; from < lines.length; from += size)
         pieces.push(
@@ -149,8 +149,8 @@ const timeOf = (ms: number): string => {
   return `${time.slice(0, 10)} ${time.slice(11, 19)}.${String(ms % 1000).padStart(3, '0')}000000 +0000`;
 };
 
-/** What `-c` names by its letters. */
-function factsOf(
+/** Returns the values of the `-c` format sequences, by letter. */
+function statFields(
   process: Process,
   path: string,
   entry: FileEntry,
@@ -167,7 +167,7 @@ function factsOf(
   const mode = entry.type === 'link' ? 0o777 : entry.mode;
   const written = files.writtenAt(at);
   const type = entry.type === 'file' && size === 0 ? 'regular empty file' : kinds[entry.type];
-  // A number that stays the same for a path is all that an inode is good for here.
+  // The inode number only needs to be stable for a path.
   let inode = 7;
   for (const letter of at) inode = (inode * 31 + letter.charCodeAt(0)) % 999_983;
   return {
@@ -198,7 +198,7 @@ function factsOf(
   };
 }
 
-const described = (process: Process, fact: Readonly<Record<string, string>>): string => {
+const formatStat = (process: Process, fact: Readonly<Record<string, string>>): string => {
   const { n = '', N = n, s = '', b = '', o = '', F = '', i = '', h = '', a = '', A = '' } = fact;
   const shown = (id = '', name = '') => `(${id.padStart(5)}/${name.padStart(8)})`;
   const isLink = F === 'symbolic link';
@@ -245,16 +245,16 @@ const stat = command(
         );
         continue;
       }
-      const facts = factsOf(process, path, entry);
+      const fields = statFields(process, path, entry);
       const format = value('c');
       process.print(
         format === undefined
-          ? described(process, facts)
-          : `${format.replaceAll(/%([%a-zA-Z])/g, (_, letter: string) => facts[letter] ?? letter)}\n`,
+          ? formatStat(process, fields)
+          : `${format.replaceAll(/%([%a-zA-Z])/g, (_, letter: string) => fields[letter] ?? letter)}\n`,
       );
     }
     return status;
   },
 );
 
-export const sizes: readonly Program[] = [fallocate, truncate, split, stat];
+export const sizeCommands: readonly Program[] = [fallocate, truncate, split, stat];

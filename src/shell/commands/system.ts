@@ -103,7 +103,7 @@ const hostname: Program = {
   },
 };
 
-/** The first name on the line of /etc/hosts that has this one. */
+/** Returns the first name on the line of /etc/hosts that contains `name`. */
 function canonicalName({ files }: Process, name: string): string | undefined {
   return readHosts(files).find(({ names }) => names.includes(name))?.names[0];
 }
@@ -123,8 +123,8 @@ const whoami: Program = {
   },
 };
 
-/** `1000(learner)`, or the number alone where the file knows no name for it. */
-const named = ({ files }: Process, file: string, id: number): string => {
+/** Formats an id like `1000(learner)`, or as a bare number if it has no name. */
+const formatId = ({ files }: Process, file: string, id: number): string => {
   const name = accountName(files, file, id);
   return name === undefined ? String(id) : `${id}(${name})`;
 };
@@ -136,7 +136,7 @@ const id = command('id', {}, function* (process, { has, operands: [user] }) {
     return failWith(process, `${quoteForError(process, user ?? '')}: no such user`);
   const { uid, gid, groups } = identity;
   const all = [...new Set([gid, ...groups])];
-  const group = (one: number) => named(process, '/etc/group', one);
+  const group = (one: number) => formatId(process, '/etc/group', one);
   if (has('u') || has('g') || has('G')) {
     const [file, wanted] = has('u')
       ? ['/etc/passwd', [uid]]
@@ -147,7 +147,7 @@ const id = command('id', {}, function* (process, { has, operands: [user] }) {
     return 0;
   }
   process.print(
-    `uid=${named(process, '/etc/passwd', uid)} gid=${group(gid)} groups=${all.map(group).join(',')}\n`,
+    `uid=${formatId(process, '/etc/passwd', uid)} gid=${group(gid)} groups=${all.map(group).join(',')}\n`,
   );
   return 0;
 });
@@ -167,7 +167,7 @@ const uname = command('uname', {}, function* (process, { has }) {
   return 0;
 });
 
-/** The time, how long the machine is up, and its load. */
+/** Formats the time, the uptime and the load average. */
 export function uptimeLine({ site, machine }: Process): string {
   const minutes = Math.floor((site.now - machine.bootedAt) / 60_000);
   const up =
@@ -188,13 +188,13 @@ const uptime = command('uptime', {}, function* (process) {
   return 0;
 });
 
-/** So many numbers go out at once. */
+/** The number of values printed at a time. */
 const seqBlock = 10_000;
 
 const seqOptions = { valued: 'sf', long: { separator: 's', format: 'f', 'equal-width': 'w' } };
 
 const seq = command('seq', seqOptions, function* (process, words) {
-  // What looks like an option may be a number below zero.
+  // An argument that looks like an option may be a negative number.
   const operands = process.args
     .slice(1)
     .filter((word) => /^-\.?\d/.test(word) || words.operands.includes(word));
@@ -215,7 +215,7 @@ const seq = command('seq', seqOptions, function* (process, words) {
         : numbers;
   if (step === 0)
     throw invalidNumberError(process, operands[1] ?? '', 'invalid Zero increment value');
-  // As many digits behind the point as were given.
+  // Print as many decimals as the operands have.
   const digits = Math.max(...operands.map((word) => word.split('.')[1]?.length ?? 0));
   const format = words.value('f');
   const width = words.has('w')
@@ -240,7 +240,7 @@ const yes: Program = {
   name: 'yes',
   *main(process) {
     const line = `${process.args.slice(1).join(' ') || 'y'}\n`;
-    // As much at once as goes into a block, as the real one writes it.
+    // Write a block at a time, as the real yes does.
     const block = line.repeat(Math.ceil(4096 / line.length));
     for (;;) {
       process.print(block);
@@ -284,8 +284,11 @@ const nproc: Program = {
   },
 };
 
-/** Builtins that are executables as well, as POSIX asks: `kubectl exec POD -- false`. */
-const ended = (name: string, code: number): Program => ({
+/**
+ * Creates the executable form of `true` or `false`, which POSIX requires: `kubectl exec POD --
+ * false`.
+ */
+const exitWith = (name: string, code: number): Program => ({
   name,
   *main() {
     return code;
@@ -300,9 +303,9 @@ const pwd: Program = {
   },
 };
 
-export const system: readonly Program[] = [
-  ended('true', 0),
-  ended('false', 1),
+export const systemCommands: readonly Program[] = [
+  exitWith('true', 0),
+  exitWith('false', 1),
   pwd,
   echo,
   printf,

@@ -1,4 +1,6 @@
-/** tar: create, extract, list. The words are GNU's on Debian and Ubuntu, busybox's elsewhere. */
+/**
+ * tar: create, extract and list. The messages are GNU's on Debian and Ubuntu, otherwise BusyBox's.
+ */
 import { gunzipSync, gzipSync } from 'fflate';
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../kernel/bytes.ts';
@@ -10,13 +12,13 @@ import { patternToRegExp } from '../pattern.ts';
 import { errnoMessage } from '../streams.ts';
 import { readTar, type TarEntry, writeTar } from '../../lib/tar-archive.ts';
 
-interface TarWords {
+interface TarArgs {
   readonly letters: ReadonlySet<string>;
   readonly archive: string;
   readonly directory: string | undefined;
   readonly operands: readonly string[];
   readonly unknown: string | undefined;
-  /** So many names are taken off the front of what is extracted. */
+  /** `--strip-components`: the number of leading path components to remove. */
   readonly stripped: number;
   readonly excluded: readonly RegExp[];
 }
@@ -43,8 +45,8 @@ const longNames: Readonly<Record<string, string>> = {
   ungzip: 'z',
 };
 
-/** Old style (`tar cf - x`), letters with a dash, long names. */
-function wordsOf(args: readonly string[]): TarWords {
+/** Parses the old style (`tar cf - x`), short options and long options. */
+function parseTarArgs(args: readonly string[]): TarArgs {
   const letters = new Set<string>();
   const values: Record<string, string> = {};
   const operands: string[] = [];
@@ -64,7 +66,7 @@ function wordsOf(args: readonly string[]): TarWords {
       if (/^strip(-components)?$/.test(name)) stripped = Number(value ?? rest.shift());
       else if (name === 'exclude') excluded.push(patternToRegExp(value ?? rest.shift() ?? ''));
       else take(longNames[name] ?? word, value);
-    } else if (/^-./.test(word)) shortWords(word.slice(1), take);
+    } else if (/^-./.test(word)) parseShortOptions(word.slice(1), take);
     else if (isFirst) for (const letter of word) take(letter);
     else operands.push(word);
   }
@@ -79,8 +81,8 @@ function wordsOf(args: readonly string[]): TarWords {
   };
 }
 
-/** `-xmf -`, `-C/tmp`: a value may be the rest of its word. */
-function shortWords(word: string, take: (letter: string, value?: string) => void): void {
+/** Parses short options like `-xmf -` or `-C/tmp`, where a value may be attached. */
+function parseShortOptions(word: string, take: (letter: string, value?: string) => void): void {
   for (let i = 0; i < word.length; i++) {
     const letter = word[i] ?? '';
     if (!valued.includes(letter)) take(letter);
@@ -91,26 +93,26 @@ function shortWords(word: string, take: (letter: string, value?: string) => void
 export const tar: Program = {
   name: 'tar',
   *main(process) {
-    const words = wordsOf(process.args);
-    const says = isGnu(process) ? gnu : busybox;
+    const words = parseTarArgs(process.args);
+    const messages = isGnu(process) ? gnu : busybox;
     const { letters, directory = '.', unknown } = words;
-    if (unknown !== undefined) return fail(process, says.unknown(unknown), says.fatal);
+    if (unknown !== undefined) return fail(process, messages.unknown(unknown), messages.fatal);
     if (!['c', 'x', 't'].some((letter) => letters.has(letter))) {
-      return fail(process, says.nothing, says.fatal);
+      return fail(process, messages.nothing, messages.fatal);
     }
     const base = normalizePath(directory, process.cwd);
     const found = process.files.stat(base);
     if (found?.type !== 'directory') {
       const problem = errnoMessage(found === undefined ? 'ENOENT' : 'ENOTDIR');
-      return fail(process, says.noDirectory(directory, problem), says.fatal);
+      return fail(process, messages.noDirectory(directory, problem), messages.fatal);
     }
     return letters.has('c')
-      ? create(process, words, base, says)
-      : yield* unpack(process, words, base, says);
+      ? create(process, words, base, messages)
+      : yield* unpack(process, words, base, messages);
   },
 };
 
-interface Says {
+interface Messages {
   readonly fatal: number;
   readonly nothing: string;
   unknown(option: string): string;
@@ -123,7 +125,7 @@ interface Says {
   readonly delayed: string;
 }
 
-const gnu: Says = {
+const gnu: Messages = {
   fatal: 2,
   nothing:
     "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options\n" +
@@ -145,7 +147,7 @@ const gnu: Says = {
   delayed: 'Exiting with failure status due to previous errors',
 };
 
-const busybox: Says = {
+const busybox: Messages = {
   fatal: 1,
   nothing: "must specify one of '-c', '-x', or '-t'",
   unknown: (option) =>
@@ -162,19 +164,19 @@ const busybox: Says = {
 const fail = (process: Process, message: string, status: number): number =>
   failWith(process, message, status);
 
-// oxlint-disable-next-line max-params -- who, what, where, and in which words
-function create(process: Process, words: TarWords, base: string, says: Says): number {
+// oxlint-disable-next-line max-params -- process, arguments, directory and messages
+function create(process: Process, words: TarArgs, base: string, messages: Messages): number {
   const found: TarEntry[] = [];
   let status = 0;
   let hasWarned = false;
   for (const operand of words.operands) {
     if (process.files.entry(normalizePath(operand, base)) === undefined) {
-      status = fail(process, says.noFile(operand, errnoMessage('ENOENT')), says.fatal);
+      status = fail(process, messages.noFile(operand, errnoMessage('ENOENT')), messages.fatal);
       continue;
     }
     const name = operand.replace(/\/+$/, '') || '/';
     const isAbsolute = name.startsWith('/') && !words.letters.has('P');
-    if (isAbsolute && !hasWarned) failWith(process, says.leading);
+    if (isAbsolute && !hasWarned) failWith(process, messages.leading);
     hasWarned ||= isAbsolute;
     gather(process, base, name, found);
   }
@@ -185,20 +187,20 @@ function create(process: Process, words: TarWords, base: string, says: Says): nu
     else process.print(text);
   }
   const bytes = writeTar(entries.map((entry) => relative(entry, words.letters)));
-  const error = deliver(
+  const error = writeArchive(
     process,
     words,
     words.letters.has('z') ? gzipSync(bytes, { mtime: 0 }) : bytes,
   );
   if (error !== undefined)
-    return fail(process, says.noArchive(words.archive, errnoMessage(error)), says.fatal);
-  return status === 0 ? 0 : fail(process, says.delayed, says.fatal);
+    return fail(process, messages.noArchive(words.archive, errnoMessage(error)), messages.fatal);
+  return status === 0 ? 0 : fail(process, messages.delayed, messages.fatal);
 }
 
 const relative = (entry: TarEntry, letters: ReadonlySet<string>): TarEntry =>
   letters.has('P') ? entry : { ...entry, name: entry.name.replace(/^\/+/, '') || './' };
 
-/** An entry and all below it. */
+/** Adds an entry and everything under it. */
 // oxlint-disable-next-line max-params -- a tree, where it is, and where it goes
 function gather(process: Process, base: string, name: string, entries: TarEntry[]): void {
   const path = normalizePath(name, base);
@@ -218,15 +220,19 @@ function gather(process: Process, base: string, name: string, entries: TarEntry[
   }
 }
 
-/** GNU's and busybox's pieces. */
-const pieceBytes = 20 * 512;
+/** The record size of GNU and BusyBox tar. */
+const recordBytes = 20 * 512;
 
-function deliver(process: Process, { archive }: TarWords, bytes: Uint8Array): string | undefined {
+function writeArchive(
+  process: Process,
+  { archive }: TarArgs,
+  bytes: Uint8Array,
+): string | undefined {
   const decoder = new ByteDecoder();
   let text = '';
-  for (let at = 0; at < bytes.length; at += pieceBytes) {
-    const isLast = at + pieceBytes >= bytes.length;
-    const piece = decoder.write(bytes.subarray(at, at + pieceBytes), isLast);
+  for (let at = 0; at < bytes.length; at += recordBytes) {
+    const isLast = at + recordBytes >= bytes.length;
+    const piece = decoder.write(bytes.subarray(at, at + recordBytes), isLast);
     if (archive === '-') process.print(piece);
     else text += piece;
   }
@@ -235,18 +241,23 @@ function deliver(process: Process, { archive }: TarWords, bytes: Uint8Array): st
     : process.files.write(normalizePath(archive, process.cwd), text);
 }
 
-// oxlint-disable-next-line max-params -- who, what, where, and in which words
-function* unpack(process: Process, words: TarWords, base: string, says: Says): Coroutine<number> {
+// oxlint-disable-next-line max-params -- process, arguments, directory and messages
+function* unpack(
+  process: Process,
+  words: TarArgs,
+  base: string,
+  messages: Messages,
+): Coroutine<number> {
   const { archive, letters, operands } = words;
   const text =
     archive === '-'
       ? yield* readInput(process)
       : process.files.read(normalizePath(archive, process.cwd));
   if (text === undefined) {
-    return fail(process, says.noArchive(archive, errnoMessage('ENOENT')), says.fatal);
+    return fail(process, messages.noArchive(archive, errnoMessage('ENOENT')), messages.fatal);
   }
   const entries = readTar(unzipped(bytesOf(text)));
-  if (entries === undefined) return fail(process, says.corrupt, says.fatal);
+  if (entries === undefined) return fail(process, messages.corrupt, messages.fatal);
   let status = 0;
   for (const entry of entries) {
     if (!isWanted(entry.name, operands) || isExcluded(entry.name, words)) continue;
@@ -256,13 +267,13 @@ function* unpack(process: Process, words: TarWords, base: string, says: Says): C
       const name = entry.name.split('/').slice(words.stripped).join('/');
       const problem = name === '' ? undefined : extract(process, base, { ...entry, name });
       if (problem === undefined) continue;
-      status = fail(process, says.noWrite(entry.name, errnoMessage(problem)), says.fatal);
+      status = fail(process, messages.noWrite(entry.name, errnoMessage(problem)), messages.fatal);
     }
   }
-  return status === 0 ? 0 : fail(process, says.delayed, says.fatal);
+  return status === 0 ? 0 : fail(process, messages.delayed, messages.fatal);
 }
 
-/** Archives in gzip's form are known by their first bytes, with or without -z. */
+/** Decompresses gzip data, which is detected by its magic bytes with or without -z. */
 function unzipped(bytes: Uint8Array): Uint8Array {
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes;
   try {
@@ -272,8 +283,8 @@ function unzipped(bytes: Uint8Array): Uint8Array {
   }
 }
 
-/** By one of its names, or by the path of a directory above it. */
-const isExcluded = (path: string, { excluded }: TarWords): boolean =>
+/** Whether a pattern matches a component of the path, or a leading part of it. */
+const isExcluded = (path: string, { excluded }: TarArgs): boolean =>
   path
     .split('/')
     .some((name, at, names) =>
@@ -289,7 +300,7 @@ const isWanted = (name: string, operands: readonly string[]): boolean =>
 
 function extract(process: Process, base: string, entry: TarEntry): string | undefined {
   const { files } = process;
-  // No archive writes outside the directory that it is unpacked in.
+  // Never write outside the extraction directory.
   const path = normalizePath(`${base}/${normalizePath(entry.name)}`);
   if (entry.type === 'directory') return files.makeDirectory(path);
   const problem = files.makeDirectory(parentOf(path));

@@ -1,4 +1,4 @@
-/** `test` as an executable, for those who run it without a shell; `cmp`; and what stty and tty say. */
+/** `test` as an executable for use without a shell, and `cmp`, `stty` and `tty`. */
 import type { Program } from '../../host/index.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import { command, failWith, readOperand } from '../command.ts';
@@ -39,7 +39,7 @@ const tty = command('tty', {}, function* (process, { has }) {
   return Number(!isStdinTerminal(process));
 });
 
-/** Lines and columns of the terminal. */
+/** Prints the terminal's size. */
 const stty = command('stty', {}, function* (process, { operands, has }) {
   if (process.tty === undefined) return failWith(process, 'standard input: Not a tty');
   const { columns, rows = 24 } = process.tty;
@@ -51,4 +51,4 @@ const stty = command('stty', {}, function* (process, { operands, has }) {
   return 0;
 });
 
-export const terminal: readonly Program[] = [test, cmp, stty, tty];
+export const terminalCommands: readonly Program[] = [test, cmp, stty, tty];

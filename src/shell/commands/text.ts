@@ -7,17 +7,17 @@ import { command, failWith, forEachLine, splitLines, readOperand } from '../comm
 import { endlessDevice } from '../devices.ts';
 import { fileSink } from '../streams.ts';
 import { cut, expand, fold, paste, wc } from './text/columns.ts';
-import { head, tail } from './text/ends.ts';
-import { comm, join, shuf, sort, uniq } from './text/order.ts';
-import { tr } from './text/translate.ts';
+import { head, tail } from './text/head-tail.ts';
+import { comm, join, shuf, sort, uniq } from './text/sorting.ts';
+import { tr } from './text/tr.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
-import { numfmt } from './text/numbers.ts';
+import { numfmt } from './text/numfmt.ts';
 
-/** What a pipe takes at once. */
+/** The capacity of a pipe. */
 const pipeBytes = 65_536;
 
-/** `cat -A`: how people find the tab or the carriage return in a manifest. */
-function madeVisible(text: string, has: (option: string) => boolean): string {
+/** `cat -A`: shows invisible characters, such as a tab or carriage return in a manifest. */
+function showNonPrinting(text: string, has: (option: string) => boolean): string {
   const [ends, tabs, others] = ['AeE', 'AtT', 'Aetv'].map((letters) => [...letters].some(has));
   if (!ends && !tabs && !others) return text;
   const shown = (byte: number): string => {
@@ -46,7 +46,9 @@ const cat = command('cat', catOptions, function* (process, { operands, has }) {
     wasEmpty = line === '';
     if (isSqueezed) return '';
     const isCounted = has('b') ? line !== '' : has('n');
-    return (isCounted ? `${String(++count).padStart(6)}\t` : '') + madeVisible(`${line}\n`, has);
+    return (
+      (isCounted ? `${String(++count).padStart(6)}\t` : '') + showNonPrinting(`${line}\n`, has)
+    );
   };
   if (operands.length === 0) {
     if (isByLine)
@@ -54,11 +56,11 @@ const cat = command('cat', catOptions, function* (process, { operands, has }) {
         const shown = numbered(line);
         if (shown !== '') process.print(shown);
       });
-    // Bytes as they come, whether they are lines or not.
+    // Copy bytes as they arrive, without waiting for whole lines.
     for (;;) {
       const chunk = yield* take(process.stdin);
       if (chunk === undefined || chunk === '') return 0;
-      process.print(madeVisible(chunk, has));
+      process.print(showNonPrinting(chunk, has));
     }
   }
   let status = 0;
@@ -70,7 +72,10 @@ const cat = command('cat', catOptions, function* (process, { operands, has }) {
     }
     const text = yield* readOperand(process, path);
     if (text === undefined) status = 1;
-    else process.print(isByLine ? splitLines(text).map(numbered).join('') : madeVisible(text, has));
+    else
+      process.print(
+        isByLine ? splitLines(text).map(numbered).join('') : showNonPrinting(text, has),
+      );
   }
   return status;
 });
@@ -101,7 +106,7 @@ const rev = command('rev', { flags: '' }, function* (process, { operands }) {
   );
 });
 
-export const text: readonly Program[] = [
+export const textCommands: readonly Program[] = [
   cat,
   head,
   tail,

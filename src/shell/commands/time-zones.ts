@@ -1,20 +1,20 @@
 /**
- * `TZ`, as `date` reads it.
- * Simplified: only fixed offsets and some zones of Asia are known; of others `date` says so, and prints UTC.
+ * The `TZ` variable, for `date`. Simplified: `date` knows only fixed offsets and a few Asian time
+ * zones. For others it prints a notice and uses UTC.
  */
 import type { Process } from '../../host/index.ts';
 import { isGnu } from './gnu.ts';
 
-export interface Zone {
+export interface TimeZone {
   readonly name: string;
-  /** Ahead of UTC. */
+  /** The offset east of UTC. */
   readonly minutes: number;
 }
 
-export const utc: Zone = { name: 'UTC', minutes: 0 };
+export const utc: TimeZone = { name: 'UTC', minutes: 0 };
 
-/** The zone of a process. */
-export function zoneOf(process: Process): Zone {
+/** Returns the time zone of a process. */
+export function timeZoneOf(process: Process): TimeZone {
   const { TZ = '' } = process.env;
   const written =
     new Map([
@@ -24,9 +24,9 @@ export function zoneOf(process: Process): Zone {
       ['Asia/Shanghai', 'CST-8'],
       ['Asia/Taipei', 'CST-8'],
       ['Asia/Tokyo', 'JST-9'],
-      // busybox's images have no table of zones, and stay with UTC.
+      // BusyBox images have no zone database, so they stay in UTC.
     ]).get(isGnu(process) ? TZ : '') ?? TZ;
-  // POSIX counts to the west.
+  // POSIX offsets are positive to the west.
   const [, name, sign, hours = '', minutes = '0'] =
     /^([A-Z]{3,5})([-+]?)(\d\d?)(?::(\d\d))?$/.exec(written) ?? [];
   if (name !== undefined)

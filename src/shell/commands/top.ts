@@ -1,6 +1,6 @@
 /**
- * `top`, as procps and as busybox print it. Simplified: always as with `-b`, one table below the
- * other; what a container uses counts for its first process.
+ * `top`, with the output of procps or BusyBox. Simplified: top always prints one table after
+ * another, as with `-b`. A container's whole usage is shown on its first process.
  */
 import { type Process, select, sleep } from '../../host/index.ts';
 import {
@@ -13,14 +13,14 @@ import {
 import { command } from '../command.ts';
 import { parseSecondsToMs } from '../numbers.ts';
 import { isGnu } from './gnu.ts';
-import { visible } from './ps.ts';
+import { visibleProcesses } from './ps.ts';
 import { uptimeLine } from './system.ts';
 
-/** The busiest first. */
+/** Returns the processes, sorted by CPU usage. */
 function rowsOf(viewer: Process) {
   const containers = new Map(runningContainers(viewer.machine).map((one) => [one.process, one]));
   const { total } = memoryOf(viewer.machine);
-  return visible(viewer)
+  return visibleProcesses(viewer)
     .map((process) => {
       const container = containers.get(process);
       const bytes = container?.memoryBytes ?? 0;

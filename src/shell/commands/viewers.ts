@@ -7,7 +7,7 @@ import { byteLength } from '../../kernel/bytes.ts';
 import { command, failWith, parseArgs, readInput } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
-import { readable, shortened } from './readable.ts';
+import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
 
 const pager = (name: 'less' | 'more'): Program =>
   command(name, {}, function* (process, words) {
@@ -93,7 +93,7 @@ const du = command(
   function* (process, { operands, has, value }) {
     const { files } = process;
     const maxDepth = has('s') ? 0 : Number(value('d') ?? Infinity);
-    const short = isGnu(process) ? readable : shortened;
+    const short = isGnu(process) ? humanSizeGnu : humanSizeBusybox;
     const shown = (kibibytes: number) =>
       has('h')
         ? short(kibibytes)

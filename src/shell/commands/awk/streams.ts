@@ -4,7 +4,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from '../../posix-regexp.ts';
 import { fileSink, inboxOf } from '../../streams.ts';
-import { runCommand } from '../running.ts';
+import { runCommand } from '../wrappers.ts';
 
 /** Splits a text into records by RS. An empty RS splits it into paragraphs. */
 export function splitRecords(text: string, separator: string): string[] {

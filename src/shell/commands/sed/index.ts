@@ -1,12 +1,12 @@
-/** sed, as GNU's 4.9 edits streams. Simplified: no `e`, no scripts with `#!`. */
+/** sed, following GNU sed 4.9. Simplified: sed has no `e` command and does not run `#!` scripts. */
 import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { checkOptions, failWith, parseArgs } from '../../command.ts';
 import { errnoMessage } from '../../streams.ts';
 import { isGnu, gnuOrBusybox } from '../gnu.ts';
-import { Editor } from './editor.ts';
-import { Lines } from './lines.ts';
-import { type Command, ScriptError, parseScript } from './script.ts';
+import { SedInterpreter } from './interpreter.ts';
+import { LineReader } from './lines.ts';
+import { type Command, SedScriptError, parseScript } from './script.ts';
 
 const usage =
   'Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...\n\n' +
@@ -31,7 +31,7 @@ export const sed: Program = {
   *main(process) {
     const scripts: string[] = [];
     let suffix = '';
-    // Options that come more than once, or whose value may be missing, are taken out first.
+    // First extract the options that may repeat or have an optional value.
     const rest = ['sed'];
     for (let at = 1; at < process.args.length; at++) {
       const arg = process.args[at] as string;
@@ -65,7 +65,7 @@ export const sed: Program = {
     try {
       commands = parseScript(scripts.join('\n'), words.has('E') || words.has('r'));
     } catch (problem) {
-      if (problem instanceof ScriptError) return failWith(process, problem.message);
+      if (problem instanceof SedScriptError) return failWith(process, problem.message);
       throw problem;
     }
     const isQuiet = words.has('n');
@@ -74,8 +74,10 @@ export const sed: Program = {
         words.has('s') && operands.length > 0 ? operands.map((path) => [path]) : [operands];
       let status = 0;
       for (const paths of streams) {
-        const editor = new Editor(process, commands, isQuiet, (text) => process.print(text));
-        const lines = new Lines(process, paths, end);
+        const editor = new SedInterpreter(process, commands, isQuiet, (text) =>
+          process.print(text),
+        );
+        const lines = new LineReader(process, paths, end);
         const isWhole = yield* editor.run(lines);
         status = lines.hasFailed ? 2 : editor.status || status;
         if (!isWhole) break;
@@ -86,8 +88,8 @@ export const sed: Program = {
     let status = 0;
     for (const path of operands) {
       let text = '';
-      const editor = new Editor(process, commands, isQuiet, (piece) => (text += piece));
-      const lines = new Lines(process, [path], end);
+      const editor = new SedInterpreter(process, commands, isQuiet, (piece) => (text += piece));
+      const lines = new LineReader(process, [path], end);
       const isWhole = yield* editor.run(lines);
       for (
         let line = isWhole ? undefined : yield* lines.next();
@@ -97,14 +99,14 @@ export const sed: Program = {
         text += line + end;
       }
       if (lines.hasFailed) status = 2;
-      else status = replace(process, path, text, suffix) || editor.status || status;
+      else status = replaceInPlace(process, path, text, suffix) || editor.status || status;
     }
     return status;
   },
 };
 
-/** `-i` writes a new file beside the old one and gives it the old one's name: either may be refused. */
-function replace(process: Process, path: string, text: string, suffix: string): number {
+/** `-i` writes a temporary file and renames it over the original. Either step can fail. */
+function replaceInPlace(process: Process, path: string, text: string, suffix: string): number {
   const { files, pid } = process;
   const at = normalizePath(path, process.cwd);
   const letters = (Math.imul(pid, 0x9e3779b1) >>> 0).toString(36).padEnd(6, 'X').slice(0, 6);
@@ -130,24 +132,24 @@ function replace(process: Process, path: string, text: string, suffix: string): 
     : refuse(`cannot rename ${temporary}`, `can't move '${temporary}' to '${path}'`, error);
 }
 
-/** A text after a script; undefined when it is none. */
-export function* editText(
+/** Applies a sed script to a text. Returns undefined if the script is invalid. */
+export function* applySedScript(
   process: Process,
   text: string,
   script: string,
 ): Coroutine<string | undefined> {
   try {
     let result = '';
-    const editor = new Editor(
+    const editor = new SedInterpreter(
       process,
       parseScript(script, false),
       false,
       (piece) => (result += piece),
     );
-    yield* editor.run(Lines.of(process, text));
+    yield* editor.run(LineReader.of(process, text));
     return result;
   } catch (problem) {
-    if (problem instanceof ScriptError) return undefined;
+    if (problem instanceof SedScriptError) return undefined;
     throw problem;
   }
 }

@@ -3,21 +3,21 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { splitLines, readOperand, stepsPerLine } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
 
-/** The lines of files or of standard input, one by one, with a look ahead where it is asked for. */
-export class Lines {
+/** Reads the lines of files or standard input one at a time, with lookahead. */
+export class LineReader {
   private readonly process: Process;
   private readonly paths: string[];
   private ready: string[] = [];
-  /** How many of those that are ready have been given. */
-  private given = 0;
+  /** The index of the next line in `ready`. */
+  private position = 0;
   private pending = '';
   private isAtEnd: boolean;
   private readonly isInput: boolean;
-  /** A file could not be read. */
+  /** Whether a file could not be read. */
   hasFailed = false;
   private endsOpen = false;
 
-  /** What ends a line: with `-z`, a zero byte. */
+  /** The line terminator: NUL with `-z`. */
   readonly end: string;
 
   constructor(process: Process, paths: readonly string[], end = '\n') {
@@ -31,31 +31,31 @@ export class Lines {
   *next(): Coroutine<string | undefined> {
     if (countSteps(this.process, stepsPerLine)) yield* throttle(this.process);
     yield* this.fill();
-    return this.ready[this.given++];
+    return this.ready[this.position++];
   }
 
-  /** The line that was given last is the last, and had no line end: then it gets none. */
-  get isOpen(): boolean {
-    return this.endsOpen && this.paths.length === 0 && this.given >= this.ready.length;
+  /** Whether the line just read is the last and has no terminator, so that the output gets none. */
+  get isUnterminated(): boolean {
+    return this.endsOpen && this.paths.length === 0 && this.position >= this.ready.length;
   }
 
   /** Whether there is no further line. */
   *isLast(): Coroutine<boolean> {
     yield* this.fill();
-    return this.given >= this.ready.length;
+    return this.position >= this.ready.length;
   }
 
-  /** Those of a text that is at hand. */
-  static of(process: Process, text: string): Lines {
-    const lines = new Lines(process, []);
+  /** Creates a reader for a text. */
+  static of(process: Process, text: string): LineReader {
+    const lines = new LineReader(process, []);
     lines.ready = splitLines(text);
     lines.isAtEnd = true;
     return lines;
   }
 
   private *fill(): Coroutine {
-    while (this.given >= this.ready.length && !this.isAtEnd) {
-      this.given = 0;
+    while (this.position >= this.ready.length && !this.isAtEnd) {
+      this.position = 0;
       this.ready = [];
       if (this.isInput) yield* this.readChunk();
       else yield* this.readFile();

@@ -1,8 +1,8 @@
-/** sed's scripts: from text to commands with their addresses. Follows GNU sed's manual. */
+/** Parses sed scripts into commands and addresses. Follows GNU sed's manual. */
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from '../../posix-regexp.ts';
 
-/** Which lines a command is for. */
+/** Selects the lines that a command applies to. */
 export type Address =
   | { readonly type: 'line'; readonly number: number }
   | { readonly type: 'last' }
@@ -20,12 +20,12 @@ export interface Command {
   readonly pattern?: RegExp;
   /** `s`: flags. */
   readonly flags: string;
-  /** `{`: where its `}` stands. */
+  /** For `{`: the index of its `}`. */
   end: number;
 }
 
-/** A script that is none. */
-export class ScriptError extends Error {}
+/** A syntax error in a sed script. */
+export class SedScriptError extends Error {}
 
 class Reader {
   private lastExpression = '';
@@ -42,8 +42,8 @@ class Reader {
     return this.text[this.at] ?? '';
   }
 
-  fail(problem: string): ScriptError {
-    return new ScriptError(`-e expression #1, char ${this.at}: ${problem}`);
+  fail(problem: string): SedScriptError {
+    return new SedScriptError(`-e expression #1, char ${this.at}: ${problem}`);
   }
 
   skip(pattern: RegExp): string {
@@ -54,7 +54,7 @@ class Reader {
     return text;
   }
 
-  /** Up to a separator that no backslash stands before; `\` and the separator are the separator. */
+  /** Reads up to an unescaped separator. An escaped separator is read as the character itself. */
   until(separator: string, problem: string): string {
     let text = '';
     let isInSet = false;
@@ -76,8 +76,7 @@ class Reader {
     throw this.fail(problem);
   }
 
-  /** Throws a ScriptError. */
-  /** An empty one is the one before it. */
+  /** Compiles a regular expression; an empty one reuses the last. Throws a SedScriptError. */
   expression(written: string, flags: string): RegExp {
     const source = written || this.lastExpression;
     this.lastExpression = source;
@@ -112,7 +111,7 @@ function substitution(reader: Reader): Partial<Command> {
   const separator = reader.next;
   reader.at += 1;
   const source = reader.until(separator, "unterminated `s' command");
-  // In the replacement brackets are characters like others.
+  // Brackets are ordinary characters in the replacement.
   let text = '';
   for (; reader.next !== separator; reader.at++) {
     if (reader.at >= reader.text.length) throw reader.fail("unterminated `s' command");
@@ -128,7 +127,7 @@ function substitution(reader: Reader): Partial<Command> {
   return { text, flags, pattern: reader.expression(source, /i/i.test(flags) ? 'gi' : 'g') };
 }
 
-/** `y/abc/xyz/`: both lists behind each other. */
+/** Parses `y/abc/xyz/`. The result's text is both lists concatenated. */
 function translation(reader: Reader): Partial<Command> {
   const separator = reader.next;
   reader.at += 1;
@@ -141,7 +140,9 @@ function translation(reader: Reader): Partial<Command> {
   return { text: from + to };
 }
 
-/** `a text`, `a\` with the text below, more lines behind a backslash each. */
+/**
+ * Parses the text of `a`, `i` or `c`, on the same line or after `\`. A backslash continues a line.
+ */
 function lines(reader: Reader): Partial<Command> {
   if (reader.skip(/[ \t]*\\/) === '') reader.skip(/[ \t]*/);
   else reader.skip(/[ \t]*\n/);
@@ -163,7 +164,7 @@ const parts: Readonly<Record<string, (reader: Reader) => Partial<Command>>> = {
   ...Object.fromEntries([...'{}=dDgGhHlnNpPxz'].map((name) => [name, () => ({})])),
 };
 
-/** Throws a ScriptError. */
+/** Parses a script. Throws a SedScriptError. */
 export function parseScript(text: string, isExtended: boolean): readonly Command[] {
   const reader = new Reader(text, isExtended);
   const commands: Command[] = [];
@@ -198,6 +199,6 @@ export function parseScript(text: string, isExtended: boolean): readonly Command
     }
     commands.push(command);
   }
-  if (open.length > 0) throw new ScriptError("-e expression #1, char 0: unmatched `{'");
+  if (open.length > 0) throw new SedScriptError("-e expression #1, char 0: unmatched `{'");
   return commands;
 }

@@ -1,11 +1,11 @@
-/** cut, paste, expand, fold and wc: parts of lines, and how many. */
+/** cut, paste, expand, fold and wc. */
 import type { Process } from '../../../host/index.ts';
 import { byteLength, bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { command, failWith, forEachLine, splitLines, readOperand } from '../../command.ts';
 import { UsageError, parseCount } from '../../numbers.ts';
 import { isGnu, quoteForError } from '../gnu.ts';
 
-/** `1,3-5,7-` as spans that begin at 0; the complaint of cut when it is no list. */
+/** Parses a list like `1,3-5,7-` into zero-based spans. Throws a UsageError if it is invalid. */
 function spansOf(
   process: Process,
   list: string,
@@ -73,7 +73,7 @@ export const cut = command('cut', cutOptions, function* (process, words) {
   });
 });
 
-/** Lines of several files side by side; with `-s`, those of each in one line. */
+/** Merges the lines of files side by side. With `-s`, joins each file's lines into one. */
 export const paste = command(
   'paste',
   { flags: '', unsupported: 'z', valued: 'd', long: { delimiters: 'd', serial: 's' } },
@@ -84,15 +84,15 @@ export const paste = command(
       `${cells.map((cell, at) => (at === 0 ? '' : between(at - 1)) + cell).join('')}\n`;
     const paths = words.operands.length === 0 ? ['-'] : words.operands;
     const columns: string[][] = [];
-    // `paste - - -` deals the lines of standard input out.
+    // `paste - - -` distributes the lines of standard input over the columns.
     const shared = paths.filter((path) => path === '-').length;
-    let dealt: string[] | undefined;
+    let stdinLines: string[] | undefined;
     let turn = 0;
     for (const path of paths) {
       if (path === '-' && shared > 1) {
-        dealt ??= splitLines((yield* readOperand(process, '-')) ?? '');
+        stdinLines ??= splitLines((yield* readOperand(process, '-')) ?? '');
         const mine = turn;
-        columns.push(dealt.filter((_, at) => at % shared === mine));
+        columns.push(stdinLines.filter((_, at) => at % shared === mine));
         turn += 1;
         continue;
       }
@@ -184,7 +184,7 @@ export const wc = command(
         wanted.map((_, at) => rows.reduce((sum, [row]) => sum + (row[at] ?? 0), 0)),
         ' total',
       ]);
-    // GNU's columns are as wide as the size of all files; busybox's are of nine digits.
+    // GNU sizes its columns for the total size of the files. BusyBox uses nine digits.
     const isSingle = wanted.length === 1 && (operands.length <= 1 || !isGnu(process));
     const fit = operands.length === 0 || operands.includes('-') ? 7 : String(bytes).length;
     const width = isSingle ? 0 : isGnu(process) ? fit : 9;

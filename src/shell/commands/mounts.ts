@@ -1,4 +1,4 @@
-/** What is mounted where, and a shell that takes another directory for its root. */
+/** `mount` and `chroot`. */
 import {
   isCapable,
   Files,
@@ -14,7 +14,7 @@ import { ShellState } from '../state.ts';
 import { sharedSink } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 
-/** Lists what is mounted; mounts nothing. */
+/** Lists the mounts. It cannot mount anything. */
 const mount = command('mount', { valued: 'ot' }, function* (process, { operands }) {
   if (operands.length > 0 && !isCapable(process.identity, 'SYS_ADMIN')) {
     if (!isGnu(process)) return failWith(process, 'permission denied (are you root?)');
@@ -29,14 +29,18 @@ const mount = command('mount', { valued: 'ot' }, function* (process, { operands 
   return 0;
 });
 
-/** What the new root's executables are: files that name a program of the machine. */
+/**
+ * Returns the built-in programs for a new root. Its other executables name the machine's programs.
+ */
 function programsBelow({ machine, programs }: Process, at: string) {
   if (at === '/' && programs !== undefined) return programs;
   const sh = machine.programs.get('sh');
   return sh === undefined ? {} : { '/bin/sh': sh };
 }
 
-/** `kubectl debug node/worker-1 -it --image=busybox`, then `chroot /host`: as if on the node. */
+/**
+ * `chroot /host` after `kubectl debug node/worker-1 -it --image=busybox` gives a shell on the node.
+ */
 const chroot: Program = {
   name: 'chroot',
   *main(process) {
@@ -88,4 +92,4 @@ const chroot: Program = {
   },
 };
 
-export const roots: readonly Program[] = [mount, chroot];
+export const mountCommands: readonly Program[] = [mount, chroot];

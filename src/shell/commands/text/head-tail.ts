@@ -1,4 +1,4 @@
-/** head and tail, as POSIX, GNU and busybox have them. */
+/** head and tail, following POSIX, GNU and BusyBox. */
 import { type Process, normalizePath, sleep, take } from '../../../host/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
@@ -15,10 +15,10 @@ import { endlessDevice } from '../../devices.ts';
 import { parseCount } from '../../numbers.ts';
 import { gnuOrBusybox } from '../gnu.ts';
 
-/** More bytes at once have no room. */
-const bytesMost = 128 * 1024 * 1024;
+/** The maximum number of bytes read from an endless device. */
+const maxBytes = 128 * 1024 * 1024;
 
-/** How much is wanted: `n` lines or `c` bytes, and a sign before the number. */
+/** The requested number of lines (`-n`) or bytes (`-c`), and its sign. */
 interface Amount {
   readonly unit: 'lines' | 'bytes';
   readonly sign: string;
@@ -32,8 +32,8 @@ function amountOf(process: Process, words: ParsedArgs): Amount {
   return { unit, sign, count: parseCount(process, digits, `invalid number of ${unit}`) };
 }
 
-/** `==> name <==` before each of several files. */
-function titled(words: ParsedArgs): (process: Process, path: string, at: number) => void {
+/** Returns a function that prints `==> name <==` before each of several files. */
+function headerPrinter(words: ParsedArgs): (process: Process, path: string, at: number) => void {
   const isTitled = (words.operands.length > 1 || words.has('v')) && !words.has('q');
   return (process, path, at) => {
     const name = path === '-' ? 'standard input' : path;
@@ -51,7 +51,7 @@ const options = {
 
 export const head = command('head', options, function* (process, words) {
   const { unit, sign, count } = amountOf(process, words);
-  const title = titled(words);
+  const title = headerPrinter(words);
   let status = 0;
   for (const [at, path] of (words.operands.length === 0 ? ['-'] : words.operands).entries()) {
     if (unit === 'lines' && sign !== '-') {
@@ -66,7 +66,7 @@ export const head = command('head', options, function* (process, words) {
       status ||= problem;
       continue;
     }
-    const text = yield* firstOf(process, path, sign === '-' ? Infinity : count);
+    const text = yield* readPrefix(process, path, sign === '-' ? Infinity : count);
     if (text === undefined) status = 1;
     else {
       title(process, path, at);
@@ -79,11 +79,11 @@ export const head = command('head', options, function* (process, words) {
   return status;
 });
 
-/** A file as far as it is wanted: what has no end is read so far and no further. */
-function* firstOf(process: Process, path: string, bytes: number): Coroutine<string | undefined> {
+/** Reads a file. An endless device or standard input is read only up to `bytes`. */
+function* readPrefix(process: Process, path: string, bytes: number): Coroutine<string | undefined> {
   const endless = endlessDevice(process, path);
   if (endless !== undefined) {
-    if (bytes > bytesMost) return yield* swell(process);
+    if (bytes > maxBytes) return yield* exhaustMemory(process);
     return endless(bytes);
   }
   if (path !== '-') return yield* readOperand(process, path);
@@ -103,10 +103,10 @@ export const tail = command('tail', options, function* (process, words) {
   if ((words.has('f') || isNamed) && path !== undefined) {
     return yield* follow(process, path, isNamed, count);
   }
-  const title = titled(words);
+  const title = headerPrinter(words);
   let status = 0;
   for (const [at, each] of (words.operands.length === 0 ? ['-'] : words.operands).entries()) {
-    if (endlessDevice(process, each) !== undefined) yield* swell(process);
+    if (endlessDevice(process, each) !== undefined) yield* exhaustMemory(process);
     const text = yield* readOperand(process, each);
     if (text === undefined) {
       status = 1;
@@ -121,7 +121,7 @@ export const tail = command('tail', options, function* (process, words) {
     } else {
       const lines = splitLines(text);
       const kept = part(lines, lines.length);
-      // The last line may have no end.
+      // The last line may have no newline.
       const end = text.endsWith('\n') || kept.length === 0 ? '' : '\n';
       process.print(
         `${kept.map((line) => `${line}\n`).join('')}`.slice(0, -end.length || undefined),
@@ -131,8 +131,8 @@ export const tail = command('tail', options, function* (process, words) {
   return status;
 });
 
-/** A line without an end has to be kept whole: it takes memory until the kernel has none left. */
-function* swell(process: Process): Coroutine<never> {
+/** Simulates buffering an endless line: memory grows until the process is OOM-killed. */
+function* exhaustMemory(process: Process): Coroutine<never> {
   const { container, machine } = process;
   for (let bytes = 1_000_000; ; bytes *= 2) {
     yield* sleep(50);
@@ -142,8 +142,8 @@ function* swell(process: Process): Coroutine<never> {
 }
 
 /**
- * `tail -f`, and `-F`, which waits for a file of that name, and begins anew when there is another.
- * Looks once a second, as busybox does.
+ * `tail -f`, and `-F`, which waits for the file to appear and restarts if it is replaced. Polls
+ * once a second, as BusyBox does.
  */
 function* follow(
   process: Process,

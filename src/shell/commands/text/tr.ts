@@ -40,8 +40,11 @@ const escapes: Readonly<Record<string, string>> = {
   v: '\v',
 };
 
-/** All letters that a set names, in order. @param size how many `[x*]` has to fill up to. */
-function lettersOf(set: string, size = 0): readonly string[] {
+/**
+ * Expands a set into its characters, in order.
+ * @param size the length that `[x*]` pads the set to.
+ */
+function expandSet(set: string, size = 0): readonly string[] {
   const letters: string[] = [];
   const piece =
     /\[:(\w+):\]|\[=(.)=\]|\[(\\[0-7]{1,3}|\\?[\s\S])\*(\d*)\]|(\\[0-7]{1,3}|\\?[\s\S])(?:-(\\[0-7]{1,3}|\\?[\s\S]))?/gu;
@@ -87,8 +90,8 @@ export const tr = command(
     const squeezes = has('s');
     if (second === undefined && !deletes && !squeezes)
       return failWith(process, `missing operand after ${quoteForError(process, first)}`);
-    const from = lettersOf(first);
-    const to = second === undefined ? [] : lettersOf(second, from.length);
+    const from = expandSet(first);
+    const to = second === undefined ? [] : expandSet(second, from.length);
     if (second === '' && !deletes)
       return failWith(process, 'when not truncating set1, string2 must be non-empty');
     const isOther = has('c') || has('C');
@@ -107,7 +110,7 @@ export const tr = command(
         if (deletes && isNamed) continue;
         const next =
           translates && isNamed
-            ? // The complement is in no order: whatever is not named becomes the last of the other set.
+            ? // With a complement, all characters not in the first set map to the last of the second.
               ((isOther ? to.at(-1) : to[Math.min(at ?? 0, to.length - 1)]) ?? letter)
             : letter;
         if (squeezes && next === last) {

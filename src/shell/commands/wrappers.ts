@@ -1,4 +1,4 @@
-/** Commands that run another command: with a limit, again and again, with other variables, as root. */
+/** Commands that run another command: env, timeout, nice, stdbuf, watch, xargs, sudo and su. */
 import { identityOf } from '../../host/identity.ts';
 import {
   type Process,
@@ -65,13 +65,13 @@ const printenv = command(
   },
 );
 
-/** Runs another command with the same streams; gives its exit code. */
+/** Runs another command with the same streams. Returns its exit code. */
 export function* runCommand(
   process: Process,
   args: readonly string[],
   options: {
     timeoutMs?: number;
-    /** What is sent when that has passed, and after how long a SIGKILL follows. */
+    /** The signal to send at the timeout, and the delay before SIGKILL follows. */
     signal?: Signal;
     killMs?: number;
     stdin?: Process['stdin'];
@@ -108,7 +108,7 @@ export function* runCommand(
   const ended = yield* select([child.exit], options.timeoutMs);
   if (ended === undefined) {
     child.kill(options.signal ?? 'SIGTERM');
-    // It may take its time to end, or not listen at all.
+    // The command may exit slowly or ignore the signal.
     const late = yield* select([child.exit], options.killMs);
     if (late === undefined) {
       child.kill('SIGKILL');
@@ -119,7 +119,10 @@ export function* runCommand(
   return (ended.value as number | undefined) ?? child.exitCode ?? 0;
 }
 
-/** On a server another user has another home, other rights, and none of the caller's variables. */
+/**
+ * Returns the spawn options for another user. On a server, home, identity and environment all
+ * change.
+ */
 function asUser(process: Process, user: string, given: Process['env'] = {}) {
   const { env, machine, container } = process;
   const own = { ...given, USER: user, LOGNAME: user };
@@ -134,23 +137,23 @@ function asUser(process: Process, user: string, given: Process['env'] = {}) {
 const timeout: Program = {
   name: 'timeout',
   *main(process) {
-    const { s: asked = 'TERM', k: patience, rest: words } = leadingOptions(process.args, 'sk');
+    const { s: asked = 'TERM', k: killAfter, rest: words } = leadingOptions(process.args, 'sk');
     const signal = parseSignal(asked);
     if (signal === undefined)
       return failWith(process, `${quoteForError(process, asked)}: invalid signal`, 125);
     const [limit, ...args] = words;
     if (limit === undefined || args.length === 0) return failWith(process, 'missing operand', 125);
     const timeoutMs = parseDurationMs(limit);
-    const killMs = patience === undefined ? undefined : parseDurationMs(patience);
-    if (timeoutMs === undefined || (patience !== undefined && killMs === undefined))
+    const killMs = killAfter === undefined ? undefined : parseDurationMs(killAfter);
+    if (timeoutMs === undefined || (killAfter !== undefined && killMs === undefined))
       throw invalidNumberError(
         process,
-        timeoutMs === undefined ? limit : (patience ?? ''),
+        timeoutMs === undefined ? limit : (killAfter ?? ''),
         'invalid time interval ',
         125,
       );
     const code = yield* runCommand(process, args, {
-      // None at all is no limit.
+      // A duration of 0 disables the timeout.
       ...(timeoutMs === 0 ? {} : { timeoutMs }),
       signal,
       ...(killMs === undefined ? {} : { killMs }),
@@ -159,7 +162,7 @@ const timeout: Program = {
   },
 };
 
-/** Options before the first word that is none: `-s KILL`, `--signal=KILL`. */
+/** Parses the options before the first operand: `-s KILL`, `--signal=KILL`. */
 function leadingOptions(
   args: readonly string[],
   valued: string,
@@ -167,7 +170,7 @@ function leadingOptions(
   const found: Record<string, string> = {};
   let at = 1;
   for (; /^-[a-zA-Z-]/.test(args[at] ?? ''); at++) {
-    // A long name stands for its first letter.
+    // A long option maps to its first letter.
     const word = (args[at] ?? '').replace(/^--([a-z])[a-z-]*=?/, '-$1');
     const [letter = '', value] = [word[1], word.slice(2)];
     found[letter] = valued.includes(letter) ? value || (args[(at += 1)] ?? '') : '';
@@ -175,7 +178,7 @@ function leadingOptions(
   return { ...found, rest: args.slice(at) } as never;
 }
 
-/** Nothing is buffered here. */
+/** Just runs the command, because output is never buffered here. */
 const stdbuf: Program = {
   name: 'stdbuf',
   *main(process) {
@@ -186,7 +189,7 @@ const stdbuf: Program = {
   },
 };
 
-/** Runs a command with another niceness; nobody competes for the processor here. */
+/** Just runs the command, because processes do not compete for the CPU here. */
 const nice: Program = {
   name: 'nice',
   *main(process) {
@@ -280,7 +283,7 @@ const xargs = command(
   },
 );
 
-/** As xargs reads them: names out of `jq` without `-r` lose their quotes. */
+/** Splits input into words as xargs does, removing quotes such as those of `jq` without `-r`. */
 const unquotedWords = (text: string): string[] =>
   (text.match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|\S)+/g) ?? []).map((word) =>
     word.replaceAll(/"([^"]*)"|'([^']*)'|\\(.)/g, '$1$2$3'),
@@ -296,7 +299,7 @@ const sudoUsage = [
   .map((line) => `${line}\n`)
   .join('');
 
-/** A command, or a shell (-i, -s), as root; nobody is asked for a password. */
+/** Runs a command or a shell (-i, -s) as root. It never asks for a password. */
 const sudo: Program = {
   name: 'sudo',
   *main(process) {
@@ -331,7 +334,7 @@ const sudo: Program = {
 const isUser = ({ files }: Process, user: string): boolean =>
   user === 'root' || `\n${files.read('/etc/passwd')}`.includes(`\n${user}:`);
 
-/** Root may become anybody; nobody else knows a password. */
+/** Only root can switch users, because no account has a password. */
 const su = command(
   'su',
   { valued: 'c', long: { login: 'l' } },
@@ -356,7 +359,7 @@ const su = command(
   },
 );
 
-/** Its first word says which of its commands it is. */
+/** The multi-call binary: its first argument names the command. */
 export const busybox: Program = {
   name: 'busybox',
   *main(process) {
@@ -373,7 +376,7 @@ export const busybox: Program = {
   },
 };
 
-export const running: readonly Program[] = [
+export const wrapperCommands: readonly Program[] = [
   env,
   printenv,
   timeout,

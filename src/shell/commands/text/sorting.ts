@@ -1,4 +1,4 @@
-/** sort, uniq, comm, join and shuf: lines in an order, and what lines have in common. */
+/** sort, uniq, comm, join and shuf. */
 import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, splitLines, readInput, readOperand } from '../../command.ts';
@@ -6,7 +6,9 @@ import { UsageError, invalidNumberError, parseCount, parseSize } from '../../num
 import { errnoMessage } from '../../streams.ts';
 import { isGnu, quoteForError } from '../gnu.ts';
 
-/** All lines of the operands, or of standard input; undefined when one could not be read. */
+/**
+ * Reads all lines of the operands or of standard input. Returns undefined if a file is unreadable.
+ */
 function* allLines(process: Process, paths: readonly string[]): Coroutine<string[] | undefined> {
   if (paths.length === 0) return splitLines(yield* readInput(process));
   const lines: string[] = [];
@@ -21,7 +23,7 @@ function* allLines(process: Process, paths: readonly string[]): Coroutine<string
 const print = (process: Process, lines: readonly string[]) =>
   process.print(lines.map((line) => `${line}\n`).join(''));
 
-/** One `-k`: from where to where in a line, and how that is compared. */
+/** A sort key (`-k`): its start, its end and its ordering options. */
 interface Key {
   readonly from: readonly [field: number, letter: number];
   readonly to: readonly [field: number, letter: number] | undefined;
@@ -46,7 +48,9 @@ function keyOf(process: Process, text: string): Key {
   };
 }
 
-/** Where each field of a line begins and ends; without a separator its blanks belong to the next. */
+/**
+ * Returns the start and end of each field. Without a separator, leading blanks belong to the field.
+ */
 function fieldsOf(
   line: string,
   separator: string | undefined,
@@ -66,7 +70,7 @@ function fieldsOf(
   return fields;
 }
 
-function cutOut(line: string, { from, to, how }: Key, separator: string | undefined): string {
+function extractKey(line: string, { from, to, how }: Key, separator: string | undefined): string {
   const fields = fieldsOf(line, separator);
   const skips = how.includes('b') || separator === undefined;
   const start = (at: number) => {
@@ -84,7 +88,7 @@ function cutOut(line: string, { from, to, how }: Key, separator: string | undefi
 const sizes = 'KMGTPE';
 const months = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC'];
 
-/** What a text is compared as. */
+/** Returns the value by which a key is compared. */
 function rankOf(text: string, how: string): string | number {
   if (how.includes('h')) {
     const [, number = '0', unit = ''] = /^\s*(-?[\d.]+)([KMGTPE]?)/i.exec(text) ?? [];
@@ -148,7 +152,7 @@ export const sort = command('sort', sortOptions, function* (process, words) {
     line,
     ranks: hows.map((how, i) => {
       const key = keys[i];
-      return rankOf(key === undefined ? line : cutOut(line, key, separator), how);
+      return rankOf(key === undefined ? line : extractKey(line, key, separator), how);
     }),
   }));
   type Row = (typeof rows)[number];
@@ -165,7 +169,7 @@ export const sort = command('sort', sortOptions, function* (process, words) {
     }
     return 0;
   };
-  // Equal keys leave the order to the whole line.
+  // If all keys are equal, compare the whole lines.
   const last = (a: Row, b: Row) =>
     words.has('s') || words.has('u')
       ? 0
@@ -232,7 +236,7 @@ export const uniq = command('uniq', uniqOptions, function* (process, words) {
   return 0;
 });
 
-/** What two sorted files have alone, and what both have, in three columns. */
+/** Prints three columns: lines only in the first sorted file, only in the second, and in both. */
 export const comm = command(
   'comm',
   { flags: '123', unsupported: 'z' },
@@ -267,7 +271,7 @@ export const comm = command(
   },
 );
 
-/** Lines of two files that have the first field in common. Simplified: no `-o`, no `-a`. */
+/** Joins the lines of two files on a common field. Simplified: join has no `-o` or `-a`. */
 export const join = command(
   'join',
   { flags: '', unsupported: 'aeiovz', valued: 't12j' },
@@ -304,8 +308,8 @@ export const join = command(
   },
 );
 
-/** So many numbers may be shuffled. */
-const rangeMost = 1_000_000;
+/** The largest range that is shuffled in memory. */
+const maxRange = 1_000_000;
 
 export const shuf = command(
   'shuf',
@@ -323,17 +327,17 @@ export const shuf = command(
       const [low, high] = [parseSize(from ?? ''), parseSize(to ?? '')];
       if (low === undefined || high === undefined || high < low)
         throw invalidNumberError(process, range, 'invalid input range');
-      if (high - low >= rangeMost) {
-        // Too many to write down: one is drawn at a time.
+      if (high - low >= maxRange) {
+        // The range is too large to list, so draw each number independently.
         const count = parseCount(
           process,
-          words.value('n') ?? String(rangeMost),
+          words.value('n') ?? String(maxRange),
           'invalid line count',
         );
         const { random: chance } = process.site;
         print(
           process,
-          Array.from({ length: Math.min(count, rangeMost) }, () =>
+          Array.from({ length: Math.min(count, maxRange) }, () =>
             String(low + chance.below(high - low + 1)),
           ),
         );

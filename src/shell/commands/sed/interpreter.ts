@@ -1,29 +1,29 @@
-/** Runs a script of sed's over lines: the pattern space, the hold space, and what goes out. */
+/** Runs a sed script over input lines, with a pattern space and a hold space. */
 import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { stepsPerLine } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
-import type { Lines } from './lines.ts';
+import type { LineReader } from './lines.ts';
 import type { Address, Command } from './script.ts';
 
 type Outcome = 'next' | 'again' | 'quit';
 
-export class Editor {
+export class SedInterpreter {
   status = 0;
   private readonly process: Process;
   private readonly commands: readonly Command[];
   private readonly isQuiet: boolean;
   private readonly print: (text: string) => void;
-  /** Ranges that have begun: the last line of each, where it is known. */
+  /** The active address ranges, with each one's last line number if it is known. */
   private readonly ranges = new Map<Command, number>();
-  private lines!: Lines;
-  private space = '';
-  private held = '';
+  private lines!: LineReader;
+  private patternSpace = '';
+  private holdSpace = '';
   private number = 0;
   private hasSubstituted = false;
   private after: string[] = [];
 
-  // oxlint-disable-next-line max-params -- what a run of sed is made of
+  // oxlint-disable-next-line max-params -- the inputs of a sed run
   constructor(
     process: Process,
     commands: readonly Command[],
@@ -36,30 +36,30 @@ export class Editor {
     this.print = print;
   }
 
-  /** @returns false when the script has quit. */
-  *run(lines: Lines): Coroutine<boolean> {
+  /** Processes all lines. Returns false if the script quit. */
+  *run(lines: LineReader): Coroutine<boolean> {
     this.lines = lines;
-    let isKept = false;
+    let reusesSpace = false;
     for (;;) {
-      if (!isKept) {
+      if (!reusesSpace) {
         const line = yield* lines.next();
         if (line === undefined) return true;
-        this.space = line;
+        this.patternSpace = line;
         this.number += 1;
       }
       const outcome = yield* this.cycle();
       if (outcome === 'quit') return false;
-      isKept = outcome === 'again';
+      reusesSpace = outcome === 'again';
     }
   }
 
   private *cycle(): Coroutine<Outcome> {
     for (let at = 0; at < this.commands.length; at++) {
       const command = this.commands[at] as Command;
-      // A loop in the script may have no end.
-      const steps = stepsPerLine + this.space.length / 10_000;
+      // The script may loop endlessly.
+      const steps = stepsPerLine + this.patternSpace.length / 10_000;
       if (countSteps(this.process, steps)) yield* throttle(this.process);
-      if ((yield* this.isMeant(command)) === command.isNot) {
+      if ((yield* this.matchesAddress(command)) === command.isNot) {
         if (command.name === '{') at = command.end;
         continue;
       }
@@ -72,12 +72,12 @@ export class Editor {
   }
 
   private endCycle(isShown: boolean): void {
-    const isOpen = this.lines.isOpen && this.after.length === 0;
-    if (isShown) this.print(isOpen ? this.space : this.space + this.lines.end);
+    const isOpen = this.lines.isUnterminated && this.after.length === 0;
+    if (isShown) this.print(isOpen ? this.patternSpace : this.patternSpace + this.lines.end);
     for (const text of this.after.splice(0)) this.print(text);
   }
 
-  private *isMeant(command: Command): Coroutine<boolean> {
+  private *matchesAddress(command: Command): Coroutine<boolean> {
     const { from, to } = command;
     if (from === undefined) return true;
     if (to === undefined) return yield* this.isAt(from);
@@ -104,7 +104,7 @@ export class Editor {
       case 'last':
         return yield* this.lines.isLast();
       case 'match':
-        return address.pattern.test(this.space);
+        return address.pattern.test(this.patternSpace);
       case 'step':
         return (
           this.number >= address.first &&
@@ -117,7 +117,7 @@ export class Editor {
     }
   }
 
-  /** Where to go on, or how the cycle ends; undefined: with the next command. */
+  /** Runs a command. Returns a jump target, the cycle's outcome, or undefined to continue. */
   private *apply(command: Command): Coroutine<number | Outcome | undefined> {
     const { name, text } = command;
     switch (name) {
@@ -127,9 +127,9 @@ export class Editor {
         this.endCycle(false);
         return 'next';
       case 'D': {
-        const end = this.space.indexOf('\n');
+        const end = this.patternSpace.indexOf('\n');
         this.endCycle(false);
-        this.space = this.space.slice(end + 1);
+        this.patternSpace = this.patternSpace.slice(end + 1);
         return end < 0 ? 'next' : 'again';
       }
       case 'c':
@@ -138,19 +138,19 @@ export class Editor {
         return 'next';
       case 'n':
       case 'N':
-        return yield* this.more(name === 'N');
+        return yield* this.nextLine(name === 'N');
       case 'q':
       case 'Q':
         this.status = Number(text || '0');
         this.endCycle(name === 'q' && !this.isQuiet);
         return 'quit';
       case 'b':
-        return this.labelled(text);
+        return this.findLabel(text);
       case 't':
       case 'T': {
         const isTaken = this.hasSubstituted === (name === 't');
         this.hasSubstituted = false;
-        return isTaken ? this.labelled(text) : undefined;
+        return isTaken ? this.findLabel(text) : undefined;
       }
       default:
         this.simple(command);
@@ -160,35 +160,37 @@ export class Editor {
 
   private simple({ name, text }: Command): void {
     const { files, cwd } = this.process;
-    if (name === 'p') this.print(this.space + this.lines.end);
-    else if (name === 'P') this.print(`${this.space.split('\n')[0]}\n`);
+    if (name === 'p') this.print(this.patternSpace + this.lines.end);
+    else if (name === 'P') this.print(`${this.patternSpace.split('\n')[0]}\n`);
     else if (name === '=') this.print(`${this.number}\n`);
     else if (name === 'l')
       this.print(
-        `${this.space.replaceAll('\\', '\\\\').replaceAll('\t', '\\t').replaceAll('\n', '\\n')}$\n`,
+        `${this.patternSpace.replaceAll('\\', '\\\\').replaceAll('\t', '\\t').replaceAll('\n', '\\n')}$\n`,
       );
     else if (name === 'i') this.print(`${text}\n`);
     else if (name === 'a') this.after.push(`${text}\n`);
     else if (name === 'r') this.after.push(files.read(normalizePath(text, cwd)) ?? '');
-    else if (name === 'w') files.append(normalizePath(text, cwd), `${this.space}\n`);
-    else if (name === 'h') this.held = this.space;
-    else if (name === 'H') this.held += `\n${this.space}`;
-    else if (name === 'g') this.space = this.held;
-    else if (name === 'G') this.space += `\n${this.held}`;
-    else if (name === 'x') [this.space, this.held] = [this.held, this.space];
-    else if (name === 'z') this.space = '';
-    else if (name === 'y') this.space = [...this.space].map((c) => translated(c, text)).join('');
+    else if (name === 'w') files.append(normalizePath(text, cwd), `${this.patternSpace}\n`);
+    else if (name === 'h') this.holdSpace = this.patternSpace;
+    else if (name === 'H') this.holdSpace += `\n${this.patternSpace}`;
+    else if (name === 'g') this.patternSpace = this.holdSpace;
+    else if (name === 'G') this.patternSpace += `\n${this.holdSpace}`;
+    else if (name === 'x')
+      [this.patternSpace, this.holdSpace] = [this.holdSpace, this.patternSpace];
+    else if (name === 'z') this.patternSpace = '';
+    else if (name === 'y')
+      this.patternSpace = [...this.patternSpace].map((c) => translated(c, text)).join('');
   }
 
-  /** The next line: in place of this one, or behind it. */
-  private *more(isJoined: boolean): Coroutine<Outcome | undefined> {
+  /** `n` and `N`: replaces the pattern space with the next line, or appends that line. */
+  private *nextLine(isJoined: boolean): Coroutine<Outcome | undefined> {
     if (yield* this.lines.isLast()) {
       this.endCycle(!this.isQuiet);
       return 'quit';
     }
     if (!isJoined) this.endCycle(!this.isQuiet);
     const line = (yield* this.lines.next()) ?? '';
-    this.space = isJoined ? this.space + this.lines.end + line : line;
+    this.patternSpace = isJoined ? this.patternSpace + this.lines.end + line : line;
     this.number += 1;
     return undefined;
   }
@@ -198,18 +200,18 @@ export class Editor {
     const first = Number(/\d+/.exec(flags)?.[0] ?? 1);
     let count = 0;
     let isChanged = false;
-    this.space = this.space.replace(pattern, (...found) => {
+    this.patternSpace = this.patternSpace.replace(pattern, (...found) => {
       count += 1;
       if (count < first || (count > first && !flags.includes('g'))) return found[0] as string;
       isChanged = true;
-      return replaced(text, found as readonly string[]);
+      return expandReplacement(text, found as readonly string[]);
     });
     if (!isChanged) return;
     this.hasSubstituted = true;
-    if (flags.includes('p')) this.print(this.space + this.lines.end);
+    if (flags.includes('p')) this.print(this.patternSpace + this.lines.end);
   }
 
-  private labelled(label: string): number {
+  private findLabel(label: string): number {
     if (label === '') return this.commands.length;
     const at = this.commands.findIndex(({ name, text }) => name === ':' && text === label);
     return at < 0 ? this.commands.length : at;
@@ -221,8 +223,8 @@ const translated = (c: string, lists: string): string => {
   return at < 0 ? c : (lists[at + lists.length / 2] ?? c);
 };
 
-/** `&` and `\1` with what was found, `\n`, and the letters that change the case of what follows. */
-function replaced(template: string, found: readonly string[]): string {
+/** Expands a replacement: `&`, back-references, newline escapes and case conversions. */
+function expandReplacement(template: string, found: readonly string[]): string {
   if (!/[\\&]/.test(template)) return template;
   let result = '';
   let mode = '';

@@ -1,10 +1,10 @@
-/** numfmt: sizes as people write them, and back. */
+/** numfmt: converts numbers to and from human-readable sizes. */
 import { command, forEachLine } from '../../command.ts';
 import { UsageError } from '../../numbers.ts';
 
 const letters = 'KMGTPE';
 
-function read(text: string, unit: string): number {
+function parseScaled(text: string, unit: string): number {
   const [, digits, letter = '', binary = ''] =
     /^(-?\d+(?:\.\d+)?)(?:([KMGTPE])(i?))?$/.exec(text) ?? [];
   if (digits === undefined) {
@@ -20,9 +20,9 @@ function read(text: string, unit: string): number {
   return Math.ceil(Number(digits) * base ** (letters.indexOf(letter) + 1));
 }
 
-/** Away from zero, with a tenth below ten. */
-function written(number: number, unit: string): string {
-  if (number < 0) return `-${written(-number, unit)}`;
+/** Formats a number with a unit, rounding away from zero, with one decimal below ten. */
+function formatScaled(number: number, unit: string): string {
+  if (number < 0) return `-${formatScaled(-number, unit)}`;
   const base = unit === 'si' ? 1000 : 1024;
   if (unit === 'none' || number < base) return String(number);
   let [value, power] = [number / base, 0];
@@ -51,7 +51,7 @@ export const numfmt = command(
       const converted = line.replaceAll(/\S+/g, (word) => {
         if (++field !== Number(value('N') ?? 1)) return word;
         const bare = suffix !== '' && word.endsWith(suffix) ? word.slice(0, -suffix.length) : word;
-        return written(read(bare, from), to) + suffix;
+        return formatScaled(parseScaled(bare, from), to) + suffix;
       });
       process.print(`${converted}\n`);
     };

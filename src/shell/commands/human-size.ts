@@ -1,8 +1,8 @@
-/** Sizes for people: `-h`. */
+/** Human-readable sizes, for `-h`. */
 const units = ['K', 'M', 'G', 'T'];
 
-/** KiB as coreutils' `-h` writes them: rounded up, with one digit behind the point below ten. */
-export function readable(kibibytes: number): string {
+/** Formats KiB as coreutils does: rounded up, with one decimal below ten. */
+export function humanSizeGnu(kibibytes: number): string {
   let [size, unit] = [kibibytes, 0];
   while (size >= 1024) [size, unit] = [size / 1024, unit + 1];
   if (size === 0) return '0';
@@ -10,8 +10,8 @@ export function readable(kibibytes: number): string {
   return `${shown}${units[unit] ?? 'P'}`;
 }
 
-/** busybox's: one digit behind the point, always. */
-export function shortened(kibibytes: number): string {
+/** Formats KiB as BusyBox does: always with one decimal. */
+export function humanSizeBusybox(kibibytes: number): string {
   let [size, unit] = [kibibytes, 0];
   while (size >= 1024) [size, unit] = [size / 1024, unit + 1];
   return size === 0 ? '0' : `${size.toFixed(1)}${units[unit] ?? 'P'}`;

@@ -1,4 +1,6 @@
-/** Small commands that scripts and people lean on: expr, readlink, realpath, mktemp, tac, nl, column. */
+/**
+ * Small utilities: expr, readlink, realpath, mktemp, tac, nl, column, envsubst, nohup and install.
+ */
 import { type Process, type Program, normalizePath, parentOf, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
@@ -7,7 +9,7 @@ import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { errnoMessage, fileSink, sharedSink } from '../streams.ts';
 
-/** POSIX expr, from the loosest operator to the tightest. */
+/** Evaluates the arguments of POSIX expr. */
 class Expression {
   private at = 0;
   private readonly words: readonly string[];
@@ -16,7 +18,7 @@ class Expression {
     this.words = words;
   }
 
-  /** Throws a text that says what is wrong. */
+  /** Evaluates the whole expression. Throws a SyntaxError. */
   value(): string {
     const result = this.level(0);
     const rest = this.words[this.at];
@@ -55,10 +57,10 @@ class Expression {
   }
 }
 
-const isNothing = (text: string) => text === '' || text === '0';
-const truth = (is: boolean) => (is ? '1' : '0');
+const isNullOrZero = (text: string) => text === '' || text === '0';
+const fromBoolean = (is: boolean) => (is ? '1' : '0');
 
-function whole(text: string): number {
+function parseInteger(text: string): number {
   if (!/^-?\d+$/.test(text)) throw new SyntaxError('non-integer argument');
   return Number(text);
 }
@@ -69,8 +71,8 @@ const compared = (a: string, b: string): number => {
 };
 
 function divided(a: string, b: string): number {
-  if (whole(b) === 0) throw new SyntaxError('division by zero');
-  return whole(a) / whole(b);
+  if (parseInteger(b) === 0) throw new SyntaxError('division by zero');
+  return parseInteger(a) / parseInteger(b);
 }
 
 function matched(text: string, pattern: string): string {
@@ -87,21 +89,24 @@ function matched(text: string, pattern: string): string {
 
 type Operators = Readonly<Record<string, (a: string, b: string) => string>>;
 const levels: readonly Operators[] = [
-  { '|': (a, b) => (isNothing(a) ? (isNothing(b) ? '0' : b) : a) },
-  { '&': (a, b) => (isNothing(a) || isNothing(b) ? '0' : a) },
+  { '|': (a, b) => (isNullOrZero(a) ? (isNullOrZero(b) ? '0' : b) : a) },
+  { '&': (a, b) => (isNullOrZero(a) || isNullOrZero(b) ? '0' : a) },
   {
-    '=': (a, b) => truth(compared(a, b) === 0),
-    '!=': (a, b) => truth(compared(a, b) !== 0),
-    '<': (a, b) => truth(compared(a, b) < 0),
-    '<=': (a, b) => truth(compared(a, b) <= 0),
-    '>': (a, b) => truth(compared(a, b) > 0),
-    '>=': (a, b) => truth(compared(a, b) >= 0),
+    '=': (a, b) => fromBoolean(compared(a, b) === 0),
+    '!=': (a, b) => fromBoolean(compared(a, b) !== 0),
+    '<': (a, b) => fromBoolean(compared(a, b) < 0),
+    '<=': (a, b) => fromBoolean(compared(a, b) <= 0),
+    '>': (a, b) => fromBoolean(compared(a, b) > 0),
+    '>=': (a, b) => fromBoolean(compared(a, b) >= 0),
   },
-  { '+': (a, b) => String(whole(a) + whole(b)), '-': (a, b) => String(whole(a) - whole(b)) },
   {
-    '*': (a, b) => String(whole(a) * whole(b)),
+    '+': (a, b) => String(parseInteger(a) + parseInteger(b)),
+    '-': (a, b) => String(parseInteger(a) - parseInteger(b)),
+  },
+  {
+    '*': (a, b) => String(parseInteger(a) * parseInteger(b)),
     '/': (a, b) => String(Math.trunc(divided(a, b))),
-    '%': (a, b) => String(divided(a, b) && whole(a) % whole(b)),
+    '%': (a, b) => String(divided(a, b) && parseInteger(a) % parseInteger(b)),
   },
   { ':': matched },
 ];
@@ -112,7 +117,7 @@ const expr: Program = {
     try {
       const value = new Expression(process.args.slice(1)).value();
       process.print(`${value}\n`);
-      return isNothing(value) ? 1 : 0;
+      return isNullOrZero(value) ? 1 : 0;
     } catch (problem) {
       if (!(problem instanceof SyntaxError)) throw problem;
       return failWith(process, problem.message, 2);
@@ -120,8 +125,8 @@ const expr: Program = {
   },
 };
 
-/** A path without links in it; undefined where a part but the last is missing. */
-function real(process: Process, path: string): string | undefined {
+/** Resolves a path's symbolic links. Returns undefined if its parent directory is missing. */
+function resolvePath(process: Process, path: string): string | undefined {
   let at = normalizePath(path, process.cwd);
   for (let hops = 0; hops < 40; hops += 1) {
     const entry = process.files.entry(at);
@@ -137,7 +142,7 @@ const realpath = command(
   function* (process, { operands }) {
     let status = 0;
     for (const path of operands) {
-      const found = real(process, path);
+      const found = resolvePath(process, path);
       if (found !== undefined) process.print(`${found}\n`);
       else status = failWith(process, `${path}: ${errnoMessage('ENOENT')}`);
     }
@@ -150,7 +155,7 @@ const readlink = command('readlink', {}, function* (process, { operands, has }) 
   for (const path of operands) {
     const entry = process.files.entry(normalizePath(path, process.cwd));
     const link = entry?.type === 'link' ? entry.target : undefined;
-    const found = has('f') || has('e') || has('m') ? real(process, path) : link;
+    const found = has('f') || has('e') || has('m') ? resolvePath(process, path) : link;
     if (found === undefined) status = 1;
     else process.print(has('n') ? found : `${found}\n`);
   }
@@ -185,8 +190,8 @@ const mktemp = command('mktemp', mktempOptions, function* (process, { operands, 
   return 0;
 });
 
-/** The text of all operands, or of standard input; undefined after a complaint. */
-function* allOf(process: Process, operands: readonly string[]): Coroutine<string | undefined> {
+/** Reads all operands, or standard input. On failure, prints an error and returns undefined. */
+function* readAll(process: Process, operands: readonly string[]): Coroutine<string | undefined> {
   if (operands.length === 0) return yield* readInput(process);
   let all = '';
   for (const path of operands) {
@@ -198,7 +203,7 @@ function* allOf(process: Process, operands: readonly string[]): Coroutine<string
 }
 
 const tac = command('tac', { flags: '', unsupported: 'brs' }, function* (process, { operands }) {
-  const text = yield* allOf(process, operands);
+  const text = yield* readAll(process, operands);
   if (text === undefined) return 1;
   for (const line of splitLines(text).reverse()) process.print(`${line}\n`);
   return 0;
@@ -221,7 +226,7 @@ const column = command(
   'column',
   { flags: 't', unsupported: 'cdeEHJnNoRTWx', valued: 's' },
   function* (process, { operands, has, value }) {
-    const text = yield* allOf(process, operands);
+    const text = yield* readAll(process, operands);
     if (text === undefined) return 1;
     const separator = value('s');
     const rows = splitLines(text)
@@ -244,7 +249,9 @@ const column = command(
   },
 );
 
-/** Variables in a text, as they are in the environment; with an operand only those that it names. */
+/**
+ * Substitutes environment variables in its input. With an operand, only the variables named there.
+ */
 const envsubst = command('envsubst', {}, function* (process, { operands: [format] }) {
   const given = format?.match(/[A-Za-z_]\w*/g);
   const text = yield* readInput(process);
@@ -260,7 +267,7 @@ const envsubst = command('envsubst', {}, function* (process, { operands: [format
   return 0;
 });
 
-/** The command goes on when the terminal is gone; what it prints is kept in a file. */
+/** Runs a command that ignores SIGHUP. On a terminal, its output goes to nohup.out. */
 const nohup: Program = {
   name: 'nohup',
   *main(process) {
@@ -271,15 +278,16 @@ const nohup: Program = {
       return failWith(process, `failed to run command '${name}': ${errnoMessage('ENOENT')}`, 127);
     }
     const file = process.tty === undefined ? undefined : fileSink(process, 'nohup.out', true);
-    const isKept = typeof file === 'object';
-    if (isKept) process.printError("nohup: ignoring input and appending output to 'nohup.out'\n");
+    const isRedirected = typeof file === 'object';
+    if (isRedirected)
+      process.printError("nohup: ignoring input and appending output to 'nohup.out'\n");
     const child = process.machine.spawn({
       program: found.program,
       args: argvFor(found, [name, ...rest]),
       parent: process,
-      ...(isKept ? {} : { stdin: process.stdin }),
-      stdout: isKept ? file : sharedSink(process.stdout),
-      stderr: isKept ? file : sharedSink(process.stderr),
+      ...(isRedirected ? {} : { stdin: process.stdin }),
+      stdout: isRedirected ? file : sharedSink(process.stdout),
+      stderr: isRedirected ? file : sharedSink(process.stderr),
     });
     process.trap = (signal) => {
       if (signal !== 'SIGHUP') child.kill(signal);
@@ -289,7 +297,7 @@ const nohup: Program = {
   },
 };
 
-/** Copies a program to where it is found. */
+/** Copies files and sets their mode. */
 const install = command('install', { valued: 'mogt' }, function* (process, words) {
   const { files, cwd } = process;
   if (words.has('d')) {
@@ -321,7 +329,7 @@ const install = command('install', { valued: 'mogt' }, function* (process, words
   return 0;
 });
 
-export const small: readonly Program[] = [
+export const miscCommands: readonly Program[] = [
   install,
   expr,
   realpath,
