@@ -1,8 +1,8 @@
 /** What `lesson check` finds in lessons that do not work. */
 import { describe, expect, it } from 'vitest';
-import { checkLesson } from '../../src/cli/lesson/check.ts';
-import { Findings } from '../../src/cli/lesson/findings.ts';
-import { playLesson } from '../../src/cli/lesson/play.ts';
+import { checkLesson } from '../../src/lesson/check/check.ts';
+import { Findings } from '../../src/lesson/check/findings.ts';
+import { playLesson } from '../../src/lesson/check/play.ts';
 import { type Problem, formatProblem, readLesson } from '../../src/lesson/read/index.ts';
 import { broken, type Changes, readSample, sample, textAt, withFile } from './fixture.ts';
 

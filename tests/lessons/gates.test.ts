@@ -1,22 +1,22 @@
 /** The gates that look at mutants, translations, further clusters and the form of the words. */
 import { describe, expect, it } from 'vitest';
 import { firstFiles } from '../../src/cli/lesson/author/first-lesson.ts';
-import { isInBuiltInCourse } from '../../src/cli/lesson/built-in.ts';
-import { checkLesson } from '../../src/cli/lesson/check.ts';
-import { type Finding, Findings } from '../../src/cli/lesson/findings.ts';
+import { isInBuiltInCourse } from '../../src/lesson/check/built-in.ts';
+import { checkLesson } from '../../src/lesson/check/check.ts';
+import { type Finding, Findings } from '../../src/lesson/check/findings.ts';
 import { contentsOf, readerOf } from '../../src/cli/lesson/folder.ts';
-import { checkIntroduced } from '../../src/cli/lesson/gates/introduced.ts';
-import { checkOwnTask } from '../../src/cli/lesson/gates/own-task.ts';
-import { wayOfReject } from '../../src/cli/lesson/gates/rejects.ts';
-import { lockProblem } from '../../src/cli/lesson/gates/translation.ts';
-import { noCache } from '../../src/cli/lesson/play-cache.ts';
-import { mutantsOf } from '../../src/cli/lesson/mutants.ts';
-import { checkPlays } from '../../src/cli/lesson/play.ts';
-import { playWays } from '../../src/cli/lesson/play-ways.ts';
-import { type Plays, rehearse } from '../../src/cli/lesson/rehearse.ts';
-import { type Seen, wind } from '../../src/cli/lesson/tape.ts';
-import { compareLanguages } from '../../src/cli/lesson/translation.ts';
-import { keyOfWay, type Way } from '../../src/cli/lesson/ways.ts';
+import { checkIntroduced } from '../../src/lesson/check/gates/introduced.ts';
+import { checkOwnTask } from '../../src/lesson/check/gates/own-task.ts';
+import { wayOfReject } from '../../src/lesson/check/gates/rejects.ts';
+import { lockProblem } from '../../src/lesson/check/gates/translation.ts';
+import { noCache } from '../../src/lesson/check/play-cache.ts';
+import { mutantsOf } from '../../src/lesson/check/mutants.ts';
+import { checkPlays } from '../../src/lesson/check/play.ts';
+import { playWays } from '../../src/lesson/check/play-ways.ts';
+import { type Plays, rehearse } from '../../src/lesson/check/rehearse.ts';
+import { type Seen, wind } from '../../src/lesson/check/tape.ts';
+import { compareLanguages } from '../../src/lesson/check/translation.ts';
+import { keyOfWay, type Way } from '../../src/lesson/check/ways.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import {
   type LessonSource,

@@ -1,7 +1,7 @@
 /** What goals can see beside API objects, step setups and question-only steps: each on a real cluster. */
 import { describe, expect, it } from 'vitest';
-import { Learner } from '../../src/cli/lesson/learner.ts';
-import { wind } from '../../src/cli/lesson/tape.ts';
+import { Learner } from '../../src/lesson/check/learner.ts';
+import { wind } from '../../src/lesson/check/tape.ts';
 import { readLessonFile } from '../../src/lesson/read/lesson-file.ts';
 import { Problems } from '../../src/lesson/read/problems.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { coverageOf } from '../../src/cli/lesson/author/coverage.ts';
-import { checkLesson } from '../../src/cli/lesson/check.ts';
+import { checkLesson } from '../../src/lesson/check/check.ts';
 import { contentsOf, readerOf } from '../../src/cli/lesson/folder.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import { type ReadFile, readCourse } from '../../src/lesson/read/index.ts';

@@ -1,7 +1,7 @@
 /** Measures how fast lessons are checked, and how many words come before the first action. */
 import { timedCheck } from '../lesson/timed-check.ts';
 import { contentsOf, readerOf } from '../lesson/folder.ts';
-import { readsBefore } from '../lesson/wording.ts';
+import { readsBefore } from '../../lesson/check/wording.ts';
 import { readLesson } from '../../lesson/read/index.ts';
 import { type Measurement, median } from './measure.ts';
 

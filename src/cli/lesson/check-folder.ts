@@ -1,8 +1,8 @@
 /** The checks that `lesson check` runs only when it is asked for a whole folder. */
 import { readCourse } from '../../lesson/read/index.ts';
-import type { Finding } from './findings.ts';
+import type { Finding } from '../../lesson/check/findings.ts';
 import { contentsOf, readerOf } from './folder.ts';
-import { lockProblem } from './gates/translation.ts';
+import { lockProblem } from '../../lesson/check/gates/translation.ts';
 
 /** Returns the problems of a folder's course files, and the translation locks that are out of date. */
 export function checkFolder(folder: string): readonly Finding[] {

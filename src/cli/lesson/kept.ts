@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { KeptTape, PlayCache } from './play-cache.ts';
+import type { KeptTape, PlayCache } from '../../lesson/check/play-cache.ts';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 

@@ -1,10 +1,10 @@
 /** Checks one lesson of a folder, with the play cache on disk, and measures how long it takes. */
-import { isInBuiltInCourse } from './built-in.ts';
+import { isInBuiltInCourse } from '../../lesson/check/built-in.ts';
 import { contentsOf, readerOf } from './folder.ts';
-import type { CheckOptions } from './play.ts';
-import { checkLesson, type Verdict } from './check.ts';
+import type { CheckOptions } from '../../lesson/check/play.ts';
+import { checkLesson, type Verdict } from '../../lesson/check/check.ts';
 import { FilePlayCache } from './kept.ts';
-import { noCache } from './play-cache.ts';
+import { noCache } from '../../lesson/check/play-cache.ts';
 
 /** The options of a check as plain data, which can be sent to another thread. */
 export interface FolderCheckOptions extends Pick<CheckOptions, 'seeds' | 'hasMutants'> {

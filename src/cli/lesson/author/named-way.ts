@@ -2,12 +2,12 @@
 import { type LessonSource, formatProblem, readLesson } from '../../../lesson/read/index.ts';
 import { UsageError } from '../../command.ts';
 import { readerOf } from '../folder.ts';
-import { offeredWays } from '../gates/rejects.ts';
-import type { Learner } from '../learner.ts';
-import { mutantsOf } from '../mutants.ts';
-import { playSolution } from '../play-solution.ts';
-import { playAlone } from '../play-ways.ts';
-import type { Way } from '../ways.ts';
+import { offeredWays } from '../../../lesson/check/gates/rejects.ts';
+import type { Learner } from '../../../lesson/check/learner.ts';
+import { mutantsOf } from '../../../lesson/check/mutants.ts';
+import { playSolution } from '../../../lesson/check/play-solution.ts';
+import { playAlone } from '../../../lesson/check/play-ways.ts';
+import type { Way } from '../../../lesson/check/ways.ts';
 
 export interface NamedWay {
   /** The cluster that it is played in: see `Learner`. */

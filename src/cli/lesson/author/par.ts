@@ -1,9 +1,9 @@
 /** `lesson par`: the least that any solution needs for each step, in each measure. */
 import type { StepCost } from '../../../lesson/lesson.ts';
 import type { LessonSource } from '../../../lesson/read/index.ts';
-import { noCache } from '../play-cache.ts';
-import { lookAt } from '../play-solution.ts';
-import { rehearse } from '../rehearse.ts';
+import { noCache } from '../../../lesson/check/play-cache.ts';
+import { lookAt } from '../../../lesson/check/play-solution.ts';
+import { rehearse } from '../../../lesson/check/rehearse.ts';
 
 const measures: readonly (readonly [string, keyof StepCost])[] = [
   ['ACTIONS', 'actions'],

@@ -1,7 +1,7 @@
 /** Links that `lesson check` prints and `lesson preview` answers: a way through a lesson, on the page's timeline. */
 import type { SessionFile } from '../../../session/session-file.ts';
-import type { Finding } from '../findings.ts';
-import { Learner } from '../learner.ts';
+import type { Finding } from '../../../lesson/check/findings.ts';
+import { Learner } from '../../../lesson/check/learner.ts';
 import { sourceIn, wayCalled } from './named-way.ts';
 
 /** Where `lesson preview` listens, unless it is told another. */

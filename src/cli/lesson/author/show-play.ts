@@ -1,8 +1,8 @@
 /** `lesson play`: one way through a lesson, as on its console, and what the lesson says to it. */
 import { type PlacedAction, withNames } from '../../../lesson/read/index.ts';
-import { Learner } from '../learner.ts';
-import type { Seen } from '../tape.ts';
-import { textOfAction } from '../ways.ts';
+import { Learner } from '../../../lesson/check/learner.ts';
+import type { Seen } from '../../../lesson/check/tape.ts';
+import { textOfAction } from '../../../lesson/check/ways.ts';
 import { sourceIn, wayCalled } from './named-way.ts';
 
 /** @param asked see `wayCalled`. */

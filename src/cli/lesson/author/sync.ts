@@ -3,7 +3,13 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readerOf } from '../folder.ts';
-import { compareLanguages, hashOf, lockFile, piecesOf, type Stale } from '../translation.ts';
+import {
+  compareLanguages,
+  hashOf,
+  lockFile,
+  piecesOf,
+  type Stale,
+} from '../../../lesson/check/translation.ts';
 
 /** So many earlier versions are looked at. */
 const versions = '100';

@@ -1,6 +1,6 @@
 /** What a step's `allow` and `deny` refuse is in no solution (G3), wrong way (G5) or text (G11). */
-import { commandProblem, findForbiddenCommand, ruleOf } from '../../../lesson/command-goal.ts';
-import type { LessonSource, SourceLocation, PlacedAction } from '../../../lesson/read/index.ts';
+import { commandProblem, findForbiddenCommand, ruleOf } from '../../command-goal.ts';
+import type { LessonSource, SourceLocation, PlacedAction } from '../../read/index.ts';
 import { clicksIn } from '../click.ts';
 import type { Findings, Gate } from '../findings.ts';
 

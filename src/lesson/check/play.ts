@@ -1,5 +1,5 @@
 /** Proves a lesson by playing it, and says what does not come out as the lesson has it. */
-import type { LessonSource } from '../../lesson/read/index.ts';
+import type { LessonSource } from '../read/index.ts';
 import type { Findings } from './findings.ts';
 import { checkMutants } from './gates/mutants.ts';
 import { checkClicking, clickingWays } from './gates/own-task.ts';

@@ -1,6 +1,6 @@
 /** Tries many ways in as few worlds as it takes. */
-import type { LessonSource } from '../../lesson/read/index.ts';
-import type { Step } from '../../lesson/lesson.ts';
+import type { LessonSource } from '../read/index.ts';
+import type { Step } from '../lesson.ts';
 import { clickOn } from './click.ts';
 import { Learner } from './learner.ts';
 import { type Before, putBack, remember } from './put-back.ts';

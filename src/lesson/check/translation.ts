@@ -2,7 +2,7 @@
  * Which English text each piece of Chinese was written beside: `lesson.lock.json` keeps the hashes of
  * both. When only the English has changed since, the Chinese is stale (gate G7).
  */
-import { type SourceLocation, type ReadFile } from '../../lesson/read/index.ts';
+import { type SourceLocation, type ReadFile } from '../read/index.ts';
 import { digest } from './play-cache.ts';
 
 export interface Piece {

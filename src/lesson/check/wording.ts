@@ -1,7 +1,7 @@
 /** Whether both languages say the same, and let people act soon. */
-import { plainText, sentencesIn } from '../../lesson/plain-text.ts';
-import type { Block, LessonWords, StepWords } from '../../lesson/words.ts';
-import type { LessonSource, SourceLocation } from '../../lesson/read/index.ts';
+import { plainText, sentencesIn } from '../plain-text.ts';
+import type { Block, LessonWords, StepWords } from '../words.ts';
+import type { LessonSource, SourceLocation } from '../read/index.ts';
 import { buttonOf } from './click.ts';
 import type { Findings } from './findings.ts';
 

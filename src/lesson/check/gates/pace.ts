@@ -1,7 +1,7 @@
 /** Gate G12, too: a lesson takes no longer than it says, and than people stay. */
-import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
-import { plainText, sentencesIn } from '../../../lesson/plain-text.ts';
-import type { LessonWords, StepWords } from '../../../lesson/words.ts';
+import type { LessonSource, SourceLocation } from '../../read/index.ts';
+import { plainText, sentencesIn } from '../../plain-text.ts';
+import type { LessonWords, StepWords } from '../../words.ts';
 import type { Findings } from '../findings.ts';
 import { lookAt } from '../play-solution.ts';
 import type { Plays, Sights } from '../rehearse.ts';

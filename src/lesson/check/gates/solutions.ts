@@ -1,6 +1,6 @@
 /** Whether each solution solves each step, and nothing else does: gates G1, G2, G3 and G6. */
-import type { Step } from '../../../lesson/lesson.ts';
-import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
+import type { Step } from '../../lesson.ts';
+import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import type { Findings } from '../findings.ts';
 import { lookAtStepSetup } from '../learner.ts';
 import { clicksAfter, lookAfter, lookAt, lookAtSetup, type Moment } from '../play-solution.ts';

@@ -1,7 +1,7 @@
 /** Plays all that proves a lesson: each solution in a world of its own, the ways in as few as it takes. */
-import { compileLesson } from '../../lesson/compiled.ts';
-import type { Lesson } from '../../lesson/lesson.ts';
-import type { LessonSource } from '../../lesson/read/index.ts';
+import { compileLesson } from '../compiled.ts';
+import type { Lesson } from '../lesson.ts';
+import type { LessonSource } from '../read/index.ts';
 import { digest, type PlayCache } from './play-cache.ts';
 import { Learner } from './learner.ts';
 import { clicksAfter, isWhole, lookAtSetup, type Pace, playSolution } from './play-solution.ts';

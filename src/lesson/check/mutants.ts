@@ -2,10 +2,10 @@
  * Solutions with one thing wrong in them, made by machine. What the text asks for must be judged: a
  * mutant that solves the step all the same shows a goal that looks away.
  */
-import type { PlacedAction, LessonSource, SourceLocation } from '../../lesson/read/index.ts';
-import { compileLesson } from '../../lesson/compiled.ts';
-import { isReadOnlyCommand } from '../../lesson/read-only-commands.ts';
-import { machineKind } from '../../lesson/scope.ts';
+import type { PlacedAction, LessonSource, SourceLocation } from '../read/index.ts';
+import { compileLesson } from '../compiled.ts';
+import { isReadOnlyCommand } from '../read-only-commands.ts';
+import { machineKind } from '../scope.ts';
 import { textOfAction, type Way } from './ways.ts';
 
 export interface Mutant {

@@ -1,5 +1,5 @@
 /** Gate G7: no Chinese text is older than the English that it belongs to. */
-import type { Problem, ReadFile } from '../../../lesson/read/index.ts';
+import type { Problem, ReadFile } from '../../read/index.ts';
 import type { Findings } from '../findings.ts';
 import { compareLanguages, lockFile, readLock } from '../translation.ts';
 

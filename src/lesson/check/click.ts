@@ -1,6 +1,6 @@
 /** What a lesson offers to click, and whether it is right where it is offered. */
-import type { SourceLocation } from '../../lesson/read/index.ts';
-import type { Block } from '../../lesson/words.ts';
+import type { SourceLocation } from '../read/index.ts';
+import type { Block } from '../words.ts';
 import type { Learner } from './learner.ts';
 
 export interface Button {

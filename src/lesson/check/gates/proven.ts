@@ -1,5 +1,5 @@
 /** Gate G9: each goal is missed by somebody, and each hint that comes by itself has come. */
-import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import type { Findings } from '../findings.ts';
 import type { Mutant } from '../mutants.ts';
 import { lookAt } from '../play-solution.ts';

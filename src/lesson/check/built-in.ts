@@ -1,7 +1,7 @@
 /** Finds out whether a lesson belongs to a built-in course, for which gates G13 and G14 hold. */
-import { Problems, type ReadFile } from '../../lesson/read/index.ts';
-import { openText } from '../../lesson/read/text.ts';
-import { parseYamlFile } from '../../lesson/read/yaml-part.ts';
+import { Problems, type ReadFile } from '../read/index.ts';
+import { openText } from '../read/text.ts';
+import { parseYamlFile } from '../read/yaml-part.ts';
 
 /** @param courses ids of the folder's courses. `readCourse` reports what is wrong with their files. */
 export function isInBuiltInCourse(read: ReadFile, courses: readonly string[], id: string): boolean {

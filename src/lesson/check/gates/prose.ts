@@ -1,7 +1,7 @@
 /** Whether what the words speak of is there (gate G11), and how the Chinese is set (gate G12). */
-import { type LessonSource, namesIn, type SourceLocation } from '../../../lesson/read/index.ts';
-import { plainText, sentencesIn } from '../../../lesson/plain-text.ts';
-import type { Block, Span, StepWords } from '../../../lesson/words.ts';
+import { type LessonSource, namesIn, type SourceLocation } from '../../read/index.ts';
+import { plainText, sentencesIn } from '../../plain-text.ts';
+import type { Block, Span, StepWords } from '../../words.ts';
 import type { Findings } from '../findings.ts';
 import { lookAt, type Moment } from '../play-solution.ts';
 import type { Plays } from '../rehearse.ts';

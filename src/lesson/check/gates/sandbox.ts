@@ -1,5 +1,5 @@
 /** All that can be proven of a sandbox: it opens (G1), and what it offers to click works (G11). */
-import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import { clickOn, clicksIn } from '../click.ts';
 import type { Findings } from '../findings.ts';
 import { Learner } from '../learner.ts';

@@ -2,9 +2,9 @@
  * Whether the goals ask for what the text asks for: no less (gate G4: mutants fail) and no more (gate G8:
  * what has to be so is said).
  */
-import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
-import { isCode, plainText, sentencesIn, textOfSpan } from '../../../lesson/plain-text.ts';
-import type { Span, StepWords } from '../../../lesson/words.ts';
+import type { LessonSource, SourceLocation } from '../../read/index.ts';
+import { isCode, plainText, sentencesIn, textOfSpan } from '../../plain-text.ts';
+import type { Span, StepWords } from '../../words.ts';
 import type { Findings } from '../findings.ts';
 import type { Mutant } from '../mutants.ts';
 import type { Plays } from '../rehearse.ts';

@@ -1,6 +1,6 @@
 /** All that must hold of a lesson: its files, its expressions, its words, and that it can be played. */
-import type { LessonKind } from '../../lesson/lesson.ts';
-import { type ReadFile, readLesson } from '../../lesson/read/index.ts';
+import type { LessonKind } from '../lesson.ts';
+import { type ReadFile, readLesson } from '../read/index.ts';
 import { checkExpressions } from './expressions.ts';
 import { type Finding, Findings } from './findings.ts';
 import { checkIntroduced } from './gates/introduced.ts';

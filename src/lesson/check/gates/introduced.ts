@@ -1,14 +1,14 @@
 /** Gate G14: each glossary term and kubectl command that a step needs has been introduced before. */
-import { isCode, sentencesIn, textOfSpan } from '../../../lesson/plain-text.ts';
-import { type Glossary, readGlossary } from '../../../lesson/read/glossary.ts';
+import { isCode, sentencesIn, textOfSpan } from '../../plain-text.ts';
+import { type Glossary, readGlossary } from '../../read/glossary.ts';
 import {
   type LessonSource,
   type SourceLocation,
   type ReadFile,
   readLesson,
-} from '../../../lesson/read/index.ts';
-import { splitArguments } from '../../../lesson/used-commands.ts';
-import type { Block, LessonWords, StepWords } from '../../../lesson/words.ts';
+} from '../../read/index.ts';
+import { splitArguments } from '../../used-commands.ts';
+import type { Block, LessonWords, StepWords } from '../../words.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { findCommand } from '../../../programs/kubectl/find-command.ts';
 import type { Findings } from '../findings.ts';

@@ -1,7 +1,7 @@
 /** Gate G13: a lesson ends with a task that clicking cannot solve, and with a recap. */
-import { isReadOnlyCommand } from '../../../lesson/read-only-commands.ts';
-import { sentencesIn } from '../../../lesson/plain-text.ts';
-import type { LessonSource, SourceLocation } from '../../../lesson/read/index.ts';
+import { isReadOnlyCommand } from '../../read-only-commands.ts';
+import { sentencesIn } from '../../plain-text.ts';
+import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import { type Click, clicksIn } from '../click.ts';
 import type { Findings } from '../findings.ts';
 import type { Plays } from '../rehearse.ts';

@@ -1,8 +1,8 @@
 /** Whether there can be an object such as a goal asks for. */
 import { kinds } from '../../api/kinds/index.ts';
 import { childOf, type Schema, schemaOf } from '../../api/schema.ts';
-import type { PartialObject } from '../../lesson/lesson.ts';
-import { suggestName } from '../../lesson/read/index.ts';
+import type { PartialObject } from '../lesson.ts';
+import { suggestName } from '../read/index.ts';
 import { fieldsOf } from '../../api/schema.ts';
 
 /** What is wrong with a partial object. A custom resource names its apiVersion, and is not checked. */

@@ -1,10 +1,5 @@
 /** What the gates find: each with its place, the gate, and the way to play that shows it. */
-import {
-  type SourceLocation,
-  type Problem,
-  formatProblem,
-  Problems,
-} from '../../lesson/read/index.ts';
+import { type SourceLocation, type Problem, formatProblem, Problems } from '../read/index.ts';
 
 export type Gate = `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14}`;
 

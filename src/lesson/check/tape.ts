@@ -3,7 +3,7 @@
  * looked. Goals are not on it, so a changed goal is judged by winding it, not by playing again.
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import type { Lesson, LessonMove } from '../../lesson/lesson.ts';
+import type { Lesson, LessonMove } from '../lesson.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { ClusterState, type MachineState } from '../../trace/cluster-state.ts';
 import type { MachineFacts } from '../../trace/machine-facts.ts';

@@ -3,8 +3,8 @@
  * and predictions are judged here and nowhere else, so both come to the same.
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import type { StepCost, Lesson, LessonMove, LessonView } from '../../lesson/lesson.ts';
-import { Progress } from '../../lesson/progress.ts';
+import type { StepCost, Lesson, LessonMove, LessonView } from '../lesson.ts';
+import { Progress } from '../progress.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 
 /** What there is to see at one moment. */

@@ -1,14 +1,14 @@
 /** Somebody who takes a lesson on a cluster: what is done, how far it leads, and all of it on a tape. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import type { Lesson, LessonMove, LessonView } from '../../lesson/lesson.ts';
+import type { Lesson, LessonMove, LessonView } from '../lesson.ts';
 import type { ToldObject, SessionFile } from '../../session/session-file.ts';
-import { type PlacedAction, namesIn, withNames, actionText } from '../../lesson/read/index.ts';
+import { type PlacedAction, namesIn, withNames, actionText } from '../read/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
 import { openingOf } from '../../session/session-clock.ts';
 import { Player, stillRunning } from '../../session/player.ts';
-import { setupInputs, stepSetupInputs, stepSetupLimit } from '../../lesson/setup-inputs.ts';
+import { setupInputs, stepSetupInputs, stepSetupLimit } from '../setup-inputs.ts';
 import { usualEpoch } from '../../world/definition.ts';
 import { busyUntil, isHeartbeat, quietMs } from './quiet.ts';
 import { isForLessons, newTape, type Seen, type Tape } from './tape.ts';

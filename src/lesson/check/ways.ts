@@ -1,7 +1,7 @@
 /** What is tried in a step to see where it leads: wrong ways, mutants, and all that the words offer. */
-import type { PlacedAction, LessonSource, Reject } from '../../lesson/read/index.ts';
-import { actionText } from '../../lesson/read/index.ts';
-import { isReadOnlyCommand } from '../../lesson/read-only-commands.ts';
+import type { PlacedAction, LessonSource, Reject } from '../read/index.ts';
+import { actionText } from '../read/index.ts';
+import { isReadOnlyCommand } from '../read-only-commands.ts';
 import type { Click } from './click.ts';
 import type { Look } from './witness.ts';
 

@@ -1,20 +1,20 @@
 /** Whether the expressions of a lesson have a meaning, each where it stands. */
-import { commandProblem } from '../../lesson/command-goal.ts';
+import { commandProblem } from '../command-goal.ts';
 import {
   cueExpressions,
   faultExpressions,
   goalExpressions,
   stepExpressions,
-} from '../../lesson/expressions.ts';
-import type { Expression, Lesson } from '../../lesson/lesson.ts';
+} from '../expressions.ts';
+import type { Expression, Lesson } from '../lesson.ts';
 import {
   type LessonSource,
   suggestName,
   type SourceLocation,
   type Problems,
-} from '../../lesson/read/index.ts';
-import { resourceTypes } from '../../lesson/resources.ts';
-import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../../lesson/scope.ts';
+} from '../read/index.ts';
+import { resourceTypes } from '../resources.ts';
+import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../scope.ts';
 import { suggestWorldNames, worldByName } from '../../world/index.ts';
 import { isWatchablePath } from '../../trace/watch-records.ts';
 import { Fields } from './fields.ts';

@@ -6,13 +6,13 @@ import type { Environment } from '@marcbachmann/cel-js';
 import { CelScope } from '../../api/cel/index.ts';
 import { kinds } from '../../api/kinds/index.ts';
 import { fieldsOf, type Schema, schemaOf } from '../../api/schema.ts';
-import { addLessonFunctions } from '../../lesson/functions.ts';
-import type { Expression, Lesson } from '../../lesson/lesson.ts';
-import { machineValue } from '../../lesson/machine-value.ts';
-import { suggestName } from '../../lesson/read/index.ts';
-import { emptyRequest } from '../../lesson/requests.ts';
-import { kindOfVariable, resourceTypes } from '../../lesson/resources.ts';
-import { hideableTypes } from '../../lesson/scope.ts';
+import { addLessonFunctions } from '../functions.ts';
+import type { Expression, Lesson } from '../lesson.ts';
+import { machineValue } from '../machine-value.ts';
+import { suggestName } from '../read/index.ts';
+import { emptyRequest } from '../requests.ts';
+import { kindOfVariable, resourceTypes } from '../resources.ts';
+import { hideableTypes } from '../scope.ts';
 
 const exampleContainer = {
   name: '',

@@ -1,5 +1,5 @@
 /** Whether wrong ways miss what they should and get their hint, and whether all that is offered works. */
-import type { LessonSource, SourceLocation, Reject } from '../../../lesson/read/index.ts';
+import type { LessonSource, SourceLocation, Reject } from '../../read/index.ts';
 import type { Findings } from '../findings.ts';
 import { type Click, clicksIn } from '../click.ts';
 import type { Plays } from '../rehearse.ts';

@@ -1,6 +1,6 @@
 /** Takes a lesson from its beginning to its end, as one of its solutions does. */
-import type { Step } from '../../lesson/lesson.ts';
-import type { LessonSource, SourceLocation } from '../../lesson/read/index.ts';
+import type { Step } from '../lesson.ts';
+import type { LessonSource, SourceLocation } from '../read/index.ts';
 import { clicksIn, clickOn } from './click.ts';
 import type { Learner } from './learner.ts';
 import { lateMs, readingMs } from './play-ways.ts';
