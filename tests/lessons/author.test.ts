@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
-import { makeLesson } from '../../src/cli/lesson/author/make.ts';
+import { createLesson } from '../../src/cli/lesson/author/new-lesson.ts';
 import { parTable } from '../../src/cli/lesson/author/par.ts';
-import { draftOf } from '../../src/cli/lesson/author/record.ts';
-import { sourceIn } from '../../src/cli/lesson/author/named-way.ts';
+import { draftStep } from '../../src/cli/lesson/author/record.ts';
+import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import { linkOf, replayPath, sessionAt } from '../../src/cli/lesson/author/replay-link.ts';
 import { syncLesson } from '../../src/cli/lesson/author/sync.ts';
 import { replayed } from '../../src/cli/lesson-results/replayed.ts';
@@ -22,14 +22,14 @@ afterAll(() => {
 });
 
 it('a new lesson goes into a folder of its own, never into one that is there', () => {
-  makeLesson(folder, 'feed-the-cat');
+  createLesson(folder, 'feed-the-cat');
   expect(printed()).toContain('npx kubarium lesson check feed-the-cat --watch');
-  expect(() => makeLesson(folder, 'feed-the-cat')).toThrow('feed-the-cat already');
-  expect(() => makeLesson(folder, '../cat')).toThrow('a lesson needs an id of small letters');
+  expect(() => createLesson(folder, 'feed-the-cat')).toThrow('feed-the-cat already');
+  expect(() => createLesson(folder, '../cat')).toThrow('a lesson needs an id of small letters');
 });
 
 it('par is what the solutions need when they are played', () => {
-  expect(parTable(sourceIn(folder, 'feed-the-cat'))).toMatch(/^one-more +1 +1 +[\d.]+ +[\d.]+$/m);
+  expect(parTable(loadLesson(folder, 'feed-the-cat'))).toMatch(/^one-more +1 +1 +[\d.]+ +[\d.]+$/m);
 });
 
 it('sync tells which Chinese is stale, until somebody has looked at it', () => {
@@ -48,7 +48,7 @@ it(
   'the link of a finding replays its way, in the cluster where it failed',
   { timeout: 120_000 },
   () => {
-    const { lesson } = sourceIn(folder, 'feed-the-cat');
+    const { lesson } = loadLesson(folder, 'feed-the-cat');
     const follow = (way: string) => {
       const link = linkOf(lesson.id, { file: 'lesson.yaml', line: 1, cause: '', way }, 5180);
       return sessionAt(folder, new URL(link).pathname.slice(replayPath.length));
@@ -69,7 +69,7 @@ it(
       'kubectl create deployment web --image=nginx',
       'kubectl scale deployment web --replicas=2',
     ];
-    const draft = draftOf({
+    const draft = draftStep({
       ...{ format: 'kubarium-session', version: 1, world: 'nodes-1', seed: 1, epoch: 0 },
       inputs: [
         line(100_000, 'kubectl create configmap of-another-step'),
@@ -100,7 +100,7 @@ it(
 
 it('what was changed on a machine becomes a goal, too', { timeout: 120_000 }, () => {
   const text = 'ssh worker-1 "swapoff -a; modprobe overlay"';
-  const draft = draftOf({
+  const draft = draftStep({
     ...{ format: 'kubarium-session', version: 1, world: 'bare', seed: 1, epoch: 0, until: 40_000 },
     inputs: [{ at: 35_000, input: { type: 'line', terminal: 'console', text } }],
   });

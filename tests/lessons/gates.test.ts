@@ -1,22 +1,22 @@
 /** The gates that look at mutants, translations, further clusters and the form of the words. */
 import { describe, expect, it } from 'vitest';
-import { firstFiles } from '../../src/cli/lesson/author/first-lesson.ts';
+import { templateFiles } from '../../src/cli/lesson/author/lesson-template.ts';
 import { isInBuiltInCourse } from '../../src/lesson/check/built-in.ts';
 import { checkLesson } from '../../src/lesson/check/check.ts';
 import { type Finding, Findings } from '../../src/lesson/check/findings.ts';
 import { contentsOf, readerOf } from '../../src/cli/lesson/folder.ts';
 import { checkIntroduced } from '../../src/lesson/check/gates/introduced.ts';
 import { checkOwnTask } from '../../src/lesson/check/gates/own-task.ts';
-import { wayOfReject } from '../../src/lesson/check/gates/rejects.ts';
+import { rejectAttempt } from '../../src/lesson/check/gates/rejects.ts';
 import { lockProblem } from '../../src/lesson/check/gates/translation.ts';
 import { noCache } from '../../src/lesson/check/play-cache.ts';
 import { mutantsOf } from '../../src/lesson/check/mutants.ts';
 import { checkPlays } from '../../src/lesson/check/play.ts';
-import { playWays } from '../../src/lesson/check/play-ways.ts';
-import { type Plays, rehearse } from '../../src/lesson/check/rehearse.ts';
-import { type Seen, wind } from '../../src/lesson/check/tape.ts';
+import { playAttempts } from '../../src/lesson/check/play-attempts.ts';
+import { type PlayResults, playAll } from '../../src/lesson/check/play-all.ts';
+import { type StepResult, replayRecording } from '../../src/lesson/check/recording.ts';
 import { compareLanguages } from '../../src/lesson/check/translation.ts';
-import { keyOfWay, type Way } from '../../src/lesson/check/ways.ts';
+import { attemptKey, type Attempt } from '../../src/lesson/check/attempts.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import {
   type LessonSource,
@@ -35,19 +35,19 @@ const term = (en: string, zh: string): string =>
 const besideIt: Record<string, string> = {
   'glossary.yaml': `pod: ${term('Pod', 'Pod')}\nnode: ${term('node', '节点')}`,
 };
-for (const [name, text] of Object.entries(firstFiles('basics'))) {
+for (const [name, text] of Object.entries(templateFiles('basics'))) {
   besideIt[`basics/${name}`] = text
     .replace('You did not', 'A **node** is in `kubectl get nodes`. You did not')
     .replace('你没有', '**节点**。`kubectl get nodes`。你没有');
 }
-for (const [name, text] of Object.entries(firstFiles('later'))) {
+for (const [name, text] of Object.entries(templateFiles('later'))) {
   besideIt[`later/${name}`] = text.replace('minutes: 3', 'minutes: 3\nrequires: [basics]');
 }
 const builtIn = { seeds: 0, hasMutants: true, isBuiltIn: true };
 
 /** What `lesson new` writes, with pieces replaced. */
 function lesson(changes: Changes = [], lock?: unknown): ReadFile {
-  const files: Record<string, string> = { ...firstFiles(id), ...besideIt };
+  const files: Record<string, string> = { ...templateFiles(id), ...besideIt };
   for (const [file, old, by] of changes) {
     const text = files[file] ?? '';
     if (!text.includes(old)) throw new Error(`${file} has no ${old}`);
@@ -65,15 +65,15 @@ const sourceOf = (read: ReadFile): LessonSource => readLesson(read, id).value as
 const said = (findings: readonly Finding[]): string[] =>
   findings.map(({ gate = '', file, cause }) => `${gate} ${file.replace(`${id}/`, '')}: ${cause}`);
 
-const seen: Seen = {
+const seen: StepResult = {
   ...{ at: 0, isSolved: false, isOpen: true, printed: '', isFresh: true },
   ...{ missed: [], advised: [], outcomes: [], names: [], changes: undefined },
 };
 
-const nothing: Plays = { solutions: new Map(), ways: new Map(), twins: new Map() };
+const nothing: PlayResults = { solutions: new Map(), attempts: new Map(), twins: new Map() };
 
 /** What all gates together say of plays that are made up: one that is no longer asked is missed here. */
-function judged(source: LessonSource, plays: Partial<Plays>): readonly Finding[] {
+function judged(source: LessonSource, plays: Partial<PlayResults>): readonly Finding[] {
   const findings = new Findings();
   checkPlays(source, { ...nothing, ...plays }, findings, true);
   return findings.all;
@@ -197,8 +197,8 @@ describe('without playing', () => {
       ]),
     );
     const mutants = mutantsOf(source);
-    const ways = new Map(mutants.map(({ way }) => [keyOfWay(way), seen]));
-    const found = judged(source, { ways });
+    const ways = new Map(mutants.map(({ attempt: way }) => [attemptKey(way), seen]));
+    const found = judged(source, { attempts: ways });
     expect(said(found)).toContainEqual(
       expect.stringMatching(/^G8 en.md: step "one-more" is not solved without "3", and the text/),
     );
@@ -266,7 +266,7 @@ describe('without playing', () => {
     const place = { file: 'lesson.yaml', line: 1 };
     const waiver = { place, reason: 'Any number will do.' };
     const findings = new Findings({ 'G4 one-more/one-more': waiver, 'G9 hint x': waiver });
-    findings.tell('G4', place, 'solved', 'one-more/one-more');
+    findings.report('G4', place, 'solved', 'one-more/one-more');
     findings.checkWaivers();
     expect(said(findings.all)).toEqual([
       ' lesson.yaml: there is nothing to waive for "G9 hint x": take it out',
@@ -279,21 +279,21 @@ it(
   { timeout: 300_000 },
   () => {
     const source = sourceOf(lesson());
-    const rejects = Object.values(source.proofs.rejects).map((each) => wayOfReject(source, each));
-    const ways: Way[] = [...rejects, ...mutantsOf(source).map(({ way }) => way)];
-    const plays = rehearse(source, ways, 3, noCache);
+    const rejects = Object.values(source.proofs.rejects).map((each) => rejectAttempt(source, each));
+    const ways: Attempt[] = [...rejects, ...mutantsOf(source).map(({ attempt: way }) => way)];
+    const plays = playAll(source, ways, 3, noCache);
     expect([...plays.solutions.keys()]).toEqual([
       ...['with-a-command', 'with-the-file', 'with-a-command, seed + 2'],
     ]);
     const [hashes = []] = plays.twins.values();
     expect(new Set(hashes).size).toBe(1);
     expect(hashes).toHaveLength(2);
-    const verdict = (look: Seen | undefined) => [look?.isSolved, look?.missed, look?.advised];
+    const verdict = (look: StepResult | undefined) => [look?.isSolved, look?.missed, look?.advised];
     // Every second one: the first has a new world anyway.
     for (const way of ways.filter((_, i) => i % 2 === 1)) {
-      const [tape] = playWays(source, [way]);
-      const alone = tape && wind(tape, source.lesson).get(keyOfWay(way));
-      expect(verdict(plays.ways.get(keyOfWay(way)))).toEqual(verdict(alone));
+      const [tape] = playAttempts(source, [way]);
+      const alone = tape && replayRecording(tape, source.lesson).get(attemptKey(way));
+      expect(verdict(plays.attempts.get(attemptKey(way)))).toEqual(verdict(alone));
     }
   },
 );

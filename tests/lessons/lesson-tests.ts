@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { TimedVerdict } from '../../src/cli/lesson/timed-check.ts';
 import { contentsOf } from '../../src/cli/lesson/folder.ts';
-import type { Task } from '../../src/cli/lesson/thread.ts';
+import type { CheckTask } from '../../src/cli/lesson/thread.ts';
 import { formatProblem } from '../../src/lesson/read/index.ts';
 import { shardOf } from '../shards.ts';
 
@@ -30,7 +30,7 @@ async function check(id: string): Promise<TimedVerdict> {
   thread = undefined;
   onTestFinished(async () => void (thread === worker || (await worker.terminate())));
   const options = { seeds: 0, hasMutants: true, isKept: true };
-  worker.postMessage({ folder: 'lessons', id, options } satisfies Task);
+  worker.postMessage({ folder: 'lessons', id, options } satisfies CheckTask);
   const [verdict] = (await once(worker, 'message')) as [TimedVerdict];
   thread = worker;
   return verdict;

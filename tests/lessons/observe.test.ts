@@ -1,7 +1,7 @@
 /** What goals can see beside API objects, step setups and question-only steps: each on a real cluster. */
 import { describe, expect, it } from 'vitest';
 import { Learner } from '../../src/lesson/check/learner.ts';
-import { wind } from '../../src/lesson/check/tape.ts';
+import { replayRecording } from '../../src/lesson/check/recording.ts';
 import { readLessonFile } from '../../src/lesson/read/lesson-file.ts';
 import { Problems } from '../../src/lesson/read/problems.ts';
 
@@ -106,9 +106,11 @@ describe('goals', () => {
     expect(after(...actions)).toEqual(['variable']);
     expect(after(...change)).toEqual(['variable', 'file']);
     expect(after(...write)).toEqual(['variable', 'file', 'own']);
-    const seen = learner.look('before deletion');
+    const seen = learner.checkpoint('before deletion');
     expect(after('kubectl delete pod shop')).toEqual([]);
-    expect(wind(learner.tape, lesson).get('before deletion')?.missed).toEqual(seen.missed);
+    expect(replayRecording(learner.recording, lesson).get('before deletion')?.missed).toEqual(
+      seen.missed,
+    );
 
     const unwatched = begin({});
     unwatched.after(...actions, ...change, ...write, 'kubectl delete pod shop');

@@ -9,7 +9,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { descriptions } from '../../src/cli/descriptions.ts';
 import { replayed } from '../../src/cli/lesson-results/replayed.ts';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
-import { sourceIn } from '../../src/cli/lesson/author/named-way.ts';
+import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
 import { solvedStepsOf, type ResultFile } from '../../src/lesson/result.ts';
 import { InlineEngine, unlimited } from '../../src/worker/engine.ts';
@@ -21,7 +21,7 @@ import type { SessionFile } from '../../src/session/session-file.ts';
 const folder = join(import.meta.dirname, 'cd656bc');
 const read = <T>(file: string): T => JSON.parse(readFileSync(join(folder, file), 'utf8')) as T;
 const lessonOf = (session: SessionFile): Lesson =>
-  sourceIn('lessons', session.lesson?.id ?? '').lesson;
+  loadLesson('lessons', session.lesson?.id ?? '').lesson;
 
 /** Returns the steps that one replay solves. `replayed` plays twice, to migrate the session first. */
 function reachedWithoutMigration(session: SessionFile, lesson: Lesson): readonly string[] {

@@ -1,7 +1,7 @@
 /** Measures how fast lessons are checked, and how many words come before the first action. */
 import { timedCheck } from '../lesson/timed-check.ts';
 import { contentsOf, readerOf } from '../lesson/folder.ts';
-import { readsBefore } from '../../lesson/check/wording.ts';
+import { textBeforeFirstAction } from '../../lesson/check/wording.ts';
 import { readLesson } from '../../lesson/read/index.ts';
 import { type Measurement, median } from './measure.ts';
 
@@ -15,7 +15,7 @@ export function measureLessonChecks(bareMs: number): readonly Measurement[] {
   const seconds = median(lessons.map((id) => timedCheck(folder, id, options).seconds));
   const words = lessons.flatMap((id) => {
     const { value } = readLesson(read, id);
-    return value === undefined ? [] : [readsBefore(value, 'en')];
+    return value === undefined ? [] : [textBeforeFirstAction(value, 'en')];
   });
   return [
     {

@@ -8,13 +8,13 @@ import { usages } from '../usages.ts';
 import { checkAll } from '../lesson/check-all.ts';
 import { checkFolder } from '../lesson/check-folder.ts';
 import type { TimedVerdict } from '../lesson/timed-check.ts';
-import { type Contents, contentsOf } from '../lesson/folder.ts';
+import { type FolderContents, contentsOf } from '../lesson/folder.ts';
 import { coverageOf } from '../lesson/author/coverage.ts';
-import { makeLesson } from '../lesson/author/make.ts';
-import { sourceIn } from '../lesson/author/named-way.ts';
+import { createLesson } from '../lesson/author/new-lesson.ts';
+import { loadLesson } from '../lesson/author/playthrough.ts';
 import { parTable } from '../lesson/author/par.ts';
 import { previewLesson } from '../lesson/author/preview.ts';
-import { draftOf } from '../lesson/author/record.ts';
+import { draftStep } from '../lesson/author/record.ts';
 import { linkOf, previewPort } from '../lesson/author/replay-link.ts';
 import { showPlay } from '../lesson/author/show-play.ts';
 import { syncLesson } from '../lesson/author/sync.ts';
@@ -40,20 +40,20 @@ export async function run(words: ParsedArguments): Promise<number> {
     case 'play':
       return showPlay(folder, known(folder, [id])[0] ?? '', asked[1]);
     case 'par':
-      process.stdout.write(parTable(sourceIn(folder, known(folder, [id])[0] ?? '')));
+      process.stdout.write(parTable(loadLesson(folder, known(folder, [id])[0] ?? '')));
       return 0;
     case 'coverage':
       process.stdout.write(coverageOf(folder, contents(folder)));
       return 0;
     case 'new':
-      return makeLesson(folder, id);
+      return createLesson(folder, id);
     case 'sync': {
       const isAccepted = words.flags['accept'] === true;
       const guided = asked.length === 0 ? contents(folder).lessons : known(folder, ids);
       return guided.map((each) => syncLesson(folder, each, isAccepted)).includes(false) ? 1 : 0;
     }
     case 'record':
-      process.stdout.write(draftOf(await readSessionFile(asked[0] ?? '-')));
+      process.stdout.write(draftStep(await readSessionFile(asked[0] ?? '-')));
       return 0;
     case 'results': {
       if (asked.length === 0) throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
@@ -126,7 +126,7 @@ function tellVerdict(folder: string, id: string, verdict: TimedVerdict, port: nu
 /** Those that came with the program. */
 const ownLessons = (): string => join(dirname(fileURLToPath(import.meta.url)), '..', 'lessons');
 
-function contents(folder: string): Contents {
+function contents(folder: string): FolderContents {
   try {
     return contentsOf(folder);
   } catch (problem) {

@@ -1,38 +1,38 @@
-/** Checks many lessons, on every core there is. */
+/** Checks many lessons in parallel, with one thread per core. */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { timedCheck, type TimedVerdict, type FolderCheckOptions } from './timed-check.ts';
-import type { Task } from './thread.ts';
+import type { CheckTask } from './thread.ts';
 
-/** Built beside the program. */
+/** The built worker script, next to the program. */
 const thread = path.join(path.dirname(fileURLToPath(import.meta.url)), 'lesson-thread.js');
 
-/** @param tell hears of each lesson as soon as its verdict is there. */
+/** @param onVerdict called for each lesson as soon as it is checked. */
 export async function checkAll(
   folder: string,
   ids: readonly string[],
   options: FolderCheckOptions,
-  tell: (id: string, verdict: TimedVerdict) => void,
+  onVerdict: (id: string, verdict: TimedVerdict) => void,
 ): Promise<void> {
   const threads = Math.min(ids.length, availableParallelism());
   if (threads < 2) {
-    for (const id of ids) tell(id, timedCheck(folder, id, options));
+    for (const id of ids) onVerdict(id, timedCheck(folder, id, options));
     return;
   }
   const left = [...ids];
   const work = async (): Promise<void> => {
     const worker = new Worker(thread);
     for (let id = left.shift(); id !== undefined; id = left.shift()) {
-      tell(id, await ask(worker, { folder, id, options }));
+      onVerdict(id, await runTask(worker, { folder, id, options }));
     }
     await worker.terminate();
   };
   await Promise.all(Array.from({ length: threads }, work));
 }
 
-function ask(worker: Worker, task: Task): Promise<TimedVerdict> {
+function runTask(worker: Worker, task: CheckTask): Promise<TimedVerdict> {
   return new Promise((resolve, reject) => {
     worker.once('error', reject);
     worker.once('message', (verdict: TimedVerdict) => {

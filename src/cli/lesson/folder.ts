@@ -1,16 +1,16 @@
-/** The folder of all lessons. */
+/** Reads the lessons folder. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ReadFile } from '../../lesson/read/index.ts';
 
-/** Reads the files of a folder; `asked` hears of each, whether it is there or not. */
+/** Returns a reader for a folder's files. `onRead` is called with each path, even a missing one. */
 export function readerOf(
   folder: string,
-  asked: (file: string) => void = () => undefined,
+  onRead: (file: string) => void = () => undefined,
 ): ReadFile {
   return (path) => {
     const file = join(folder, path);
-    asked(file);
+    onRead(file);
     try {
       return readFileSync(file);
     } catch {
@@ -19,11 +19,11 @@ export function readerOf(
   };
 }
 
-/** Ids of all lessons, broken clusters and courses, by name. */
-export type Contents = Record<'lessons' | 'broken' | 'courses', string[]>;
+/** The ids of all lessons, challenges and courses. */
+export type FolderContents = Record<'lessons' | 'broken' | 'courses', string[]>;
 
-/** Throws when there is no such folder. */
-export function contentsOf(folder: string): Contents {
+/** Lists a folder's contents. Throws if it does not exist. */
+export function contentsOf(folder: string): FolderContents {
   const folders = readdirSync(folder, { withFileTypes: true }).filter((entry) =>
     entry.isDirectory(),
   );

@@ -1,13 +1,13 @@
-/** A thread that checks whole lessons, one after the other: its worlds open sooner each time. */
+/** A worker thread that checks lessons one after another. Its worlds open faster as it warms up. */
 import { parentPort } from 'node:worker_threads';
 import { timedCheck, type FolderCheckOptions } from './timed-check.ts';
 
-export interface Task {
+export interface CheckTask {
   readonly folder: string;
   readonly id: string;
   readonly options: FolderCheckOptions;
 }
 
-parentPort?.on('message', ({ folder, id, options }: Task) => {
+parentPort?.on('message', ({ folder, id, options }: CheckTask) => {
   parentPort?.postMessage(timedCheck(folder, id, options));
 });

@@ -3,7 +3,7 @@ import { isInBuiltInCourse } from '../../lesson/check/built-in.ts';
 import { contentsOf, readerOf } from './folder.ts';
 import type { CheckOptions } from '../../lesson/check/play.ts';
 import { checkLesson, type Verdict } from '../../lesson/check/check.ts';
-import { FilePlayCache } from './kept.ts';
+import { FilePlayCache } from './play-cache.ts';
 import { noCache } from '../../lesson/check/play-cache.ts';
 
 /** The options of a check as plain data, which can be sent to another thread. */

@@ -1,4 +1,4 @@
-/** All that must hold of a lesson: its files, its expressions, its words, and that it can be played. */
+/** Checks a lesson: its files, expressions and texts, and that it can be played. */
 import type { LessonKind } from '../lesson.ts';
 import { type ReadFile, readLesson } from '../read/index.ts';
 import { checkExpressions } from './expressions.ts';
@@ -13,13 +13,13 @@ import { checkWords } from './wording.ts';
 
 export interface Verdict {
   readonly problems: readonly Finding[];
-  /** How many solutions and wrong ways were played. */
+  /** The numbers of solutions and wrong attempts that were played. */
   readonly solutions: number;
   readonly rejects: number;
 }
 
-/** Each has at least so many. A demo is played in one way, by whoever shows it. */
-const fewestOf = {
+/** The minimum numbers by kind of lesson. A demo has one solution, the presenter's. */
+const minimums = {
   lesson: { solutions: 2, rejects: 3 },
   challenge: { solutions: 1, rejects: 2 },
   demo: { solutions: 1, rejects: 0 },
@@ -31,8 +31,8 @@ export function checkLesson(
   id: string,
   options: CheckOptions = { seeds: 0, hasMutants: true },
 ): Verdict {
-  const { value: source, problems: mistakes } = readLesson(read, id);
-  if (source === undefined) return { problems: mistakes, solutions: 0, rejects: 0 };
+  const { value: source, problems: parseProblems } = readLesson(read, id);
+  if (source === undefined) return { problems: parseProblems, solutions: 0, rejects: 0 };
   const problems = new Findings(source.proofs.waivers);
   const solutions = Object.keys(source.proofs.solutions).length;
   const rejects = Object.keys(source.proofs.rejects).length;
@@ -43,10 +43,10 @@ export function checkLesson(
       `a broken cluster is called "${id}", too: this lesson would hide it`,
     );
   }
-  const fewest = fewestOf[source.lesson.kind ?? 'lesson'];
+  const fewest = minimums[source.lesson.kind ?? 'lesson'];
   if (solutions < fewest.solutions) {
     const place = source.places.get('solutions') ?? { file, line: 1 };
-    problems.tell(
+    problems.report(
       'G3',
       place,
       `a lesson needs ${fewest.solutions} solutions, this one has ${solutions}`,
@@ -54,7 +54,7 @@ export function checkLesson(
   }
   if (rejects < fewest.rejects) {
     const place = source.places.get('rejects') ?? { file, line: 1 };
-    problems.tell(
+    problems.report(
       'G5',
       place,
       `a lesson needs ${fewest.rejects} wrong ways, this one has ${rejects}`,
@@ -69,7 +69,7 @@ export function checkLesson(
     checkOwnTask(source, problems);
     checkIntroduced(read, source, problems);
   }
-  // It takes seconds: first comes what can be told at once.
+  // Playing takes seconds, so do it only if the quick checks pass.
   if (problems.found.length === 0) {
     playLesson(source, problems, options);
     if (options.hasMutants && problems.found.length === 0) problems.checkWaivers();

@@ -1,4 +1,4 @@
-/** Whether the expressions of a lesson have a meaning, each where it stands. */
+/** Validates a lesson's expressions, each in the context where it is used. */
 import { commandProblem } from '../command-goal.ts';
 import {
   cueExpressions,
@@ -17,10 +17,10 @@ import { resourceTypes } from '../resources.ts';
 import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../scope.ts';
 import { suggestWorldNames, worldByName } from '../../world/index.ts';
 import { isWatchablePath } from '../../trace/watch-records.ts';
-import { Fields } from './fields.ts';
-import { partProblem } from './parts.ts';
+import { FieldChecker } from './fields.ts';
+import { partProblem } from './partial-objects.ts';
 
-/** Variables that have a meaning in some places only. */
+/** Variables that are available only in some contexts, with the reason. */
 const start = ['start', 'no step has begun yet'] as const;
 const now = ['now', 'no step has begun yet'] as const;
 const typed = [
@@ -35,7 +35,7 @@ export function checkExpressions(source: LessonSource, problems: Problems): void
   const at = (key: string): SourceLocation => places.get(key) as SourceLocation;
   const names = Object.keys(lesson.names);
   const machines = machinesOf(source, problems);
-  const scope = new Expressions(lesson, machines, problems);
+  const scope = new ExpressionChecker(lesson, machines, problems);
   const beforeSteps = [start, now, typed, ...(names.includes('requests') ? [] : [requests])];
   for (const [i, name] of names.entries()) {
     if (LessonScope.isReserved(name)) {
@@ -109,9 +109,9 @@ const expressionsOf = ({ names, setup, steps }: Lesson): Expression[] =>
     ...steps.flatMap((step) => [step.setup?.until, ...stepExpressions(step)]),
   ].filter((expression) => expression !== undefined);
 
-class Expressions {
+class ExpressionChecker {
   private readonly scope: LessonScope;
-  private readonly fields: Fields;
+  private readonly fields: FieldChecker;
   private readonly variables: readonly string[];
   private readonly names: readonly string[];
   private readonly machines: readonly string[];
@@ -120,7 +120,7 @@ class Expressions {
   constructor(lesson: Lesson, machines: readonly string[], problems: Problems) {
     const names = Object.keys(lesson.names);
     this.scope = new LessonScope(names);
-    this.fields = new Fields(lesson, expressionsOf(lesson));
+    this.fields = new FieldChecker(lesson, expressionsOf(lesson));
     this.variables = [
       ...names,
       ...Object.keys({ ...resourceTypes, ...hideableTypes }),
@@ -134,7 +134,7 @@ class Expressions {
     this.problems = problems;
   }
 
-  /** @param lacks variables that it cannot use, each with the reason. */
+  /** @param lacks the variables that the expression must not use, each with the reason. */
   check(
     place: SourceLocation,
     expression: Expression,
@@ -185,7 +185,7 @@ class Expressions {
     }
   }
 
-  /** CEL's first line without its position: the expression is before the reader's eyes. */
+  /** Shortens a CEL error to its first line, without the position. */
   private plain(problem: string): string {
     const [line = ''] = problem.replace(/^ERROR: <input>:\d+:\d+: /, '').split('\n');
     const unknown = /^undeclared reference to '(\w+)'/.exec(line)?.[1];

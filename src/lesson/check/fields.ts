@@ -1,6 +1,6 @@
 /**
- * Whether objects have the fields that a lesson's expressions ask for. To the lesson itself such a
- * mistake is no error: the expression is false, and a hint never comes.
+ * Checks that the fields in a lesson's expressions exist. At run time a misspelled field is not an
+ * error: the expression is just false, and its hint never appears.
  */
 import type { Environment } from '@marcbachmann/cel-js';
 import { CelScope } from '../../api/cel/index.ts';
@@ -24,12 +24,12 @@ const exampleContainer = {
   files: {},
 };
 
-export class Fields {
+export class FieldChecker {
   private readonly scope: CelScope;
-  /** Names of all fields that there are. */
+  /** The names of all known fields, for suggestions. */
   private readonly known = new Set<string>();
 
-  /** @param expressions all that will be asked about. */
+  /** @param expressions all expressions that will be checked. */
   constructor({ names }: Lesson, expressions: readonly Expression[]) {
     const words = new Set(expressions.join(' ').split(/\W+/));
     const variables = Object.keys(resourceTypes).filter((name) => words.has(name));
@@ -41,7 +41,7 @@ export class Fields {
     this.scope = scopeOf(variables, named, this.known);
   }
 
-  /** Says which field there is not. */
+  /** Returns an error message if an expression uses an unknown field. */
   problemOf(expression: Expression): string | undefined {
     const { problem = '' } = this.scope.compile(expression);
     const field = /undefined field '(.*)'/.exec(problem)?.[1];
@@ -50,7 +50,7 @@ export class Fields {
   }
 }
 
-/** A list stands for its first object. */
+/** Returns the type of a name. A list stands for its first element. */
 const nameType = (type = 'dyn'): string => /^list<(.*)>$/.exec(type)?.[1] ?? type;
 
 function scopeOf(
@@ -60,7 +60,7 @@ function scopeOf(
 ): CelScope {
   return new CelScope(
     (environment) => {
-      const types = new Types(environment, fields);
+      const types = new CelTypeRegistry(environment, fields);
       const all: Record<string, string> = {
         ...hideableTypes,
         containers: `list<${types.like('WatchedContainer', exampleContainer)}>`,
@@ -80,8 +80,8 @@ function scopeOf(
   );
 }
 
-/** Types of the API as CEL's. Of what is no object it knows nothing: that is checked elsewhere. */
-class Types {
+/** Registers API schemas as CEL types. Scalars are `dyn`; they are checked elsewhere. */
+class CelTypeRegistry {
   private readonly environment: Environment;
   private readonly fields: Set<string>;
   private readonly known = new Set<string>();
@@ -99,7 +99,7 @@ class Types {
       : `list<${type}>`;
   }
 
-  /** The type of what has the fields of an example; an example without any is a map. */
+  /** Returns a type with the fields of an example. An example without fields is `dyn`. */
   like(name: string, example: unknown): string {
     const fields = typeof example === 'object' ? Object.entries(example ?? {}) : [];
     if (fields.length === 0) return 'dyn';

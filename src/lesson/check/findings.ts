@@ -1,16 +1,16 @@
-/** What the gates find: each with its place, the gate, and the way to play that shows it. */
+/** Collects the findings of the gates, each with its location, gate, and how to reproduce it. */
 import { type SourceLocation, type Problem, formatProblem, Problems } from '../read/index.ts';
 
 export type Gate = `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14}`;
 
 export interface Finding extends Problem {
-  /** Without one it is G1's: something in the files has no meaning. */
+  /** Defaults to G1: the files are invalid. */
   readonly gate?: Gate;
-  /** What `lesson play` shows: `solutions/by-label`. */
+  /** The argument of `lesson play` that reproduces it: `solutions/by-label`. */
   readonly way?: string;
 }
 
-/** A gate that is wrong for a good lesson: why, by gate and subject (`G4 let-it-go/one-more`). */
+/** The reasons for skipping a gate, by gate and subject (`G4 let-it-go/one-more`). */
 export type Waivers = Readonly<
   Record<string, { readonly place: SourceLocation; readonly reason: string }>
 >;
@@ -30,25 +30,28 @@ export class Findings extends Problems {
     this.waivers = waivers;
   }
 
-  /** @param subject what a waiver has to name; without one, nothing can be waived. */
-  tell(gate: Gate, place: SourceLocation, cause: string, subject?: string, way?: string): void {
+  /**
+   * Reports a finding.
+   * @param subject the subject that a waiver must name. Without it, the finding cannot be waived.
+   */
+  report(gate: Gate, place: SourceLocation, cause: string, subject?: string, way?: string): void {
     const waiver = `${gate} ${subject ?? ''}`;
     if (subject !== undefined && waiver in this.waivers) {
       this.waived.add(waiver);
       return;
     }
-    const said = subject === undefined ? cause : `${cause} (or waive: {${waiver}: why})`;
-    const key = formatProblem({ ...place, cause: said });
+    const message = subject === undefined ? cause : `${cause} (or waive: {${waiver}: why})`;
+    const key = formatProblem({ ...place, cause: message });
     if (!this.notes.has(key)) this.notes.set(key, { gate, ...(way === undefined ? {} : { way }) });
-    this.add(place, said);
+    this.add(place, message);
   }
 
-  /** Whatever is told is another gate's. */
-  as(gate: Gate): Pick<Findings, 'tell'> {
-    return { tell: (_other, ...rest) => this.tell(gate, ...rest) };
+  /** Returns a reporter that attributes all findings to `gate`. */
+  as(gate: Gate): Pick<Findings, 'report'> {
+    return { report: (_other, ...rest) => this.report(gate, ...rest) };
   }
 
-  /** A waiver that waives nothing hides the next mistake. */
+  /** Reports unused waivers, which could hide a later problem. */
   checkWaivers(): void {
     for (const [waiver, { place }] of Object.entries(this.waivers)) {
       if (this.waived.has(waiver)) continue;

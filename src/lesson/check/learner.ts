@@ -1,4 +1,4 @@
-/** Somebody who takes a lesson on a cluster: what is done, how far it leads, and all of it on a tape. */
+/** A simulated learner, who takes a lesson on a cluster and records what happens. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson.ts';
@@ -10,53 +10,53 @@ import { openingOf } from '../../session/session-clock.ts';
 import { Player, stillRunning } from '../../session/player.ts';
 import { setupInputs, stepSetupInputs, stepSetupLimit } from '../setup-inputs.ts';
 import { usualEpoch } from '../../world/definition.ts';
-import { busyUntil, isHeartbeat, quietMs } from './quiet.ts';
-import { isForLessons, newTape, type Seen, type Tape } from './tape.ts';
-import { Witness } from './witness.ts';
+import { busyUntil, isHeartbeat, quietMs } from './settled.ts';
+import { isForLessons, startRecording, type StepResult, type Recording } from './recording.ts';
+import { LessonEvaluator } from './lesson-evaluator.ts';
 
-/** Simulated ms between two looks at whether something has come true. */
-const strideMs = 100;
-const restStrideMs = 500;
-/** Longer than any setup takes that comes to its end. */
+/** Simulated ms between two checks of a condition. */
+const pollMs = 100;
+const settlePollMs = 500;
+/** The time limit for a lesson's setup. */
 const longestSetupMs = 15 * 60_000;
-/** How long people look at what goes on and on. */
+/** How long a command that never ends is left running. */
 const watchesMs = 60_000;
 
 /** Simulated ms for the laptop's browser to load a page. */
 const pageLoadMs = 1_000;
 
-/** Records of something that a lesson can be about, beside writes. */
+/** The records besides writes that count as a change in the cluster. */
 const changes: ReadonlySet<string> = new Set(['power', 'cable', 'daemon', 'container', 'sandbox']);
-/** Files of a machine's own that people change, and that nobody puts back. */
-const system = /^\/(etc\/(?!cni\b|resolv\.conf)|usr\/|root\/[^.]|var\/lib\/kubelet\/[^/]+$)/;
+/** Matches the system files that lessons change, and that a snapshot does not restore. */
+const systemPath = /^\/(etc\/(?!cni\b|resolv\.conf)|usr\/|root\/[^.]|var\/lib\/kubelet\/[^/]+$)/;
 
-/** Names the look at the end of a step's setup. */
-export const lookAtStepSetup = (step: string): string => `${step} set up`;
+/** Returns the checkpoint name for the end of a step's setup. */
+export const stepSetupCheckpoint = (step: string): string => `${step} set up`;
 
 export class Learner {
-  /** What was printed last, by a command or the setup. */
+  /** The output of the last command or setup. */
   printed = '';
-  /** What happened since the last cut. */
-  tape: Tape;
-  /** Nothing was tried in this world that is not here any more. */
+  /** The recording since the last restart. */
+  recording: Recording;
+  /** Whether no earlier attempt has been undone in this world. */
   isFresh = true;
-  /** Files were changed that belong to no learner: nobody puts them back. */
+  /** Whether machines were changed in a way that a snapshot cannot restore. */
   isSystemTouched = false;
-  /** What runs for good, as `worker-1 kubelet`. */
+  /** The running daemons, as `worker-1 kubelet`. */
   readonly daemons = new Set<string>();
   private readonly lesson: Lesson;
   private readonly player: Player;
   private readonly cluster = new ClusterState();
-  private readonly witness: Witness;
+  private readonly evaluator: LessonEvaluator;
   private terminal = mainTerminal;
   private terminals = 0;
-  /** The step whose setup ran last: wrong ways are put back to the state after it. */
+  /** The step whose setup ran last. Attempts are restored to the state after it. */
   private prepared: string | undefined;
   private changedAt: Ms = 0;
   private stuck: { readonly action: number; readonly cause: string } | undefined;
 
-  /** @param chance another number, another cluster of this kind; 0 is the lesson's own. */
-  constructor(lesson: Lesson, chance = 0) {
+  /** @param seedOffset added to the lesson's seed, to get a different cluster. */
+  constructor(lesson: Lesson, seedOffset = 0) {
     this.lesson = lesson;
     let take = (entry: TraceEntry): void => {
       this.mark(entry);
@@ -64,16 +64,16 @@ export class Learner {
     };
     this.player = new Player({
       world: lesson.world.name,
-      seed: lesson.world.seed + chance,
+      seed: lesson.world.seed + seedOffset,
       epoch: usualEpoch,
       sink: (entry) => take(entry),
     });
-    this.tape = newTape(this.cluster);
-    this.witness = new Witness(lesson, this.cluster);
-    take = (entry) => this.take(entry);
-    this.world.watch(this.witness.watch);
+    this.recording = startRecording(this.cluster);
+    this.evaluator = new LessonEvaluator(lesson, this.cluster);
+    take = (entry) => this.handleEntry(entry);
+    this.world.watch(this.evaluator.watch);
     for (const { files } of this.world.machines.values()) {
-      files.watch((path) => (this.isSystemTouched ||= system.test(path)));
+      files.watch((path) => (this.isSystemTouched ||= systemPath.test(path)));
     }
   }
 
@@ -90,11 +90,11 @@ export class Learner {
   }
 
   get view(): LessonView {
-    return this.witness.view;
+    return this.evaluator.view;
   }
 
   get isSolved(): boolean {
-    return this.witness.isSolved;
+    return this.evaluator.isSolved;
   }
 
   get isOpen(): boolean {
@@ -105,21 +105,21 @@ export class Learner {
     return this.view.prediction?.outcome !== undefined;
   }
 
-  /** All that was done, as the page opens it. */
+  /** The session so far, as a file that the page can open. */
   get session(): SessionFile {
     const { id, world } = this.lesson;
     return {
       ...{ format: 'kubarium-session', version: 1, world: world.name, ...openingOf(world.name) },
       ...{ seed: this.world.plan.seed, epoch: usualEpoch, until: this.now },
       inputs: this.player.inputs.toSorted((a, b) => a.at - b.at),
-      lesson: { id, moves: this.tape.items.filter((item) => 'move' in item) },
+      lesson: { id, moves: this.recording.items.filter((item) => 'move' in item) },
     };
   }
 
-  /** @returns whether the lesson's beginning was reached. */
+  /** Runs the lesson's setup. Returns whether it completed. */
   setUp(): boolean {
     for (const input of setupInputs(this.lesson, this.now)) this.player.plan(input);
-    return this.until(() => this.witness.isReady, longestSetupMs);
+    return this.until(() => this.evaluator.isReady, longestSetupMs);
   }
 
   /** Runs the step's setup, unless that has been done. */
@@ -130,9 +130,9 @@ export class Learner {
     this.printed = '';
     for (const input of stepSetupInputs(setup, this.now)) this.player.plan(input);
     this.move({ do: 'setup', step });
-    const isPrepared = this.until(() => this.witness.isPrepared, stepSetupLimit);
-    this.look(
-      lookAtStepSetup(step),
+    const isPrepared = this.until(() => this.evaluator.isPrepared, stepSetupLimit);
+    this.checkpoint(
+      stepSetupCheckpoint(step),
       isPrepared ? undefined : 'this does not become true in 10 minutes',
     );
   }
@@ -144,22 +144,24 @@ export class Learner {
     this.move({ do: 'begin', step });
   }
 
-  /** Keeps what there is to see under a name, and why it does not go on from here. */
-  look(name: string, cause = this.stuck?.cause): Seen {
+  /**
+   * Records a named checkpoint, with the reason if the learner is stuck, and returns its result.
+   */
+  checkpoint(name: string, cause = this.stuck?.cause): StepResult {
     const { now: at, printed, stuck, isFresh } = this;
-    const told = {
+    const details = {
       ...{ printed: lastLine(printed), isFresh },
       ...(cause === undefined ? {} : { cause }),
       ...(stuck === undefined ? {} : { action: stuck.action }),
     };
-    this.tape.items.push({ at, look: name, ...told });
-    return { ...this.witness.look(at), ...told };
+    this.recording.items.push({ at, look: name, ...details });
+    return { ...this.evaluator.snapshot(at), ...details };
   }
 
-  /** Does one thing after the other; gives whether all that they name was there, and came to its end. */
+  /** Does the actions in order. Returns false if one uses an undefined name or does not finish. */
   act(actions: readonly PlacedAction[]): boolean {
     for (const [number, action] of actions.entries()) {
-      const missing = this.missingIn(actionText(action));
+      const missing = this.missingNameIn(actionText(action));
       if (missing !== undefined) {
         this.stuck = { action: number, cause: `nothing is called {${missing}} at this moment` };
         return false;
@@ -174,8 +176,8 @@ export class Learner {
     return true;
   }
 
-  /** A name in some words that nothing has now. */
-  missingIn(words: string): string | undefined {
+  /** Returns the first name in a text that has no value now. */
+  missingNameIn(words: string): string | undefined {
     return namesIn(words).find((name) => this.view.names[name] === undefined);
   }
 
@@ -186,11 +188,11 @@ export class Learner {
       this.printed = player.command(terminal, withNames(action.command, names));
     else if ('fault' in action) player.fault(withNames(action.fault, names));
     else if ('write' in action) player.write(action.write, withNames(action.text, names));
-    else if ('tell' in action) this.tell(action.tell, action.answer);
+    else if ('tell' in action) this.submitAnswer(action.tell, action.answer);
     else if ('quiz' in action) this.move({ do: 'quiz', quiz: action.quiz, answer: action.choice });
     else if ('visit' in action) this.visit(withNames(action.visit, names));
     else this.wait(action.waitMs);
-    this.reach();
+    this.catchUp();
   }
 
   private visit(url: string): void {
@@ -198,83 +200,83 @@ export class Learner {
     this.wait(pageLoadMs);
   }
 
-  private tell(goal: string, answer: string | ToldObject): void {
+  private submitAnswer(goal: string, answer: string | ToldObject): void {
     const { names } = this.view;
-    const told =
+    const details =
       typeof answer === 'string'
         ? withNames(answer, names)
         : { ...answer, name: withNames(answer.name, names) };
-    this.move({ do: 'tell', goal, answer: told });
+    this.move({ do: 'tell', goal, answer: details });
   }
 
-  /** Clicks a command in the words; one that does not end is watched for a while. */
+  /** Clicks a command button. A command that does not finish is interrupted after a while. */
   click(command: string): void {
     const { player, terminal } = this;
     const typed = withNames(command, this.view.names);
     this.printed = player.command(terminal, typed, watchesMs);
     if (this.printed.endsWith(stillRunning)) player.answer(terminal, '^C');
-    this.reach();
+    this.catchUp();
   }
 
   wait(ms: Ms): void {
     this.until(() => false, ms);
   }
 
-  /** @returns whether something came true within a time. */
-  until(isSo: () => boolean, ms: Ms): boolean {
+  /** Runs until a condition is true or `ms` have passed. Returns whether it became true. */
+  until(condition: () => boolean, ms: Ms): boolean {
     const end = this.now + ms;
-    while (!isSo()) {
+    while (!condition()) {
       if (this.now >= end) return false;
-      this.player.advance(Math.min(strideMs, end - this.now));
-      this.reach();
+      this.player.advance(Math.min(pollMs, end - this.now));
+      this.catchUp();
     }
     return true;
   }
 
-  /** Plays until nothing changes by itself any more. */
-  rest(mostMs: Ms, leastMs: Ms = quietMs): void {
+  /** Runs until the cluster has settled. */
+  settle(mostMs: Ms, leastMs: Ms = quietMs): void {
     const from = this.now;
     while (this.now < from + mostMs) {
       const since = Math.max(this.changedAt, from);
       if (this.now >= since + leastMs && this.now >= busyUntil(this.cluster, usualEpoch)) break;
-      this.player.advance(Math.min(restStrideMs, from + mostMs - this.now));
-      this.reach();
+      this.player.advance(Math.min(settlePollMs, from + mostMs - this.now));
+      this.catchUp();
     }
   }
 
-  /** Something from outside that is no action of the lesson. */
+  /** Enters an input that is not an action of the lesson, and runs for `ms`. */
   enter(input: Input, ms: Ms): void {
     this.player.plan({ at: this.now, input });
     this.player.advance(ms);
   }
 
-  /** A new login shell: folder, variables and aliases of the last one are not in it. */
-  takeTerminal(): void {
+  /** Opens a new login shell, without the directory, variables and aliases of the last one. */
+  openNewTerminal(): void {
     this.terminals += 1;
     this.terminal = `console-${this.terminals}`;
     this.enter({ type: 'resize', terminal: this.terminal, columns: 120 }, 50);
   }
 
-  /** Somebody else takes the lesson here: a tape of its own begins. */
+  /** Restarts the lesson on this cluster, with a new recording. */
   restart(): void {
-    this.tape = newTape(this.cluster);
-    this.witness.restart();
+    this.recording = startRecording(this.cluster);
+    this.evaluator.restart();
     this.prepared = undefined;
-    this.world.watch(this.witness.watch);
+    this.world.watch(this.evaluator.watch);
   }
 
   private move(move: LessonMove): void {
-    this.tape.items.push({ at: this.now, move });
-    this.witness.move(this.now, move);
+    this.recording.items.push({ at: this.now, move });
+    this.evaluator.move(this.now, move);
   }
 
-  private take(entry: TraceEntry): void {
+  private handleEntry(entry: TraceEntry): void {
     const { record } = entry;
     if (record.type === 'output') this.printed += String(record['text']);
     this.mark(entry);
     if (!isForLessons(entry)) return;
-    this.tape.items.push(entry);
-    this.witness.take(entry);
+    this.recording.items.push(entry);
+    this.evaluator.handleEntry(entry);
   }
 
   private mark({ at, record }: TraceEntry): void {
@@ -284,7 +286,7 @@ export class Learner {
       if (record['isRunning'] === true) this.daemons.add(daemon);
       else this.daemons.delete(daemon);
     }
-    // Nor is what a kernel was told put back, what kubeadm has done, or whom etcd has elected.
+    // Snapshots also cannot restore kernel settings, kubeadm's changes or etcd's leader.
     const isEtcd = type === 'daemon' && record['name'] === 'etcd';
     if (type === 'inventory' || type === 'kubeadm' || isEtcd) this.isSystemTouched = true;
     if (changes.has(type) || (type === 'write' && !isHeartbeat(record['object'] as ApiObject))) {
@@ -292,10 +294,10 @@ export class Learner {
     }
   }
 
-  /** Time has passed, perhaps without an entry; trouble that is due comes now. */
-  private reach(): void {
-    this.witness.reach(this.now);
-    for (const { move, fault } of this.witness.faults) {
+  /** Advances the evaluator to the current time, and injects the faults that are due. */
+  private catchUp(): void {
+    this.evaluator.advanceTo(this.now);
+    for (const { move, fault } of this.evaluator.faults) {
       this.move(move);
       this.player.fault(fault);
     }

@@ -1,21 +1,21 @@
 /**
- * Solutions with one thing wrong in them, made by machine. What the text asks for must be judged: a
- * mutant that solves the step all the same shows a goal that looks away.
+ * Generates mutants: solutions with one deliberate error. A mutant that still solves the step shows
+ * that the goals do not check something that the text asks for.
  */
 import type { PlacedAction, LessonSource, SourceLocation } from '../read/index.ts';
 import { compileLesson } from '../compiled.ts';
 import { isReadOnlyCommand } from '../read-only-commands.ts';
 import { machineKind } from '../scope.ts';
-import { textOfAction, type Way } from './ways.ts';
+import { formatAction, type Attempt } from './attempts.ts';
 
 export interface Mutant {
-  readonly way: Way;
-  /** `let-it-go/wrong-tag`: so it is waived, and played. */
+  readonly attempt: Attempt;
+  /** Its name in waivers and in `lesson play`: `let-it-go/wrong-tag`. */
   readonly id: string;
   readonly place: SourceLocation;
-  /** What was changed; undefined: it is wrong whatever the text says. */
+  /** The value that was changed. Undefined if the mutant is wrong whatever the text says. */
   readonly value?: string;
-  /** In plain words. */
+  /** A description for error messages. */
   readonly what: string;
 }
 
@@ -26,12 +26,12 @@ interface Change {
   readonly text: string;
 }
 
-/** Everything that people make. */
-const sweep =
+/** Deletes every workload and Service. */
+const deleteAll =
   'kubectl delete deployments,replicasets,statefulsets,daemonsets,jobs,pods,services --all --wait=false';
 
-/** What that cannot touch. */
-const unswept: ReadonlySet<string> = new Set([machineKind, 'Node', 'ConfigMap', 'Secret']);
+/** The kinds that `deleteAll` does not affect. */
+const unaffectedKinds: ReadonlySet<string> = new Set([machineKind, 'Node', 'ConfigMap', 'Secret']);
 
 export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
   const found = new Map<string, Mutant>();
@@ -41,11 +41,11 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
     place: SourceLocation,
     change: Omit<Change, 'text'>,
   ) => {
-    const way: Way = { step, actions, clicks: [], isExpected: (seen) => !seen.isSolved };
+    const way: Attempt = { step, actions, clicks: [], isExpected: (seen) => !seen.isSolved };
     const { value, what } = change;
     let id = `${step}/${change.id}`;
     for (let number = 2; found.has(id); number++) id = `${step}/${change.id}-${number}`;
-    found.set(id, { way, id, place, what, ...(value === undefined ? {} : { value }) });
+    found.set(id, { attempt: way, id, place, what, ...(value === undefined ? {} : { value }) });
   };
   for (const { id: step, goals } of compileLesson(lesson).steps) {
     for (const solution of Object.values(proofs.solutions)) {
@@ -64,24 +64,24 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
           add(step, rest, action.place, { id: 'drop', what: `without \`${action.command}\`` });
         }
         for (const change of changesOf(action.command)) {
-          // Where a helper stands is its own business.
+          // The namespace of a helper object does not matter.
           if (change.id === 'wrong-namespace' && others.length > 0) continue;
           const changed = actions.with(number, { ...action, command: change.text });
           const isName = change.id === 'wrong-name' && change.value !== undefined;
-          // Whoever gives something another name calls it so from then on.
+          // Later commands use the new name too.
           const all = isName ? renamed(changed, number, change.value) : changed;
           add(step, all, action.place, change);
         }
       }
     }
-    // Where something is to be deleted, to delete too much is for the wrong ways of its author.
+    // If the step deletes something, the author's rejects cover deleting too much.
     const all = Object.values(proofs.solutions).flatMap((solution) => solution[step] ?? []);
-    if (all.some((action) => textOfAction(action).includes('kubectl delete '))) continue;
-    // Goals about machines alone do not care, and to try it would cost a world.
-    if (goals.every(({ kinds }) => [...kinds].every((kind) => unswept.has(kind)))) continue;
+    if (all.some((action) => formatAction(action).includes('kubectl delete '))) continue;
+    // Skip goals that it cannot affect: playing it would cost a new world.
+    if (goals.every(({ kinds }) => [...kinds].every((kind) => unaffectedKinds.has(kind)))) continue;
     const place = places.get(step) as SourceLocation;
-    const what = `\`${sweep}\``;
-    add(step, [{ place, command: sweep }], place, { id: 'delete-all', what });
+    const what = `\`${deleteAll}\``;
+    add(step, [{ place, command: deleteAll }], place, { id: 'delete-all', what });
   }
   return [...found.values()];
 }

@@ -1,12 +1,12 @@
 /** The cache of recorded plays, which lets a changed goal or hint be checked without playing again. */
 import { base64UrlOfBytes } from '../../lib/base64.ts';
 import { sha256 } from '../../lib/sha256.ts';
-import type { Tape } from './tape.ts';
+import type { Recording } from './recording.ts';
 
 export interface KeptTape {
   /** The lesson as it was when this was played: of the same one, it is the last word. */
   readonly judged: string;
-  readonly tape: Tape;
+  readonly tape: Recording;
   /** Of a solution that was played twice: the hashes of both histories. */
   readonly twins?: readonly [string, string];
 }

@@ -1,50 +1,55 @@
-/** Takes a lesson from its beginning to its end, as one of its solutions does. */
+/** Plays one solution of a lesson from start to end. */
 import type { Step } from '../lesson.ts';
 import type { LessonSource, SourceLocation } from '../read/index.ts';
-import { clicksIn, clickOn } from './click.ts';
+import { clicksIn, clickButton } from './click.ts';
 import type { Learner } from './learner.ts';
-import { lateMs, readingMs } from './play-ways.ts';
-import type { Seen } from './tape.ts';
+import { lateMs, readingMs } from './play-attempts.ts';
+import type { StepResult } from './recording.ts';
 
-/** The moments of a step at which one looks, in their order. */
-export const moments = ['begun', 'read', 'acted', 'guessed', 'foreseen'] as const;
-export type Moment = (typeof moments)[number];
+/** The checkpoints of a step, in order. */
+export const stepPhases = ['begun', 'read', 'acted', 'guessed', 'foreseen'] as const;
+export type StepPhase = (typeof stepPhases)[number];
 
-export const lookAt = (step: string, moment: Moment): string => `${step} ${moment}`;
-/** What is there when the lesson cannot begin. */
-export const lookAtSetup = 'set up';
-/** What the words offer to click when a step is solved. */
-export const lookAfter = (step: string, click: number): string => `${step} after ${click}`;
+export const checkpointName = (step: string, phase: StepPhase): string => `${step} ${phase}`;
+/** The checkpoint that is recorded when the lesson's setup fails. */
+export const setupCheckpoint = 'set up';
+/** Returns the checkpoint name for a button that is shown after a step is solved. */
+export const clickCheckpoint = (step: string, click: number): string => `${step} after ${click}`;
 
-/** Whether each step was solved in its time: a changed goal is then judged without playing again. */
-export function isWhole({ lesson }: LessonSource, sights: ReadonlyMap<string, Seen>): boolean {
+/**
+ * Whether each step was solved in time. If so, changed goals can be checked without playing again.
+ */
+export function isComplete(
+  { lesson }: LessonSource,
+  sights: ReadonlyMap<string, StepResult>,
+): boolean {
   return lesson.steps.every(({ id, predict }) => {
-    const [read, acted, foreseen] = (['read', 'acted', 'foreseen'] as const).map((moment) =>
-      sights.get(lookAt(id, moment)),
+    const [read, acted, foreseen] = (['read', 'acted', 'foreseen'] as const).map((phase) =>
+      sights.get(checkpointName(id, phase)),
     );
     if (read?.isSolved !== false || !read.isOpen || acted?.isSolved !== true) return false;
     return predict === undefined || (foreseen?.outcomes ?? []).length > 0;
   });
 }
 
-export interface Pace {
-  /** What chance decides is different for each; people read longer. */
+export interface SolutionOptions {
+  /** The number of the playthrough. Each has its own seed and a longer reading time. */
   readonly number: number;
-  /** Clicks all that is offered when a step is solved. */
+  /** Whether to click all buttons that are shown after a step is solved. */
   readonly isCurious: boolean;
 }
 
-/** Plays until a step is not solved as it should be. */
+/** Plays a solution, and stops at the first step that is not solved as expected. */
 export function playSolution(
   source: LessonSource,
   name: string,
   learner: Learner,
-  pace: Pace,
+  pace: SolutionOptions,
 ): void {
   for (const step of source.lesson.steps) {
     if (!solve(source, name, learner, step, readingMs * (pace.number + 1))) return;
-    if (!foresee(source, learner, step)) return;
-    if (pace.isCurious) lookAround(source, learner, step.id);
+    if (!awaitPrediction(source, learner, step)) return;
+    if (pace.isCurious) clickDoneButtons(source, learner, step.id);
   }
 }
 
@@ -57,32 +62,36 @@ function solve(
 ): boolean {
   const isSolved = (): boolean => learner.isSolved;
   learner.begin(id);
-  if (learner.look(lookAt(id, 'begun')).isSolved) return false;
+  if (learner.checkpoint(checkpointName(id, 'begun')).isSolved) return false;
   learner.until(isSolved, readsMs);
-  const read = learner.look(lookAt(id, 'read'));
+  const read = learner.checkpoint(checkpointName(id, 'read'));
   if (read.isSolved || !read.isOpen) return false;
   const isDone = learner.act(proofs.solutions[name]?.[id] ?? []);
   if (isDone) learner.until(isSolved, proofs.waits[id] ?? 0);
-  return learner.look(lookAt(id, 'acted')).isSolved && isDone;
+  return learner.checkpoint(checkpointName(id, 'acted')).isSolved && isDone;
 }
 
-/** Waits for what a prediction comes to. */
-function foresee({ proofs }: LessonSource, learner: Learner, { id, predict }: Step): boolean {
+/** Waits for the outcome of a prediction. Returns whether there is one. */
+function awaitPrediction(
+  { proofs }: LessonSource,
+  learner: Learner,
+  { id, predict }: Step,
+): boolean {
   if (predict === undefined) return true;
   learner.until(() => !learner.isOpen, proofs.waits[id] ?? 0);
-  if (learner.look(lookAt(id, 'guessed')).isOpen) return false;
+  if (learner.checkpoint(checkpointName(id, 'guessed')).isOpen) return false;
   learner.until(() => learner.isAnswered, predict.afterMs + lateMs);
-  const { outcomes }: Seen = learner.look(lookAt(id, 'foreseen'));
+  const { outcomes }: StepResult = learner.checkpoint(checkpointName(id, 'foreseen'));
   return outcomes.length > 0;
 }
 
-function lookAround(source: LessonSource, learner: Learner, step: string): void {
+function clickDoneButtons(source: LessonSource, learner: Learner, step: string): void {
   for (const [number, click] of clicksAfter(source, step).entries()) {
-    learner.look(lookAfter(step, number), clickOn(learner, click));
+    learner.checkpoint(clickCheckpoint(step, number), clickButton(learner, click));
   }
 }
 
-/** What is offered when a step is solved; behind the last one the lesson's end is read, too. */
+/** Returns the buttons shown after a step is solved; for the last step, also the ending's. */
 export function clicksAfter({ lesson, words, files }: LessonSource, step: string) {
   const { places } = files.en;
   const done = clicksIn(

@@ -1,23 +1,26 @@
-/** Proves a lesson by playing it, and says what does not come out as the lesson has it. */
+/** Plays a lesson, and reports where the results differ from what it declares. */
 import type { LessonSource } from '../read/index.ts';
 import type { Findings } from './findings.ts';
 import { checkMutants } from './gates/mutants.ts';
-import { checkClicking, clickingWays } from './gates/own-task.ts';
+import { checkClicking, clickOnlyAttempts } from './gates/own-task.ts';
 import { checkPace } from './gates/pace.ts';
 import { checkNarrative } from './gates/prose.ts';
-import { checkCues, checkProven } from './gates/proven.ts';
-import { checkClicks, checkRejects, offeredWays } from './gates/rejects.ts';
+import { checkCues, checkExercised } from './gates/exercised.ts';
+import { checkClicks, checkRejects, namedAttempts } from './gates/rejects.ts';
 import { checkSandbox } from './gates/sandbox.ts';
 import { checkSolutions } from './gates/solutions.ts';
 import { noCache, type PlayCache } from './play-cache.ts';
 import { mutantsOf } from './mutants.ts';
-import { type Plays, rehearse } from './rehearse.ts';
+import { type PlayResults, playAll } from './play-all.ts';
 
-/** How thoroughly. */
+/** Options for how thorough a check is. */
 export interface CheckOptions {
-  /** In how many clusters a solution is played twice, each with another chance. Every one is played once. */
+  /**
+   * The number of seeds with which a solution is played twice. Each solution is played at least
+   * once.
+   */
   readonly seeds: number;
-  /** Whether mutants are played, and all that needs them. */
+  /** Whether to play mutants, and run the gates that need them. */
   readonly hasMutants: boolean;
   /** Plays of earlier checks. Without it, everything is played. */
   readonly cache?: PlayCache;
@@ -31,26 +34,26 @@ export function playLesson(
   { seeds, cache = noCache, ...options }: CheckOptions,
 ): void {
   if (source.lesson.kind === 'sandbox') return checkSandbox(source, findings);
-  // Nobody can make a mistake in what plays itself.
+  // A demo has no learner who could make an error.
   const hasMutants = options.hasMutants && source.lesson.kind !== 'demo';
   const mutants = hasMutants ? mutantsOf(source) : [];
   const ways = [
-    ...offeredWays(source).values(),
-    ...mutants.map(({ way }) => way),
-    ...(options.isBuiltIn === true ? clickingWays(source) : []),
+    ...namedAttempts(source).values(),
+    ...mutants.map(({ attempt: way }) => way),
+    ...(options.isBuiltIn === true ? clickOnlyAttempts(source) : []),
   ];
-  // A broken cluster is a command or two: the lessons show better whether histories repeat.
+  // A challenge has only a command or two, so lessons test determinism better.
   const least = hasMutants && source.lesson.kind !== 'challenge' ? 1 : 0;
-  const plays = rehearse(source, ways, Math.max(seeds, least), cache);
+  const plays = playAll(source, ways, Math.max(seeds, least), cache);
   cache.save();
   checkPlays(source, plays, findings, hasMutants);
   if (options.isBuiltIn === true) checkClicking(source, plays, findings);
 }
 
-/** All gates that look at what was played. */
+/** Runs all gates that check playthroughs. */
 export function checkPlays(
   source: LessonSource,
-  plays: Plays,
+  plays: PlayResults,
   findings: Findings,
   hasMutants: boolean,
 ): void {
@@ -64,5 +67,5 @@ export function checkPlays(
   if (!hasMutants) return;
   const mutants = mutantsOf(source);
   checkMutants(source, mutants, plays, findings);
-  checkProven(source, mutants, plays, findings);
+  checkExercised(source, mutants, plays, findings);
 }

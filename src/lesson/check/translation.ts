@@ -1,32 +1,32 @@
 /**
- * Which English text each piece of Chinese was written beside: `lesson.lock.json` keeps the hashes of
- * both. When only the English has changed since, the Chinese is stale (gate G7).
+ * Tracks which English text each Chinese section was written for. `lesson.lock.json` stores the
+ * hashes of both. If only the English has changed since, the Chinese is stale (gate G7).
  */
 import { type SourceLocation, type ReadFile } from '../read/index.ts';
 import { digest } from './play-cache.ts';
 
-export interface Piece {
+export interface TextSection {
   readonly text: string;
   readonly place: SourceLocation;
 }
 
-export interface Stale {
+export interface StaleTranslation {
   /** `one-more/hint too-many` */
   readonly key: string;
-  readonly en: Piece;
-  readonly zh: Piece;
-  /** Of the English that it was written beside. */
+  readonly en: TextSection;
+  readonly zh: TextSection;
+  /** The hash of the English text that the Chinese was written for. */
   readonly hash: string;
 }
 
-/** Hashes of both languages by piece: `EN ZH`. */
-export type Lock = Readonly<Record<string, string>>;
+/** The hashes of both languages by section: `EN ZH`. */
+export type TranslationLock = Readonly<Record<string, string>>;
 
 export const lockFile = (id: string): string => `${id}/lesson.lock.json`;
 
-/** The text below each heading of a language's file. */
-export function piecesOf(file: string, text: string): Map<string, Piece> {
-  const pieces = new Map<string, Piece>();
+/** Returns the text below each heading of a language file. */
+export function splitSections(file: string, text: string): Map<string, TextSection> {
+  const pieces = new Map<string, TextSection>();
   let step = '';
   let isFenced = false;
   let open: { key: string; line: number; lines: string[] } = { key: 'title', line: 1, lines: [] };
@@ -54,18 +54,21 @@ export const hashOf = (text: string): string => digest(text).slice(0, 10);
 const decode = (bytes: Uint8Array | undefined): string | undefined =>
   bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 
-export function readLock(read: ReadFile, id: string): Lock {
-  return JSON.parse(decode(read(lockFile(id))) ?? '{}') as Lock;
+export function readLock(read: ReadFile, id: string): TranslationLock {
+  return JSON.parse(decode(read(lockFile(id))) ?? '{}') as TranslationLock;
 }
 
-/** What is stale, and the lock as it should be when nothing of that is left. */
-export function compareLanguages(read: ReadFile, id: string): { stale: Stale[]; lock: Lock } {
+/** Returns the stale sections, and the lock for the current texts. */
+export function compareLanguages(
+  read: ReadFile,
+  id: string,
+): { stale: StaleTranslation[]; lock: TranslationLock } {
   const lock = readLock(read, id);
   const [en, zh] = ['en.md', 'zh-CN.md'].map((name) => {
     const file = `${id}/${name}`;
-    return piecesOf(file, decode(read(file)) ?? '');
-  }) as [Map<string, Piece>, Map<string, Piece>];
-  const stale: Stale[] = [];
+    return splitSections(file, decode(read(file)) ?? '');
+  }) as [Map<string, TextSection>, Map<string, TextSection>];
+  const stale: StaleTranslation[] = [];
   const now: Record<string, string> = {};
   for (const [key, piece] of en) {
     const other = zh.get(key);

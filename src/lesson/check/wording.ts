@@ -1,16 +1,18 @@
-/** Whether both languages say the same, and let people act soon. */
+/** Checks that both languages have the same buttons, and that the first action comes soon. */
 import { plainText, sentencesIn } from '../plain-text.ts';
 import type { Block, LessonWords, StepWords } from '../words.ts';
 import type { LessonSource, SourceLocation } from '../read/index.ts';
 import { buttonOf } from './click.ts';
 import type { Findings } from './findings.ts';
 
-/** The most that is read before the first thing to do. */
-const most = { en: 120, zh: 200 } as const;
+/** The maximum text before the first action. */
+const maxTextBeforeAction = { en: 120, zh: 200 } as const;
 
-/** How much is read before the first thing to do: English words, Chinese characters. */
-export const readsBefore = ({ lesson, words }: LessonSource, language: 'en' | 'zh'): number =>
-  counted(beforeFirst(words[language], lesson.steps[0]?.id ?? ''), language);
+/** Returns the amount of text before the first action, in English words or Chinese characters. */
+export const textBeforeFirstAction = (
+  { lesson, words }: LessonSource,
+  language: 'en' | 'zh',
+): number => countWords(beforeFirst(words[language], lesson.steps[0]?.id ?? ''), language);
 
 export function checkWords(source: LessonSource, findings: Findings): void {
   const { lesson, words, files } = source;
@@ -33,17 +35,17 @@ export function checkWords(source: LessonSource, findings: Findings): void {
   const [enRecap, zhRecap] = [words.en.recap?.commands.length, words.zh.recap?.commands.length];
   if (enRecap !== zhRecap) {
     const place = files.zh.places.get('recap') ?? (files.en.places.get('recap') as SourceLocation);
-    findings.tell('G7', place, 'both languages need a recap with the same number of commands');
+    findings.report('G7', place, 'both languages need a recap with the same number of commands');
   }
   for (const language of ['en', 'zh'] as const) {
-    const count = readsBefore(source, language);
-    if (count <= most[language]) continue;
+    const count = textBeforeFirstAction(source, language);
+    if (count <= maxTextBeforeAction[language]) continue;
     const unit = language === 'en' ? 'words' : 'characters';
     const place = files[language].places.get(first?.id ?? '') as SourceLocation;
-    findings.tell(
+    findings.report(
       'G12',
       place,
-      `${count} ${unit} before the first thing to do: ${most[language]} are the most`,
+      `${count} ${unit} before the first thing to do: ${maxTextBeforeAction[language]} are the most`,
     );
   }
 }
@@ -57,14 +59,14 @@ function compare(
   if (en.join('\n') === zh.join('\n')) return;
   const shown = (actions: readonly string[]): string =>
     actions.length === 0 ? 'none' : actions.map((action) => `\`${action}\``).join(', ');
-  findings.tell(
+  findings.report(
     'G7',
     place,
     `the commands are not those of en.md: there ${shown(en)}, here ${shown(zh)}`,
   );
 }
 
-/** What can be clicked in each part of a step. */
+/** Returns the buttons in each part of a step. */
 function actionsOf({ task, hints, done }: StepWords): Map<string, readonly string[]> {
   const parts: [string, readonly Block[]][] = [
     ['task', task],
@@ -80,7 +82,7 @@ function actionsOf({ task, hints, done }: StepWords): Map<string, readonly strin
 const actionsIn = (blocks: readonly Block[]): string[] =>
   blocks.flatMap((block) => buttonOf(block)?.words ?? []);
 
-/** What one has read before one can do something: guessing is the first thing, or the first command. */
+/** Returns the text before the first action, which is a prediction or a command. */
 function beforeFirst({ title, about, steps }: LessonWords, first: string): string {
   const { task = [], predict } = steps[first] ?? {};
   return [title, about, ...[...sentencesIn(task), predict?.question ?? []].map(plainText)].join(
@@ -88,6 +90,6 @@ function beforeFirst({ title, about, steps }: LessonWords, first: string): strin
   );
 }
 
-/** English words; Chinese characters, among which a foreign word counts as one. */
-const counted = (text: string, language: 'en' | 'zh'): number =>
+/** Counts English words, or Chinese characters with each Latin word as one. */
+const countWords = (text: string, language: 'en' | 'zh'): number =>
   (text.match(language === 'en' ? /\S*\w\S*/g : /\p{Script=Han}|[\w.=/-]+/gu) ?? []).length;

@@ -2,20 +2,20 @@
 import { type LessonSource, readCourse } from '../../../lesson/read/index.ts';
 import { examBullets, examOfBullet } from '../../../lesson/read/exam-bullets-data.ts';
 import { exams } from '../../../lesson/read/syllabus.ts';
-import { type Contents, readerOf } from '../folder.ts';
-import { sourceIn } from './named-way.ts';
+import { type FolderContents, readerOf } from '../folder.ts';
+import { loadLesson } from './playthrough.ts';
 
 const row = (...cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 const titles = (sources: readonly LessonSource[]): string =>
   sources.map(({ words }) => words.en.title).join(' · ');
 
-/** A page of Markdown. */
-export function coverageOf(folder: string, contents: Contents): string {
+/** Returns the coverage tables as Markdown. */
+export function coverageOf(folder: string, contents: FolderContents): string {
   const all = inOrder(folder, contents).filter(
     ({ lesson }) => lesson.teaches ?? lesson.curriculum ?? lesson.bullets,
   );
   const lessons = all.map(({ lesson: { teaches = [], requires = [] }, words }) =>
-    row(words.en.title, teaches.join(', '), titles(requires.map((id) => sourceIn(folder, id)))),
+    row(words.en.title, teaches.join(', '), titles(requires.map((id) => loadLesson(folder, id)))),
   );
   const domains = Object.entries(exams).flatMap(([exam, names]) =>
     names.map((domain) => {
@@ -36,10 +36,10 @@ export function coverageOf(folder: string, contents: Contents): string {
   ].join('\n');
 }
 
-/** As the courses have them; then those that are in none. */
-function inOrder(folder: string, { courses, lessons }: Contents): LessonSource[] {
+/** Returns the lessons in course order, followed by those that are in no course. */
+function inOrder(folder: string, { courses, lessons }: FolderContents): LessonSource[] {
   const listed = courses.flatMap((id) => readCourse(readerOf(folder), id).value?.lessons ?? []);
   return [...new Set([...listed.map(({ id }) => id), ...lessons])].map((id) =>
-    sourceIn(folder, id),
+    loadLesson(folder, id),
   );
 }

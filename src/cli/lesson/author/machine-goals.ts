@@ -1,18 +1,18 @@
-/** What has changed on machines between two moments, as goals of a draft. */
+/** Drafts goals from the changes on machines between two points in time. */
 import { machineValue } from '../../../lesson/machine-value.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 
-/** One goal for each machine of which something is true that was not. */
+/** Returns a goal for each machine that has changed. */
 export function machineGoals(before: ClusterState, after: ClusterState): unknown[] {
   return [...after.hardware.keys()].flatMap((name) => {
-    const known = truthsOf(before, name);
-    const news = truthsOf(after, name).filter((truth) => !known.includes(truth));
-    return news.length === 0 ? [] : [{ id: `${name}-has-changed`, cel: news.join(' && ') }];
+    const known = trueExpressions(before, name);
+    const added = trueExpressions(after, name).filter((expression) => !known.includes(expression));
+    return added.length === 0 ? [] : [{ id: `${name}-has-changed`, cel: added.join(' && ') }];
   });
 }
 
-/** Expressions that are true of a machine, about what people change. */
-function truthsOf({ hardware, facts }: ClusterState, name: string): readonly string[] {
+/** Returns expressions that are true of a machine, for the settings that learners change. */
+function trueExpressions({ hardware, facts }: ClusterState, name: string): readonly string[] {
   const state = hardware.get(name);
   if (state === undefined) return [];
   const value = machineValue(state, facts.get(name));

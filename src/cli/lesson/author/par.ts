@@ -1,9 +1,9 @@
-/** `lesson par`: the least that any solution needs for each step, in each measure. */
+/** `lesson par`: the lowest cost of each step over all solutions, in each measure. */
 import type { StepCost } from '../../../lesson/lesson.ts';
 import type { LessonSource } from '../../../lesson/read/index.ts';
 import { noCache } from '../../../lesson/check/play-cache.ts';
-import { lookAt } from '../../../lesson/check/play-solution.ts';
-import { rehearse } from '../../../lesson/check/rehearse.ts';
+import { checkpointName } from '../../../lesson/check/play-solution.ts';
+import { playAll } from '../../../lesson/check/play-all.ts';
 
 const measures: readonly (readonly [string, keyof StepCost])[] = [
   ['ACTIONS', 'actions'],
@@ -12,14 +12,14 @@ const measures: readonly (readonly [string, keyof StepCost])[] = [
   ['UNREADY-SECONDS', 'unreadySeconds'],
 ];
 
-/** A table; a step that no solution solves has dashes. */
+/** Returns the table. A step that no solution solves has dashes. */
 export function parTable(source: LessonSource): string {
   const { id: lesson, steps } = source.lesson;
-  const { solutions } = rehearse(source, [], 0, noCache);
+  const { solutions } = playAll(source, [], 0, noCache);
   const width = Math.max(4, ...steps.map(({ id }) => id.length));
   const rows = steps.map(({ id }) => {
     const costs = [...solutions.values()].flatMap(
-      (seen) => seen.get(lookAt(id, 'acted'))?.cost ?? [],
+      (seen) => seen.get(checkpointName(id, 'acted'))?.cost ?? [],
     );
     const least = (measure: keyof StepCost): string =>
       costs.length === 0 ? '-' : String(Math.min(...costs.map((cost) => cost[measure])));

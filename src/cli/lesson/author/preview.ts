@@ -1,17 +1,17 @@
-/** `lesson preview`: the page as it will be, in both languages; a saved file is on it at once. */
+/** `lesson preview`: serves the page with a lesson in both languages, and reloads on each save. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 import { UsageError } from '../../command.ts';
-import { pageThatOpens, replayPath, sessionAt } from './replay-link.ts';
+import { redirectPage, replayPath, sessionAt } from './replay-link.ts';
 
-/** Answers the links that `lesson check` prints. */
-const replays = (folder: string): Plugin => ({
+/** A Vite plugin that serves the replay links that `lesson check` prints. */
+const replayPlugin = (folder: string): Plugin => ({
   name: 'kubarium-replays',
   configureServer({ middlewares }) {
     middlewares.use(replayPath, ({ url = '' }, response) => {
       try {
-        const page = pageThatOpens(sessionAt(folder, url));
+        const page = redirectPage(sessionAt(folder, url));
         response.writeHead(200, { 'content-type': 'text/html' }).end(page);
       } catch (problem) {
         if (!(problem instanceof UsageError)) throw problem;
@@ -23,7 +23,7 @@ const replays = (folder: string): Plugin => ({
   },
 });
 
-/** Serves until somebody ends it. */
+/** Serves until the process is stopped. */
 export async function previewLesson(folder: string, id: string, port: number): Promise<never> {
   const root = resolve(folder, '..');
   if (!existsSync(resolve(root, 'vite.config.ts'))) {
@@ -36,9 +36,9 @@ export async function previewLesson(folder: string, id: string, port: number): P
   const server = await createServer({
     root,
     logLevel: 'error',
-    // On another port, the links of `lesson check` would lead to somebody else.
+    // On another port, the links of `lesson check` would lead to another server.
     server: { host: '127.0.0.1', port, strictPort: true },
-    plugins: [replays(folder)],
+    plugins: [replayPlugin(folder)],
   });
   try {
     await server.listen();

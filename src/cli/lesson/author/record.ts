@@ -1,6 +1,6 @@
 /**
- * `lesson record`: a session that was played on the page or with `kubarium run` becomes the draft of a
- * step: what was done is its solution, and what is different at the end are its goals.
+ * `lesson record`: drafts a step from a session played on the page or with `kubarium run`. The
+ * actions become its solution, and the changes in the cluster become its goals.
  */
 import { stringify } from 'yaml';
 import type { ApiObject } from '../../../api/object.ts';
@@ -13,13 +13,19 @@ import { namespace } from '../../../lesson/resources.ts';
 import { descriptions } from '../../descriptions.ts';
 import { machineGoals } from './machine-goals.ts';
 
-/** What is different in each cluster, or said elsewhere. */
-const own = new Set(['uid', 'resourceVersion', 'creationTimestamp', 'generation', 'managedFields']);
+/** Server-managed fields, which differ between clusters. */
+const serverFields = new Set([
+  'uid',
+  'resourceVersion',
+  'creationTimestamp',
+  'generation',
+  'managedFields',
+]);
 const counts = ['readyReplicas', 'phase', 'succeeded'];
 
-/** @returns a step with its solution, as `lesson.yaml` has them. */
-export function draftOf(session: SessionFile): string {
-  // In a lesson its setup came first, and perhaps other steps.
+/** Returns a step and its solution in the format of `lesson.yaml`. */
+export function draftStep(session: SessionFile): string {
+  // In a lesson's session, skip the setup and the earlier steps.
   const begun = session.lesson?.moves.findLast(({ move }) => move.do === 'begin')?.at ?? 0;
   const inputs = session.inputs.filter(({ at }) => at >= begun);
   const from = Math.max(begun, (inputs[0]?.at ?? session.until) - 1);
@@ -38,7 +44,7 @@ function stateAt(session: SessionFile, until: number): ClusterState {
   return cluster;
 }
 
-/** What people have made, by kind and name. */
+/** Returns the objects that the user created, by kind and name. */
 function objectsIn(cluster: ClusterState): ReadonlyMap<string, ApiObject> {
   const mine = [...cluster.objects.values()].filter(
     ({ kind, metadata }) =>
@@ -73,7 +79,7 @@ function goalsOf(
   const goals: unknown[] = [];
   for (const [key, object] of after) {
     const was = before.get(key);
-    const changed = partOf(object, was);
+    const changed = changedFields(object, was);
     if (changed === undefined) continue;
     const { kind, metadata } = object;
     const assert = { kind, metadata: { name: metadata.name }, ...changed };
@@ -90,8 +96,8 @@ function goalsOf(
 const idOf = ({ kind, metadata }: ApiObject, what: string): string =>
   `${kind}-${metadata.name}-${what}`.toLowerCase().replaceAll(/[^a-z0-9-]/g, '-');
 
-/** What an object says that it did not say before; of a new one the little that makes it what it is. */
-function partOf(object: ApiObject, was: ApiObject | undefined): JsonObject | undefined {
+/** Returns the changed fields of an object; for a new object, only its replicas and status. */
+function changedFields(object: ApiObject, was: ApiObject | undefined): JsonObject | undefined {
   const { status, spec } = object as unknown as Record<string, JsonObject | undefined>;
   const state = Object.fromEntries(
     counts.flatMap((name) => (status?.[name] === undefined ? [] : [[name, status[name]]])),
@@ -113,13 +119,13 @@ function partOf(object: ApiObject, was: ApiObject | undefined): JsonObject | und
   };
 }
 
-/** The part of a value that is not in another one; lists are taken whole. */
+/** Returns the parts of `now` that differ from `was`. Lists are compared as a whole. */
 function differenceOf(now: unknown, was: unknown): Json | undefined {
   if (JSON.stringify(now) === JSON.stringify(was)) return undefined;
   if (typeof now !== 'object' || now === null || Array.isArray(now)) return now as Json;
   const before = (was ?? {}) as JsonObject;
   const parts = Object.entries(now).flatMap(([key, value]) => {
-    const part = own.has(key) ? undefined : differenceOf(value, before[key]);
+    const part = serverFields.has(key) ? undefined : differenceOf(value, before[key]);
     return part === undefined ? [] : [[key, part] as const];
   });
   return parts.length === 0 ? undefined : Object.fromEntries(parts);

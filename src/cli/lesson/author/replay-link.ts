@@ -1,32 +1,38 @@
-/** Links that `lesson check` prints and `lesson preview` answers: a way through a lesson, on the page's timeline. */
+/**
+ * Replay links, which `lesson check` prints and `lesson preview` serves. Each opens a playthrough
+ * on the page's timeline.
+ */
 import type { SessionFile } from '../../../session/session-file.ts';
 import type { Finding } from '../../../lesson/check/findings.ts';
 import { Learner } from '../../../lesson/check/learner.ts';
-import { sourceIn, wayCalled } from './named-way.ts';
+import { loadLesson, findPlaythrough } from './playthrough.ts';
 
-/** Where `lesson preview` listens, unless it is told another. */
+/** The default port of `lesson preview`. */
 export const previewPort = 5180;
-/** Below this path it replays. */
+/** The path prefix of replay links. */
 export const replayPath = '/replay';
 
-/** To the way that shows a finding; where nothing was played, to the lesson in the language of its file. */
+/** Returns the link that replays a finding, or else one to the lesson in the file's language. */
 export function linkOf(id: string, { way, file }: Finding, port: number): string {
   const page = `/?lang=${file.endsWith('zh-CN.md') ? 'zh' : 'en'}#lesson=${id}`;
   return `http://127.0.0.1:${port}${way === undefined ? page : `${replayPath}/${id}/${way}`}`;
 }
 
-/** Plays a way as the files have it now. @param path `/ID/WAY`. */
+/**
+ * Plays the current version of a playthrough, and returns its session.
+ * @param path `/ID/WAY`.
+ */
 export function sessionAt(folder: string, path: string): SessionFile {
   const [, id = '', asked] = /^\/([a-z0-9-]+)\/([^?]+)/.exec(path) ?? [];
-  const source = sourceIn(folder, id);
-  const { chance, play } = wayCalled(source, asked);
-  const learner = new Learner(source.lesson, chance);
+  const source = loadLesson(folder, id);
+  const { seedOffset, play } = findPlaythrough(source, asked);
+  const learner = new Learner(source.lesson, seedOffset);
   if (learner.setUp()) play(learner);
   return learner.session;
 }
 
-/** Leads on to the session's share link: how that is packed is the page's own business. */
-export const pageThatOpens = (session: SessionFile): string => `<!doctype html>
+/** Returns a page that redirects to the session's share link, which the app's own code encodes. */
+export const redirectPage = (session: SessionFile): string => `<!doctype html>
 <meta charset="utf-8">
 <script type="module">
   import { toFragment } from '/src/app/session/share.ts';

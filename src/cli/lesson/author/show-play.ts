@@ -1,37 +1,37 @@
-/** `lesson play`: one way through a lesson, as on its console, and what the lesson says to it. */
+/** `lesson play`: prints one playthrough as on the console, with the lesson's goals and hints. */
 import { type PlacedAction, withNames } from '../../../lesson/read/index.ts';
 import { Learner } from '../../../lesson/check/learner.ts';
-import type { Seen } from '../../../lesson/check/tape.ts';
-import { textOfAction } from '../../../lesson/check/ways.ts';
-import { sourceIn, wayCalled } from './named-way.ts';
+import type { StepResult } from '../../../lesson/check/recording.ts';
+import { formatAction } from '../../../lesson/check/attempts.ts';
+import { loadLesson, findPlaythrough } from './playthrough.ts';
 
-/** @param asked see `wayCalled`. */
+/** @param asked see `findPlaythrough`. */
 export function showPlay(folder: string, id: string, asked: string | undefined): number {
-  const source = sourceIn(folder, id);
-  const { chance, play } = wayCalled(source, asked);
-  const learner = new LoudLearner(source.lesson, chance);
+  const source = loadLesson(folder, id);
+  const { seedOffset, play } = findPlaythrough(source, asked);
+  const learner = new VerboseLearner(source.lesson, seedOffset);
   if (!learner.setUp()) {
     console.log(`the lesson does not get to its beginning; printed last:\n${learner.printed}`);
     return 1;
   }
   play(learner);
-  learner.sumUp();
+  learner.printSummary();
   return 0;
 }
 
-/** Prints what is done, and after it what came of it. */
-class LoudLearner extends Learner {
-  /** Something was done since the last sum, and it was no click. */
+/** A learner that prints each action and its result. */
+class VerboseLearner extends Learner {
+  /** Whether an action other than a click was done since the last summary. */
   private hasActed = false;
 
   override begin(step: string): void {
-    if (this.view.step !== undefined) this.sumUp();
+    if (this.view.step !== undefined) this.printSummary();
     console.log(`--- ${step}`);
     super.begin(step);
   }
 
   override do(action: PlacedAction): void {
-    const words = withNames(textOfAction(action), this.view.names).replace(/^# /, '');
+    const words = withNames(formatAction(action), this.view.names).replace(/^# /, '');
     console.log(`${'command' in action ? '$' : '#'} ${words}`);
     this.hasActed = true;
     this.printed = '';
@@ -40,15 +40,15 @@ class LoudLearner extends Learner {
   }
 
   override click(command: string): void {
-    // What a hint offers may mend what the wrong way was to show.
-    if (this.hasActed && !this.isSolved) this.sumUp();
+    // A hint's button may fix the problem, so print the attempt's result first.
+    if (this.hasActed && !this.isSolved) this.printSummary();
     console.log(`$ ${withNames(command, this.view.names)}  # clicked`);
     super.click(command);
     process.stdout.write(this.printed);
   }
 
-  sumUp(): void {
-    const { isSolved, advised, outcomes, cause }: Seen = this.look('sum');
+  printSummary(): void {
+    const { isSolved, advised, outcomes, cause }: StepResult = this.checkpoint('sum');
     const { goals, prediction } = this.view;
     if (cause !== undefined) console.log(cause);
     for (const { id, isMet } of goals) console.log(`${isMet ? '✓' : ' '} ${id}`);

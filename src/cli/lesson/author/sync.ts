@@ -1,4 +1,4 @@
-/** `lesson sync`: which Chinese is older than its English, and what has changed there. */
+/** `lesson sync`: lists outdated Chinese texts, and shows what changed in the English. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,14 +7,14 @@ import {
   compareLanguages,
   hashOf,
   lockFile,
-  piecesOf,
-  type Stale,
+  splitSections,
+  type StaleTranslation,
 } from '../../../lesson/check/translation.ts';
 
-/** So many earlier versions are looked at. */
+/** The number of commits to search for the earlier English text. */
 const versions = '100';
 
-/** @param isAccepted the Chinese still says what the English says. */
+/** @param isAccepted confirms that the Chinese still matches the English. */
 export function syncLesson(folder: string, id: string, isAccepted: boolean): boolean {
   const { stale, lock } = compareLanguages(readerOf(folder), id);
   if (isAccepted || stale.length === 0) {
@@ -34,9 +34,9 @@ export function syncLesson(folder: string, id: string, isAccepted: boolean): boo
   return false;
 }
 
-function differenceOf({ key, en, hash }: Stale, earlier: readonly string[]): string[] {
+function differenceOf({ key, en, hash }: StaleTranslation, earlier: readonly string[]): string[] {
   const before = earlier
-    .map((text) => piecesOf('', text).get(key)?.text)
+    .map((text) => splitSections('', text).get(key)?.text)
     .find((text) => text !== undefined && hashOf(text) === hash);
   const now = en.text.split('\n');
   if (before === undefined) return now.map((line) => `  ${line}`);
@@ -47,7 +47,7 @@ function differenceOf({ key, en, hash }: Stale, earlier: readonly string[]): str
   ];
 }
 
-/** The English file as it was committed, the newest first; nothing where there is no git. */
+/** Returns the committed versions of the English file, newest first; none without git. */
 function earlierTexts(folder: string): string[] {
   const git = (...words: string[]): string =>
     spawnSync('git', words, { cwd: folder, encoding: 'utf8' }).stdout ?? '';

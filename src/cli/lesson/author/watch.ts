@@ -1,10 +1,10 @@
-/** `lesson check --watch`: checks again whenever a file of the lessons is saved. */
+/** `lesson check --watch`: checks again whenever a lesson file is saved. */
 import { watch } from 'node:fs';
 
-/** Editors write a file in several goes. */
-const calmMs = 100;
+/** Editors save a file in several writes. */
+const debounceMs = 100;
 
-/** Goes on until somebody ends it. */
+/** Runs until the process is stopped. */
 export async function watchLessons(folder: string, check: () => Promise<number>): Promise<never> {
   let changed: () => void = () => undefined;
   watch(folder, { recursive: true }, () => changed());
@@ -13,7 +13,7 @@ export async function watchLessons(folder: string, check: () => Promise<number>)
     await check();
     console.log('waiting for a change: Ctrl-C ends');
     await next;
-    await new Promise((resolve) => setTimeout(resolve, calmMs));
+    await new Promise((resolve) => setTimeout(resolve, debounceMs));
     console.log('');
   }
 }

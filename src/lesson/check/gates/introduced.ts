@@ -12,7 +12,7 @@ import type { Block, LessonWords, StepWords } from '../../words.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { findCommand } from '../../../programs/kubectl/find-command.ts';
 import type { Findings } from '../findings.ts';
-import { firstSolution } from '../ways.ts';
+import { firstSolution } from '../attempts.ts';
 
 const where = 'in this step, an earlier one, or a lesson under `requires`';
 
@@ -29,13 +29,13 @@ export function checkIntroduced(read: ReadFile, source: LessonSource, findings: 
       for (const [term, text] of termsUsedIn(step, glossaries[language])) {
         if (terms.has(term)) continue;
         const cause = `"${text}" is used before it is introduced in **bold** ${where}`;
-        findings.tell('G14', place, cause, `${id}/${term}`);
+        findings.report('G14', place, cause, `${id}/${term}`);
       }
       for (const action of firstSolution(source)[id] ?? []) {
         for (const command of 'command' in action ? kubectlCommandsIn(action.command) : []) {
           if (commands.has(command)) continue;
           const cause = `the first solution needs \`${command}\`, which is not shown ${where}`;
-          findings.tell('G14', place, cause, `${id}/${command}`);
+          findings.report('G14', place, cause, `${id}/${command}`);
         }
       }
       seen.push(...step.done);

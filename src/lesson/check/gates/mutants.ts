@@ -1,31 +1,31 @@
 /**
- * Whether the goals ask for what the text asks for: no less (gate G4: mutants fail) and no more (gate G8:
- * what has to be so is said).
+ * Checks that the goals match the text: mutants must fail (gate G4), and every value that the goals
+ * require must be mentioned (gate G8).
  */
 import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import { isCode, plainText, sentencesIn, textOfSpan } from '../../plain-text.ts';
 import type { Span, StepWords } from '../../words.ts';
 import type { Findings } from '../findings.ts';
 import type { Mutant } from '../mutants.ts';
-import type { Plays } from '../rehearse.ts';
-import { keyOfWay, textOfAction } from '../ways.ts';
+import type { PlayResults } from '../play-all.ts';
+import { attemptKey, formatAction } from '../attempts.ts';
 
 const languages = ['en', 'zh'] as const;
 
 export function checkMutants(
   source: LessonSource,
   mutants: readonly Mutant[],
-  { ways }: Plays,
+  { attempts: ways }: PlayResults,
   findings: Findings,
 ): void {
-  for (const { id, way, place, value, what } of mutants) {
-    const seen = ways.get(keyOfWay(way));
+  for (const { id, attempt: way, place, value, what } of mutants) {
+    const seen = ways.get(attemptKey(way));
     if (seen === undefined) continue;
     const { step } = way;
     if (seen.isSolved) {
       const isAsked = value === undefined || asksFor(source.words.en.steps[step], value);
       if (!isAsked) continue;
-      findings.tell(
+      findings.report(
         'G4',
         place,
         `step "${step}" is solved with a mistake, too: ${what}`,
@@ -34,18 +34,18 @@ export function checkMutants(
       );
     } else if (value !== undefined && isNeeded(source, step, value)) {
       for (const language of languages) {
-        if (says(source.words[language].steps[step], value)) continue;
-        const told = source.files[language].places.get(step) as SourceLocation;
+        if (mentions(source.words[language].steps[step], value)) continue;
+        const textPlace = source.files[language].places.get(step) as SourceLocation;
         const cause = `step "${step}" is not solved without "${value}", and the text does not say it`;
-        findings.tell('G8', told, cause, id, `mutants/${id}`);
+        findings.report('G8', textPlace, cause, id, `mutants/${id}`);
       }
     }
   }
 }
 
 /**
- * Whether every solution has it, and it is not in the learner's files. Of a broken cluster nothing need
- * be told: that is the riddle.
+ * Whether every solution uses a value that is not in the learner's files. A challenge need not
+ * mention any, since finding them is the task.
  */
 function isNeeded({ lesson, proofs }: LessonSource, step: string, value: string): boolean {
   if (lesson.kind === 'challenge') return false;
@@ -53,23 +53,27 @@ function isNeeded({ lesson, proofs }: LessonSource, step: string, value: string)
   const given = setups.flatMap((setup) => [...(setup?.apply ?? []), ...(setup?.files ?? [])]);
   if (given.some(({ text }) => text.includes(value))) return false;
   return Object.values(proofs.solutions).every((solution) =>
-    (solution[step] ?? []).some((action) => has(textOfAction(action), value)),
+    (solution[step] ?? []).some((action) => containsWord(formatAction(action), value)),
   );
 }
 
-const nothing: Pick<StepWords, 'task' | 'goals' | 'predict'> = { task: [], goals: {} };
+const emptyWords: Pick<StepWords, 'task' | 'goals' | 'predict'> = { task: [], goals: {} };
 
-/** Whether the text, not only a command in it, asks for this: names stand in code, numbers may be words. */
+/**
+ * Whether the prose, not only a command, asks for a value: names as code, numbers also as words.
+ */
 function asksFor(words: StepWords | undefined, value: string): boolean {
-  // A question tells what there is, and asks for nothing.
-  const { predict: _, ...asking } = words ?? nothing;
+  // A prediction describes the cluster, and asks for no change.
+  const { predict: _, ...asking } = words ?? emptyWords;
   const spans = spansOf(asking);
   const named = spans.filter(isCode).map(textOfSpan);
-  return /^\d/.test(value) ? hasForm(plainText(spans), value) : has(named.join('\n'), value);
+  return /^\d/.test(value)
+    ? hasForm(plainText(spans), value)
+    : containsWord(named.join('\n'), value);
 }
 
-/** Whether a text has a name or a number in it, if only in a command. */
-function says(words: StepWords | undefined, value: string): boolean {
+/** Whether a step's text mentions a value, even if only in a command. */
+function mentions(words: StepWords | undefined, value: string): boolean {
   if (words === undefined) return false;
   const commands = words.task.flatMap((block) =>
     'command' in block ? [block.command] : 'listing' in block ? [block.listing] : [],
@@ -78,10 +82,10 @@ function says(words: StepWords | undefined, value: string): boolean {
 }
 
 const hasForm = (text: string, value: string): boolean =>
-  [value, ...(numerals[Number(value)] ?? [])].some((form) => has(text, form));
+  [value, ...(numerals[Number(value)] ?? [])].some((form) => containsWord(text, form));
 
-/** As a whole word, where it is written with letters. */
-function has(text: string, word: string): boolean {
+/** Whether a text contains a word. Latin words must match as a whole. */
+function containsWord(text: string, word: string): boolean {
   const [before, after] = /^[\w.-]+$/.test(word) ? ['(?<![\\w-])', '(?![\\w-])'] : ['', ''];
   return new RegExp(`${before}${word.replaceAll('.', '\\.')}${after}`, 'i').test(text);
 }

@@ -4,15 +4,15 @@ import { sentencesIn } from '../../plain-text.ts';
 import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import { type Click, clicksIn } from '../click.ts';
 import type { Findings } from '../findings.ts';
-import type { Plays } from '../rehearse.ts';
-import { keyOfWay, type Way } from '../ways.ts';
+import type { PlayResults } from '../play-all.ts';
+import { attemptKey, type Attempt } from '../attempts.ts';
 
-/** Checks what needs no cluster. */
+/** Runs the checks that need no cluster. */
 export function checkOwnTask(source: LessonSource, findings: Findings): void {
   const { lesson, places } = source;
   for (const key of ['topic', 'difficulty'] as const) {
     if (lesson[key] !== undefined) continue;
-    findings.tell(
+    findings.report(
       'G13',
       places.get('id') as SourceLocation,
       `a lesson of this course needs "${key}"`,
@@ -22,13 +22,13 @@ export function checkOwnTask(source: LessonSource, findings: Findings): void {
   const last = lesson.steps.at(-1);
   if (last?.goals.every(({ answer }) => answer?.type === 'object') === true) {
     const cause = `the last step "${last.id}" is solved by choosing: it must be a task`;
-    findings.tell('G13', places.get(last.id) as SourceLocation, cause);
+    findings.report('G13', places.get(last.id) as SourceLocation, cause);
   }
   for (const { type, words, place } of buttonsOfLastStep(source)) {
     if (type === 'visit' || isReadOnlyCommand(words) || / --help$|^grep [^>|;&]*$/.test(words))
       continue;
     const cause = `\`${words}\` is a button in the last step: only buttons that look are allowed there`;
-    findings.tell('G13', place, cause);
+    findings.report('G13', place, cause);
   }
 }
 
@@ -40,7 +40,7 @@ function checkRecap({ files }: LessonSource, findings: Findings): void {
       .some((span) => typeof span === 'object' && 'link' in span);
     if (blocks.some((block) => 'list' in block) && commands.length > 0 && hasLink) continue;
     const cause = 'the lesson needs a `## recap` with a list, a block of commands and a link';
-    findings.tell('G13', (places.get('recap') ?? places.get('end')) as SourceLocation, cause);
+    findings.report('G13', (places.get('recap') ?? places.get('end')) as SourceLocation, cause);
   }
 }
 
@@ -57,8 +57,8 @@ function buttonsOfLastStep({ lesson, words, files }: LessonSource): Click[] {
   ];
 }
 
-/** Returns the way of a learner who clicks Apply and every button of the last step; none if it has none. */
-export function clickingWays(source: LessonSource): Way[] {
+/** Returns an attempt that clicks Apply and every button of the last step, if it has any. */
+export function clickOnlyAttempts(source: LessonSource): Attempt[] {
   const { id: step = '', open } = source.lesson.steps.at(-1) ?? {};
   const place = source.places.get(step) as SourceLocation;
   const actions = open === undefined ? [] : [{ place, command: `kubectl apply -f ${open}` }];
@@ -67,12 +67,16 @@ export function clickingWays(source: LessonSource): Way[] {
   return [{ step, actions, clicks, isExpected: ({ isSolved }) => !isSolved }];
 }
 
-export function checkClicking(source: LessonSource, { ways }: Plays, findings: Findings): void {
-  for (const way of clickingWays(source)) {
-    const key = keyOfWay(way);
+export function checkClicking(
+  source: LessonSource,
+  { attempts: ways }: PlayResults,
+  findings: Findings,
+): void {
+  for (const way of clickOnlyAttempts(source)) {
+    const key = attemptKey(way);
     const looks = [key, ...way.clicks.map((_, number) => `${key} ${number}`)];
     if (!looks.some((look) => ways.get(look)?.isSolved === true)) continue;
     const cause = `the last step "${way.step}" is solved by clicking its buttons or Apply`;
-    findings.tell('G13', source.places.get(way.step) as SourceLocation, cause);
+    findings.report('G13', source.places.get(way.step) as SourceLocation, cause);
   }
 }

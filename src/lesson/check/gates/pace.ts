@@ -1,49 +1,53 @@
-/** Gate G12, too: a lesson takes no longer than it says, and than people stay. */
+/** Part of gate G12: a lesson takes no longer than it claims, and at most 15 minutes. */
 import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import { plainText, sentencesIn } from '../../plain-text.ts';
 import type { LessonWords, StepWords } from '../../words.ts';
 import type { Findings } from '../findings.ts';
-import { lookAt } from '../play-solution.ts';
-import type { Plays, Sights } from '../rehearse.ts';
+import { checkpointName } from '../play-solution.ts';
+import type { PlayResults, StepResults } from '../play-all.ts';
 
-/** For somebody who makes no mistake: others need half as long again. */
+/** The limit for a learner who makes no errors. Others need about half as long again. */
 const longestMinutes = 15;
-/** As people read on a screen, and think. */
+/** The speed of careful reading on a screen. */
 const wordsPerMinute = 200;
-/** To find a command, type or click it, and see what it does. */
+/** The time to find a command, type or click it, and see its result. */
 const secondsPerAction = 15;
-/** Whoever waits longer lets time run faster. */
+/** Learners speed up the simulation instead of waiting longer. */
 const longestWaitSeconds = 60;
 
-export function checkPace(source: LessonSource, plays: Plays, findings: Findings): void {
+export function checkPace(source: LessonSource, plays: PlayResults, findings: Findings): void {
   const { lesson, places } = source;
   const [[solution, sights] = ['', undefined]] = plays.solutions;
   if (sights === undefined || lesson.kind === 'challenge') return;
-  const minutes = Math.round(minutesOf(source, sights));
+  const minutes = Math.round(estimateMinutes(source, sights));
   const place = places.get('minutes') ?? (places.get('id') as SourceLocation);
   if (minutes > longestMinutes) {
     const cause = `it takes at least ${minutes} minutes: ${longestMinutes} are the most`;
-    findings.tell('G12', place, cause, 'minutes', `solutions/${solution}`);
+    findings.report('G12', place, cause, 'minutes', `solutions/${solution}`);
   } else if (minutes > lesson.minutes) {
     const cause = `it takes at least ${minutes} minutes, not ${lesson.minutes}`;
-    findings.tell('G12', place, cause, 'minutes', `solutions/${solution}`);
+    findings.report('G12', place, cause, 'minutes', `solutions/${solution}`);
   }
 }
 
-/** For somebody who takes the first solution. */
-export function minutesOf({ lesson, words, proofs }: LessonSource, sights: Sights): number {
+/** Estimates the minutes that a learner needs with the first solution. */
+export function estimateMinutes(
+  { lesson, words, proofs }: LessonSource,
+  sights: StepResults,
+): number {
   const [solution = {}] = Object.values(proofs.solutions);
   const actions = Object.values(solution).flat().length;
   const waits = lesson.steps.map(({ id, predict }) => {
-    const end = sights.get(lookAt(id, predict === undefined ? 'acted' : 'foreseen'))?.at ?? 0;
-    const ms = end - (sights.get(lookAt(id, 'read'))?.at ?? end);
+    const end =
+      sights.get(checkpointName(id, predict === undefined ? 'acted' : 'foreseen'))?.at ?? 0;
+    const ms = end - (sights.get(checkpointName(id, 'read'))?.at ?? end);
     return Math.min(longestWaitSeconds, ms / 1_000);
   });
   const seconds = actions * secondsPerAction + waits.reduce((sum, each) => sum + each, 0);
-  return wordsIn(words.en) / wordsPerMinute + seconds / 60;
+  return countWords(words.en) / wordsPerMinute + seconds / 60;
 }
 
-function wordsIn({ title, about, steps, end, recap }: LessonWords): number {
+function countWords({ title, about, steps, end, recap }: LessonWords): number {
   const sentences = Object.values(steps).flatMap((step: StepWords) => [
     ...sentencesIn([...step.task, ...step.done]),
     ...Object.values(step.goals),

@@ -1,4 +1,4 @@
-/** What a step's `allow` and `deny` refuse is in no solution (G3), wrong way (G5) or text (G11). */
+/** Checks that no solution (G3), wrong attempt (G5) or button (G11) uses a forbidden command. */
 import { commandProblem, findForbiddenCommand, ruleOf } from '../../command-goal.ts';
 import type { LessonSource, SourceLocation, PlacedAction } from '../../read/index.ts';
 import { clicksIn } from '../click.ts';
@@ -15,7 +15,7 @@ export function checkPermissions(source: LessonSource, findings: Findings): void
         const refused =
           'command' in action ? findForbiddenCommand(action.command, step) : undefined;
         if (refused === undefined) continue;
-        findings.tell(gate, action.place, `step "${step.id}" does not take \`${refused}\``);
+        findings.report(gate, action.place, `step "${step.id}" does not take \`${refused}\``);
       }
     }
   }

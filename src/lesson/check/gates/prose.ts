@@ -1,29 +1,31 @@
-/** Whether what the words speak of is there (gate G11), and how the Chinese is set (gate G12). */
+/**
+ * Checks that the objects named in the text exist (gate G11), and Chinese typography (gate G12).
+ */
 import { type LessonSource, namesIn, type SourceLocation } from '../../read/index.ts';
 import { plainText, sentencesIn } from '../../plain-text.ts';
 import type { Block, Span, StepWords } from '../../words.ts';
 import type { Findings } from '../findings.ts';
-import { lookAt, type Moment } from '../play-solution.ts';
-import type { Plays } from '../rehearse.ts';
+import { checkpointName, type StepPhase } from '../play-solution.ts';
+import type { PlayResults } from '../play-all.ts';
 
-/** Objects that are named in a text exist when it is read. */
-export function checkNarrative(source: LessonSource, plays: Plays, findings: Findings): void {
+/** Checks that each object named in a text exists when the text is read. */
+export function checkNarrative(source: LessonSource, plays: PlayResults, findings: Findings): void {
   const [[solution, sights] = ['', undefined]] = plays.solutions;
   for (const { id, predict } of source.lesson.steps) {
-    const said = source.words.en.steps[id];
-    const last: Moment = predict === undefined ? 'acted' : 'foreseen';
-    const parts: [Moment, string, readonly Block[]][] = [
-      ['begun', id, said?.task ?? []],
-      [last, `${id}/done`, said?.done ?? []],
+    const stepWords = source.words.en.steps[id];
+    const last: StepPhase = predict === undefined ? 'acted' : 'foreseen';
+    const parts: [StepPhase, string, readonly Block[]][] = [
+      ['begun', id, stepWords?.task ?? []],
+      [last, `${id}/done`, stepWords?.done ?? []],
     ];
     for (const [moment, key, blocks] of parts) {
-      const names = sights?.get(lookAt(id, moment))?.names;
+      const names = sights?.get(checkpointName(id, moment))?.names;
       const missing = namesIn(sentencesIn(blocks).map(plainText).join(' ')).find(
         (name) => names?.includes(name) === false,
       );
       if (missing === undefined) continue;
       const cause = `nothing is called {${missing}} when this is read`;
-      findings.tell(
+      findings.report(
         'G11',
         source.files.en.places.get(key) as SourceLocation,
         cause,
@@ -34,7 +36,7 @@ export function checkNarrative(source: LessonSource, plays: Plays, findings: Fin
   }
 }
 
-/** As the Chinese documentation of Kubernetes sets it; each with what to write instead. */
+/** The style rules of Kubernetes' Chinese documentation, each with its fix. */
 const style: readonly (readonly [RegExp, string])[] = [
   [/\p{Script=Han}\s*[,;:?!](?!\S*=)/u, 'full-width marks behind Chinese: ，；：？！'],
   [/\p{Script=Han}\.(?:\s|$)/u, 'a full stop behind Chinese is 。'],
@@ -46,12 +48,12 @@ const style: readonly (readonly [RegExp, string])[] = [
 ];
 
 export function checkStyle({ lesson, files }: LessonSource, findings: Findings): void {
-  // Before terms are marked: that splits the sentences.
+  // Use the text before glossary terms are marked, which splits the sentences.
   const { places, words } = files.zh;
   for (const { id } of lesson.steps) {
-    const said = words.steps[id];
-    if (said === undefined) continue;
-    for (const [key, spans] of spansOf(said)) {
+    const stepWords = words.steps[id];
+    if (stepWords === undefined) continue;
+    for (const [key, spans] of spansOf(stepWords)) {
       for (const span of spans) {
         const text = typeof span === 'string' ? span : 'strong' in span ? span.strong : '';
         for (const [wrong, instead] of style) {
@@ -59,14 +61,14 @@ export function checkStyle({ lesson, files }: LessonSource, findings: Findings):
           if (found === null) continue;
           const place =
             places.get(key === '' ? id : `${id}/${key}`) ?? (places.get(id) as SourceLocation);
-          findings.tell('G12', place, `"${found[0]}": ${instead}`);
+          findings.report('G12', place, `"${found[0]}": ${instead}`);
         }
       }
     }
   }
 }
 
-/** Texts of a step by where they stand. */
+/** Returns the texts of a step, each with its location key. */
 function spansOf({
   task,
   goals,

@@ -1,71 +1,77 @@
-/** Whether wrong ways miss what they should and get their hint, and whether all that is offered works. */
+/**
+ * Checks that wrong attempts miss the stated goals and get their hint, and that all buttons work.
+ */
 import type { LessonSource, SourceLocation, Reject } from '../../read/index.ts';
 import type { Findings } from '../findings.ts';
 import { type Click, clicksIn } from '../click.ts';
-import type { Plays } from '../rehearse.ts';
-import { isAsSaid, keyOfWay, type Way } from '../ways.ts';
-import { lastWords } from './solutions.ts';
+import type { PlayResults } from '../play-all.ts';
+import { matchesReject, attemptKey, type Attempt } from '../attempts.ts';
+import { lastOutput } from './solutions.ts';
 
 const noClicks: readonly Click[] = [];
 
-/** A wrong way, and then what its hint offers. */
-export function wayOfReject({ words, files }: LessonSource, reject: Reject): Way {
+/** Returns the attempt for a reject: its actions, then the buttons of its hint. */
+export function rejectAttempt({ words, files }: LessonSource, reject: Reject): Attempt {
   const { step, run, hint } = reject;
   const advice = words.en.steps[step]?.hints[hint] ?? [];
   const place = files.en.places.get(`${step}/hint/${hint}`);
   const clicks = place === undefined ? noClicks : clicksIn(advice, place);
-  return { step, actions: run, clicks, isExpected: (seen) => isAsSaid(reject, seen) };
+  return { step, actions: run, clicks, isExpected: (seen) => matchesReject(reject, seen) };
 }
 
-/** All that a step offers, in its order. */
-function readingWays({ lesson, words, files }: LessonSource): Way[] {
+/** Returns an attempt for each step that clicks all its buttons in order. */
+function buttonAttempts({ lesson, words, files }: LessonSource): Attempt[] {
   return lesson.steps.map(({ id, hints }) => {
-    const said = words.en.steps[id];
-    const task = clicksIn(said?.task ?? [], files.en.places.get(id) as SourceLocation);
+    const stepWords = words.en.steps[id];
+    const task = clicksIn(stepWords?.task ?? [], files.en.places.get(id) as SourceLocation);
     const asked = hints
       .filter(({ when }) => when === undefined)
       .flatMap((hint) => {
         const place = files.en.places.get(`${id}/hint/${hint.id}`) as SourceLocation;
-        return clicksIn(said?.hints[hint.id] ?? [], place);
+        return clicksIn(stepWords?.hints[hint.id] ?? [], place);
       });
     const clicks = [...task, ...asked];
     return { step: id, actions: [], clicks, isReading: true, isExpected: () => true };
   });
 }
 
-/** The wrong ways, and what each step offers, by the names that `lesson play` knows them by. */
-export const offeredWays = (source: LessonSource): ReadonlyMap<string, Way> =>
+/** Returns the rejects and the button attempts, by their names in `lesson play`. */
+export const namedAttempts = (source: LessonSource): ReadonlyMap<string, Attempt> =>
   new Map([
-    ...Object.entries(source.proofs.rejects).map(([name, reject]): [string, Way] => [
+    ...Object.entries(source.proofs.rejects).map(([name, reject]): [string, Attempt] => [
       `rejects/${name}`,
-      wayOfReject(source, reject),
+      rejectAttempt(source, reject),
     ]),
-    ...readingWays(source).map((way): [string, Way] => [`offers/${way.step}`, way]),
+    ...buttonAttempts(source).map((way): [string, Attempt] => [`offers/${way.step}`, way]),
   ]);
 
-export function checkRejects(source: LessonSource, { ways }: Plays, findings: Findings): void {
+export function checkRejects(
+  source: LessonSource,
+  { attempts: ways }: PlayResults,
+  findings: Findings,
+): void {
   for (const [name, reject] of Object.entries(source.proofs.rejects)) {
-    const way = wayOfReject(source, reject);
-    const seen = ways.get(keyOfWay(way));
+    const way = rejectAttempt(source, reject);
+    const seen = ways.get(attemptKey(way));
     if (seen === undefined) continue;
     const { place, step, fails, hint, run } = reject;
     const own = `rejects/${name}`;
     if (seen.cause !== undefined) {
-      findings.tell('G5', run[seen.action ?? 0]?.place ?? place, seen.cause, undefined, own);
+      findings.report('G5', run[seen.action ?? 0]?.place ?? place, seen.cause, undefined, own);
       continue;
     }
     if (seen.isSolved) {
-      findings.tell('G5', place, `the wrong way "${name}" solves step "${step}"`, undefined, own);
+      findings.report('G5', place, `the wrong way "${name}" solves step "${step}"`, undefined, own);
       continue;
     }
     const { missed, advised } = seen;
     if (missed.toSorted().join() !== fails.toSorted().join()) {
       const cause = `the wrong way "${name}" misses ${missed.join(', ')}, not ${fails.join(', ')}`;
-      findings.tell('G5', place, `${cause}${lastWords(seen)}`, undefined, own);
+      findings.report('G5', place, `${cause}${lastOutput(seen)}`, undefined, own);
     }
     if (!advised.includes(hint)) {
       const instead = advised.length === 0 ? '' : `, but ${advised.join(', ')}`;
-      findings.tell(
+      findings.report(
         'G5',
         place,
         `the wrong way "${name}" does not get hint "${hint}"${instead}`,
@@ -76,13 +82,13 @@ export function checkRejects(source: LessonSource, { ways }: Plays, findings: Fi
   }
 }
 
-/** What is offered must be right where it is offered. */
-export function checkClicks(source: LessonSource, plays: Plays, findings: Findings): void {
-  for (const [name, way] of offeredWays(source)) {
+/** Checks that each button works where it appears. */
+export function checkClicks(source: LessonSource, plays: PlayResults, findings: Findings): void {
+  for (const [name, way] of namedAttempts(source)) {
     for (const [number, { words, place }] of way.clicks.entries()) {
-      const cause = plays.ways.get(`${keyOfWay(way)} ${number}`)?.cause;
+      const cause = plays.attempts.get(`${attemptKey(way)} ${number}`)?.cause;
       if (cause !== undefined)
-        findings.tell('G11', place, `\`${words}\` ${cause}`, undefined, name);
+        findings.report('G11', place, `\`${words}\` ${cause}`, undefined, name);
     }
   }
 }

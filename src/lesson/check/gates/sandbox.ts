@@ -1,9 +1,9 @@
-/** All that can be proven of a sandbox: it opens (G1), and what it offers to click works (G11). */
+/** Checks a sandbox: it opens (G1), and its buttons work (G11). */
 import type { LessonSource, SourceLocation } from '../../read/index.ts';
-import { clickOn, clicksIn } from '../click.ts';
+import { clickButton, clicksIn } from '../click.ts';
 import type { Findings } from '../findings.ts';
 import { Learner } from '../learner.ts';
-import { readingMs } from '../play-ways.ts';
+import { readingMs } from '../play-attempts.ts';
 
 export function checkSandbox(
   { lesson, places, words, files }: LessonSource,
@@ -11,7 +11,7 @@ export function checkSandbox(
 ): void {
   const learner = new Learner(lesson);
   if (!learner.setUp()) {
-    findings.tell(
+    findings.report(
       'G1',
       places.get('until') as SourceLocation,
       'this does not become true in 15 minutes',
@@ -22,7 +22,7 @@ export function checkSandbox(
   const place = files.en.places.get('sandbox') as SourceLocation;
   for (const click of clicksIn(words.en.steps['sandbox']?.task ?? [], place)) {
     learner.wait(readingMs);
-    const cause = clickOn(learner, click);
-    if (cause !== undefined) findings.tell('G11', place, `\`${click.words}\` ${cause}`);
+    const cause = clickButton(learner, click);
+    if (cause !== undefined) findings.report('G11', place, `\`${click.words}\` ${cause}`);
   }
 }

@@ -1,4 +1,4 @@
-/** Gate G7: no Chinese text is older than the English that it belongs to. */
+/** Gate G7: no Chinese text is older than its English text. */
 import type { Problem, ReadFile } from '../../read/index.ts';
 import type { Findings } from '../findings.ts';
 import { compareLanguages, lockFile, readLock } from '../translation.ts';
@@ -6,11 +6,11 @@ import { compareLanguages, lockFile, readLock } from '../translation.ts';
 export function checkTranslation(read: ReadFile, id: string, findings: Findings): void {
   for (const { key, zh } of compareLanguages(read, id).stale) {
     const cause = `"${key}" was written for another English text: npx kubarium lesson sync ${id}`;
-    findings.tell('G7', zh.place, cause);
+    findings.report('G7', zh.place, cause);
   }
 }
 
-/** The gate sees only what the lock knows: a piece that is new there, or changed in Chinese, could go stale unseen. */
+/** Reports an outdated lock file. A section that it does not list could become stale unnoticed. */
 export function lockProblem(read: ReadFile, id: string): Problem | undefined {
   const { stale, lock } = compareLanguages(read, id);
   const known = readLock(read, id);

@@ -1,11 +1,11 @@
-/** Whether there can be an object such as a goal asks for. */
+/** Validates the partial objects of goals against the API schemas. */
 import { kinds } from '../../api/kinds/index.ts';
 import { childOf, type Schema, schemaOf } from '../../api/schema.ts';
 import type { PartialObject } from '../lesson.ts';
 import { suggestName } from '../read/index.ts';
 import { fieldsOf } from '../../api/schema.ts';
 
-/** What is wrong with a partial object. A custom resource names its apiVersion, and is not checked. */
+/** Returns an error message for an invalid partial object. Custom resources are not checked. */
 export function partProblem(part: PartialObject): string | undefined {
   const kind = kinds.find((each) => each.kind === part.kind);
   if (kind === undefined) {

@@ -1,41 +1,41 @@
 /**
- * What a lesson makes of a history: of one that is being played, or of one that was kept. Goals, hints
- * and predictions are judged here and nowhere else, so both come to the same.
+ * Evaluates a lesson against a history, live or recorded. Goals, hints and predictions are
+ * evaluated only here, so both give the same result.
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { StepCost, Lesson, LessonMove, LessonView } from '../lesson.ts';
 import { Progress } from '../progress.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 
-/** What there is to see at one moment. */
-export interface Look {
+/** The state of the current step at one point in time. */
+export interface StepSnapshot {
   readonly at: Ms;
   readonly isSolved: boolean;
   /** Goals of this step that are not met. */
   readonly missed: readonly string[];
-  /** Hints that have come by themselves in this step. */
+  /** The automatic hints that have appeared in this step. */
   readonly advised: readonly string[];
-  /** Cues that have come so far, as `STEP/cue/ID`. */
+  /** The cues triggered so far, as `STEP/cue/ID`. */
   readonly cued: readonly string[];
-  /** Whether one can still guess. */
+  /** Whether the learner can still guess. */
   readonly isOpen: boolean;
-  /** What came true of the prediction: nothing yet, one option, or two of them. */
+  /** The options of the prediction that came true: none yet, one, or two. */
   readonly outcomes: readonly string[];
-  /** What it has taken, when it is solved. */
+  /** The cost of the step, once it is solved. */
   readonly cost: StepCost | undefined;
-  /** Names that something has now. */
+  /** The names that have a value now. */
   readonly names: readonly string[];
 }
 
-export class Witness {
+export class LessonEvaluator {
   readonly cluster: ClusterState;
   private readonly lesson: Lesson;
   private progress: Progress;
-  /** Sees the options of predictions in the other order: of two that are true it finds the last. */
+  /** Evaluates predictions with their options reversed, to detect when two are true. */
   private mirror: Progress;
   private readonly advised = new Set<string>();
   private readonly cued = new Set<string>();
-  private looked: LessonView | undefined;
+  private lastView: LessonView | undefined;
 
   constructor(lesson: Lesson, cluster: ClusterState) {
     this.lesson = lesson;
@@ -60,18 +60,18 @@ export class Witness {
     return this.progress.view;
   }
 
-  /** The lesson's own trouble that is to come now. */
+  /** The scripted faults that are due now. */
   get faults(): Progress['faults'] {
     return this.progress.faults;
   }
 
-  /** Whether the step that has begun last is solved. */
+  /** Whether the current step is solved. */
   get isSolved(): boolean {
     const { step, steps } = this.view;
     return steps.some(({ id, solvedAt }) => id === step && solvedAt !== undefined);
   }
 
-  look(at: Ms): Look {
+  snapshot(at: Ms): StepSnapshot {
     const { view } = this;
     const predictions = [view, this.mirror.view].map(({ prediction }) => prediction);
     return {
@@ -87,38 +87,38 @@ export class Witness {
     };
   }
 
-  take(entry: TraceEntry): void {
+  handleEntry(entry: TraceEntry): void {
     this.progress.advanceTo(entry.at);
     this.mirror.advanceTo(entry.at);
     this.cluster.follow(entry);
     this.progress.handleEntry(entry);
     this.mirror.handleEntry(entry);
-    this.notice();
+    this.collectHints();
   }
 
-  /** Time has passed, perhaps without an entry. */
-  reach(now: Ms): void {
+  /** Advances time without a trace entry. */
+  advanceTo(now: Ms): void {
     this.progress.advanceTo(now);
     this.mirror.advanceTo(now);
-    this.notice();
+    this.collectHints();
   }
 
   move(at: Ms, move: LessonMove): void {
     if (move.do === 'begin') this.advised.clear();
     for (const progress of [this.progress, this.mirror]) progress.move(at, move);
-    this.notice();
+    this.collectHints();
   }
 
-  /** Somebody else takes the lesson on this cluster, as it is now. */
+  /** Restarts the lesson on the cluster as it is now. */
   restart(): void {
     this.progress = new Progress(this.lesson, this.cluster);
     this.mirror = new Progress(mirrored(this.lesson), this.cluster);
   }
 
-  private notice(): void {
+  private collectHints(): void {
     const { view } = this;
-    if (view === this.looked) return;
-    this.looked = view;
+    if (view === this.lastView) return;
+    this.lastView = view;
     for (const hint of view.advice) this.advised.add(hint);
     if (view.cue !== undefined) this.cued.add(`${view.step}/cue/${view.cue.id}`);
   }

@@ -1,6 +1,7 @@
 /**
- * Plays that were kept: whoever changes a goal, a hint or a word has the answer at once. A play is known
- * by all that decides what happens in it: the simulation's program, the world, the setup, the actions.
+ * Caches playthroughs, so that a changed goal, hint or text is checked without playing again. The
+ * key covers all that affects a playthrough: the simulation's code, the world, the setup and the
+ * actions.
  */
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -10,11 +11,11 @@ import type { KeptTape, PlayCache } from '../../lesson/check/play-cache.ts';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 
-/** The build writes it here; without one nothing is kept. */
+/** Defined by the build. Without it, nothing is cached. */
 declare const SIMULATION_HASH: string | undefined;
 const simulation = typeof SIMULATION_HASH === 'undefined' ? undefined : SIMULATION_HASH;
 
-/** In the node_modules that this program belongs to: never among the lessons. */
+/** Returns the cache folder, in this program's node_modules. */
 function folderOf(): string {
   const root = path.dirname(here);
   const above = path.dirname(root);
@@ -22,15 +23,15 @@ function folderOf(): string {
   return path.join(modules, '.kubarium', 'lessons');
 }
 
-/** The plays of one lesson. */
+/** The cached playthroughs of one lesson. */
 export class FilePlayCache implements PlayCache {
   private readonly file: string;
   private readonly before: ReadonlyMap<string, readonly KeptTape[]>;
-  /** Those that are still of use. */
+  /** The entries that this run used. Only these are saved. */
   private readonly used = new Map<string, readonly KeptTape[]>();
   private isChanged = false;
 
-  /** @param name of the lesson, and of whatever else sets its plays apart. */
+  /** @param name the lesson's id, and anything else that distinguishes its playthroughs. */
   constructor(name: string) {
     this.file = path.join(folderOf(), `${name}.json.gz`);
     this.before = simulation === undefined ? new Map() : this.read();
@@ -42,22 +43,22 @@ export class FilePlayCache implements PlayCache {
     return found;
   }
 
-  keep(key: string, tapes: readonly KeptTape[]): void {
-    this.used.set(key, tapes);
+  keep(key: string, recordings: readonly KeptTape[]): void {
+    this.used.set(key, recordings);
     this.isChanged = true;
   }
 
-  /** Writes what was kept; where nothing can be written, the next one plays again. */
+  /** Writes the cache. If that fails, the next run plays again. */
   save(): void {
     if (!this.isChanged || simulation === undefined) return;
     const text = JSON.stringify({ simulation, plays: [...this.used] });
-    const beside = `${this.file}.${process.pid}`;
+    const temporary = `${this.file}.${process.pid}`;
     try {
       mkdirSync(path.dirname(this.file), { recursive: true });
-      writeFileSync(beside, gzipSync(text, { level: 1 }));
-      renameSync(beside, this.file);
+      writeFileSync(temporary, gzipSync(text, { level: 1 }));
+      renameSync(temporary, this.file);
     } catch {
-      // It is only slower.
+      // Without the cache, checks are only slower.
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * One world for many wrong ways: after each, what it changed is put back through the API, and compared.
- * Opening a world takes ten times as long as a wrong way.
+ * Lets many attempts share one world: after each, its changes are undone through the API and the
+ * result is compared with a snapshot. Opening a world takes ten times as long as an attempt.
  */
 import { kindByGvk } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -9,14 +9,14 @@ import type { Files, Machine } from '../../host/index.ts';
 import type { MachineState } from '../../trace/cluster-state.ts';
 import type { World } from '../../world/index.ts';
 import type { Learner } from './learner.ts';
-import { isHeartbeat } from './quiet.ts';
+import { isHeartbeat } from './settled.ts';
 
-/** What there was before somebody tried something. */
-export interface Before {
+/** The state of a world before an attempt. */
+export interface WorldSnapshot {
   /** By kind, namespace and name. */
   readonly objects: ReadonlyMap<string, ApiObject>;
   readonly text: string;
-  /** What is in the learner's home, by path. */
+  /** The files in the learner's home directory, by path. */
   readonly files: ReadonlyMap<string, string>;
   readonly processes: number;
   readonly hardware: ReadonlyMap<string, MachineState>;
@@ -24,12 +24,12 @@ export interface Before {
 }
 
 const home = '/home/learner';
-/** Simulated ms after which one looks whether something is still under way. */
-const longestRestMs = 60_000;
+/** The maximum simulated ms to wait for the cluster to settle. */
+const maxSettleMs = 60_000;
 const longestBootMs = 120_000;
 
-/** Notes what there is: from now on one can get back to it. */
-export function remember(learner: Learner): Before {
+/** Takes a snapshot of the learner's world. */
+export function takeSnapshot(learner: Learner): WorldSnapshot {
   learner.isSystemTouched = false;
   const laptop = laptopOf(learner.world);
   return {
@@ -42,21 +42,21 @@ export function remember(learner: Learner): Before {
   };
 }
 
-/** @returns whether all is as it was; if not, the next one needs a new world. */
-export function putBack(learner: Learner, before: Before): boolean {
+/** Restores a snapshot. Returns false if that failed, and a new world is needed. */
+export function restoreSnapshot(learner: Learner, before: WorldSnapshot): boolean {
   if (learner.isSystemTouched) return false;
   const laptop = laptopOf(learner.world);
   if (processesOf(laptop) !== before.processes) return false;
-  putFilesBack(laptop.files, before.files);
+  restoreFiles(laptop.files, before.files);
   learner.isFresh = false;
-  if (!putMachinesBack(learner, before)) return false;
-  if (textOf(learner) !== before.text && !putObjectsBack(learner, before)) return false;
-  learner.takeTerminal();
+  if (!restoreMachines(learner, before)) return false;
+  if (textOf(learner) !== before.text && !restoreObjects(learner, before)) return false;
+  learner.openNewTerminal();
   return true;
 }
 
-/** Power and cables; what runs on a machine comes with its power. */
-function putMachinesBack(learner: Learner, { hardware, daemons }: Before): boolean {
+/** Restores power and cables. Returns whether the same daemons are running again. */
+function restoreMachines(learner: Learner, { hardware, daemons }: WorldSnapshot): boolean {
   let isChanged = false;
   for (const [machine, { isOn, isCableCut }] of hardware) {
     const now = learner.state.hardware.get(machine);
@@ -69,37 +69,39 @@ function putMachinesBack(learner: Learner, { hardware, daemons }: Before): boole
     for (const fault of faults) learner.enter({ type: 'fault', fault: { do: fault, machine } }, 1);
     isChanged ||= faults.length > 0;
   }
-  if (isChanged) learner.rest(longestBootMs);
+  if (isChanged) learner.settle(longestBootMs);
   const now = daemonsOf(learner);
   return now.size === daemons.size && [...now].every((daemon) => daemons.has(daemon));
 }
 
-/** Through the bridge objects are put back: it is nobody's daemon. */
+/** Returns the running daemons except the bridge, which the restore itself starts. */
 const daemonsOf = ({ daemons }: Learner): Set<string> =>
   new Set([...daemons].filter((daemon) => !daemon.endsWith(' bridge')));
 
-function putObjectsBack(learner: Learner, before: Before): boolean {
+function restoreObjects(learner: Learner, before: WorldSnapshot): boolean {
   const now = new Map(objectsOf(learner).map((object) => [keyOf(object), object]));
-  // What was restarted, or cannot be changed any more, is made anew.
-  const worn = [...now].filter(([key, object]) => {
+  // Objects that were restarted or cannot be changed back are recreated.
+  const toDelete = [...now].filter(([key, object]) => {
     const was = before.objects.get(key);
-    return was === undefined ? !isOwned(object) : isWorn(object, was);
+    return was === undefined ? !isOwned(object) : needsRecreating(object, was);
   });
-  for (const [, object] of worn) ask(learner, 'DELETE', object, { gracePeriodSeconds: 1 });
-  if (worn.some(([key]) => before.objects.has(key))) learner.rest(longestRestMs, 500);
+  for (const [, object] of toDelete)
+    sendRequest(learner, 'DELETE', object, { gracePeriodSeconds: 1 });
+  if (toDelete.some(([key]) => before.objects.has(key))) learner.settle(maxSettleMs, 500);
   for (const [key, was] of before.objects) {
     if (isOwned(was)) continue;
     const present = learner.state.objects.get(now.get(key)?.metadata.uid ?? '');
-    if (present === undefined) ask(learner, 'POST', was, bare(was, true));
-    else if (wishOf(present) !== wishOf(was)) ask(learner, 'PUT', was, bare(was, false));
+    if (present === undefined) sendRequest(learner, 'POST', was, requestBody(was, true));
+    else if (desiredStateOf(present) !== desiredStateOf(was))
+      sendRequest(learner, 'PUT', was, requestBody(was, false));
   }
-  learner.rest(longestRestMs, 1_000);
-  // ReplicaSets that the wrong way has made: nobody wants them now.
+  learner.settle(maxSettleMs, 1_000);
+  // Delete the ReplicaSets that the attempt created.
   const left = objectsOf(learner).filter(
     (object) => object.kind === 'ReplicaSet' && !before.objects.has(keyOf(object)),
   );
-  for (const object of left) ask(learner, 'DELETE', object, {});
-  if (left.length > 0) learner.rest(longestRestMs, 1_000);
+  for (const object of left) sendRequest(learner, 'DELETE', object, {});
+  if (left.length > 0) learner.settle(maxSettleMs, 1_000);
   return textOf(learner) === before.text;
 }
 
@@ -117,7 +119,7 @@ const restartsOf = ({ status }: ApiObject & { readonly status?: JsonObject }): n
     0,
   );
 
-function isWorn(object: ApiObject, was: ApiObject): boolean {
+function needsRecreating(object: ApiObject, was: ApiObject): boolean {
   if (object.kind !== 'Pod') return isOwned(was) !== isOwned(object);
   const [state, stateBefore] = [object, was].map(
     (each) => (each as unknown as { readonly status: JsonObject }).status,
@@ -130,8 +132,8 @@ function isWorn(object: ApiObject, was: ApiObject): boolean {
   );
 }
 
-/** What somebody wishes, which is all of an object but its state. */
-const wishOf = ({ apiVersion: _a, kind: _k, metadata, ...rest }: ApiObject): string =>
+/** Returns an object's desired state, without its status, as text. */
+const desiredStateOf = ({ apiVersion: _a, kind: _k, metadata, ...rest }: ApiObject): string =>
   JSON.stringify([
     metadata.labels,
     metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'],
@@ -140,7 +142,7 @@ const wishOf = ({ apiVersion: _a, kind: _k, metadata, ...rest }: ApiObject): str
 
 const lines = new WeakMap<ApiObject, string>();
 
-/** The cluster as text, without what chance or the number of tries decides. */
+/** Returns the cluster as text, without values that are random or depend on earlier attempts. */
 function textOf(learner: Learner): string {
   const all = objectsOf(learner).map((object) => {
     const line = lines.get(object) ?? lineOf(object);
@@ -162,12 +164,12 @@ function lineOf(object: ApiObject): string {
   } = rest as unknown as JsonObject;
   const { generateName, name, namespace, labels, deletionTimestamp } = metadata;
   const owners = metadata.ownerReferences?.map((owner) => [owner.kind, owner.name]);
-  const { nodeName: _n, clusterIP: _c, clusterIPs: _s, ...wish } = (spec ?? {}) as JsonObject;
+  const { nodeName: _n, clusterIP: _c, clusterIPs: _s, ...desired } = (spec ?? {}) as JsonObject;
   const isLeaving = deletionTimestamp !== undefined;
   const what = { kind, namespace, name: generateName ?? name, labels, owners, isLeaving };
   const state = stateOf(object, (status ?? {}) as JsonObject);
   const addresses = (endpoints as readonly Json[] | undefined)?.length;
-  return JSON.stringify([what, wish, more, addresses, state]).replaceAll(
+  return JSON.stringify([what, desired, more, addresses, state]).replaceAll(
     /kube-api-access-\w+/g,
     'token',
   );
@@ -176,13 +178,14 @@ function lineOf(object: ApiObject): string {
 function stateOf(object: ApiObject, status: JsonObject): Json {
   const { phase, readyReplicas, replicas } = status;
   const conditions = (status['conditions'] ?? []) as readonly JsonObject[];
-  const isSo = object.kind === 'Node' ? conditions.map((one) => [one['type'], one['status']]) : [];
-  const found = [phase, readyReplicas, replicas, restartsOf(object), isSo];
+  const nodeConditions =
+    object.kind === 'Node' ? conditions.map((one) => [one['type'], one['status']]) : [];
+  const found = [phase, readyReplicas, replicas, restartsOf(object), nodeConditions];
   return found.map((value) => value ?? null) as Json;
 }
 
-/** What a client would send to make it anew, or to change it back. */
-function bare(object: ApiObject, isNew: boolean): Json {
+/** Returns the body that a client would send to recreate an object or to change it back. */
+function requestBody(object: ApiObject, isNew: boolean): Json {
   const { status: _, ...rest } = object as unknown as JsonObject;
   const metadata = without(object.metadata, serverFields);
   const spec = rest['spec'];
@@ -200,10 +203,10 @@ const without = (fields: object, names: readonly string[]): JsonObject =>
     Object.entries(fields).filter(([name]) => !names.includes(name)),
   ) as JsonObject;
 
-function ask(learner: Learner, method: string, object: ApiObject, body: unknown): void {
+function sendRequest(learner: Learner, method: string, object: ApiObject, body: unknown): void {
   const { apiVersion, kind, metadata } = object;
   const plural = kindByGvk(apiVersion, kind)?.plural;
-  // Of a kind that the way itself has defined: the comparison will tell.
+  // Skip kinds that the attempt defined; the final comparison detects them.
   if (plural === undefined) return;
   const within = metadata.namespace === undefined ? '' : `namespaces/${metadata.namespace}/`;
   const folder = `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}/${within}${plural}`;
@@ -228,7 +231,7 @@ function nextId(learner: Learner): number {
 const laptopOf = ({ machines }: World): Machine =>
   [...machines.values()].find(({ description }) => description.role === 'workstation') as Machine;
 
-/** Shells stay behind, one for each terminal. What else stays runs in the background. */
+/** Counts background processes. Shells are excluded: one remains for each terminal. */
 const processesOf = ({ processes }: Machine): number =>
   [...processes.values()].filter(({ program }) => program.name !== 'bash').length;
 
@@ -243,7 +246,7 @@ function filesOf(files: Files, folder = home, found = new Map<string, string>())
   return found;
 }
 
-function putFilesBack(files: Files, before: ReadonlyMap<string, string>): void {
+function restoreFiles(files: Files, before: ReadonlyMap<string, string>): void {
   const now = filesOf(files);
   for (const path of now.keys()) if (!before.has(path)) files.remove(path);
   for (const [path, text] of before) if (now.get(path) !== text) files.write(path, text);

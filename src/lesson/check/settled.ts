@@ -1,21 +1,30 @@
-/** Whether a cluster has come to rest: nothing in it will change by itself that a lesson could see. */
+/**
+ * Detects when a cluster has settled, so that nothing that a lesson can see will change by itself.
+ */
 import type { ApiObject } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 
-/** So long nothing has to have changed before one can say that nothing will. */
+/** How long nothing must change before the cluster counts as settled. */
 export const quietMs: Ms = 5_000;
 
-/** Written all the time, whatever happens. */
-const restless: ReadonlySet<string> = new Set(['Event', 'Lease', 'PodMetrics', 'NodeMetrics']);
+/** Kinds that are written all the time. */
+const heartbeatKinds: ReadonlySet<string> = new Set([
+  'Event',
+  'Lease',
+  'PodMetrics',
+  'NodeMetrics',
+]);
 
-export const isHeartbeat = ({ kind }: ApiObject): boolean => restless.has(kind);
+export const isHeartbeat = ({ kind }: ApiObject): boolean => heartbeatKinds.has(kind);
 
-/** Until when something may still change by itself; Infinity while something is under way. */
+/**
+ * Returns the time until which the cluster may still change; Infinity while work is in progress.
+ */
 export function busyUntil(cluster: ClusterState, epoch: number): Ms {
-  // Nobody writes anything any more.
+  // Without the control plane, nothing is written any more.
   if (cluster.hardware.get('control-plane')?.isOn === false) return 0;
   let latest = 0;
   for (const object of cluster.objects.values()) {
@@ -50,7 +59,7 @@ function endOf(object: ApiObject, cluster: ClusterState, epoch: number): Ms {
 
 const hasEnded = (status: JsonObject | undefined): boolean =>
   ((status?.['conditions'] ?? []) as unknown as readonly Condition[]).some(
-    ({ type, status: isSo }) => (type === 'Complete' || type === 'Failed') && isSo === 'True',
+    ({ type, status: value }) => (type === 'Complete' || type === 'Failed') && value === 'True',
   );
 
 interface Condition {
@@ -61,7 +70,7 @@ interface Condition {
 function endOfPod({ metadata, spec, status }: Pod, cluster: ClusterState, epoch: number): Ms {
   const { nodeName } = spec;
   if (nodeName !== undefined && !isReachable(nodeName, cluster)) {
-    // It is evicted when its toleration ends, and then nobody is there to end it.
+    // The Pod is evicted when its toleration expires, but no kubelet finishes the deletion.
     const isBound = metadata.ownerReferences?.some(({ kind }) => kind !== 'ReplicaSet') === true;
     return metadata.deletionTimestamp !== undefined || isBound ? 0 : Infinity;
   }
@@ -73,7 +82,7 @@ function endOfPod({ metadata, spec, status }: Pod, cluster: ClusterState, epoch:
     ({ state, restartCount }) => !isUnderWay(state?.waiting?.reason, restartCount),
   );
   if (!isStuck && (status?.phase === 'Pending' || waiting.length > 0)) return Infinity;
-  // The cluster's own were started with it.
+  // System Pods started together with the cluster.
   if (metadata.namespace === 'kube-system' && states.every(({ ready }) => ready)) return 0;
   const startedAt = states.map(({ state }) => Date.parse(state?.running?.startedAt ?? '') - epoch);
   return (
@@ -81,11 +90,11 @@ function endOfPod({ metadata, spec, status }: Pod, cluster: ClusterState, epoch:
   );
 }
 
-/** Something follows soon; a program that has died thrice will die again. */
+/** Whether a waiting container will change soon. After three crashes it will keep crashing. */
 const isUnderWay = (reason = '', restarts = 0): boolean =>
   /Creating|Initializing/.test(reason) || (reason === 'CrashLoopBackOff' && restarts < 3);
 
-/** Probes have had their say so long after a container's start. */
+/** Returns how long after a container's start its probes can have reached their thresholds. */
 const probedMs = ({ startupProbe, readinessProbe, livenessProbe }: Container): Ms =>
   Math.max(
     ...[startupProbe, readinessProbe, livenessProbe].map((probe) => {
@@ -100,7 +109,7 @@ function isReachable(machine: string, { hardware }: ClusterState): boolean {
   return state === undefined || (state.isOn && !state.isCableCut);
 }
 
-/** Whether its conditions are what its machine is. */
+/** Whether a Node's Ready condition matches the state of its machine. */
 function isNodeSettled(object: ApiObject, cluster: ClusterState): boolean {
   const { status } = object as unknown as { readonly status?: JsonObject };
   const conditions = (status?.['conditions'] ?? []) as unknown as readonly Condition[];

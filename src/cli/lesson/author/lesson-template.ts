@@ -1,4 +1,4 @@
-/** The lesson that every new one begins as. */
+/** The template from which `lesson new` creates a lesson. */
 
 const lessonFile = `format: 1
 id: ID
@@ -183,8 +183,8 @@ spec:
           image: nginx:1.27
 `;
 
-/** Its files by name. */
-export const firstFiles = (id: string): Readonly<Record<string, string>> => ({
+/** Returns the template's files by name. */
+export const templateFiles = (id: string): Readonly<Record<string, string>> => ({
   'lesson.yaml': lessonFile.replace('ID', id),
   'en.md': english,
   'zh-CN.md': chinese,

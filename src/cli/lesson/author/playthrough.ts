@@ -1,0 +1,52 @@
+/** Finds a solution or attempt by its name in findings, and plays it as `lesson check` does. */
+import { type LessonSource, formatProblem, readLesson } from '../../../lesson/read/index.ts';
+import { UsageError } from '../../command.ts';
+import { readerOf } from '../folder.ts';
+import { namedAttempts } from '../../../lesson/check/gates/rejects.ts';
+import type { Learner } from '../../../lesson/check/learner.ts';
+import { mutantsOf } from '../../../lesson/check/mutants.ts';
+import { playSolution } from '../../../lesson/check/play-solution.ts';
+import { playAlone } from '../../../lesson/check/play-attempts.ts';
+import type { Attempt } from '../../../lesson/check/attempts.ts';
+
+export interface Playthrough {
+  /** Added to the lesson's seed: see `Learner`. */
+  readonly seedOffset: number;
+  /** @param learner a learner who has not started the first step. */
+  readonly play: (learner: Learner) => void;
+}
+
+/** Reads a lesson. Throws its problems if it has any. */
+export function loadLesson(folder: string, id: string): LessonSource {
+  const { value, problems } = readLesson(readerOf(folder), id);
+  if (value !== undefined) return value;
+  throw new UsageError(
+    problems.map((problem) => formatProblem(problem, `${folder}/`)).join('\n'),
+    1,
+  );
+}
+
+/**
+ * Finds a playthrough by name.
+ * @param asked `solutions/by-label`, with another seed `solutions/by-label/7`,
+ * `rejects/deleted-it`, `offers/STEP` or `mutants/STEP/drop`. Defaults to the first solution.
+ */
+export function findPlaythrough(source: LessonSource, asked?: string): Playthrough {
+  const solutions = Object.keys(source.proofs.solutions);
+  const [, name = '', further] =
+    /^solutions\/([^/]+)(?:\/(\d+))?$/.exec(asked ?? `solutions/${solutions[0]}`) ?? [];
+  if (solutions.includes(name)) {
+    const number = Number(further ?? solutions.indexOf(name));
+    const pace = { number, isCurious: number === 0 };
+    return { seedOffset: number, play: (learner) => playSolution(source, name, learner, pace) };
+  }
+  const others = new Map<string | undefined, Attempt>([
+    ...namedAttempts(source),
+    ...mutantsOf(source).map(({ id, attempt: way }) => [`mutants/${id}`, way] as const),
+  ]);
+  const way = others.get(asked);
+  if (way !== undefined)
+    return { seedOffset: 0, play: (learner) => playAlone(source, way, learner) };
+  const known = [...solutions.map((each) => `solutions/${each}`), ...others.keys()];
+  throw new UsageError(`there is no "${asked}" to play: there are ${known.join(', ')}`, 1);
+}

@@ -1,0 +1,55 @@
+/** An attempt at a step: a reject, a mutant, or clicking the step's buttons. */
+import type { PlacedAction, LessonSource, Reject } from '../read/index.ts';
+import { actionText } from '../read/index.ts';
+import { isReadOnlyCommand } from '../read-only-commands.ts';
+import type { Click } from './click.ts';
+import type { StepSnapshot } from './lesson-evaluator.ts';
+
+export interface Attempt {
+  readonly step: string;
+  readonly actions: readonly PlacedAction[];
+  /** The buttons to click after the actions. */
+  readonly clicks: readonly Click[];
+  /** Set if the attempt follows the text, and stops clicking once the step is solved. */
+  readonly isReading?: true;
+  /** Whether a result is the expected one. If not, the attempt is played again in a new world. */
+  readonly isExpected: (seen: StepSnapshot) => boolean;
+}
+
+/** Returns an attempt's key. Attempts with the same actions share it. */
+export const attemptKey = ({ step, actions, clicks }: Attempt): string =>
+  JSON.stringify([step, actions.map(formatAction), clicks.map(({ words }) => words)]);
+
+/** Returns an action as text, without its source location. */
+export const formatAction = (action: PlacedAction): string => {
+  if ('waitMs' in action) return `# ${action.waitMs} ms later`;
+  if ('quiz' in action) return `# ${action.quiz}: ${action.choice.join(', ')}`;
+  if ('visit' in action) return `# visit ${action.visit}`;
+  if ('tell' in action) return `# ${action.tell}: ${actionText(action)}`;
+  return 'write' in action ? `# ${action.write}:\n${action.text}` : actionText(action);
+};
+
+const sameNames = (one: readonly string[], other: readonly string[]): boolean =>
+  one.toSorted().join() === other.toSorted().join();
+
+export const matchesReject = (
+  { fails, hint }: Reject,
+  { isSolved, missed, advised }: StepSnapshot,
+): boolean => !isSolved && sameNames(missed, fails) && advised.includes(hint);
+
+/** Returns the actions of a lesson's first solution, which is used to reach later steps. */
+export const firstSolution = ({
+  proofs,
+}: LessonSource): Readonly<Record<string, readonly PlacedAction[]>> =>
+  Object.values(proofs.solutions)[0] ?? {};
+
+/** Whether clicking all buttons of a step does the same as its first solution. */
+export function isFirstSolution(
+  source: LessonSource,
+  { step, clicks, isReading }: Attempt,
+): boolean {
+  const doing = (all: readonly string[]): string =>
+    all.filter((one) => !isReadOnlyCommand(one)).join('\n');
+  const solution = (firstSolution(source)[step] ?? []).map(formatAction);
+  return isReading === true && doing(clicks.map(({ words }) => words)) === doing(solution);
+}

@@ -1,0 +1,61 @@
+/** Gate G9: each goal is missed by some attempt, and each automatic hint appears in one. */
+import type { LessonSource, SourceLocation } from '../../read/index.ts';
+import type { Findings } from '../findings.ts';
+import type { Mutant } from '../mutants.ts';
+import { checkpointName } from '../play-solution.ts';
+import type { PlayResults } from '../play-all.ts';
+import { attemptKey, type Attempt } from '../attempts.ts';
+import { rejectAttempt } from './rejects.ts';
+
+export function checkExercised(
+  source: LessonSource,
+  mutants: readonly Mutant[],
+  { attempts: ways, solutions }: PlayResults,
+  findings: Findings,
+): void {
+  const { lesson, proofs, places } = source;
+  const wrong = Object.values(proofs.rejects).map((reject) => rejectAttempt(source, reject));
+  for (const { id, goals, hints } of lesson.steps) {
+    const seen = (tried: readonly Attempt[]) =>
+      tried.flatMap((way) => (way.step === id ? (ways.get(attemptKey(way)) ?? []) : []));
+    const rejected = seen(wrong);
+    // A goal that is unmet at the start counts as missed by doing nothing.
+    const begun = [...solutions.values()].flatMap(
+      (sights) => sights.get(checkpointName(id, 'begun')) ?? [],
+    );
+    const all = [...rejected, ...seen(mutants.map(({ attempt: way }) => way)), ...begun];
+    for (const { id: goal } of goals) {
+      if (all.some(({ missed }) => missed.includes(goal))) continue;
+      const place = places.get(`${id}/goal/${goal}`) as SourceLocation;
+      findings.report(
+        'G9',
+        place,
+        `no wrong way misses goal "${goal}"`,
+        `goal ${goal}`,
+        `offers/${id}`,
+      );
+    }
+    for (const { id: hint, when } of hints) {
+      if (when === undefined || rejected.some(({ advised }) => advised.includes(hint))) continue;
+      const place = places.get(`${id}/hint/${hint}`) as SourceLocation;
+      findings.report(
+        'G9',
+        place,
+        `no wrong way gets hint "${hint}"`,
+        `hint ${hint}`,
+        `offers/${id}`,
+      );
+    }
+  }
+}
+
+/** Checks that each cue is triggered in some playthrough before its step is solved. */
+export function checkCues({ places }: LessonSource, plays: PlayResults, findings: Findings): void {
+  const seen = [...plays.solutions.values(), plays.attempts].flatMap((sights) => [
+    ...sights.values(),
+  ]);
+  for (const [key, place] of places) {
+    if (!key.includes('/cue/') || seen.some(({ cued }) => cued.includes(key))) continue;
+    findings.report('G9', place, 'this cue never comes before its step is solved');
+  }
+}

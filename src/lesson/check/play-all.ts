@@ -1,0 +1,174 @@
+/**
+ * Plays all tests of a lesson: each solution in its own world, the attempts in as few as possible.
+ */
+import { compileLesson } from '../compiled.ts';
+import type { Lesson } from '../lesson.ts';
+import type { LessonSource } from '../read/index.ts';
+import { digest, type PlayCache } from './play-cache.ts';
+import { Learner } from './learner.ts';
+import {
+  clicksAfter,
+  isComplete,
+  setupCheckpoint,
+  type SolutionOptions,
+  playSolution,
+} from './play-solution.ts';
+import { playAttempts } from './play-attempts.ts';
+import { restoreSnapshot, takeSnapshot } from './snapshot.ts';
+import { type StepResult, replayRecording } from './recording.ts';
+import { firstSolution, attemptKey, formatAction, type Attempt } from './attempts.ts';
+
+/** The result at each checkpoint, by name. */
+export type StepResults = ReadonlyMap<string, StepResult>;
+
+export interface PlayResults {
+  /**
+   * By solution name. With an extra seed, `seedSeparator` and the seed's offset follow the name.
+   */
+  readonly solutions: ReadonlyMap<string, StepResults>;
+  readonly attempts: StepResults;
+  /** The hashes of both histories, for each solution that was played twice. */
+  readonly twins: ReadonlyMap<string, readonly [string, string]>;
+}
+
+/** Separates a solution's name from its seed offset. */
+export const seedSeparator = ', seed + ';
+
+/** Returns the parts of a lesson that affect what happens when it is played. */
+const cacheKeyOf = (lesson: Lesson): unknown => [
+  ...[lesson.world, lesson.setup, lesson.names, compileLesson(lesson).watch],
+  lesson.steps.map(({ id, setup, predict, faults }) => [id, setup, predict?.afterMs, faults]),
+];
+
+/** @param seeds the number of seeds with which solutions are played twice. */
+export function playAll(
+  source: LessonSource,
+  ways: readonly Attempt[],
+  seeds: number,
+  cache: PlayCache,
+): PlayResults {
+  return new LessonRun(source, cache).run(ways, seeds);
+}
+
+/** The results of a solution, and both history hashes if it was played twice. */
+interface SolutionRun {
+  readonly sights: StepResults;
+  readonly hashes: readonly [string, string] | undefined;
+}
+
+class LessonRun {
+  private readonly source: LessonSource;
+  private readonly cache: PlayCache;
+  private readonly judged: string;
+  /** The learner who played the first solution, restored for reuse. */
+  private learner: Learner | undefined;
+
+  constructor(source: LessonSource, cache: PlayCache) {
+    const rejects = Object.values(source.proofs.rejects);
+    this.source = source;
+    this.cache = cache;
+    this.judged = digest(
+      source.lesson,
+      rejects.map(({ step, fails, hint }) => [step, fails, hint]),
+    );
+  }
+
+  run(ways: readonly Attempt[], seeds: number): PlayResults {
+    const solutions = new Map<string, StepResults>();
+    const twins = new Map<string, readonly [string, string]>();
+    const names = Object.keys(this.source.proofs.solutions);
+    for (let number = 0; number < Math.max(seeds, names.length); number++) {
+      const name = names[number % names.length] as string;
+      const isFurther = number >= names.length;
+      const played = isFurther ? `${name}${seedSeparator}${number}` : name;
+      const { sights, hashes } = this.solution(number, name, number < seeds);
+      solutions.set(played, sights);
+      if (sights.has(setupCheckpoint)) return { solutions, attempts: new Map(), twins };
+      if (hashes !== undefined) twins.set(played, hashes);
+    }
+    return { solutions, attempts: this.attempts(ways), twins };
+  }
+
+  /** Plays a solution again, and returns the hash of its history. */
+  private hashOf(name: string, pace: SolutionOptions): string {
+    const learner = new Learner(this.source.lesson, pace.number);
+    if (learner.setUp()) playSolution(this.source, name, learner, pace);
+    return learner.world.hash;
+  }
+
+  private solution(number: number, name: string, isTwice: boolean): SolutionRun {
+    const { source, cache, judged } = this;
+    const { lesson, proofs } = source;
+    const pace = { number, isCurious: number === 0 };
+    const steps = lesson.steps.map(({ id }) => [
+      proofs.solutions[name]?.[id]?.map(formatAction),
+      proofs.waits[id],
+      pace.isCurious ? clicksAfter(source, id).map(({ words }) => words) : [],
+    ]);
+    const key = digest('solution', cacheKeyOf(lesson), steps, number, isTwice);
+    const [cached] = cache.find(key);
+    if (cached !== undefined) {
+      const sights = replayRecording(cached.tape, lesson);
+      if (cached.judged === judged || isComplete(source, sights))
+        return { sights, hashes: cached.twins };
+    }
+    const learner = new Learner(lesson, number);
+    if (learner.setUp()) {
+      const before = takeSnapshot(learner);
+      playSolution(source, name, learner, pace);
+      const hashes = isTwice ? ([learner.world.hash, this.hashOf(name, pace)] as const) : undefined;
+      cache.keep(key, [{ judged, tape: learner.recording, ...(hashes && { twins: hashes }) }]);
+      const sights = replayRecording(learner.recording, lesson);
+      if (number === 0 && restoreSnapshot(learner, before)) {
+        this.learner = learner;
+        learner.restart();
+      }
+      return { sights, hashes };
+    }
+    learner.checkpoint(setupCheckpoint);
+    return { sights: replayRecording(learner.recording, lesson), hashes: undefined };
+  }
+
+  private attempts(ways: readonly Attempt[]): StepResults {
+    const { source, cache, judged } = this;
+    const first = Object.values(firstSolution(source)).map((actions) => actions.map(formatAction));
+    const key = digest('ways', cacheKeyOf(source.lesson), first, source.proofs.waits);
+    const cached = cache.find(key);
+    const replayed = cached.map(({ tape, judged: before }) => ({
+      sights: replayRecording(tape, source.lesson),
+      isFinal: before === judged,
+    }));
+    const known = merged(replayed.map(({ sights }) => sights));
+    const final = merged(replayed.flatMap(({ sights, isFinal }) => (isFinal ? [sights] : [])));
+    const open = new Map<string, Attempt>();
+    for (const way of ways) {
+      const look = attemptKey(way);
+      const seen = known.get(look);
+      if (seen === undefined || (!way.isExpected(seen) && !final.has(look))) {
+        const same = open.get(look);
+        open.set(look, same === undefined ? way : bothOf(way, same));
+      }
+    }
+    if (open.size === 0) return new Map([...known, ...final]);
+    const recordings = playAttempts(source, [...open.values()], this.learner);
+    const played = recordings.map((tape) => ({ judged, tape }));
+    cache.keep(key, [...cached, ...played]);
+    const seen = merged(recordings.map((tape) => replayRecording(tape, source.lesson)));
+    return new Map([...known, ...final, ...seen]);
+  }
+}
+
+/** Merges a mutant and a reject with the same actions: both expectations must hold. */
+const bothOf = (way: Attempt, other: Attempt): Attempt => ({
+  ...way,
+  isExpected: (seen) => way.isExpected(seen) && other.isExpected(seen),
+});
+
+/** Merges results. If an attempt was played twice, the result from a fresh world wins. */
+function merged(all: readonly StepResults[]): StepResults {
+  const found = new Map<string, StepResult>();
+  for (const [look, seen] of all.flatMap((sights) => [...sights])) {
+    if (seen.isFresh || found.get(look)?.isFresh !== true) found.set(look, seen);
+  }
+  return found;
+}

@@ -1,0 +1,161 @@
+/** Plays many attempts in as few worlds as possible. */
+import type { LessonSource } from '../read/index.ts';
+import type { Step } from '../lesson.ts';
+import { clickButton } from './click.ts';
+import { Learner } from './learner.ts';
+import { type WorldSnapshot, restoreSnapshot, takeSnapshot } from './snapshot.ts';
+import { quietMs } from './settled.ts';
+import type { Recording } from './recording.ts';
+import { firstSolution, isFirstSolution, attemptKey, type Attempt } from './attempts.ts';
+
+/** The time for which a learner reads before acting. */
+export const readingMs = 5_000;
+/** Extra time after a deadline, so that it has been evaluated. */
+export const lateMs = 1_000;
+
+/** Matches commands that depend on earlier history, and so need a new world. */
+const dependsOnHistory = /rollout (undo|history)|--to-revision|kubectl (get )?ev/;
+
+/**
+ * Plays attempts, and returns the recordings of all worlds used.
+ * @param learner a learner who has not started the first step, if one is available.
+ */
+export function playAttempts(
+  source: LessonSource,
+  ways: readonly Attempt[],
+  learner?: Learner,
+): Recording[] {
+  const player = new AttemptPlayer(source, learner);
+  for (const step of source.lesson.steps) {
+    const own = ways.filter((way) => way.step === step.id);
+    // Button attempts come last, since the next step can continue from them.
+    own.sort((a, b) => Number(a.isReading ?? false) - Number(b.isReading ?? false));
+    for (const way of own) if (!player.try(step, way)) return player.recordings;
+  }
+  return player.recordings;
+}
+
+/**
+ * Plays one attempt without restoring.
+ * @param learner a learner who has not started the first step.
+ */
+export function playAlone(source: LessonSource, way: Attempt, learner: Learner): void {
+  const player = new AttemptPlayer(source, learner);
+  const step = source.lesson.steps.find(({ id }) => id === way.step) as Step;
+  player.goToStep(step);
+  player.play(learner, step, way);
+}
+
+class AttemptPlayer {
+  readonly recordings: Recording[] = [];
+  private readonly source: LessonSource;
+  private learner: Learner | undefined;
+  /** The number of steps that the learner has completed. */
+  private passed = 0;
+  private snapshot: WorldSnapshot | undefined;
+
+  constructor(source: LessonSource, learner: Learner | undefined) {
+    this.source = source;
+    this.learner = learner;
+    if (learner !== undefined) this.recordings.push(learner.recording);
+  }
+
+  /** Plays an attempt, then restores the world. Returns false if the step could not be reached. */
+  try(step: Step, way: Attempt): boolean {
+    if (dependsOnHistory.test(attemptKey(way))) this.learner = undefined;
+    let learner = this.goToStep(step);
+    if (learner === undefined) return false;
+    const isFresh = learner.isFresh;
+    const isFine = this.play(learner, step, way);
+    if (!isFine && !isFresh) {
+      this.learner = undefined;
+      learner = this.goToStep(step);
+      if (learner === undefined) return false;
+      this.play(learner, step, way);
+    }
+    if (learner.isSystemTouched && isFine && isFirstSolution(this.source, way)) {
+      // A machine cannot be restored, but a new world would only be brought to this same state.
+      learner.isFresh = false;
+      this.finishStep(learner, step);
+    } else if (this.snapshot === undefined || !restoreSnapshot(learner, this.snapshot)) {
+      this.learner = undefined;
+    }
+    return true;
+  }
+
+  /** Returns a learner who is about to start the step, or undefined if the setup fails. */
+  goToStep(step: Step): Learner | undefined {
+    const { lesson } = this.source;
+    const number = lesson.steps.indexOf(step);
+    if (this.learner === undefined) {
+      const learner = new Learner(lesson);
+      this.recordings.push(learner.recording);
+      if (!learner.setUp()) return undefined;
+      this.learner = learner;
+      this.passed = 0;
+      this.snapshot = undefined;
+    }
+    const { learner } = this;
+    while (this.passed < number) this.solveStep(learner, lesson.steps[this.passed] as Step);
+    if (this.snapshot === undefined && step.setup !== undefined) {
+      learner.prepare(step.id);
+      learner.settle(quietMs, lateMs);
+    }
+    this.snapshot ??= takeSnapshot(learner);
+    return learner;
+  }
+
+  /** Solves a step with the first solution. */
+  private solveStep(learner: Learner, step: Step): void {
+    learner.begin(step.id);
+    learner.wait(readingMs);
+    learner.act(firstSolution(this.source)[step.id] ?? []);
+    this.finishStep(learner, step);
+  }
+
+  /** Waits until a step whose actions are done is solved and the cluster has settled. */
+  private finishStep(learner: Learner, { id, predict }: Step): void {
+    const most = this.source.proofs.waits[id] ?? 0;
+    learner.until(() => learner.isSolved, most);
+    if (predict !== undefined && !learner.isAnswered) learner.wait(predict.afterMs + lateMs);
+    learner.settle(most);
+    this.passed += 1;
+    this.snapshot = undefined;
+  }
+
+  /** Plays an attempt. Returns whether it had the expected result. */
+  play(learner: Learner, step: Step, way: Attempt): boolean {
+    const { id } = step;
+    const key = attemptKey(way);
+    learner.begin(id);
+    learner.wait(way.isReading ? 0 : readingMs);
+    learner.act(way.actions);
+    const most = way.isReading ? 0 : (this.source.proofs.waits[id] ?? 0);
+    const latest = learner.now + most;
+    learner.settle(most, minQuietMs(step));
+    let isFine = way.isExpected(learner.checkpoint(key));
+    if (!isFine && learner.now < latest) {
+      learner.wait(latest - learner.now);
+      isFine = way.isExpected(learner.checkpoint(key));
+    }
+    let last = way.clicks[0]?.place;
+    for (const [number, click] of way.clicks.entries()) {
+      if (way.isReading && click.place !== last && learner.isSolved) break;
+      last = click.place;
+      const cause = clickButton(learner, click);
+      learner.checkpoint(`${key} ${number}`, cause);
+      isFine &&= cause === undefined;
+    }
+    return isFine;
+  }
+}
+
+/**
+ * Returns how long the cluster must be quiet before no goal or fault of a step can still trigger.
+ */
+const minQuietMs = ({ goals, faults = [] }: Step): number =>
+  Math.max(
+    quietMs,
+    ...goals.map(({ holdForMs = 0 }) => holdForMs + lateMs),
+    ...faults.map(({ afterMs = 0 }) => afterMs + quietMs),
+  );
