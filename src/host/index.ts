@@ -41,5 +41,5 @@ export type {
   NetNamespace,
   UdpSocket,
 } from './socket.ts';
-export { groupOf, interrupt, Terminal, type Tty } from './terminal.ts';
+export { processGroupOf, interrupt, Terminal, type Tty } from './terminal.ts';
 export { type Identity, isAllowed, isCapable, readBit, rootIdentity } from './identity.ts';

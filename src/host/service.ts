@@ -1,9 +1,9 @@
-/** One unit, alive: its state, its process, its journal. */
+/** A loaded systemd service: its state, process and journal. */
 import type { TimerHandle } from '../kernel/index.ts';
 import type { Machine } from './machine.ts';
 import type { Process } from './process.ts';
 import type { Unit } from './unit.ts';
-import { isWanted } from './unit-file.ts';
+import { isUnitEnabled } from './unit-file.ts';
 
 export interface JournalLine {
   /** ms since 1970. */
@@ -15,25 +15,24 @@ export interface JournalLine {
 
 export type ActiveState = 'inactive' | 'active' | 'activating' | 'deactivating' | 'failed';
 
-/** One unit, alive. */
 export class Service {
-  /** As its files were when they were last read. */
+  /** The unit's definition, as last read from its files. */
   unit: Unit;
   state: ActiveState = 'inactive';
   process: Process | undefined;
-  /** When it came into its state, ms since 1970. */
+  /** When it entered its current state, in ms since 1970. */
   changedAt: number;
   lastExit: { readonly code: number; readonly text: string } | undefined;
-  /** Why it failed, when it did not come to a process. */
+  /** The failure result, if it failed before a process was started. */
   result: string | undefined;
   lastPid = 0;
   restarts = 0;
-  /** When it was started again by itself, in simulated ms. */
+  /** The times of recent automatic restarts, in simulated ms. */
   readonly recentStarts: number[] = [];
   readonly journal: JournalLine[] = [];
   readonly followers = new Set<() => void>();
-  restartTicket: TimerHandle | undefined;
-  stopTicket: TimerHandle | undefined;
+  restartTimer: TimerHandle | undefined;
+  stopTimer: TimerHandle | undefined;
   readonly stopped: (() => void)[] = [];
 
   private readonly machine: Machine;
@@ -46,11 +45,11 @@ export class Service {
 
   /** Whether it starts at boot. */
   get isEnabled(): boolean {
-    return this.unit.isEnabled ?? isWanted(this.machine.files, this.fullName);
+    return this.unit.isEnabled ?? isUnitEnabled(this.machine.files, this.fullName);
   }
 
-  /** It is active, though its process has ended (`RemainAfterExit`). */
-  get remains(): boolean {
+  /** Whether it is active although its process has exited (`RemainAfterExit`). */
+  get isActiveExited(): boolean {
     return this.state === 'active' && this.process?.isRunning === false;
   }
 

@@ -1,37 +1,37 @@
-/** `reboot`, `poweroff`, `halt` and `shutdown`: other names for what systemctl does. */
+/** `reboot`, `poweroff`, `halt` and `shutdown`, which are aliases of systemctl commands. */
 import type { Process } from './process.ts';
 import { type Program, sleep } from './program.ts';
 import { notBooted } from './systemctl.ts';
-import { type Ending, systemdOf } from './systemd-manager.ts';
+import { type ShutdownMode, systemdOf } from './systemd-manager.ts';
 import { statusTime } from './systemd-text.ts';
 
-function shutDown(process: Process, ending: Ending): number {
+function shutDown(process: Process, mode: ShutdownMode): number {
   const systemd = systemdOf(process.machine);
   if (systemd === undefined) {
     process.printError(notBooted);
     return 1;
   }
-  systemd.shutDown(ending);
+  systemd.shutDown(mode);
   return 0;
 }
 
-const atOnce = (name: string, ending: Ending): Program => ({
+const immediateShutdown = (name: string, mode: ShutdownMode): Program => ({
   name,
   *main(process) {
-    return shutDown(process, ending);
+    return shutDown(process, mode);
   },
 });
 
-const waiting = 'systemd-logind';
+const logindName = 'systemd-logind';
 
-/** `shutdown -c`, `shutdown [-r|-h|-P] [now|+MINUTES]`: in a minute, when no time is given. */
+/** `shutdown -c` and `shutdown [-r|-h|-P] [now|+MINUTES]`. The default is in one minute. */
 const shutdown: Program = {
   name: 'shutdown',
   *main(process) {
     const words = process.args.slice(1);
     if (words.includes('-c')) {
       for (const other of process.machine.processes.values()) {
-        if (other.program.name === waiting) other.kill('SIGKILL');
+        if (other.program.name === logindName) other.kill('SIGKILL');
       }
       return 0;
     }
@@ -41,28 +41,31 @@ const shutdown: Program = {
       process.printError(`Failed to parse time specification: ${time}\n`);
       return 1;
     }
-    const ending = words.some((word) => /^-\w*r|^--reboot$/.test(word)) ? 'reboot' : 'off';
-    if (minutes === 0) return shutDown(process, ending);
-    const what = ending === 'off' ? 'Shutdown' : 'Reboot';
+    const mode = words.some((word) => /^-\w*r|^--reboot$/.test(word)) ? 'reboot' : 'off';
+    if (minutes === 0) return shutDown(process, mode);
+    const what = mode === 'off' ? 'Shutdown' : 'Reboot';
     const at = statusTime(process.site.clock + minutes * 60_000);
     process.printError(`${what} scheduled for ${at}, use 'shutdown -c' to cancel.\n`);
-    process.machine.spawn({ program: later(minutes, ending), args: [`/lib/systemd/${waiting}`] });
+    process.machine.spawn({
+      program: delayedShutdown(minutes, mode),
+      args: [`/lib/systemd/${logindName}`],
+    });
     return 0;
   },
 };
 
-/** Who waits until it is time. */
-const later = (minutes: number, ending: Ending): Program => ({
-  name: waiting,
+/** Returns a program that waits and then shuts down. */
+const delayedShutdown = (minutes: number, mode: ShutdownMode): Program => ({
+  name: logindName,
   *main(process) {
     yield* sleep(minutes * 60_000);
-    return shutDown(process, ending);
+    return shutDown(process, mode);
   },
 });
 
 export const shutdownPrograms: readonly Program[] = [
-  atOnce('reboot', 'reboot'),
-  atOnce('poweroff', 'off'),
-  atOnce('halt', 'off'),
+  immediateShutdown('reboot', 'reboot'),
+  immediateShutdown('poweroff', 'off'),
+  immediateShutdown('halt', 'off'),
   shutdown,
 ];

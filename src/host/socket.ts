@@ -1,6 +1,6 @@
 /**
- * The socket layer, as programs see it. `net/` implements it: each packet walks the path that
- * Linux would take, each hop is in the trace.
+ * The socket API that programs use. `net/` implements it: each packet takes the path that it would
+ * take in Linux, and each hop is traced.
  */
 import type { Process } from './process.ts';
 
@@ -9,7 +9,7 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** Why a connection is no more. `timeout`: nobody answered; `unreachable`: no route to host. */
+/** Why a connection closed. `timeout` means no response, and `unreachable` no route to host. */
 export type CloseReason = 'closed' | 'refused' | 'timeout' | 'reset' | 'unreachable';
 
 /** One side of a TCP connection that carries messages (plain data, never changed once sent). */
@@ -17,13 +17,13 @@ export interface Connection {
   readonly local: Endpoint;
   readonly remote: Endpoint;
   readonly isOpen: boolean;
-  /** @param note what the packet is, for the stage: `GET /api/v1/pods`. */
+  /** @param note the packet's label in the cluster view, such as `GET /api/v1/pods`. */
   send(payload: unknown, note?: string): void;
   close(): void;
 }
 
 export interface ConnectionHandler {
-  /** The handshake is done (on the side that connects). */
+  /** Called on the client side when the handshake is done. */
   opened?(connection: Connection): void;
   received(payload: unknown, connection: Connection): void;
   /** Called once; not called on the side that closes. */
@@ -35,7 +35,7 @@ export interface Listener {
   close(): void;
 }
 
-/** A UDP datagram, and who sent it. */
+/** A UDP datagram and its sender. */
 export interface Datagram {
   readonly from: Endpoint;
   readonly payload: unknown;
@@ -47,7 +47,7 @@ export interface UdpSocket {
   close(): void;
 }
 
-/** What an echo request came to. */
+/** The reply to an ICMP echo request. */
 export interface EchoReply {
   readonly from: string;
   readonly ttl: number;
@@ -56,9 +56,9 @@ export interface EchoReply {
 }
 
 export interface ConnectOptions {
-  /** Gives up when the handshake takes longer; Linux' own end is 127 s. */
+  /** The timeout for the handshake. Linux's own is 127 s. */
   readonly timeoutMs?: number;
-  /** `brief`: hops of single packets are not traced (control-plane chatter). */
+  /** With `brief`, single hops are not traced. Used for control plane traffic. */
   readonly detail?: 'full' | 'brief';
 }
 
@@ -66,9 +66,9 @@ export interface ConnectOptions {
 export interface NetNamespace {
   /** `host`, or the sandbox's id. */
   readonly name: string;
-  /** Its first address that is not the loopback's; undefined before it has one. */
+  /** Its first address that is not on the loopback device, if any. */
   readonly ip: string | undefined;
-  /** Undefined when the port is taken (EADDRINUSE). Closed when `owner` ends. */
+  /** Listens on a TCP port until `owner` exits. Returns undefined if it is in use (EADDRINUSE). */
   listen(
     owner: Process,
     port: number,
@@ -81,13 +81,13 @@ export interface NetNamespace {
     handler: ConnectionHandler,
     options?: ConnectOptions,
   ): Connection;
-  /** Port 0 takes a free one. Undefined when the port is taken. */
+  /** Opens a UDP socket. Port 0 picks a free port. Returns undefined if the port is in use. */
   openUdp(
     owner: Process,
     port: number,
     received: (datagram: Datagram) => void,
   ): UdpSocket | undefined;
-  /** Sends one ICMP echo request; `answered` is never called when nothing comes back. */
+  /** Sends one ICMP echo request. `answered` is called only if a reply arrives. */
   echo(owner: Process, ip: string, answered: (reply: EchoReply) => void): void;
   /** Closes all sockets of a process; the host calls it when the process ends. */
   release(owner: Process): void;

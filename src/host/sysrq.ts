@@ -1,14 +1,15 @@
 /**
- * /proc/sysrq-trigger: one letter to the kernel, which asks nobody. `b` boots anew, `o` is the power
- * switch, `c` a crash; after that a node boots again, since kubelets set kernel.panic to 10 s.
+ * /proc/sysrq-trigger: a letter written there takes effect at once. `b` reboots, `o` powers off,
+ * and `c` crashes the kernel. A node reboots after a crash, because the kubelet sets kernel.panic
+ * to 10 s.
  */
 import type { Machine } from './machine.ts';
 
 const trigger = '/proc/sysrq-trigger';
 const panicMs = 10_000;
 
-/** Lets a machine listen to it. */
-export function obeySysrq(machine: Machine): void {
+/** Makes a machine react to writes to the trigger file. */
+export function installSysrq(machine: Machine): void {
   const kernel = {
     receive({ letter }: { readonly letter: string }): void {
       if (!'bco'.includes(letter)) return;
@@ -21,7 +22,7 @@ export function obeySysrq(machine: Machine): void {
     const letter = path === trigger ? machine.files.read(trigger)?.trim() : undefined;
     if (!letter || !machine.isOn) return;
     address ??= machine.site.register(kernel);
-    // Whoever wrote it is still writing.
+    // Act in a new event, because the writer is still running.
     machine.site.after(0, address, { letter: letter.slice(0, 1) });
   });
 }

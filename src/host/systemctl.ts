@@ -1,15 +1,15 @@
-/** `systemctl`, in the words and layouts of systemd 252. */
+/** `systemctl`, with the messages and layout of systemd 252. */
 import type { Coroutine } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
 import type { Process } from './process.ts';
 import { type Program, select, type Signal, parseSignal, sleep, take } from './program.ts';
 import type { Service } from './service.ts';
-import { type Ending, type Systemd, systemdOf } from './systemd-manager.ts';
+import { type ShutdownMode, type Systemd, systemdOf } from './systemd-manager.ts';
 import { enabledState, statusText } from './unit-status.ts';
 import { unitFiles } from './unit-file.ts';
 
-/** Verbs after which nothing runs any more. */
-const endings: Readonly<Record<string, Ending>> = {
+/** The verbs that shut the machine down. */
+const shutdownVerbs: Readonly<Record<string, ShutdownMode>> = {
   reboot: 'reboot',
   poweroff: 'off',
   halt: 'off',
@@ -19,11 +19,18 @@ export const notBooted =
   'System has not been booted with systemd as init system (PID 1). ' +
   "Can't operate.\nFailed to connect to bus: Host is down\n";
 
-/** To read all units again; `enable`, `mask` and their opposites end with that, too. */
+/** The time to reload all units. `enable`, `mask` and their opposites also reload. */
 const reloadMs = 250;
 
-/** Options whose value is a word of its own. */
-const valued: ReadonlySet<string> = new Set(['-s', '--signal', '-t', '--type', '-n', '--lines']);
+/** The options that take a separate value. */
+const optionsWithValue: ReadonlySet<string> = new Set([
+  '-s',
+  '--signal',
+  '-t',
+  '--type',
+  '-n',
+  '--lines',
+]);
 
 /** Starts, stops and shows units. */
 export const systemctl: Program = {
@@ -36,7 +43,7 @@ export const systemctl: Program = {
     }
     const words = process.args
       .slice(1)
-      .filter((word, i) => !word.startsWith('-') && !valued.has(process.args[i] ?? ''));
+      .filter((word, i) => !word.startsWith('-') && !optionsWithValue.has(process.args[i] ?? ''));
     const [verb = 'list-units', ...names] = words;
     if (verb === 'list-units')
       return listUnits(process, systemd, process.args.includes('--failed'));
@@ -54,9 +61,9 @@ export const systemctl: Program = {
       return 0;
     }
     if (verb === 'list-unit-files') return listUnitFiles(process, systemd);
-    const ending = endings[verb];
-    if (ending !== undefined) {
-      systemd.shutDown(ending);
+    const mode = shutdownVerbs[verb];
+    if (mode !== undefined) {
+      systemd.shutDown(mode);
       return 0;
     }
     if (!verbs.includes(verb)) {
@@ -69,12 +76,12 @@ export const systemctl: Program = {
     }
     if (/^((en|dis)able|(un)?mask)$/.test(verb)) yield* sleep(reloadMs);
     let code = 0;
-    for (const name of names) code = (yield* operate(process, systemd, verb, name)) || code;
+    for (const name of names) code = (yield* runVerb(process, systemd, verb, name)) || code;
     return code;
   },
 };
 
-/** `service NAME VERB`, as before systemd. */
+/** The legacy `service NAME VERB` command. */
 export const serviceCommand: Program = {
   name: 'service',
   *main(process) {
@@ -115,10 +122,10 @@ const verbs = [
   'reset-failed',
 ];
 
-/** Verbs that look at what a unit's files said when they were last read. */
-const needsFresh: ReadonlySet<string> = new Set(['start', 'stop', 'restart', 'status', 'cat']);
+/** The verbs that warn if a unit's files have changed since they were loaded. */
+const verbsThatWarn: ReadonlySet<string> = new Set(['start', 'stop', 'restart', 'status', 'cat']);
 
-function* operate(
+function* runVerb(
   process: Process,
   systemd: Systemd,
   verb: string,
@@ -128,7 +135,7 @@ function* operate(
   const full = /\.(service|target|swap|socket|timer)$/.test(name) ? name : `${name}.service`;
   if (verb.endsWith('mask')) return mask(process, systemd, full, verb === 'mask');
   if (service === undefined) return unknownUnit(process, verb, full);
-  if (needsFresh.has(verb) && systemd.isChanged(service)) {
+  if (verbsThatWarn.has(verb) && systemd.isChanged(service)) {
     process.printError(
       `Warning: The unit file, source configuration file or drop-ins of ${full} changed on disk. ` +
         "Run 'systemctl daemon-reload' to reload units.\n",
@@ -140,18 +147,18 @@ function* operate(
   }
   switch (verb) {
     case 'start':
-      return yield* started(process, systemd, service);
+      return yield* startService(process, systemd, service);
     case 'cat':
       return printFiles(process, service);
     case 'reset-failed':
-      systemd.forgive(service);
+      systemd.resetFailed(service);
       return 0;
     case 'stop':
-      yield* stopped(systemd, service);
+      yield* stopService(systemd, service);
       return 0;
     case 'restart':
-      yield* stopped(systemd, service);
-      return yield* started(process, systemd, service);
+      yield* stopService(systemd, service);
+      return yield* startService(process, systemd, service);
     case 'reload':
       if (service.unit.canReload) service.process?.kill('SIGHUP');
       return 0;
@@ -178,12 +185,12 @@ function* operate(
   }
 }
 
-/** `-s KILL`, `--signal=SIGKILL`, `-9`. */
+/** Parses the signal from `-s KILL`, `--signal=SIGKILL` or `-9`. */
 function signalOf(args: readonly string[]): Signal {
   const at = args.findIndex((word) => /^(-s|--signal)$/.test(word));
   const joined = args.find((word) => /^(--signal=|-s[A-Z\d]|-\d)/.test(word));
-  const said = at >= 0 ? args[at + 1] : joined?.replace(/^(--signal=|-s?)/, '');
-  return parseSignal(said) ?? 'SIGTERM';
+  const name = at >= 0 ? args[at + 1] : joined?.replace(/^(--signal=|-s?)/, '');
+  return parseSignal(name) ?? 'SIGTERM';
 }
 
 function unknownUnit(process: Process, verb: string, full: string): number {
@@ -211,19 +218,19 @@ function unknownUnit(process: Process, verb: string, full: string): number {
   }
 }
 
-function* stopped(systemd: Systemd, service: Service): Coroutine {
+function* stopService(systemd: Systemd, service: Service): Coroutine {
   const inbox = new Inbox<true>();
   systemd.stop(service, () => inbox.push(true));
   yield* select([inbox]);
 }
 
-/** Starts it, and says so when that does not even come to a process. */
-function* started(process: Process, systemd: Systemd, service: Service): Coroutine<number> {
+/** Starts a service, and prints an error if that fails. */
+function* startService(process: Process, systemd: Systemd, service: Service): Coroutine<number> {
   systemd.start(service);
   const own = service.process;
   const isAwaited = service.unit.isOneshot && own?.isRunning;
   if (isAwaited) yield* select([own.exit]);
-  if (isAwaited ? own.exitCode === 0 : service.remains || own?.isRunning) return 0;
+  if (isAwaited ? own.exitCode === 0 : service.isActiveExited || own?.isRunning) return 0;
   const why = isAwaited
     ? 'the control process exited with error code'
     : 'of unavailable resources or another system error';
@@ -252,7 +259,7 @@ function enable(process: Process, service: Service, isEnabled: boolean, systemd:
   return 0;
 }
 
-/** A unit that leads to nothing cannot be started by anybody. */
+/** Masks or unmasks a unit. A masked unit is linked to /dev/null and cannot be started. */
 function mask(process: Process, systemd: Systemd, fullName: string, isMasked: boolean): number {
   const path = `/etc/systemd/system/${fullName}`;
   if (fullName.endsWith('.service') && !systemd.find(fullName))
@@ -269,7 +276,7 @@ function mask(process: Process, systemd: Systemd, fullName: string, isMasked: bo
   return 0;
 }
 
-/** The unit's files, each under its path. */
+/** Prints the unit's files, each headed by its path. */
 function printFiles(process: Process, { unit: { source }, fullName }: Service): number {
   if (source === undefined) {
     process.printError(`No files found for ${fullName}.\n`);
@@ -301,7 +308,7 @@ function listUnits(process: Process, systemd: Systemd, isOfFailed: boolean): num
     .sort((a, b) => (a.unit.name < b.unit.name ? -1 : 1));
   const width = Math.max(4, ...rows.map(({ fullName }) => fullName.length));
   process.print(`  ${'UNIT'.padEnd(width)} LOAD   ACTIVE     SUB     DESCRIPTION\n`);
-  for (const { fullName, state, unit, remains } of rows) {
+  for (const { fullName, state, unit, isActiveExited: remains } of rows) {
     const sub = remains
       ? 'exited'
       : state === 'active'

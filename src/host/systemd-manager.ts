@@ -1,6 +1,6 @@
 /**
- * systemd, as far as a node needs it: units that start at boot and again when they fail, and a
- * journal for each. Its commands are `systemctl` and `journalctl` (systemd 252).
+ * The part of systemd that a node needs: units that start at boot and restart on failure, each with
+ * a journal. Its commands are `systemctl` and `journalctl` (systemd 252).
  */
 import type { TimerHandle } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
@@ -9,16 +9,16 @@ import type { Machine } from './machine.ts';
 import type { Process, OutputSink } from './process.ts';
 import { type Program, take } from './program.ts';
 import { type ActiveState, type JournalLine, Service } from './service.ts';
-import { obeySysrq } from './sysrq.ts';
-import { loadUnit, type Start, startOf, type Unit } from './unit.ts';
-import { findUnit, want, wantedUnits } from './unit-file.ts';
+import { installSysrq } from './sysrq.ts';
+import { loadUnit, type StartCommand, resolveStartCommand, type Unit } from './unit.ts';
+import { findUnit, setUnitEnabled, enabledUnits } from './unit-file.ts';
 
 const keptLines = 1_000;
 /** Upstream's DefaultTimeoutStopSec. */
 const stopTimeoutMs = 90_000;
-const shutdownLookMs = 250;
+const shutdownPollMs = 250;
 
-/** Process 1: it only takes what others leave behind, and no signal ends it. */
+/** PID 1. It only adopts orphans, and no signal ends it. */
 const init: Program = {
   name: 'systemd',
   *main(process) {
@@ -28,43 +28,43 @@ const init: Program = {
   },
 };
 
-/** What systemd calls the codes that it gives itself, and the two that mean the same everywhere. */
+/** systemd's names for exit codes. Any other code is FAILURE. */
 const exitNames: Readonly<Record<number, string>> = { 0: 'SUCCESS', 203: 'EXEC' };
 
 type SystemdEvent =
   | { readonly type: 'restart'; readonly unit: string }
   | { readonly type: 'stop-timeout'; readonly unit: string }
-  /** While it shuts down: a look at who is still there. */
+  /** During a shutdown: time to check whether any process is still running. */
   | { readonly type: 'shutdown' };
 
-/** What a machine does when it has shut down. */
-export type Ending = 'off' | 'reboot';
+/** Whether a machine stays off or reboots after it has shut down. */
+export type ShutdownMode = 'off' | 'reboot';
 
 interface Shutdown {
-  readonly ending: Ending;
-  /** When who still runs is no longer asked, in simulated ms. */
+  readonly mode: ShutdownMode;
+  /** When the remaining processes are killed, in simulated ms. */
   readonly killAt: number;
 }
 
-/** A machine's process 1. */
+/** A machine's service manager. */
 export class Systemd {
   readonly machine: Machine;
   readonly services = new Map<string, Service>();
   private readonly address: number;
   private shutdown: Shutdown | undefined;
 
-  /** @param own units that have no files. */
+  /** @param own units that have no files on the disk. */
   constructor(machine: Machine, own: readonly Unit[]) {
     this.machine = machine;
     this.address = machine.site.register(this);
-    for (const name of wantedUnits(machine.files)) this.find(name);
+    for (const name of enabledUnits(machine.files)) this.find(name);
     for (const unit of own) this.services.set(unit.name, new Service(unit, machine));
     machine.onBoot(() => this.boot());
     machine.onHalt(() => this.halt());
     if (machine.isOn) this.boot();
   }
 
-  /** `kubelet`, `kubelet.service`; its files are read when it is first asked for. */
+  /** Looks up a service as `kubelet` or `kubelet.service`. Loads its files on first use. */
   find(name: string): Service | undefined {
     const own = name.replace(/\.service$/, '');
     const known = this.services.get(own);
@@ -76,7 +76,7 @@ export class Systemd {
     return service;
   }
 
-  /** Reads all units' files again; what runs goes on as it was started. */
+  /** Rereads all unit files. Running processes are not affected. */
   reload(): void {
     for (const [name, service] of this.services) {
       if (service.unit.source === undefined) continue;
@@ -86,44 +86,44 @@ export class Systemd {
     }
   }
 
-  /** Whether its files are no longer those that were read. */
+  /** Whether a unit's files have changed since they were loaded. */
   isChanged({ unit: { source }, fullName }: Service): boolean {
     if (source === undefined) return false;
     return findUnit(this.machine.files, fullName)?.version !== source.version;
   }
 
-  /** Lets it start at boot, or no longer; returns the link that came or went, if one did. */
+  /** Enables or disables a service. Returns the link that was created or removed, if any. */
   enable(service: Service, isEnabled: boolean): string | undefined {
     if (service.isEnabled === isEnabled) return undefined;
     if (service.unit.source === undefined) service.unit = { ...service.unit, isEnabled };
-    return want(this.machine.files, service.fullName, isEnabled);
+    return setUnitEnabled(this.machine.files, service.fullName, isEnabled);
   }
 
-  /** A failed unit is an inactive one again, and may start as often as a new one. */
-  forgive(service: Service): void {
+  /** Makes a failed service inactive and resets its start limit, like `systemctl reset-failed`. */
+  resetFailed(service: Service): void {
     service.recentStarts.splice(0);
     service.result = undefined;
     if (service.state === 'failed') this.enter(service, 'inactive');
   }
 
-  /** @param wanting those for whose sake it is started: units may want each other. */
+  /** @param wanting the services that caused this start. Units may want each other in a cycle. */
   start(service: Service, wanting: readonly Service[] = []): void {
-    if (service.process?.isRunning || service.remains || wanting.includes(service)) return;
+    if (service.process?.isRunning || service.isActiveExited || wanting.includes(service)) return;
     for (const other of (service.unit.wants ?? []).flatMap((name) => this.find(name) ?? [])) {
       if (!other.unit.source?.isMasked) this.start(other, [...wanting, service]);
     }
-    this.machine.site.cancel(service.restartTicket ?? neverTicket);
+    this.machine.site.cancel(service.restartTimer ?? noTimer);
     const { unit } = service;
-    const start = startOf(this.machine, unit);
-    if (typeof start === 'string') return this.refuse(service);
+    const start = resolveStartCommand(this.machine, unit);
+    if (typeof start === 'string') return this.failMissingEnvironment(service);
     const title = `${service.fullName} - ${unit.description}`;
-    this.note(service, unit.isOneshot ? `Starting ${title}...` : `Started ${title}.`);
+    this.log(service, unit.isOneshot ? `Starting ${title}...` : `Started ${title}.`);
     this.run(service, start);
     this.enter(service, 'active');
   }
 
-  private run(service: Service, start: Start): void {
-    const { program, args, env, told } = start;
+  private run(service: Service, start: StartCommand): void {
+    const { program, args, env, warning: told } = start;
     const process = this.machine.spawn({
       program,
       args,
@@ -139,37 +139,39 @@ export class Systemd {
     process.onExit((ended) => this.ended(service, ended));
   }
 
-  /** SIGTERM, and SIGKILL after a minute and a half. */
+  /** Stops a service with SIGTERM, and with SIGKILL after 90 s. */
   stop(service: Service, stopped: () => void): void {
-    this.machine.site.cancel(service.restartTicket ?? neverTicket);
+    this.machine.site.cancel(service.restartTimer ?? noTimer);
     const { process } = service;
     const { stopArgs: args = [] } = service.unit;
-    const undoing =
-      service.remains && args.length > 0 && startOf(this.machine, { ...service.unit, args });
-    if (!process?.isRunning && typeof undoing !== 'object') {
+    const stopCommand =
+      service.isActiveExited &&
+      args.length > 0 &&
+      resolveStartCommand(this.machine, { ...service.unit, args });
+    if (!process?.isRunning && typeof stopCommand !== 'object') {
       if (service.state !== 'failed') this.enter(service, 'inactive');
       return stopped();
     }
     service.stopped.push(stopped);
-    this.note(service, `Stopping ${service.fullName} - ${service.unit.description}...`);
+    this.log(service, `Stopping ${service.fullName} - ${service.unit.description}...`);
     this.enter(service, 'deactivating');
     const event: SystemdEvent = { type: 'stop-timeout', unit: service.unit.name };
-    service.stopTicket = this.machine.site.after(stopTimeoutMs, this.address, event);
-    if (typeof undoing === 'object') this.run(service, undoing);
+    service.stopTimer = this.machine.site.after(stopTimeoutMs, this.address, event);
+    if (typeof stopCommand === 'object') this.run(service, stopCommand);
     else process?.kill('SIGTERM');
   }
 
   /**
-   * Stops all units and asks every container's processes to end; whoever still runs after a minute
-   * and a half is killed. Then the power goes, and comes again for a reboot.
+   * Stops all units and sends SIGTERM to all container processes. Any that still run after 90 s are
+   * killed. Then the machine powers off, and on again for a reboot.
    */
-  shutDown(ending: Ending): void {
+  shutDown(ending: ShutdownMode): void {
     if (this.shutdown !== undefined) return;
     const { machine } = this;
-    this.shutdown = { ending, killAt: machine.site.now + stopTimeoutMs };
+    this.shutdown = { mode: ending, killAt: machine.site.now + stopTimeoutMs };
     for (const service of this.services.values()) this.stop(service, () => undefined);
     for (const process of this.inContainers()) process.kill('SIGTERM');
-    this.lookAgain();
+    this.scheduleShutdownCheck();
   }
 
   /** Called by the kernel only. */
@@ -180,18 +182,20 @@ export class Systemd {
     if (event.type === 'stop-timeout') return service.process?.kill('SIGKILL');
     if (service.state !== 'activating') return;
     service.restarts += 1;
-    this.note(
+    this.log(
       service,
       `${service.fullName}: Scheduled restart job, restart counter is at ${service.restarts}.`,
     );
-    if (this.isTooOften(service)) {
-      this.note(service, `${service.fullName}: Start request repeated too quickly.`);
+    if (this.exceedsStartLimit(service)) {
+      this.log(service, `${service.fullName}: Start request repeated too quickly.`);
       this.fail(service, 'exit-code');
     } else this.start(service);
   }
 
-  /** A unit that ends again and again is left alone after a while (StartLimitBurst). */
-  private isTooOften({ unit: { startLimit }, recentStarts }: Service): boolean {
+  /**
+   * Whether a service has restarted too often and must not be restarted again (StartLimitBurst).
+   */
+  private exceedsStartLimit({ unit: { startLimit }, recentStarts }: Service): boolean {
     if (startLimit === undefined || startLimit.withinMs === 0) return false;
     const { now } = this.machine.site;
     recentStarts.push(now);
@@ -199,18 +203,18 @@ export class Systemd {
     return recentStarts.length >= startLimit.burst;
   }
 
-  /** A file of variables is missing: it does not come to a process. */
-  private refuse(service: Service): void {
+  /** Fails a service whose environment file is missing. No process is started. */
+  private failMissingEnvironment(service: Service): void {
     const missing = 'No such file or directory';
-    this.note(service, `${service.fullName}: Failed to load environment files: ${missing}`);
-    this.note(service, `${service.fullName}: Failed to run 'start' task: ${missing}`);
+    this.log(service, `${service.fullName}: Failed to load environment files: ${missing}`);
+    this.log(service, `${service.fullName}: Failed to run 'start' task: ${missing}`);
     this.fail(service, 'resources');
   }
 
   private fail(service: Service, result: string): void {
     const { fullName, unit } = service;
-    this.note(service, `${fullName}: Failed with result '${result}'.`);
-    this.note(service, `Failed to start ${fullName} - ${unit.description}.`);
+    this.log(service, `${fullName}: Failed with result '${result}'.`);
+    this.log(service, `Failed to start ${fullName} - ${unit.description}.`);
     service.result = result;
     this.enter(service, 'failed');
   }
@@ -219,9 +223,9 @@ export class Systemd {
     return [...this.machine.processes.values()].filter(({ container }) => container !== undefined);
   }
 
-  private lookAgain(): void {
+  private scheduleShutdownCheck(): void {
     const event: SystemdEvent = { type: 'shutdown' };
-    this.machine.site.after(shutdownLookMs, this.address, event);
+    this.machine.site.after(shutdownPollMs, this.address, event);
   }
 
   private finishShutdown(): void {
@@ -230,18 +234,18 @@ export class Systemd {
     const isQuiet =
       this.inContainers().length === 0 &&
       [...this.services.values()].every(({ process }) => process?.isRunning !== true);
-    if (!isQuiet && machine.site.now < shutdown.killAt) return this.lookAgain();
+    if (!isQuiet && machine.site.now < shutdown.killAt) return this.scheduleShutdownCheck();
     machine.switchOff();
-    if (shutdown.ending === 'reboot') machine.powerUp();
+    if (shutdown.mode === 'reboot') machine.powerUp();
   }
 
   private boot(): void {
     const { files } = this.machine;
-    // A disk may come with what a boot has left there.
+    // A disk may already contain the kernel's state from a boot.
     if (files.read(swapsPath) === undefined) startKernel(this.machine);
     this.machine.spawn({ program: init, args: ['/sbin/init'], isInit: true });
     this.reload();
-    for (const name of wantedUnits(this.machine.files)) this.find(name);
+    for (const name of enabledUnits(this.machine.files)) this.find(name);
     for (const service of this.services.values()) {
       service.restarts = 0;
       if (service.isEnabled) this.start(service);
@@ -252,8 +256,8 @@ export class Systemd {
     clearKernelState(this.machine.files);
     this.shutdown = undefined;
     for (const service of this.services.values()) {
-      for (const ticket of [service.restartTicket, service.stopTicket]) {
-        if (ticket !== undefined) this.machine.site.cancel(ticket);
+      for (const timer of [service.restartTimer, service.stopTimer]) {
+        if (timer !== undefined) this.machine.site.cancel(timer);
       }
       service.process = undefined;
       service.state = 'inactive';
@@ -264,8 +268,8 @@ export class Systemd {
   private ended(service: Service, process: Process): void {
     if (!this.machine.isOn || service.process !== process) return;
     const { unit } = service;
-    this.machine.site.cancel(service.stopTicket ?? neverTicket);
-    const wasAsked = service.state === 'deactivating';
+    this.machine.site.cancel(service.stopTimer ?? noTimer);
+    const wasStopped = service.state === 'deactivating';
     const code = process.exitCode ?? 0;
     const isKilled = process.endedBy !== undefined;
     const isClean =
@@ -283,30 +287,30 @@ export class Systemd {
         `(code=${isKilled ? 'killed' : 'exited'}, ${isKilled ? 'signal' : 'status'}=` +
         `${isKilled ? (process.endedBy ?? '').slice(3) : status})`,
     };
-    if (wasAsked) {
-      this.note(service, `${service.fullName}: Deactivated successfully.`);
-      this.note(service, `Stopped ${service.fullName} - ${unit.description}.`);
+    if (wasStopped) {
+      this.log(service, `${service.fullName}: Deactivated successfully.`);
+      this.log(service, `Stopped ${service.fullName} - ${unit.description}.`);
       this.enter(service, 'inactive');
       service.stopped.splice(0).forEach((stopped) => stopped());
       return;
     }
     if (isClean && unit.isOneshot)
-      this.note(service, `Finished ${service.fullName} - ${unit.description}.`);
+      this.log(service, `Finished ${service.fullName} - ${unit.description}.`);
     if (isClean && unit.remainsAfterExit) return;
     if (!isClean || isKilled) {
-      this.note(
+      this.log(
         service,
         `${service.fullName}: Main process exited, ` +
           `code=${isKilled ? 'killed' : 'exited'}, status=${status}`,
       );
     }
     if (!isClean) {
-      this.note(
+      this.log(
         service,
         `${service.fullName}: Failed with result ` + `'${isKilled ? 'signal' : 'exit-code'}'.`,
       );
     } else {
-      this.note(service, `${service.fullName}: Deactivated successfully.`);
+      this.log(service, `${service.fullName}: Deactivated successfully.`);
     }
     const restarts =
       unit.restart === 'always' ||
@@ -316,7 +320,7 @@ export class Systemd {
     if (!restarts) return this.enter(service, isClean ? 'inactive' : 'failed');
     this.enter(service, 'activating');
     const event: SystemdEvent = { type: 'restart', unit: unit.name };
-    service.restartTicket = this.machine.site.after(unit.restartSec * 1000, this.address, event);
+    service.restartTimer = this.machine.site.after(unit.restartSec * 1000, this.address, event);
   }
 
   private enter(service: Service, state: ActiveState): void {
@@ -337,7 +341,7 @@ export class Systemd {
     });
   }
 
-  private note(service: Service, text: string): void {
+  private log(service: Service, text: string): void {
     this.append(service, { source: 'systemd', pid: 1, text });
   }
 
@@ -363,21 +367,21 @@ export class Systemd {
   }
 }
 
-/** Stands for no ticket: calling it off does nothing. */
-const neverTicket: TimerHandle = { at: 0, origin: 0, seq: 0, site: 0, to: -1, event: undefined };
+/** A placeholder timer. Cancelling it does nothing. */
+const noTimer: TimerHandle = { at: 0, origin: 0, seq: 0, site: 0, to: -1, event: undefined };
 
 const managers = new WeakMap<Machine, Systemd>();
 
 /**
- * Gives a machine its process 1; what is enabled starts at every boot.
- * @param own units besides those whose files lie on the disk.
+ * Installs systemd on a machine. Enabled units start at every boot.
+ * @param own units in addition to those on the disk.
  */
 export function installSystemd(machine: Machine, own: readonly Unit[] = []): Systemd {
-  obeySysrq(machine);
+  installSysrq(machine);
   const systemd = new Systemd(machine, own);
   managers.set(machine, systemd);
   return systemd;
 }
 
-/** The machine's process 1, if it has one. */
+/** Returns the machine's systemd, if it has one. */
 export const systemdOf = (machine: Machine): Systemd | undefined => managers.get(machine);

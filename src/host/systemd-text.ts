@@ -20,8 +20,10 @@ export function journalTime(ms: number): string {
   return `${months[month - 1]} ${two(day)} ${two(hour)}:${two(minute)}:${two(second)}`;
 }
 
-/** `3s`, `1min 20s`, `2h 5min`, `3 days`: systemd's format_timestamp_relative. */
-export function since(ms: number): string {
+/**
+ * Formats a duration as `3s`, `1min 20s`, `2h 5min` or `3 days`, like format_timestamp_relative.
+ */
+export function relativeTime(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   if (seconds < 60) return `${seconds}s`;
   if (seconds < 3_600) {

@@ -77,19 +77,19 @@ test.each([
   ['systemctl kill kubelet', 'code=killed, signal=TERM'],
   ['systemctl kill -s KILL kubelet', 'code=killed, signal=KILL'],
   ['systemctl kill --signal=SIGKILL kubelet', 'code=killed, signal=KILL'],
-])('%s', (line, end) => {
+])('%s sends the signal', (line, end) => {
   const { run } = rig([unit('kubelet')]);
   expect(run(line)).toEqual({ text: '', code: 0 });
   expect(run('systemctl status kubelet').text).toContain(`Main PID: 2 (${end})`);
 });
 
-test('boot starts what is enabled, and nothing else', () => {
+test('a boot starts only the enabled units', () => {
   const { run } = rig([unit('kubelet'), unit('extra', { isEnabled: false })]);
   expect(run('systemctl is-active kubelet')).toEqual({ text: 'active\n', code: 0 });
   expect(run('systemctl is-active extra')).toEqual({ text: 'inactive\n', code: 3 });
 });
 
-test('status of what runs', () => {
+test('shows the status of a running unit', () => {
   const { run } = rig([unit('kubelet')]);
   expect(run('systemctl status kubelet').text).toMatchInlineSnapshot(`
     "● kubelet.service - The kubelet daemon
@@ -105,7 +105,7 @@ test('status of what runs', () => {
   `);
 });
 
-test('stop, start, restart', () => {
+test('stops, starts and restarts a unit', () => {
   const { run, systemd } = rig([unit('kubelet')]);
   const first = systemd.find('kubelet')?.process?.pid;
   expect(run('systemctl stop kubelet').code).toBe(0);
@@ -145,7 +145,7 @@ test.each([
   expect(run('systemctl is-active frail').text).toBe(state);
 });
 
-test('what is disabled stays down after a boot', () => {
+test('a disabled unit stays inactive after a reboot', () => {
   const { run, machine, shard } = rig([unit('kubelet')]);
   expect(run('systemctl disable kubelet').text).toBe(
     'Removed "/etc/systemd/system/multi-user.target.wants/kubelet.service".\n',
@@ -156,7 +156,7 @@ test('what is disabled stays down after a boot', () => {
   expect(run('systemctl is-active kubelet').text).toBe('inactive\n');
 });
 
-test('unit files, their drop-ins and variables; what changes counts after a daemon-reload', () => {
+test('reads unit files, drop-ins and variables, and applies changes after a daemon-reload', () => {
   const { run, machine, shard } = rig([]);
   machine.programs = new Map([['demo', daemon('demo')]]);
   const { files } = machine;
@@ -194,7 +194,7 @@ test('unit files, their drop-ins and variables; what changes counts after a daem
   );
 });
 
-test('a unit that is not there', () => {
+test('reports a unit that does not exist', () => {
   const { run } = rig([]);
   expect(run('systemctl status nope')).toEqual({
     text: 'Unit nope.service could not be found.\n',
@@ -206,7 +206,7 @@ test('a unit that is not there', () => {
   });
 });
 
-test('the journal: the last lines, and those to come', () => {
+test('journalctl shows the last lines and follows new ones', () => {
   const { machine, shard, systemd } = rig([unit('kubelet')]);
   let text = '';
   const sink = {

@@ -1,4 +1,4 @@
-/** systemd: units that start at boot and again when they fail, journals, and its commands. */
+/** systemd: units that start at boot and restart on failure, their journals, and its commands. */
 import { journalctl } from './journalctl.ts';
 import type { Program } from './program.ts';
 import { shutdownPrograms } from './shutdown.ts';
@@ -7,9 +7,9 @@ import { serviceCommand, systemctl } from './systemctl.ts';
 export { installSystemd, Systemd, systemdOf } from './systemd-manager.ts';
 export type { JournalLine, Service } from './service.ts';
 export type { Unit } from './unit.ts';
-export { packagedUnits, want } from './unit-file.ts';
+export { packagedUnits, setUnitEnabled } from './unit-file.ts';
 
-/** The commands, to be put on every machine that has systemd. */
+/** The commands to install on every machine that has systemd. */
 export const systemdPrograms: readonly Program[] = [
   systemctl,
   serviceCommand,

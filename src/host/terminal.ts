@@ -1,28 +1,29 @@
 import { Inbox } from './inbox.ts';
 import type { Process, OutputSink } from './process.ts';
 
-/** What a process may know of the terminal that it is attached to. */
+/** The state of a terminal, as the attached processes see it. */
 export interface Tty {
   columns: number;
-  /** Lines that it shows; 24 where nobody said. */
+  /** The number of rows. The default is 24. */
   rows?: number;
-  /** What Ctrl-C interrupts; the shell sets it for each job. */
+  /** The processes that Ctrl-C interrupts. The shell sets them for each job. */
   foreground: readonly Process[];
   /** True while a shell waits for a command on it. */
   isAtPrompt: boolean;
-  /** With what the last command ended, as the shell says before it prompts again: its `$?`. */
+  /** The exit code of the last command (`$?`). The shell sets it before each prompt. */
   status?: number;
 }
 
 /** Ctrl-C: SIGINT to the foreground job. */
 export function interrupt(tty: Tty): void {
-  for (const process of groupOf(tty.foreground)) process.kill('SIGINT');
+  for (const process of processGroupOf(tty.foreground)) process.kill('SIGINT');
 }
 
-/** Processes with all that they have started: a job, as a process group is one. */
-export function groupOf(processes: readonly Process[]): readonly Process[] {
+/** Returns the processes with all their descendants, like a process group. */
+export function processGroupOf(processes: readonly Process[]): readonly Process[] {
   const group = new Set(processes.filter(({ isRunning }) => isRunning));
-  // Children come after their parents in the table; what a shell starts as jobs is not its own.
+  // Children follow their parents in the table. The jobs of an interactive shell are separate
+  // groups.
   for (const process of processes[0]?.machine.processes.values() ?? []) {
     const { parent } = process;
     if (parent !== undefined && group.has(parent) && !parent.hasJobControl) group.add(process);
@@ -31,8 +32,8 @@ export function groupOf(processes: readonly Process[]): readonly Process[] {
 }
 
 /**
- * A terminal with its line discipline: lines typed are echoed and become standard input; what is
- * printed becomes its text. Lines come whole (whoever shows the terminal edits them).
+ * A terminal with its line discipline: typed lines are echoed and become standard input, and output
+ * is passed to `show`. Lines arrive whole, because the page does the line editing.
  */
 export class Terminal implements Tty, OutputSink {
   columns: number;
@@ -44,7 +45,7 @@ export class Terminal implements Tty, OutputSink {
   private isPrompting = false;
   private hasPrompted = false;
 
-  /** @param prompted is told when a shell starts and stops to wait for a command. */
+  /** @param prompted called when a shell starts or stops waiting for a command. */
   constructor(
     columns: number,
     show: (text: string) => void,
@@ -64,7 +65,7 @@ export class Terminal implements Tty, OutputSink {
     this.isPrompting = isAtPrompt;
     this.hasPrompted ||= isAtPrompt;
     this.prompted(isAtPrompt);
-    // What was typed ahead was echoed where it was typed; the prompt shows it again as its own.
+    // Type-ahead was already echoed when it was typed. The prompt shows it again.
     const ahead = isAtPrompt ? this.input.next : undefined;
     if (ahead !== undefined) this.show(ahead);
   }
@@ -79,8 +80,8 @@ export class Terminal implements Tty, OutputSink {
   }
 
   /**
-   * A line was typed, and Enter. Before a shell's first prompt there is nothing to echo it on. Of
-   * several that come at once a waiting shell has them all: it shows each when its turn comes.
+   * Handles typed lines. Nothing is echoed before the shell's first prompt. If several lines arrive
+   * at a prompt, only the first is echoed now, and each later one at its own prompt.
    */
   line(text: string): void {
     const lines = text.split('\n');
@@ -95,7 +96,7 @@ export class Terminal implements Tty, OutputSink {
     interrupt(this);
   }
 
-  /** Ctrl-D on an empty line: an empty read, which programs take for the end. */
+  /** Ctrl-D on an empty line: an empty read, which programs treat as end of file. */
   endOfFile(): void {
     this.input.push('');
   }

@@ -1,4 +1,4 @@
-/** A machine of its own on a shard of its own, for tests that need no network. */
+/** A single machine on its own shard, for tests that need no network. */
 import { Shard } from '../kernel/index.ts';
 import type { FileTable } from './files.ts';
 import { Machine } from './machine.ts';
@@ -16,7 +16,10 @@ const noNetwork: NetNamespace = {
   release: () => undefined,
 };
 
-export function loneMachine(disk: FileTable = {}, seed = 1): { shard: Shard; machine: Machine } {
+export function standaloneMachine(
+  disk: FileTable = {},
+  seed = 1,
+): { shard: Shard; machine: Machine } {
   const plan = { seed, sites: ['box'], lookahead: 0.25, epoch: Date.UTC(2026, 0, 1) };
   const shard = new Shard(
     plan,

@@ -1,31 +1,32 @@
 /**
- * Unit files and their drop-ins, as systemd.unit(5), systemd.service(5) and systemd.exec(5) describe
- * them. Simplified: services only; of a section's settings those that a node's units use.
+ * Unit files and their drop-ins, as systemd.unit(5), systemd.service(5) and systemd.exec(5)
+ * describe them. Simplified: systemd supports only service units, and only the settings that a
+ * node's units use.
  */
 import type { Files } from './files.ts';
 
-/** Where unit files lie; what comes first hides what comes later. */
+/** The unit search path. Earlier folders take precedence. */
 const unitFolders = ['/etc/systemd/system', '/run/systemd/system', '/usr/lib/systemd/system'];
-const wanted = '/etc/systemd/system/multi-user.target.wants';
+const wantsFolder = '/etc/systemd/system/multi-user.target.wants';
 
 /** Where packages put their units. */
 export const packagedUnits = '/usr/lib/systemd/system';
 
 /** The files that a unit was read from. */
 export interface UnitSource {
-  /** The unit file, or '' where only systemd knows it. */
+  /** The unit file's path, or '' if the unit has no file. */
   readonly path: string;
   readonly dropIns: readonly string[];
-  /** Which state of them was read. */
+  /** A fingerprint of the files' paths and modification times. */
   readonly version: string;
-  /** Somebody linked it to /dev/null. */
+  /** Whether the unit is linked to /dev/null. */
   readonly isMasked: boolean;
 }
 
 /** Section and name of a setting (`Service.ExecStart`) → its values, in order. */
-export type Settings = ReadonlyMap<string, readonly string[]>;
+export type UnitSettings = ReadonlyMap<string, readonly string[]>;
 
-/** Where a unit's files are now; undefined when there is no such unit. */
+/** Locates a unit's files. Returns undefined if there is no such unit. */
 export function findUnit(files: Files, fullName: string): UnitSource | undefined {
   const path = unitFolders
     .map((folder) => `${folder}/${fullName}`)
@@ -45,8 +46,8 @@ export function findUnit(files: Files, fullName: string): UnitSource | undefined
   return { path, dropIns: ordered, version, isMasked };
 }
 
-/** The settings of a unit file and its drop-ins, one after the other. */
-export function readSettings(files: Files, { path, dropIns }: UnitSource): Settings {
+/** Reads the settings of a unit file and then of its drop-ins. */
+export function readSettings(files: Files, { path, dropIns }: UnitSource): UnitSettings {
   const settings = new Map<string, readonly string[]>();
   for (const at of [path, ...dropIns]) {
     let section = '';
@@ -60,14 +61,14 @@ export function readSettings(files: Files, { path, dropIns }: UnitSource): Setti
       const equals = text.indexOf('=');
       const key = `${section}.${text.slice(0, equals).trim()}`;
       const value = text.slice(equals + 1).trim();
-      // An empty one takes back what was said before.
+      // An empty value resets the list.
       settings.set(key, value === '' ? [] : [...(settings.get(key) ?? []), value]);
     }
   }
   return settings;
 }
 
-/** The words of a line; quotes hold some together. */
+/** Splits a line into words, respecting quotes. */
 export function unitWords(line: string): string[] {
   const words = line.matchAll(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+/gs);
   return [...words].map(([word]) =>
@@ -77,7 +78,7 @@ export function unitWords(line: string): string[] {
   );
 }
 
-/** The variables of an `Environment=` or of an environment file's lines. */
+/** Parses the `NAME=value` words of an `Environment=` setting or an environment file. */
 export function readVariables(words: readonly string[]): Map<string, string> {
   const variables = new Map<string, string>();
   for (const word of words) {
@@ -87,7 +88,7 @@ export function readVariables(words: readonly string[]): Map<string, string> {
   return variables;
 }
 
-/** An environment file: a variable a line, quoted or not. */
+/** Parses an environment file: one variable on each line, optionally quoted. */
 export const readEnvironmentFile = (text: string): Map<string, string> =>
   readVariables(
     text
@@ -102,7 +103,7 @@ export const readEnvironmentFile = (text: string): Map<string, string> =>
       }),
   );
 
-/** `$NAME` alone is as many words as its value has; `${NAME}` stands inside a word. */
+/** Expands variables. A word `$NAME` is split into words; `${NAME}` is replaced within a word. */
 export function expandWords(
   words: readonly string[],
   variables: ReadonlyMap<string, string>,
@@ -121,24 +122,24 @@ export function expandWords(
   return { words: expanded, unset: [...unset].sort() };
 }
 
-/** Whether it starts at boot. */
-export const isWanted = (files: Files, fullName: string): boolean =>
-  files.entry(`${wanted}/${fullName}`) !== undefined;
+/** Whether a unit starts at boot. */
+export const isUnitEnabled = (files: Files, fullName: string): boolean =>
+  files.entry(`${wantsFolder}/${fullName}`) !== undefined;
 
-/** Who starts at boot, by full name. */
-export const wantedUnits = (files: Files): readonly string[] =>
-  (files.list(wanted) ?? []).filter((name) => name.endsWith('.service'));
+/** Returns the full names of the units that start at boot. */
+export const enabledUnits = (files: Files): readonly string[] =>
+  (files.list(wantsFolder) ?? []).filter((name) => name.endsWith('.service'));
 
-/** Lets a unit start at boot, or no longer; returns the link that came or went. */
-export function want(files: Files, fullName: string, isWantedNow: boolean): string {
-  const link = `${wanted}/${fullName}`;
-  files.makeDirectory(wanted);
-  if (isWantedNow) files.link(link, findUnit(files, fullName)?.path ?? '');
+/** Enables or disables a unit. Returns the link that was created or removed. */
+export function setUnitEnabled(files: Files, fullName: string, isEnabled: boolean): string {
+  const link = `${wantsFolder}/${fullName}`;
+  files.makeDirectory(wantsFolder);
+  if (isEnabled) files.link(link, findUnit(files, fullName)?.path ?? '');
   else files.remove(link);
   return link;
 }
 
-/** `5min 20s`, `100ms`, `10`: a time span in ms. */
+/** Parses a time span such as `5min 20s`, `100ms` or `10` to ms. */
 export function timeSpan(text: string | undefined, byDefault: number): number {
   if (text === undefined) return byDefault;
   if (text === 'infinity') return Infinity;

@@ -1,16 +1,16 @@
-/** What `systemctl status` says of a unit, in the layout of systemd 255. */
+/** The output of `systemctl status`, in the layout of systemd 255. */
 import { journalText } from './journalctl.ts';
 import type { Service } from './service.ts';
 import type { Systemd } from './systemd-manager.ts';
-import { since, statusTime } from './systemd-text.ts';
+import { relativeTime, statusTime } from './systemd-text.ts';
 
-/** Whether it starts at boot, in a word. */
+/** Returns `enabled`, `disabled` or `masked`. */
 export function enabledState(service: Service): string {
   if (service.unit.source?.isMasked) return 'masked';
   return service.isEnabled ? 'enabled' : 'disabled';
 }
 
-/** Drop-ins, those of a folder in one line. */
+/** Formats the drop-ins, grouped by folder. */
 function dropInLines(paths: readonly string[]): string[] {
   const folders = new Map<string, string[]>();
   for (const path of paths) {
@@ -24,16 +24,16 @@ function dropInLines(paths: readonly string[]): string[] {
   ]);
 }
 
-/** In a word, how its last run failed. */
+/** Returns systemd's result word for a failed last run. */
 function resultOf({ lastExit, result }: Service): string | undefined {
   if (result !== undefined) return result;
-  // Whom these end has ended well.
+  // These signals count as a clean exit.
   if (/signal=(HUP|INT|PIPE|TERM)/.test(lastExit?.text ?? '')) return undefined;
   if (lastExit?.text.includes('killed')) return 'signal';
   return lastExit?.code === 0 ? undefined : 'exit-code';
 }
 
-/** What `systemctl status` shows of a unit. */
+/** Formats the status of a service. */
 export function statusText(systemd: Systemd, service: Service): string {
   const { unit, state } = service;
   const { machine } = systemd;
@@ -42,7 +42,7 @@ export function statusText(systemd: Systemd, service: Service): string {
     state === 'active' ? '●' : state === 'failed' ? '×' : state === 'activating' ? '●' : '○';
   const result = resultOf(service);
   const what = {
-    active: service.remains ? 'active (exited)' : 'active (running)',
+    active: service.isActiveExited ? 'active (exited)' : 'active (running)',
     inactive: 'inactive (dead)',
     failed: `failed (Result: ${result})`,
     activating: `activating (auto-restart)${result === undefined ? '' : ` (Result: ${result})`}`,
@@ -50,10 +50,10 @@ export function statusText(systemd: Systemd, service: Service): string {
   }[state];
   const enabled = enabledState(service);
   const path = unit.source?.path ?? `/usr/lib/systemd/system/${service.fullName}`;
-  // Red Hat's family starts nothing by itself but what its installer has brought.
-  const isLeftOff =
+  // Red Hat's presets disable every service except those that the installer adds.
+  const isPresetDisabled =
     machine.files.stat('/etc/redhat-release') && !/^(sshd|firewalld)$/.test(unit.name);
-  const preset = isLeftOff ? 'disabled' : 'enabled';
+  const preset = isPresetDisabled ? 'disabled' : 'enabled';
   const loaded = unit.source?.isMasked
     ? `masked (Reason: Unit ${service.fullName} is masked.)`
     : `loaded (${path}; ${enabled}; preset: ${preset})`;
@@ -62,7 +62,7 @@ export function statusText(systemd: Systemd, service: Service): string {
     `     Loaded: ${loaded}`,
     ...dropInLines(unit.source?.dropIns ?? []),
     `     Active: ${what} since ${statusTime(service.changedAt)}; ` +
-      `${since(machine.site.clock - service.changedAt)} ago`,
+      `${relativeTime(machine.site.clock - service.changedAt)} ago`,
     ...(unit.documentation ?? []).map(
       (page, i) => `${i === 0 ? '       Docs:' : '            '} ${page}`,
     ),

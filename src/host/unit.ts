@@ -1,4 +1,4 @@
-/** What systemd knows of a service: out of its files, or as the world gave it. */
+/** The definition of a systemd service, read from its files or provided by the world. */
 import type { Files } from './files.ts';
 import { defaultPath } from './login.ts';
 import type { Machine } from './machine.ts';
@@ -15,36 +15,36 @@ import {
   unitWords,
 } from './unit-file.ts';
 
-/** When it is started again by itself, by how it ended. */
-export type Restart = 'always' | 'on-failure' | 'on-success' | 'on-abnormal' | 'no';
+/** The `Restart=` policy. */
+export type RestartPolicy = 'always' | 'on-failure' | 'on-success' | 'on-abnormal' | 'no';
 
-/** What a unit says. Times in seconds. */
+/** A service unit's settings. Times are in seconds. */
 export interface Unit {
-  /** Without `.service`. */
+  /** The name without `.service`. */
   readonly name: string;
   readonly description: string;
   readonly documentation?: readonly string[];
-  /** What runs; without it, what the first word of `args` is on the disk. */
+  /** The program to run. By default, `args[0]` is looked up on the disk. */
   readonly program?: Program;
-  /** ExecStart, as it is written. */
+  /** The words of ExecStart, before expansion. */
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** Files of variables; a `-` before one: it may be missing. */
+  /** The EnvironmentFile paths. A leading `-` means that the file may be missing. */
   readonly environmentFiles?: readonly string[];
   /** Units that are started before it. */
   readonly wants?: readonly string[];
-  /** It has an ExecReload, which is taken to send SIGHUP. */
+  /** Whether it has an ExecReload, which is assumed to send SIGHUP. */
   readonly canReload?: boolean;
-  /** `Type=oneshot`: who starts it waits until it has ended. */
+  /** `Type=oneshot`: `systemctl start` waits until the process exits. */
   readonly isOneshot?: boolean;
-  /** It counts as active when it has ended well; to stop it then is to run its ExecStop. */
+  /** Whether it stays active after a clean exit. Stopping it then runs its ExecStop. */
   readonly remainsAfterExit?: boolean;
   readonly stopArgs?: readonly string[];
-  readonly restart: Restart;
+  readonly restart: RestartPolicy;
   readonly restartSec: number;
-  /** So many starts by itself within the time, and it is left alone. */
+  /** After `burst` automatic restarts within this time, it is not restarted again. */
   readonly startLimit?: { readonly burst: number; readonly withinMs: number };
-  /** Of a unit without files: whether it starts at boot. */
+  /** For a unit without files, whether it starts at boot. */
   readonly isEnabled?: boolean;
   readonly source?: UnitSource;
 }
@@ -53,7 +53,7 @@ export interface Unit {
 const restartMs = 100;
 const startLimit = { burst: 5, withinMs: 10_000 };
 
-/** Reads a unit's files; undefined when there are none. */
+/** Reads a unit's files. Returns undefined if there are none. */
 export function loadUnit(files: Files, name: string): Unit | undefined {
   const source = findUnit(files, `${name}.service`);
   if (source === undefined) return undefined;
@@ -77,7 +77,7 @@ export function loadUnit(files: Files, name: string): Unit | undefined {
     isOneshot: last('Service.Type') === 'oneshot',
     remainsAfterExit: /^(yes|true|on|1)$/.test(last('Service.RemainAfterExit') ?? ''),
     stopArgs: unitWords(last('Service.ExecStop') ?? ''),
-    restart: (last('Service.Restart') ?? 'no') as Restart,
+    restart: (last('Service.Restart') ?? 'no') as RestartPolicy,
     restartSec: timeSpan(last('Service.RestartSec'), restartMs) / 1_000,
     startLimit: {
       burst: Number(burst ?? startLimit.burst),
@@ -86,17 +86,20 @@ export function loadUnit(files: Files, name: string): Unit | undefined {
   };
 }
 
-/** What a unit comes to when it is started. */
-export interface Start {
+/** The resolved command that starts a unit. */
+export interface StartCommand {
   readonly program: Program;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>> | undefined;
-  /** What systemd's child writes into the journal before it becomes the program. */
-  readonly told?: string;
+  /** A warning that systemd's child logs before it executes the program. */
+  readonly warning?: string;
 }
 
-/** What is to run now; or, as a text, which of its files of variables is not there. */
-export function startOf(machine: Machine, unit: Unit): Start | string {
+/**
+ * Resolves a unit's command. Returns the path of a missing environment file instead, if there is
+ * one.
+ */
+export function resolveStartCommand(machine: Machine, unit: Unit): StartCommand | string {
   const { args, env, program } = unit;
   if (program !== undefined) return { program, args, env };
   const { files } = machine;
@@ -114,12 +117,20 @@ export function startOf(machine: Machine, unit: Unit): Start | string {
       ? ''
       : `${unit.name}.service: Referenced but unset environment variable evaluates to an empty ` +
         `string: ${unset.join(', ')}`;
-  const start = typeof found === 'string' ? failing(unit, words[0] ?? '', found) : found;
-  return { ...start, env: Object.fromEntries(variables), ...(told === '' ? {} : { told }) };
+  const start = typeof found === 'string' ? failedExec(unit, words[0] ?? '', found) : found;
+  return {
+    ...start,
+    env: Object.fromEntries(variables),
+    ...(told === '' ? {} : { warning: told }),
+  };
 }
 
-/** systemd's own child, which cannot become what it should: its last words, and code 203. */
-function failing({ name }: Unit, path: string, problem: string): Pick<Start, 'program' | 'args'> {
+/** Returns a stand-in for systemd's child when exec fails: it logs the error and exits with 203. */
+function failedExec(
+  { name }: Unit,
+  path: string,
+  problem: string,
+): Pick<StartCommand, 'program' | 'args'> {
   const why = problem.endsWith('permission denied')
     ? 'Permission denied'
     : 'No such file or directory';

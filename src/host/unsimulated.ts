@@ -1,10 +1,10 @@
 /**
- * Programs that the real system has and that are not simulated. Who misses one is told so, and does not
- * look for a mistake of their own.
+ * Programs that the real system has but Kubarium does not simulate. A user who runs one is told so,
+ * and does not have to look for a typo.
  */
 import type { Files } from './files.ts';
 
-/** What busybox has in Docker's image and in Alpine. */
+/** The busybox applets in Docker's image and in Alpine. */
 const applets = (): string =>
   `addgroup adduser arping base32 blkid blockdev brctl bunzip2 bzcat bzip2 cal chattr chpasswd cpio crond crontab
   cryptpw dc delgroup deluser dmesg dnsdomainname dos2unix factor fdisk findfs flock fsck fuser getopt getty
@@ -15,7 +15,7 @@ const applets = (): string =>
   ssl_client su sum swapoff swapon syslogd traceroute6 tree udhcpc umount unix2dos unlzma unshare unxz unzip
   uudecode uuencode who whois xzcat`;
 
-/** What is essential to Debian and Ubuntu, and so is in the slimmest of their images. */
+/** The essential programs of Debian and Ubuntu, which even their slim images have. */
 const essentials = (): string =>
   `apt-cache apt-mark b2sum base32 basenc blkid chage chpasswd chrt csplit dash diff3 dir dircolors dmesg
   dpkg dpkg-deb dpkg-query factor findmnt flock fmt getconf getopt gpasswd groupadd groupdel groups hostid
@@ -24,22 +24,22 @@ const essentials = (): string =>
   setsid sha224sum sha384sum sha512sum shred su sum taskset tput tsort umount unexpand unshare update-alternatives
   useradd userdel usermod users vdir whereis who zdiff zgrep`;
 
-/** What a server's Linux has besides. */
+/** The additional programs of a Linux server. */
 const serverTools = (): string =>
   `bzip2 cloud-init dmidecode ed ethtool fdisk file fuser htop iostat logrotate lsattr lshw lsof lspci lvs
   mkfs mpstat mtr netplan networkctl nft parted patch pmap pstree resolvectl rsync sar screen sftp
   ssh-add ssh-agent ssh-copy-id ssh-keyscan strace systemd-analyze systemd-cgls systemd-cgtop systemd-run tmux
   tracepath unxz vmstat w xz zstd`;
 
-/** Whether the real counterpart of a machine, or of a container with these files, has a program. */
+/** Whether the real machine, or the real container with these files, would have the program. */
 export function isUnsimulated(files: Files, name: string, isContainer: boolean): boolean {
   const isThere = (path: string) => files.stat(path) !== undefined;
-  // An image without a shell has nothing but its own program.
+  // An image without a shell has only its own program.
   if (!isThere('/bin/sh')) return false;
   const ofImage = isThere('/bin/ash') ? applets() : essentials();
   return (isContainer ? ofImage : `${essentials()} ${serverTools()}`).split(/\s+/).includes(name);
 }
 
-/** What is said of such a program. */
-export const unsimulated = (name: string): string =>
+/** Returns the message for such a program. */
+export const unsimulatedMessage = (name: string): string =>
   `The real system has ${name}; Kubarium does not simulate it.`;

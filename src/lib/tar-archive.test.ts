@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { bytesOf, textOf } from '../kernel/bytes.ts';
-import { loneMachine } from '../host/testing.ts';
+import { standaloneMachine } from '../host/testing.ts';
 import { commands } from '../shell/commands/index.ts';
 import { inboxOf } from '../shell/streams.ts';
 import { readTar, type TarEntry, writeTar } from './tar-archive.ts';
@@ -44,7 +44,7 @@ test('returns undefined for a truncated or invalid archive', () => {
 
 /** Runs a command on a single machine and returns its output, exit code and files. */
 function run(args: readonly string[], stdin = '', disk: Record<string, string> = {}) {
-  const { shard, machine } = loneMachine({ '/tmp/keep': '', ...disk });
+  const { shard, machine } = standaloneMachine({ '/tmp/keep': '', ...disk });
   let [out, err] = ['', ''];
   const process = machine.spawn({
     program: commands.find(({ name }) => name === args[0])!,

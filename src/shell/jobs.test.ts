@@ -1,7 +1,7 @@
 /** Job control on a terminal, compared with bash's output. */
 import { expect, it } from 'vitest';
 import { Terminal, executable } from '../host/index.ts';
-import { loneMachine } from '../host/testing.ts';
+import { standaloneMachine } from '../host/testing.ts';
 import { commands } from './commands/index.ts';
 import { shell } from './shell.ts';
 
@@ -19,7 +19,7 @@ const disk = Object.fromEntries(
  * `.
  */
 function typed(...lines: readonly string[]): string {
-  const { shard, machine } = loneMachine(disk);
+  const { shard, machine } = standaloneMachine(disk);
   machine.programs = programs;
   let shown = '';
   const terminal = new Terminal(80, (text) => (shown += text));

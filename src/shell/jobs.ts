@@ -2,7 +2,7 @@
  * The job control builtins. Follows POSIX.1-2017, 2.9.3.1 and 2.11, with bash's output. Jobs are
  * never stopped, because the terminal has no Ctrl-Z.
  */
-import { type Signal, groupOf, select, signalNumbers } from '../host/index.ts';
+import { type Signal, processGroupOf, select, signalNumbers } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { waitForForeground } from './children.ts';
 import type { Interpreter } from './interpreter.ts';
@@ -10,7 +10,7 @@ import { type Job, isRunning, lastProcess } from './job-table.ts';
 
 /** Sends a signal to a job's process group. */
 export function signalJob({ processes }: Job, signal: Signal): void {
-  for (const process of groupOf(processes)) process.kill(signal);
+  for (const process of processGroupOf(processes)) process.kill(signal);
 }
 
 // oxlint-disable-next-line require-yield -- builtins are coroutines, though most never wait

@@ -3,7 +3,7 @@
  * the shell prints it below the error.
  */
 import type { Process } from '../host/index.ts';
-import { isUnsimulated, unsimulated } from '../host/unsimulated.ts';
+import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
 
 function advice(): Readonly<Record<string, string>> {
   const cluster = 'There is a whole cluster here already: kubectl get nodes.';
@@ -76,9 +76,9 @@ function advice(): Readonly<Record<string, string>> {
  * Returns an alternative to a missing program, or a note that it is not simulated, if there is one.
  */
 export function adviceForMissing({ container, files }: Process, name: string): string | undefined {
-  if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name)) return unsimulated(name);
+  if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name)) return unsimulatedMessage(name);
   const isContainer = container !== undefined;
   const all = advice();
   if (!isContainer && Object.hasOwn(all, name)) return all[name];
-  return isUnsimulated(files, name, isContainer) ? unsimulated(name) : undefined;
+  return isUnsimulated(files, name, isContainer) ? unsimulatedMessage(name) : undefined;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Inbox, Terminal, executable } from '../host/index.ts';
-import { loneMachine } from '../host/testing.ts';
+import { standaloneMachine } from '../host/testing.ts';
 import { commands } from './commands/index.ts';
 import { shell } from './shell.ts';
 import { Collector } from './streams.ts';
@@ -15,7 +15,7 @@ const disk = Object.fromEntries(
 );
 
 function run(script: string): string {
-  const { shard, machine } = loneMachine({ ...disk, '/root/a.txt': 'one\ntwo\nthree\n' });
+  const { shard, machine } = standaloneMachine({ ...disk, '/root/a.txt': 'one\ntwo\nthree\n' });
   machine.programs = programs;
   const out = new Collector();
   const process = machine.spawn({
@@ -279,7 +279,7 @@ describe('scripts', () => {
 
 describe('standard input', () => {
   it('runs each command as soon as it arrives', () => {
-    const { shard, machine } = loneMachine(disk);
+    const { shard, machine } = standaloneMachine(disk);
     machine.programs = programs;
     const out = new Collector();
     const stdin = new Inbox<string>();
@@ -305,7 +305,7 @@ describe('a terminal', () => {
     text: () => string;
     run: (ms: number) => void;
   } {
-    const { shard, machine } = loneMachine({ ...disk, '/etc/hostname': 'box\n' });
+    const { shard, machine } = standaloneMachine({ ...disk, '/etc/hostname': 'box\n' });
     machine.programs = programs;
     let text = '';
     const terminal = new Terminal(80, (more) => (text += more));

@@ -12,7 +12,7 @@ import {
   ImageRegistry,
   installUsageFiles,
 } from '../host/runtime/index.ts';
-import { installSystemd, systemdPrograms, want } from '../host/systemd.ts';
+import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
 import { type ImagePrograms, workloadImages } from '../images/index.ts';
 import { redisCli } from '../images/redis.ts';
@@ -164,7 +164,7 @@ function install(
 }
 
 function installLoadBalancer(machine: Machine): void {
-  for (const unit of ['haproxy', 'ssh']) want(machine.files, `${unit}.service`, true);
+  for (const unit of ['haproxy', 'ssh']) setUnitEnabled(machine.files, `${unit}.service`, true);
   installSystemd(machine, []);
 }
 
@@ -189,7 +189,7 @@ function installNode(
   if (definition.setup !== 'bare') machine.onBoot(startUfw);
   const ofSystem = definition.system === 'rocky' ? ['firewalld', 'sshd'] : ['ssh', 'ufw'];
   const units = definition.setup === 'bare' ? ofSystem : ['containerd', 'kubelet', 'ssh'];
-  for (const unit of units) want(machine.files, `${unit}.service`, true);
+  for (const unit of units) setUnitEnabled(machine.files, `${unit}.service`, true);
   const kubeadmAddons = {
     name: 'kubeadm-addons',
     description: 'what kubeadm init creates once the control plane answers',

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { executable } from '../../src/host/index.ts';
-import { loneMachine } from '../../src/host/testing.ts';
+import { standaloneMachine } from '../../src/host/testing.ts';
 import { commands } from '../../src/shell/commands/index.ts';
 import { singleQuoted } from '../../src/shell/expand.ts';
 import { shell } from '../../src/shell/shell.ts';
@@ -39,7 +39,7 @@ function ours(line: string): string {
   const disk = Object.fromEntries(
     [...programs.keys()].map((name) => [`/usr/bin/${name}`, executable(name)]),
   );
-  const { shard, machine } = loneMachine({
+  const { shard, machine } = standaloneMachine({
     ...disk,
     '/bin/bash': executable('bash'),
     '/etc/os-release': 'ID=debian\n',

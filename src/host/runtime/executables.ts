@@ -3,7 +3,7 @@ import { programIn } from '../executable.ts';
 import { type Files, normalizePath } from '../files.ts';
 import { defaultPath } from '../login.ts';
 import type { Program } from '../program.ts';
-import { isUnsimulated, unsimulated } from '../unsimulated.ts';
+import { isUnsimulated, unsimulatedMessage } from '../unsimulated.ts';
 
 export type Programs = Readonly<Record<string, Program>>;
 
@@ -60,7 +60,7 @@ function find(
     if (typeof found !== 'string') return found;
   }
   if (isUnsimulated(files, name, true))
-    return { program: failingProgram(unsimulated(name), 127), args };
+    return { program: failingProgram(unsimulatedMessage(name), 127), args };
   return `exec: "${name}": executable file not found in $PATH`;
 }
 
@@ -86,7 +86,7 @@ function load(
   const name = programIn(entry.text);
   const added = installed.get(name ?? '');
   if (added !== undefined) return { program: added, args };
-  if (name !== undefined) return { program: failingProgram(unsimulated(name), 127), args };
+  if (name !== undefined) return { program: failingProgram(unsimulatedMessage(name), 127), args };
   if (!files.mayExecute(path)) return 'permission denied';
   const line = /^#![ \t]*([^\n]*)/.exec(entry.text)?.[1];
   if (line === undefined) return { program: failingProgram(`exec ${at}: exec format error`), args };
