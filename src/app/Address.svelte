@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Follows the address bar, sets the document's title, and loads the catalogue when it is asked for. */
   import type { LessonModule } from '../worker/protocol.ts';
-  import { fetchLesson } from './reader/fetch-lesson.ts';
-  import { closeCatalogue, followAddress, place } from './reader/place.svelte.ts';
+  import { fetchLesson } from './lesson/fetch-lesson.ts';
+  import { closeCatalogue, followAddress, place } from './lesson/place.svelte.ts';
   import { words } from './words/index.svelte.ts';
   import { world } from './world.svelte.ts';
 

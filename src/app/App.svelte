@@ -9,8 +9,8 @@
   import Dock, { heightOf, type Pane } from './Dock.svelte';
   import Keys from './Keys.svelte';
   import Notice from './Notice.svelte';
-  import { place } from './reader/place.svelte.ts';
-  import Reader from './reader/Reader.svelte';
+  import { place } from './lesson/place.svelte.ts';
+  import Reader from './layout/Reader.svelte';
   import { hasColumn, hasLessonColumn, hasRoomForEditor, hasTwoColumns, isNarrow } from './room.ts';
   import { isEmbedded } from './role.ts';
   import { applySettings, settings } from './settings.svelte.ts';
@@ -179,7 +179,7 @@
       />
       <Way />
       {#if !hasReader || !hasColumn() || isInLesson}
-        {#await import('./reader/Narration.svelte') then { default: Narration }}<Narration
+        {#await import('./narration/Narration.svelte') then { default: Narration }}<Narration
             {isPresenting}
           />{/await}
       {/if}
@@ -233,7 +233,8 @@
   {#await import('./CrashDialog.svelte') then { default: CrashDialog }}<CrashDialog />{/await}
 {/if}
 {#if world.isOpen}
-  {#await import('./reader/StoryVoice.svelte') then { default: StoryVoice }}<StoryVoice />{/await}
+  {#await import('./narration/StoryVoice.svelte') then { default: StoryVoice }}<StoryVoice
+    />{/await}
 {/if}
 <Notice onopen={(text) => dock.openEditor({ path: 'pasted.yaml', text })} />
 {#if isDropping}<div class="drop">{words.now.dropHere}</div>{/if}

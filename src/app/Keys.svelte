@@ -6,7 +6,7 @@
    */
   import { walkAreas } from './areas.ts';
   import { shell } from './console/console.svelte.ts';
-  import { moveOf } from './reader/story-keys.ts';
+  import { moveOf } from './narration/story-keys.ts';
   import { settings } from './settings.svelte.ts';
   import * as keys from './shortcuts.ts';
   import { world } from './world.svelte.ts';

@@ -30,7 +30,7 @@ async function openSession(session: SessionFile): Promise<void> {
   if (!(await world.openSession(session))) return;
   // What differs from how it was saved matters more.
   world.notice ??= { text: words.now.sessionImported, kind: 'good' };
-  if ('result' in session) await (await import('./reader/certificate.ts')).verify(session);
+  if ('result' in session) await (await import('./progress/certificate.ts')).verify(session);
 }
 
 /** A manifest or a script that was dropped on the page. */

@@ -26,7 +26,7 @@ import { download } from './download.ts';
 import { IDLE } from './idle.ts';
 import { opening } from './opening.ts';
 import { afterFile, type Notice } from './notice.ts';
-import { fetchLesson, missingLessonNotice } from './reader/fetch-lesson.ts';
+import { fetchLesson, missingLessonNotice } from './lesson/fetch-lesson.ts';
 import { lessonInAddress, showInAddress } from './session/address.ts';
 import { checkSession, isRefusal, lessonOf } from './session/check.ts';
 import { isEmbedded, isGuest } from './role.ts';

@@ -2,7 +2,7 @@
   /** The catalogue and the cheat sheet: a full page that covers the session, which keeps running. */
   import { onMount } from 'svelte';
   import Icon from '../Icon.svelte';
-  import { closeCatalogue, place } from '../reader/place.svelte.ts';
+  import { closeCatalogue, place } from '../lesson/place.svelte.ts';
   import { isEmbedded } from '../role.ts';
   import { settings } from '../settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';

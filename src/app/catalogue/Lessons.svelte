@@ -13,7 +13,7 @@
 <script lang="ts">
   /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
   import { tick, untrack } from 'svelte';
-  import { place } from '../reader/place.svelte.ts';
+  import { place } from '../lesson/place.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import Browse from './Browse.svelte';
   import Contents from './Contents.svelte';

@@ -2,8 +2,8 @@
   /** Exports, imports and resets the learner's progress. */
   import { download } from '../download.ts';
   import { textOf } from '../files.ts';
-  import { progress } from '../reader/progress.svelte.ts';
-  import { resetAll, resetLesson } from '../reader/resets.ts';
+  import { progress } from '../progress/progress.svelte.ts';
+  import { resetAll, resetLesson } from '../progress/resets.ts';
   import { world } from '../world.svelte.ts';
   import { text } from './words.ts';
 

@@ -1,8 +1,8 @@
 /** What the catalogue remembers between visits, and how it opens a lesson. */
 import type { Difficulty, Topic } from '../../worker/protocol.ts';
-import { isFinished } from '../reader/finished.svelte.ts';
-import { goToLesson } from '../reader/place.svelte.ts';
-import { progress } from '../reader/progress.svelte.ts';
+import { isFinished } from '../progress/finished.svelte.ts';
+import { goToLesson } from '../lesson/place.svelte.ts';
+import { progress } from '../progress/progress.svelte.ts';
 import { isServed } from '../served.ts';
 import { addressOfLesson } from '../session/address.ts';
 import { world } from '../world.svelte.ts';

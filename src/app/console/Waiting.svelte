@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The clicked commands that wait for the prompt, why they wait, and the way out. */
-  import { messages } from '../reader/words/index.ts';
+  import { messages } from '../lesson/words/index.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
   import { shell } from './console.svelte.ts';

@@ -3,7 +3,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../Icon.svelte';
-  import { messages } from '../reader/words/index.ts';
+  import { messages } from '../lesson/words/index.ts';
   import { settings } from '../settings.svelte.ts';
   import { isOfInputMethod } from '../shortcuts.ts';
   import { words } from '../words/index.svelte.ts';

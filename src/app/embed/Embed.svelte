@@ -6,8 +6,8 @@
    */
   import type { Action } from '../actions.ts';
   import Icon from '../Icon.svelte';
-  import { fetchLesson } from '../reader/fetch-lesson.ts';
-  import { closeCatalogue } from '../reader/place.svelte.ts';
+  import { fetchLesson } from '../lesson/fetch-lesson.ts';
+  import { closeCatalogue } from '../lesson/place.svelte.ts';
   import { addressOfLesson } from '../session/address.ts';
   import { settings } from '../settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';

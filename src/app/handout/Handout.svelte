@@ -2,7 +2,7 @@
   /** Any lesson on paper. The browser's own printing makes A4, Letter, or a PDF of it. */
   import { onMount } from 'svelte';
   import { courses } from '../lessons.ts';
-  import { lesson } from '../reader/lesson.svelte.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
   import { lessonInAddress } from '../session/address.ts';
   import { applySettings, settings } from '../settings.svelte.ts';
   import Stage from '../stage/Stage.svelte';

@@ -4,8 +4,8 @@
  */
 import type { LearnerAction } from '../../worker/protocol.ts';
 import type { Action } from '../actions.ts';
-import { lesson } from '../reader/lesson.svelte.ts';
-import { pass, perform, until } from '../reader/perform.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
+import { pass, perform, until } from '../lesson/perform.ts';
 import { world } from '../world.svelte.ts';
 
 /** Simulated seconds a second, or as many as the computer can do. */

@@ -7,7 +7,7 @@
   import type { Action } from '../actions.ts';
   import { shell } from '../console/console.svelte.ts';
   import Screen from '../console/Screen.svelte';
-  import { lesson } from '../reader/lesson.svelte.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../settings.svelte.ts';
   import Stage from '../stage/Stage.svelte';
   import { words } from '../words/index.svelte.ts';

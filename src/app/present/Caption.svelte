@@ -5,11 +5,11 @@
    */
   import type { Block } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
-  import { isButton } from '../reader/is-button.ts';
-  import Blocks from '../reader/Blocks.svelte';
-  import Cue from '../reader/Cue.svelte';
-  import { lesson } from '../reader/lesson.svelte.ts';
-  import Said from '../reader/Said.svelte';
+  import { isButton } from '../lesson/is-button.ts';
+  import Blocks from '../lesson/Blocks.svelte';
+  import Cue from '../lesson/Cue.svelte';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import Said from '../lesson/Said.svelte';
   import { world } from '../world.svelte.ts';
   import { told } from './words.ts';
 

@@ -2,14 +2,14 @@
   /** The column of whoever presents: what to say, what comes next, and the buttons. Nobody else sees it. */
   import type { Action } from '../actions.ts';
   import Icon from '../Icon.svelte';
-  import Blocks from '../reader/Blocks.svelte';
-  import CommandText from '../reader/CommandText.svelte';
-  import Cue from '../reader/Cue.svelte';
-  import { lesson } from '../reader/lesson.svelte.ts';
-  import Onward from '../reader/Onward.svelte';
-  import { showCatalogue } from '../reader/place.svelte.ts';
-  import Said from '../reader/Said.svelte';
-  import Steps from '../reader/Steps.svelte';
+  import Blocks from '../lesson/Blocks.svelte';
+  import CommandText from '../lesson/CommandText.svelte';
+  import Cue from '../lesson/Cue.svelte';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import Onward from '../lesson/Onward.svelte';
+  import { showCatalogue } from '../lesson/place.svelte.ts';
+  import Said from '../lesson/Said.svelte';
+  import Steps from '../lesson/Steps.svelte';
   import { addressOfHandout } from '../session/address.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';

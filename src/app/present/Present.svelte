@@ -4,7 +4,7 @@
    * sits in the last row. The timeline comes when the edge under the stage is touched.
    */
   import type { Action } from '../actions.ts';
-  import { lesson } from '../reader/lesson.svelte.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
   import { words } from '../words/index.svelte.ts';
 
   let { onact, onleave }: { onact: (action: Action) => void; onleave: () => void } = $props();

@@ -1,7 +1,7 @@
 /** The presenter's end of the line to the class's windows. */
 import type { UpdateMessage } from '../../worker/protocol.ts';
 import { shell } from '../console/console.svelte.ts';
-import { lesson } from '../reader/lesson.svelte.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
 import { pictureOf } from '../session/picture.ts';
 import { settings } from '../settings.svelte.ts';
 import { words } from '../words/index.svelte.ts';

@@ -5,8 +5,8 @@
  */
 import type { LearnerAction, Solutions } from '../../worker/protocol.ts';
 import type { Action } from '../actions.ts';
-import { lesson } from '../reader/lesson.svelte.ts';
-import { perform, until } from '../reader/perform.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
+import { perform, until } from '../lesson/perform.ts';
 import { world } from '../world.svelte.ts';
 
 type Act = (action: Action) => void;

@@ -3,11 +3,11 @@
   import type { Action } from '../actions.ts';
   import { words } from '../words/index.svelte.ts';
   import Blocks from './Blocks.svelte';
-  import BrokenEntry from './BrokenEntry.svelte';
-  import { showOwnCertificate } from './certificate.ts';
+  import BrokenEntry from '../challenges/BrokenEntry.svelte';
+  import { showOwnCertificate } from '../progress/certificate.ts';
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from './place.svelte.ts';
-  import { resetLesson } from './resets.ts';
+  import { resetLesson } from '../progress/resets.ts';
   import { messages } from './words/index.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();

@@ -7,8 +7,8 @@
   import Command from './Command.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
-  import { watchStuck } from './stuck-watch.svelte.ts';
-  import { suggestionForStuck } from './stuck.ts';
+  import { watchStuck } from '../free-play/stuck-watch.svelte.ts';
+  import { suggestionForStuck } from '../free-play/stuck.ts';
   import { messages } from './words/index.ts';
 
   let { words, onact }: { words: StepWords['hints']; onact: (action: Action) => void } = $props();

@@ -2,7 +2,7 @@
 import { editionOf, solvedStepsOf, type ResultFile } from '../../worker/protocol.ts';
 import { download } from '../download.ts';
 import { world } from '../world.svelte.ts';
-import { fetchLesson } from './fetch-lesson.ts';
+import { fetchLesson } from '../lesson/fetch-lesson.ts';
 
 export async function handIn(name: string): Promise<void> {
   const session = await world.director?.export();

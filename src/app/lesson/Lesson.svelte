@@ -7,13 +7,13 @@
   import { isNarrow } from '../room.ts';
   import { settings } from '../settings.svelte.ts';
   import { world } from '../world.svelte.ts';
-  import { broken } from './broken-words.ts';
+  import { broken } from '../challenges/broken-words.ts';
   import End from './End.svelte';
-  import { finish } from './finished.svelte.ts';
+  import { finish } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import Past from './Past.svelte';
   import { showCatalogue } from './place.svelte.ts';
-  import { progress } from './progress.svelte.ts';
+  import { progress } from '../progress/progress.svelte.ts';
   import Show from './Show.svelte';
   import Step from './Step.svelte';
   import Steps from './Steps.svelte';

@@ -12,7 +12,7 @@ import {
   type PodView,
 } from '../../worker/protocol.ts';
 import type { Words as PageWords } from '../words/en.ts';
-import type { ReaderWords } from './words/en.ts';
+import type { ReaderWords } from '../lesson/words/en.ts';
 
 type Words = PageWords & ReaderWords;
 

@@ -1,7 +1,7 @@
 /** What to say of something that does not get on, and what to try next. */
 import type { StuckObject } from '../../worker/protocol.ts';
 import type { Suggestion } from './suggestions.ts';
-import type { ReaderWords } from './words/en.ts';
+import type { ReaderWords } from '../lesson/words/en.ts';
 
 export function suggestionForStuck(stuck: StuckObject, words: ReaderWords): Suggestion {
   const { kind, name, namespace, reason, message } = stuck;

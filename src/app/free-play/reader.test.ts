@@ -4,11 +4,11 @@ import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { hueOf } from '../../scene/text.ts';
 import type { GoalView, Shortfall, ViewUpdate, Tick } from '../../worker/protocol.ts';
 import { en as page } from '../words/en.ts';
-import { pairsIn, wordsIn } from './pairs.ts';
+import { pairsIn, wordsIn } from '../lesson/pairs.ts';
 import { suggestionFor } from './suggestions.ts';
-import { whyNot } from './why.ts';
-import { en } from './words/en.ts';
-import { zh } from './words/zh.ts';
+import { whyNot } from '../lesson/why.ts';
+import { en } from '../lesson/words/en.ts';
+import { zh } from '../lesson/words/zh.ts';
 
 const all = { ...page, ...en };
 const modelOf = (update: ViewUpdate) => applyUpdate(emptyModel(), update);

@@ -10,8 +10,8 @@
   import StoryLine from './StoryLine.svelte';
   import { toldStory } from './story-told.ts';
   import StoryWait from './StoryWait.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { messages } from '../lesson/words/index.ts';
 
   let { isPresenting }: { isPresenting: boolean } = $props();
 

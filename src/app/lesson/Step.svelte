@@ -6,13 +6,13 @@
   import { hasLessonColumn } from '../room.ts';
   import { world } from '../world.svelte.ts';
   import Blocks, { type Look } from './Blocks.svelte';
-  import { broken } from './broken-words.ts';
+  import { broken } from '../challenges/broken-words.ts';
   import Cue from './Cue.svelte';
   import Goals from './Goals.svelte';
   import Guess from './Guess.svelte';
   import Hints from './Hints.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import NewSteps from './NewSteps.svelte';
+  import NewSteps from '../progress/NewSteps.svelte';
   import Onward from './Onward.svelte';
   import OpenFile from './OpenFile.svelte';
   import Outcome from './Outcome.svelte';
@@ -20,7 +20,7 @@
   import Prediction from './Prediction.svelte';
   import Quiz from './Quiz.svelte';
   import Required from './Required.svelte';
-  import { resetLesson, resetStep } from './resets.ts';
+  import { resetLesson, resetStep } from '../progress/resets.ts';
   import { reveal } from './reveal.ts';
   import { show } from './show.svelte.ts';
   import Trouble from './Trouble.svelte';

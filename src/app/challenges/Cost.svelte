@@ -1,9 +1,9 @@
 <script lang="ts">
   /** Where one had to find the way oneself: how much one changed, and how little is enough. */
   import type { StepWords } from '../../worker/protocol.ts';
-  import { isButton } from './is-button.ts';
-  import { lesson } from './lesson.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { isButton } from '../lesson/is-button.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { messages } from '../lesson/words/index.ts';
 
   let { words }: { words: StepWords } = $props();
 

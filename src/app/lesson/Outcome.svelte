@@ -3,11 +3,11 @@
   import type { StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../actions.ts';
   import Blocks from './Blocks.svelte';
-  import { broken } from './broken-words.ts';
-  import Cost from './Cost.svelte';
+  import { broken } from '../challenges/broken-words.ts';
+  import Cost from '../challenges/Cost.svelte';
   import Guess from './Guess.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import NewSteps from './NewSteps.svelte';
+  import NewSteps from '../progress/NewSteps.svelte';
   import { reveal } from './reveal.ts';
   import { messages } from './words/index.ts';
 

@@ -5,9 +5,9 @@
 import { removeLessons, saveSession, LESSON } from '../session/store.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../world.svelte.ts';
-import { lesson } from './lesson.svelte.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
 import { progress } from './progress.svelte.ts';
-import { messages } from './words/index.ts';
+import { messages } from '../lesson/words/index.ts';
 
 function sayWithUndo(text: string, back: () => Promise<void>): void {
   const way = { text: words.now.undo, go: () => void back() };

@@ -12,9 +12,9 @@ import type {
 } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
 import { world } from '../world.svelte.ts';
-import { finish, isFinished } from './finished.svelte.ts';
+import { finish, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from './place.svelte.ts';
-import { progress } from './progress.svelte.ts';
+import { progress } from '../progress/progress.svelte.ts';
 
 /** Simulated ms: as near to the end as this is the end; while it plays, the page is a little behind. */
 const PRESENT_MS = 50;

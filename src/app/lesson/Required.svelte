@@ -1,7 +1,7 @@
 <script lang="ts">
   /** For whoever comes in by a link: the lesson that this one builds on. Nothing is locked. */
   import { words } from '../words/index.svelte.ts';
-  import { isFinished } from './finished.svelte.ts';
+  import { isFinished } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
 

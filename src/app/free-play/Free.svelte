@@ -5,14 +5,14 @@
   import { later } from '../stage/beat.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
-  import Below from './Below.svelte';
-  import { showCatalogue } from './place.svelte.ts';
+  import Below from '../narration/Below.svelte';
+  import { showCatalogue } from '../lesson/place.svelte.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';
   import { suggestionForStuck } from './stuck.ts';
   import type { Suggestion } from './suggestions.ts';
   import { suggestionFor } from './suggestions.ts';
-  import Command from './Command.svelte';
-  import { messages } from './words/index.ts';
+  import Command from '../lesson/Command.svelte';
+  import { messages } from '../lesson/words/index.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 

@@ -9,10 +9,10 @@ import {
 } from '../../worker/protocol.ts';
 import { world } from '../world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';
-import { fetchLesson } from './fetch-lesson.ts';
-import { lesson } from './lesson.svelte.ts';
-import { until } from './perform.ts';
-import { messages } from './words/index.ts';
+import { fetchLesson } from '../lesson/fetch-lesson.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
+import { until } from '../lesson/perform.ts';
+import { messages } from '../lesson/words/index.ts';
 
 async function showCertificate(certificate: Certificate): Promise<void> {
   const { default: Dialog } = await import('./Certificate.svelte');

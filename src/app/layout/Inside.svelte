@@ -2,9 +2,9 @@
   /** What stands in the column once somebody has begun; fetched after the first picture. */
   import type { Action } from '../actions.ts';
   import { world } from '../world.svelte.ts';
-  import Free from './Free.svelte';
-  import Lesson from './Lesson.svelte';
-  import { lesson } from './lesson.svelte.ts';
+  import Free from '../free-play/Free.svelte';
+  import Lesson from '../lesson/Lesson.svelte';
+  import { lesson } from '../lesson/lesson.svelte.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 </script>

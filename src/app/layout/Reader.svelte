@@ -5,7 +5,7 @@
   import { settings } from '../settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
-  import Welcome from './Welcome.svelte';
+  import Welcome from '../free-play/Welcome.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 

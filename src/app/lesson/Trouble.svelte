@@ -4,8 +4,8 @@
   import { world } from '../world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
-  import { toldStory } from './story-told.ts';
-  import StoryPhrase from './StoryPhrase.svelte';
+  import { toldStory } from '../narration/story-told.ts';
+  import StoryPhrase from '../narration/StoryPhrase.svelte';
 
   const latest = $derived.by(() => {
     void world.version;

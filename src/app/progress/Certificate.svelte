@@ -6,9 +6,9 @@
   import { words } from '../words/index.svelte.ts';
   import type { Certificate } from './certificate-data.ts';
   import { handIn } from './hand-in.ts';
-  import { lesson } from './lesson.svelte.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
   import { progress } from './progress.svelte.ts';
-  import { messages } from './words/index.ts';
+  import { messages } from '../lesson/words/index.ts';
 
   let { certificate, onclose }: { certificate: Certificate; onclose: () => void } = $props();
 

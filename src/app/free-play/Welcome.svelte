@@ -5,7 +5,7 @@
   import { settings } from '../settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../world.svelte.ts';
-  import { firstLesson } from './fetch-lesson.ts';
+  import { firstLesson } from '../lesson/fetch-lesson.ts';
 
   let isBeginning = $state(false);
 
