@@ -18,7 +18,7 @@ const PHONE: Size = [390, 600];
 
 function frameOf(update: ViewUpdate, [width, height]: Size): Frame {
   const viewport = { width, height, scale: 1, view: { x: 0, y: 0, width, height } };
-  const viewState = { unfolded: new Set<string>(), speech: ENGLISH };
+  const viewState = { expanded: new Set<string>(), messages: ENGLISH };
   return compose(applyUpdate(emptyModel(), update), viewport, viewState);
 }
 

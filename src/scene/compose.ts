@@ -41,22 +41,22 @@ const ROOM_FOR_CAPSULES = 200;
 /** Font sizes of the two lines of the introduction. */
 const INTRO_FONT_SIZES = [19, 15];
 
-export function compose(model: SceneModel, viewport: Viewport, attention: ViewState): Frame {
-  const { messages: speech, overlay } = attention;
+export function compose(model: SceneModel, viewport: Viewport, viewState: ViewState): Frame {
+  const { messages, overlay } = viewState;
   const machines = sortMachines(model.machines.values());
-  const shelf = model.cards.size > 0 ? attention.cardArea : undefined;
+  const cardArea = model.cards.size > 0 ? viewState.cardArea : undefined;
   const related = podsByRelation(model.pods.values());
   const ownerItems = ownerAreaItemsOf(model);
   const above = ownerAreaHeight(viewport.height);
   const layoutBelow = (cardsHeight: number) => {
     const machineArea = machineAreaOf(viewport, cardsHeight);
-    const tanks =
+    const machineBoxes =
       overlay?.placeMachines(machines, machineArea) ?? placeMachines(machines, machineArea);
     return {
       top: MARGIN + cardsHeight,
       field: machineArea,
-      tanks,
-      workers: spanOfWorkers(tanks, machineArea),
+      machineBoxes,
+      workers: spanOfWorkers(machineBoxes, machineArea),
     };
   };
   const usual = layoutBelow(0);
@@ -66,26 +66,27 @@ export function compose(model: SceneModel, viewport: Viewport, attention: ViewSt
     machines.some(({ role }) => role === 'worker') &&
     !overlay?.needsSide(model) &&
     widthNeeded(ownerItems, related.selectedBy) <= usual.workers.width;
-  const isOpen = attention.expanded.has('cards');
+  const isOpen = viewState.expanded.has('cards');
   const rows = isOpen ? Math.ceil(((model.cards.size + 1) * 118) / viewport.width) : 1;
   const {
     top,
     field: machineArea,
-    tanks,
+    machineBoxes,
     workers,
-  } = shelf === undefined || isAside ? usual : layoutBelow(CARD_ROW_HEIGHT * rows);
-  const inside = placeMachineContents(model, tanks, viewport, attention);
+  } = cardArea === undefined || isAside ? usual : layoutBelow(CARD_ROW_HEIGHT * rows);
+  const inside = placeMachineContents(model, machineBoxes, viewport, viewState);
   const idle = idleNodeCount(model);
   const over = { ...workers, y: top, height: above };
-  const whole = shelf !== undefined && isAside ? over : { ...machineArea, y: top, height: above };
-  const rooms = { sky: whole, workers: over, tanks, isEmpty: idle !== undefined };
-  const shared = overlay?.share(model, rooms, attention);
+  const whole =
+    cardArea !== undefined && isAside ? over : { ...machineArea, y: top, height: above };
+  const rooms = { ownerArea: whole, workers: over, machineBoxes, isEmpty: idle !== undefined };
+  const shared = overlay?.share(model, rooms, viewState);
   const left = shared === undefined ? whole : shared.ownerArea;
-  const sky = left
-    ? placeOwnerArea(ownerItems, left, related.selectedBy, attention, workers)
+  const ownerArea = left
+    ? placeOwnerArea(ownerItems, left, related.selectedBy, viewState, workers)
     : emptyOwnerArea();
   if (idle !== undefined && left !== undefined) {
-    sky.notes.push(...introduction(speech.first(idle), { ...workers, y: top }));
+    ownerArea.notes.push(...introduction(messages.first(idle), { ...workers, y: top }));
   }
   const aside = {
     ...machineArea,
@@ -93,7 +94,8 @@ export function compose(model: SceneModel, viewport: Viewport, attention: ViewSt
     height: isAside ? above - 16 : CARD_ROW_HEIGHT * rows,
   };
   if (isAside) aside.width = workers.x - MARGIN - 24;
-  const { cards = [], notes = [] } = shelf?.place(model, aside, { ...sky, top, isOpen }) ?? {};
+  const { cards = [], notes = [] } =
+    cardArea?.place(model, aside, { ...ownerArea, top, isOpen }) ?? {};
   const versions = versionsOf(ownerItems);
   // Unscheduled Pods may be placed beside the cards, but not over an overlay figure.
   const area = left === whole ? { ...machineArea, y: top, height: above } : left;
@@ -101,29 +103,29 @@ export function compose(model: SceneModel, viewport: Viewport, attention: ViewSt
     area &&
     placePendingPods(
       ownerItems.waiting,
-      pendingAreaIn(area, workers, sky, cards, [...sky.notes, ...notes]),
+      pendingAreaIn(area, workers, ownerArea, cards, [...ownerArea.notes, ...notes]),
     );
   const pods = [...inside.pods, ...(waiting?.pods ?? [])].map((glyph) => {
     const version = versions.get(glyph.pod.owner ?? '');
     return version === undefined ? glyph : { ...glyph, version };
   });
-  const marks = { ...inside, pods, owners: sky.owners, services: sky.services, cards };
+  const marks = { ...inside, pods, owners: ownerArea.owners, services: ownerArea.services, cards };
   const places = placesOf(marks);
-  const ends = { places, groups: inside.groups, attention, roofs: columnTopsOf(inside.pods) };
+  const ends = { places, groups: inside.groups, viewState, columnTops: columnTopsOf(inside.pods) };
   const plain: Frame = {
     ...marks,
-    bounds: boundsOf(marks.machines, sky.notes, viewport),
+    bounds: boundsOf(marks.machines, ownerArea.notes, viewport),
     lines: [
       ...controlPlaneLinks(inside.components),
-      ...ownerLines(sky.owners, related.ownedBy, ends),
-      ...selectorLines(sky.services, related.selectedBy, ends),
-      ...(shelf?.lines(model, cards, places, attention) ?? []),
+      ...ownerLines(ownerArea.owners, related.ownedBy, ends),
+      ...selectorLines(ownerArea.services, related.selectedBy, ends),
+      ...(cardArea?.lines(model, cards, places, viewState) ?? []),
     ],
-    wires: wiresOf(tanks),
-    notes: [...inside.notes, ...sky.notes, ...notes, ...(waiting?.notes ?? [])],
+    wires: wiresOf(machineBoxes),
+    notes: [...inside.notes, ...ownerArea.notes, ...notes, ...(waiting?.notes ?? [])],
     focus: [],
     ports: new Map(
-      tanks.map(({ machine, port, trunkY, riserX }) => [
+      machineBoxes.map(({ machine, port, trunkY, riserX }) => [
         machine.name,
         { at: port, trunkY, riserX },
       ]),
@@ -131,7 +133,7 @@ export function compose(model: SceneModel, viewport: Viewport, attention: ViewSt
     places,
   };
   const frame = shared?.finish(plain) ?? plain;
-  return { ...frame, focus: focusOf(frame.places, attention, model) };
+  return { ...frame, focus: focusOf(frame.places, viewState, model) };
 }
 
 /** Returns the area for the machine boxes: below the owner area and the rows of cards. */
@@ -170,8 +172,8 @@ function introduction(lines: readonly string[], { x, y, width }: Box): NoteGlyph
 }
 
 /** Returns the horizontal span of the workers. Owners and Services are centred above it. */
-function spanOfWorkers(tanks: readonly MachineBox[], machineArea: Box): Box {
-  const workers = tanks.filter(({ machine }) => machine.role === 'worker');
+function spanOfWorkers(machineBoxes: readonly MachineBox[], machineArea: Box): Box {
+  const workers = machineBoxes.filter(({ machine }) => machine.role === 'worker');
   if (workers.length === 0) return machineArea;
   const x = Math.min(...workers.map(({ box }) => box.x));
   return { ...machineArea, x, width: Math.max(...workers.map(({ box }) => box.x + box.width)) - x };
@@ -217,14 +219,15 @@ function boundsOf(
  * Returns the cables: a trunk under each row of machines, a riser that joins the trunks, and a
  * short cable from each machine to its trunk.
  */
-function wiresOf(tanks: readonly MachineBox[]): WireGlyph[] {
+function wiresOf(machineBoxes: readonly MachineBox[]): WireGlyph[] {
   const rows = new Map<number, MachineBox[]>();
-  for (const tank of tanks) rows.set(tank.trunkY, [...(rows.get(tank.trunkY) ?? []), tank]);
+  for (const machineBox of machineBoxes)
+    rows.set(machineBox.trunkY, [...(rows.get(machineBox.trunkY) ?? []), machineBox]);
   const wires: WireGlyph[] = [];
-  const riserX = tanks[0]?.riserX ?? MARGIN / 2;
+  const riserX = machineBoxes[0]?.riserX ?? MARGIN / 2;
   const heights = [...rows.keys()].sort((a, b) => a - b);
   for (const [y, row] of rows) {
-    const ends = row.map((tank) => tank.port.x);
+    const ends = row.map((machineBox) => machineBox.port.x);
     if (heights.length > 1) ends.push(riserX);
     const [left, right] = [Math.min(...ends), Math.max(...ends)];
     const points = [
@@ -237,7 +240,7 @@ function wiresOf(tanks: readonly MachineBox[]): WireGlyph[] {
     const points = [heights[0] as number, heights.at(-1) as number].map((y) => ({ x: riserX, y }));
     wires.push({ key: 'riser', points, isOff: false });
   }
-  for (const { machine, port, trunkY } of tanks) {
+  for (const { machine, port, trunkY } of machineBoxes) {
     const wire = {
       key: `drop/${machine.name}`,
       points: [port, { x: port.x, y: trunkY }],
@@ -251,7 +254,7 @@ function wiresOf(tanks: readonly MachineBox[]): WireGlyph[] {
 
 function focusOf(
   places: ReadonlyMap<string, Box>,
-  attention: ViewState,
+  viewState: ViewState,
   model: SceneModel,
 ): FocusGlyph[] {
   const ring = (key: FocusGlyph['key'], target = ''): FocusGlyph[] => {
@@ -259,8 +262,8 @@ function focusOf(
     return box === undefined ? [] : [{ key, box, radius: radiusOf(target, box, model) }];
   };
   return [
-    ...[...new Set(attention.cued)].flatMap((target) => ring(`cued ${target}`, target)),
-    ...(['hovered', 'selected', 'focused'] as const).flatMap((key) => ring(key, attention[key])),
+    ...[...new Set(viewState.cued)].flatMap((target) => ring(`cued ${target}`, target)),
+    ...(['hovered', 'selected', 'focused'] as const).flatMap((key) => ring(key, viewState[key])),
   ];
 }
 

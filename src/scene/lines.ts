@@ -27,11 +27,11 @@ export interface LineContext {
 
 /** Returns the top of each column of Pods, by the column's left edge. */
 export function columnTopsOf(pods: readonly PodGlyph[]): Map<number, number> {
-  const roofs = new Map<number, number>();
+  const columnTops = new Map<number, number>();
   for (const { box, size } of pods) {
-    if (size !== 'quiet') roofs.set(box.x, Math.min(box.y, roofs.get(box.x) ?? Infinity));
+    if (size !== 'quiet') columnTops.set(box.x, Math.min(box.y, columnTops.get(box.x) ?? Infinity));
   }
-  return roofs;
+  return columnTops;
 }
 
 /** Routes a line to a Pod below other Pods: down the gap beside them, then to its side. */
@@ -163,11 +163,8 @@ const highlightedKeys = ({
 }: ViewState): ReadonlySet<string | undefined> =>
   new Set([selected, hovered, focused].filter((key) => key !== undefined));
 
-function markHighlighted(
-  lines: readonly LineGlyph[],
-  { viewState: attention }: LineContext,
-): LineGlyph[] {
-  const wanted = highlightedKeys(attention);
+function markHighlighted(lines: readonly LineGlyph[], { viewState }: LineContext): LineGlyph[] {
+  const wanted = highlightedKeys(viewState);
   if (wanted.size === 0) return [...lines];
   return lines.map((line) =>
     line.key.split('>').some((end) => wanted.has(end)) ? { ...line, isLit: true } : line,

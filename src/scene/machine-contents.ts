@@ -64,7 +64,7 @@ export function placeMachineContents(
   const typed = model.ticks.findLast(({ kind, at }) => kind === 'input' && at <= model.now)?.what;
   // A machine's address matters when a Service opens a node port.
   const hasPorts = [...model.services.values()].some(({ type }) => /^(Node|Load)/.test(type));
-  const homes = machineBoxes.flatMap(({ machine: { name, role } }) =>
+  const podCounts = machineBoxes.flatMap(({ machine: { name, role } }) =>
     role === 'worker' ? [byNode.get(name)?.filter(isOwn).length ?? 0] : [],
   );
   for (const machineBox of machineBoxes) {
@@ -75,11 +75,11 @@ export function placeMachineContents(
     contents.machines.push(isLaptop ? { ...glyph, typed } : glyph);
     const context = {
       machine: name,
-      homes: Math.max(1, homes.length),
-      fullest: Math.max(0, ...homes),
+      workerCount: Math.max(1, podCounts.length),
+      fullest: Math.max(0, ...podCounts),
       owners: model.owners,
-      lens: viewport,
-      speech: viewState.messages,
+      visible: viewport,
+      messages: viewState.messages,
     };
     fillMachineBox(machineBox, byNode.get(name) ?? [], context, isOpen, contents);
   }
@@ -172,7 +172,7 @@ function placeSystemPods(
 
 function machineGlyph(
   machineBox: MachineBox,
-  speech: SceneMessages,
+  messages: SceneMessages,
   isOpen: boolean,
   hasPorts: boolean,
 ): MachineGlyph {
@@ -180,33 +180,33 @@ function machineGlyph(
   const { cpu, memory, ip, role } = machine;
   const isNode = role !== 'workstation' && detail === 'full';
   const facts = isNode && (isOpen || hasPorts) ? [ip] : [];
-  const base = { key: machineKey(machine.name), box, detail, machine, speech, facts };
+  const base = { key: machineKey(machine.name), box, detail, machine, messages, facts };
   if (detail === 'speck' || cpu === undefined || memory === undefined) return base;
   const share = ({ requested, allocatable }: ResourceLevel): number =>
     allocatable > 0 ? Math.min(1, requested / allocatable) : 0;
   const shares = [
     { name: 'CPU', share: share(cpu) },
-    { name: speech.memory, share: share(memory) },
+    { name: messages.memory, share: share(memory) },
   ].filter((each) => isNode && (isOpen || each.share >= FULL));
   // The fill level always covers the footer.
   const foot = footerHeight(box) + (hasSpareFooter(machineBox) ? PILL_HEIGHT : 0);
   const ground = detail === 'full' ? box.height - foot : box.height;
   const depth = ground - (detail === 'full' ? RIM : 24);
   const height = (level: ResourceLevel): number => ground - share(level) * depth;
-  const reserved = reservedTexts(shares, speech);
+  const reserved = reservedTexts(shares, messages);
   return { ...base, reserved, cpuY: height(cpu), memoryY: height(memory) };
 }
 
 /** Returns `CPU 65% · memory 20% reserved` and shorter forms, down to `65% reserved`. */
 function reservedTexts(
   shares: readonly { name: string; share: number }[],
-  speech: SceneMessages,
+  messages: SceneMessages,
 ): string[] {
   const [largest] = shares.toSorted((a, b) => b.share - a.share);
   if (largest === undefined) return [];
   const percent = (share: number): string => `${Math.round(share * 100)}%`;
   const named = ({ name, share }: typeof largest): string => `${name} ${percent(share)}`;
   return [shares.map(named).join(' · '), named(largest), percent(largest.share)].map(
-    speech.reserved,
+    messages.reserved,
   );
 }

@@ -158,14 +158,14 @@ export function placeOwnerArea(
   items: OwnerAreaItems,
   whole: Box,
   selectedBy: (service: ServiceView) => readonly PodView[],
-  { messages: speech, expanded: unfolded }: ViewState,
+  { messages, expanded }: ViewState,
   workers: Box,
 ): OwnerArea {
   const ownerArea = emptyOwnerArea();
   const slots = slotsOf(items, selectedBy);
   const needed = spanOf(slots.length, WIDTH.squeezed);
   const isCrowded = needed > whole.width;
-  const isOpen = isCrowded && unfolded.has('floats');
+  const isOpen = isCrowded && expanded.has('floats');
   const area = isCrowded ? { ...whole, width: isOpen ? needed : whole.width - MORE } : whole;
   const most = Math.max(1, Math.floor((area.width + GAP) / (WIDTH.squeezed + GAP)));
   const shown = slots.slice(0, most);
@@ -201,7 +201,7 @@ export function placeOwnerArea(
     else {
       const middle = ((own[0] as number) + (own.at(-1) as number)) / 2;
       const count = items.oldRevisions.get(owner.uid) ?? 0;
-      const old = count > 0 ? `+${count} ${speech.old}` : '';
+      const old = count > 0 ? `+${count} ${messages.old}` : '';
       ownerArea.owners.push({ key: owner.uid, box: boxAt(middle, area.y), owner, old });
     }
   }

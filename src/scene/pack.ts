@@ -206,12 +206,12 @@ function fillWithDots(
   pods: readonly PodView[],
   box: Box,
   packed: PackedPods,
-  context: { readonly lens: VisibleArea; messages: SceneMessages },
+  context: { readonly visible: VisibleArea; messages: SceneMessages },
 ): void {
   const inner = { x: box.x + 10, y: box.y, width: box.width - 20, height: box.height - 10 };
   const cell = cellFor(pods.length, inner);
   const columns = Math.max(1, Math.floor(inner.width / cell.width));
-  const isOpen = context.lens.scale >= OPEN_SCALE && cell.width * context.lens.scale >= 48;
+  const isOpen = context.visible.scale >= OPEN_SCALE && cell.width * context.visible.scale >= 48;
   let opened = packed.pods.length;
   pods.forEach((pod, index) => {
     const place: Box = {
@@ -220,7 +220,7 @@ function fillWithDots(
       width: cell.width - cell.gap,
       height: cell.height - cell.gap,
     };
-    if (isOpen && opened < OPEN_MAX && overlaps(place, context.lens.view)) {
+    if (isOpen && opened < OPEN_MAX && overlaps(place, context.visible.view)) {
       opened += 1;
       packed.pods.push({ key: pod.uid, size: 'small', pod, box: place });
     } else packed.dots.push({ uid: pod.uid, look: pod.look, isQuiet: false, ...place });

@@ -96,11 +96,11 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
       if (actors.length > 0 || hadActors) highlight(surfaces.svg, actors);
       hadActors = actors.length > 0;
       const flights = state.flights.filter((flight) => isFlightVisible(flight, state.now));
-      const told = state.isStill ? [...frame.pods, ...frame.owners, ...frame.services] : [];
+      const obstacles = state.isStill ? [...frame.pods, ...frame.owners, ...frame.services] : [];
       const view = { ...size, ratio, camera, palette };
       showFlights(surfaces.flights, planFlights(flights, frame), view, {
         ...state,
-        obstacles: told,
+        obstacles,
       });
       return true;
     },

@@ -60,7 +60,7 @@ function openBoxPath(width: number, height: number): string {
 }
 
 function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
-  const { box, machine, detail, messages: speech } = glyph;
+  const { box, machine, detail, messages } = glyph;
   setMachineAttrs(g, glyph);
   const isFull = detail === 'full';
   const isNarrow = box.width < (machine.role === 'workstation' ? 100 : 180);
@@ -72,7 +72,7 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const letter = isFull ? 7.4 : 6.4;
   const status = glyph.isPlain
     ? ''
-    : statusText(machine, speech, room - machine.name.length * letter - 12);
+    : statusText(machine, messages, room - machine.name.length * letter - 12);
   const name = childOf(g, 'text', 'name');
   setAttrs(name, { x: edge, y });
   const left = room - (status === '' ? 0 : status.length * SANS_11 + 12);
@@ -111,14 +111,14 @@ function nodeState({ machine }: MachineGlyph): string {
  */
 function statusText(
   { nodeStatus = '', isOn, isCableCut }: MachineView,
-  speech: SceneMessages,
+  messages: SceneMessages,
   room: number,
 ): string {
   const parts = nodeStatus.split(',').filter((word) => word !== 'Ready');
-  if (!isOn) parts.push(speech.off);
-  if (isCableCut) parts.push(speech.cut);
+  if (!isOn) parts.push(messages.off);
+  if (isCableCut) parts.push(messages.cut);
   const last = parts.at(-1) ?? '';
-  const short = last === 'SchedulingDisabled' ? speech.cordoned : last;
+  const short = last === 'SchedulingDisabled' ? messages.cordoned : last;
   return last === '' ? '' : firstFitting([parts.filter(Boolean).join(' · '), short], room);
 }
 

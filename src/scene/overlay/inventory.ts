@@ -104,13 +104,13 @@ function fullLayout(
 
 function tile(item: PackageView, box: Box, messages: OverlayMessages): Shape[] {
   const { name, state, wait, isHeld } = item;
-  const standing = PACKAGE_STATUS[state];
+  const status = PACKAGE_STATUS[state];
   const at = (x: number, y: number) => ({ x: box.x + x, y: box.y + y });
   const version = item.version.replace(/-.*/, '');
   const beside = box.width - 42 - widthOf(name, 'mono');
   return [
-    rect(`tile ${standing}`, box, 10),
-    wait === undefined ? statusIcon(standing, at(14, 21)) : countdown(at(14, 21), 5, wait),
+    rect(`tile ${status}`, box, 10),
+    wait === undefined ? statusIcon(status, at(14, 21)) : countdown(at(14, 21), 5, wait),
     text(state === 'absent' ? 'mono soft' : 'mono strong', at(26, 13), name),
     text('soft', at(26, 29), fitText([messages.packageStates[state]], box.width - 30)),
     text(
@@ -156,21 +156,18 @@ function listLayout(
   // The list sits at the bottom, above the system's name if there is room for that.
   const hasSystem = spare >= line + 4;
   const sunk = hasSystem ? spare - line - 4 : spare / 2;
-  const named = (name: string, standing: Status, box: Box): Shape[] => {
+  const named = (name: string, status: Status, box: Box): Shape[] => {
     const middle = box.y + sunk + box.height / 2;
     return [
-      statusIcon(standing, { x: box.x + 8, y: middle }),
-      text(standing === 'good' ? '' : standing, { x: box.x + 15, y: middle }, name),
+      statusIcon(status, { x: box.x + 8, y: middle }),
+      text(status === 'good' ? '' : status, { x: box.x + 15, y: middle }, name),
     ];
   };
   return [
     ...packages.flatMap(({ name, state }, i) => {
       const box = tiles[i] as Box;
-      const standing = PACKAGE_STATUS[state];
-      return [
-        rect(`tile ${standing}`, { ...box, y: box.y + sunk }, 6),
-        ...named(name, standing, box),
-      ];
+      const status = PACKAGE_STATUS[state];
+      return [rect(`tile ${status}`, { ...box, y: box.y + sunk }, 6), ...named(name, status, box)];
     }),
     ...settings.flatMap((each, i) => named(labels[i] ?? '', settingStatus(each), names[i] as Box)),
     text(
@@ -184,16 +181,16 @@ function listLayout(
 /** Returns the smallest layout: an icon per item, and the name of the first problem. */
 function iconLayout({ packages, settings }: InventoryView, room: Box): Shape[] {
   const all = [
-    ...settings.map((each) => ({ name: each.name, standing: settingStatus(each) })),
-    ...packages.map(({ name, state }) => ({ name, standing: PACKAGE_STATUS[state] })),
+    ...settings.map((each) => ({ name: each.name, status: settingStatus(each) })),
+    ...packages.map(({ name, state }) => ({ name, status: PACKAGE_STATUS[state] })),
   ];
   const step = Math.min(16, room.width / all.length);
   const y = room.y + room.height / 2;
-  const problem = all.find(({ standing }) => standing !== 'good');
+  const problem = all.find(({ status }) => status !== 'good');
   return [
-    ...all.map(({ standing }, i) => statusIcon(standing, { x: room.x + 4 + i * step, y: y - 7 })),
+    ...all.map(({ status }, i) => statusIcon(status, { x: room.x + 4 + i * step, y: y - 7 })),
     text(
-      problem?.standing ?? '',
+      problem?.status ?? '',
       { x: room.x, y: y + 6 },
       fitText([problem?.name ?? ''], room.width),
     ),

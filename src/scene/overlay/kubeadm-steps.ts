@@ -65,7 +65,7 @@ export function kubeadmFigures(
   const radius = Math.min(8, pitch / 2 - 3);
   const stepFigures = steps.map((step, i): Figure => {
     const at = { x: room.x + i * pitch + radius + 1, y: room.y + 30 };
-    const standing = STEP_STATUS[step.state];
+    const status = STEP_STATUS[step.state];
     const wait = step.name === run.current ? run.wait : undefined;
     const names = isNamed ? wrapText(stepTitle(run, step.name, messages), pitch - 2, lines) : [];
     const next = steps[i + 1];
@@ -75,8 +75,8 @@ export function kubeadmFigures(
       ...(next
         ? [line(thread, { ...at, x: at.x + radius }, { ...at, x: at.x + pitch - radius })]
         : []),
-      wait === undefined ? circle(`tile ${standing}`, at, radius) : countdown(at, radius, wait),
-      ...(step.state === 'ahead' ? [] : [statusIcon(standing, at)]),
+      wait === undefined ? circle(`tile ${status}`, at, radius) : countdown(at, radius, wait),
+      ...(step.state === 'ahead' ? [] : [statusIcon(status, at)]),
       ...names.map((name, row) =>
         text(step === shown ? '' : 'soft', { x: at.x - radius - 1, y: at.y + 18 + row * 12 }, name),
       ),

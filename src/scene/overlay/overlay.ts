@@ -35,14 +35,19 @@ export const createOverlay = (messages: OverlayMessages): Overlay => ({
     const isAsked =
       !viewState.selected?.includes('/step/') &&
       model.machines.get(machineIn(viewState.selected))?.raft !== undefined;
-    const { rail, board, sky } = divide(rooms, runner !== undefined, quorum !== undefined, isAsked);
+    const { rail, board, ownerArea } = divide(
+      rooms,
+      runner !== undefined,
+      quorum !== undefined,
+      isAsked,
+    );
     const figures = [
       ...(rail && runner?.kubeadm
         ? kubeadmFigures(runner.name, runner.kubeadm, rail, viewState, messages)
         : []),
       ...(board && quorum ? raftBoardFigures(quorum, board, messages) : []),
     ];
-    return { ownerArea: sky, finish: (frame) => finish(frame, figures, quorum, messages) };
+    return { ownerArea, finish: (frame) => finish(frame, figures, quorum, messages) };
   },
 });
 
@@ -81,7 +86,7 @@ function runnerOf(
 interface Division {
   readonly rail?: Box;
   readonly board?: Box;
-  readonly sky?: Box;
+  readonly ownerArea?: Box;
 }
 
 /** The minimum usable width beside the workers. */
@@ -97,22 +102,22 @@ function divide(
   hasBoard: boolean,
   isAsked: boolean,
 ): Division {
-  const { ownerArea: sky, workers, machineBoxes: tanks, isEmpty } = rooms;
-  if (!hasRail && !hasBoard) return { sky };
-  const y = sky.y - 8;
+  const { ownerArea, workers, machineBoxes, isEmpty } = rooms;
+  if (!hasRail && !hasBoard) return { ownerArea };
+  const y = ownerArea.y - 8;
   const down = (x: number, width: number): Box => {
-    const below = tanks.filter(({ box }) => box.x < x + width && box.x + box.width > x);
+    const below = machineBoxes.filter(({ box }) => box.x < x + width && box.x + box.width > x);
     // Leave room for the status tags on top of the machine boxes.
     return { x, y, width, height: Math.min(...below.map(({ box }) => box.y)) - 14 - y };
   };
-  const whole = down(sky.x, sky.width);
-  if (workers.x - sky.x < MIN_SIDE_WIDTH) {
+  const whole = down(ownerArea.x, ownerArea.width);
+  if (workers.x - ownerArea.x < MIN_SIDE_WIDTH) {
     if (hasRail && !isAsked) return { rail: whole };
-    return isEmpty || isAsked ? { board: whole } : { sky };
+    return isEmpty || isAsked ? { board: whole } : { ownerArea };
   }
-  const side = down(sky.x, workers.x - sky.x - 24);
-  if (!hasRail) return { board: side, sky: workers };
-  if (!isEmpty) return { rail: side, sky: workers };
+  const side = down(ownerArea.x, workers.x - ownerArea.x - 24);
+  if (!hasRail) return { board: side, ownerArea: workers };
+  if (!isEmpty) return { rail: side, ownerArea: workers };
   return hasBoard ? { board: side, rail: down(workers.x, workers.width) } : { rail: whole };
 }
 
@@ -198,11 +203,11 @@ function quorumSummary(
   // The zoom buttons are in the corner.
   const room = { ...box, x, width: bounds.width - x - 72 };
   if (machines.some((each) => overlaps(each.box, room))) return [];
-  const { standing, variants: ways } = quorumStatus(quorum, messages);
+  const { status, variants } = quorumStatus(quorum, messages);
   return [
     {
       key: 'quorum',
-      shapes: [text(standing, { x, y: box.y + box.height / 2 }, fitText(ways, room.width))],
+      shapes: [text(status, { x, y: box.y + box.height / 2 }, fitText(variants, room.width))],
     },
   ];
 }

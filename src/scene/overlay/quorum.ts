@@ -57,14 +57,17 @@ export function quorumOf(machines: readonly MachineView[]): Quorum | undefined {
 export function quorumStatus(
   { members, up, voters, needed }: Quorum,
   messages: OverlayMessages,
-): { readonly standing: Status; readonly variants: readonly string[] } {
-  const ways = messages.quorum(up, voters, needed);
-  if (up < needed) return { standing: 'bad', variants: ways };
+): { readonly status: Status; readonly variants: readonly string[] } {
+  const variants = messages.quorum(up, voters, needed);
+  if (up < needed) return { status: 'bad', variants };
   const isLed = members.some(({ role, isReachable }) => role === 'leader' && isReachable);
-  if (isLed) return { standing: 'good', variants: ways };
+  if (isLed) return { status: 'good', variants };
   return {
-    standing: 'warn',
-    variants: [...ways.map((variant) => `${variant} · ${messages.noLeader}`), messages.noLeader],
+    status: 'warn',
+    variants: [
+      ...variants.map((variant) => `${variant} · ${messages.noLeader}`),
+      messages.noLeader,
+    ],
   };
 }
 

@@ -29,13 +29,13 @@ export function raftBoardFigures(quorum: Quorum, whole: Box, messages: OverlayMe
   };
   const left = ring.width + (isTall ? 28 : 12);
   const logs = { ...body, x: room.x + left, width: room.width - left };
-  const { standing, variants: ways } = quorumStatus(quorum, messages);
+  const { status, variants } = quorumStatus(quorum, messages);
   const at = (x: number) => ({ x: room.x + x, y: room.y + 8 });
-  const look = `${isTall ? 'large' : ''} ${standing === 'good' ? 'soft' : standing}`;
+  const look = `${isTall ? 'large' : ''} ${status === 'good' ? 'soft' : status}`;
   const shapes = [
     text('mono title', at(0), 'etcd'),
-    statusIcon(standing, at(46)),
-    text(look, at(56), fitText(ways, room.width - 56, look)),
+    statusIcon(status, at(46)),
+    text(look, at(56), fitText(variants, room.width - 56, look)),
   ];
   if (whole.height >= height + 30) {
     const y = whole.y + whole.height - 12;

@@ -10,21 +10,24 @@ import type { OverlayMessages } from './messages.ts';
 /** Returns why a Node is NotReady, and the settings that a node still needs for Pod networking. */
 export function machineProblems(
   { notReady, inventory, nodeStatus }: MachineView,
-  speech: OverlayMessages,
+  messages: OverlayMessages,
 ): string[] {
   const lacking = (nodeStatus === undefined ? [] : (inventory?.settings ?? [])).filter(
     ({ name, isFit }) => !isFit && /swap|ip_forward|br_netfilter/.test(name),
   );
-  return [...(notReady ? [speech.notReady[notReady.cause]] : []), ...lacking.map(speech.setting)];
+  return [
+    ...(notReady ? [messages.notReady[notReady.cause]] : []),
+    ...lacking.map(messages.setting),
+  ];
 }
 
 /** Returns variants of a machine's problem text, longest first. Empty if there is no problem. */
 function problemVariants(
   { machine, messages: { off, cut, cordoned }, isPlain }: MachineGlyph,
-  speech: OverlayMessages,
+  messages: OverlayMessages,
 ): string[] {
   const { isOn, isCableCut, notReady, nodeStatus } = machine;
-  const problems = machineProblems(machine, speech);
+  const problems = machineProblems(machine, messages);
   const [cause, ...others] = problems;
   const hardware = !isOn ? [off] : isCableCut ? [cut] : [];
   const plate = isPlain
@@ -43,9 +46,9 @@ function problemVariants(
 }
 
 /** Returns the status tag on the top edge of a machine box. */
-export function tagShapes(glyph: MachineGlyph, speech: OverlayMessages): Shape[] {
+export function tagShapes(glyph: MachineGlyph, messages: OverlayMessages): Shape[] {
   const { box, machine } = glyph;
-  const words = fitText(problemVariants(glyph, speech), box.width - 16);
+  const words = fitText(problemVariants(glyph, messages), box.width - 16);
   if (words === '') return [];
   const tone = machine.notReady || !machine.isOn || machine.isCableCut ? 'bad' : 'warn';
   const width = widthOf(words) + 16;
@@ -60,18 +63,18 @@ export function tagShapes(glyph: MachineGlyph, speech: OverlayMessages): Shape[]
 export function memberShapes(
   { box }: MachineGlyph,
   { role, raft }: EtcdMember,
-  speech: OverlayMessages,
+  messages: OverlayMessages,
 ): Shape[] {
   const at = (y: number) => ({ x: box.x + 8, y: box.y + y });
   const term =
     raft === undefined
       ? []
-      : [`${speech.term(raft.term)} · #${raft.lastIndex}`, speech.term(raft.term)];
+      : [`${messages.term(raft.term)} · #${raft.lastIndex}`, messages.term(raft.term)];
   return [
     text(
       `strong ${roleClass(role)}`,
       at(27),
-      fitText([`etcd ${speech.roles[role]}`, speech.roles[role]], box.width - 12),
+      fitText([`etcd ${messages.roles[role]}`, messages.roles[role]], box.width - 12),
     ),
     text('soft', at(41), fitText(term, box.width - 12)),
   ];
