@@ -1,14 +1,14 @@
-/** When the simulation itself breaks: what to say, and what to keep for the report. */
+/** Reports a crash of the simulation itself. */
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { SessionFile } from '../session/session-file.ts';
 
-/** The exit code of a world that broke (EX_SOFTWARE of sysexits.h). */
+/** The exit code after a crash (EX_SOFTWARE of sysexits.h). */
 export const crashCode = 70;
 
-/** Tells of the crash, keeps the session that leads to it, and gives the exit code. */
-export async function crashed(problem: unknown, session: SessionFile): Promise<number> {
+/** Prints the error, saves the session that reproduces it, and returns the exit code. */
+export async function reportCrash(problem: unknown, session: SessionFile): Promise<number> {
   const file = path.join(tmpdir(), `kubarium-crash-${process.pid}.json`);
   const text = problem instanceof Error ? (problem.stack ?? problem.message) : String(problem);
   process.stderr.write(`kubarium: the simulation broke: this is our mistake, not yours\n${text}\n`);

@@ -1,10 +1,10 @@
-/** Files that are named on the command line, and why they cannot be had. */
+/** Reads the files named on the command line, with readable errors. */
 import { readFile } from 'node:fs/promises';
 import { noUnicode, savedText } from '../api/saved-text.ts';
 import { textOf } from '../kernel/bytes.ts';
 import { UsageError } from './command.ts';
 
-/** A file's text as it was meant to be saved, or standard input's for `-`. */
+/** Returns a file's decoded text, or standard input for `-`. */
 export async function readText(file: string): Promise<string> {
   const text = savedText(await readBytes(file));
   if (typeof text === 'string') return text;
@@ -14,8 +14,8 @@ export async function readText(file: string): Promise<string> {
   );
 }
 
-/** What comes in, byte for byte (kernel/bytes.ts): it is for a program, not for us. */
-export const readData = async (): Promise<string> => textOf(await readBytes('-'));
+/** Returns standard input byte for byte (see kernel/bytes.ts), to pass it on to a program. */
+export const readStdin = async (): Promise<string> => textOf(await readBytes('-'));
 
 async function readBytes(file: string): Promise<Uint8Array> {
   if (file === '-') {
@@ -26,12 +26,12 @@ async function readBytes(file: string): Promise<Uint8Array> {
   try {
     return await readFile(file);
   } catch (problem) {
-    throw new UsageError(`cannot read ${file}: ${reasonOf(problem)}`, 1);
+    throw new UsageError(`cannot read ${file}: ${describeSystemError(problem)}`, 1);
   }
 }
 
-/** The system's word for a failure, in plain words where it is a usual one. */
-export function reasonOf(problem: unknown): string {
+/** Returns a short description of a system error. */
+export function describeSystemError(problem: unknown): string {
   const { code, message } = problem as NodeJS.ErrnoException;
   const usual: Record<string, string> = {
     ENOENT: 'no such file',

@@ -1,8 +1,8 @@
-/** The program `kubarium`. */
+/** The entry point of the `kubarium` command. */
 import { type CliCommand, UsageError, parseArguments, type Usage } from './command.ts';
 import { usages } from './usages.ts';
 
-/** Loaded when asked for: who only wants help, or sends one request, need not wait for a simulation. */
+/** Commands load lazily, so that help and `exec` do not wait for the simulation's code. */
 const commands: Readonly<Record<keyof typeof usages, () => Promise<CliCommand>>> = {
   run: () => import('./commands/run.ts'),
   replay: () => import('./commands/replay.ts'),
@@ -13,10 +13,10 @@ const commands: Readonly<Record<keyof typeof usages, () => Promise<CliCommand>>>
   bench: () => import('./commands/bench.ts'),
 };
 
-// Who reads along may leave before the end, as `head` does: that is no mistake.
+// A reader such as `head` may close the pipe early. That is not an error.
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
 process.exitCode = await main(process.argv.slice(2));
-// A world's timers and open connections must not keep an ended command alive.
+// A world's timers and open connections must not keep the process alive.
 await flushed();
 process.exit();
 
@@ -63,7 +63,7 @@ function helpOf({ usage, about }: Usage): string {
   return `${about}\n\nusage: kubarium ${usage}\n`;
 }
 
-/** Pipes are written to behind our back: what was printed must be out before the end. */
+/** Waits until stdout and stderr are flushed. Writes to pipes are asynchronous. */
 async function flushed(): Promise<void> {
   for (const stream of [process.stdout, process.stderr]) {
     await new Promise<void>((resolve) => stream.write('', () => resolve()));

@@ -1,4 +1,4 @@
-/** Worlds for the command line: by name, with refusals in plain words. */
+/** Opens worlds and session files for the command line, with readable errors. */
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -15,10 +15,10 @@ import {
 import { openingOf } from '../session/session-clock.ts';
 import { isRefusal, parseSession, type SessionFile } from '../session/session-file.ts';
 import { descriptions } from './descriptions.ts';
-import { readText, reasonOf } from './files.ts';
+import { readText, describeSystemError } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
 
-/** The world that the flags `--world`, `--rig` and `--seed` ask for. */
+/** Returns the world selected by `--world`, `--rig` and `--seed`. */
 export function worldOf(words: ParsedArguments): { definition: WorldDefinition; seed: number } {
   const isRig = words.flags['rig'] === true;
   const asked = textFlag(words, 'world');
@@ -37,26 +37,26 @@ export function worldOf(words: ParsedArguments): { definition: WorldDefinition; 
   return { definition, seed };
 }
 
-export interface Opening {
+export interface OpenWorldOptions {
   readonly definition: WorldDefinition;
   readonly seed: number;
   readonly epoch: number;
   readonly sink?: TraceSink;
   readonly answer?: Answer;
-  /** What another program chose that has begun this history. */
+  /** The random choices recorded by the release that started this history. */
   readonly book?: RecordedChoices | undefined;
 }
 
-/** A world at the moment at which its page would open. */
-export function openWorld(opening: Opening): World {
+/** Returns a world that has run until the time at which its page would open. */
+export function openWorld(opening: OpenWorldOptions): World {
   const world = new World({ ...opening, descriptions });
   world.runUntil(opening.definition.openAt);
   return world;
 }
 
-/** A history as a file. */
+/** Returns a history as a session file. */
 export function sessionOf(
-  { definition, seed, epoch, book }: Opening,
+  { definition, seed, epoch, book }: OpenWorldOptions,
   inputs: readonly TimedInput[],
   until: number,
 ): SessionFile {
@@ -65,7 +65,7 @@ export function sessionOf(
   return { ...head, ...openingOf(world), inputs, until, ...(book === undefined ? {} : { book }) };
 }
 
-/** Reads a session file; mistakes say what is wrong with it. */
+/** Reads a session file. Throws a readable error if it is invalid. */
 export async function readSessionFile(file: string): Promise<SessionFile> {
   const session = parseSession(await readText(file));
   if (isRefusal(session)) {
@@ -85,7 +85,7 @@ export async function readSessionFile(file: string): Promise<SessionFile> {
   return session;
 }
 
-/** Saves a history; where its file cannot be, it is saved beside other temporary ones. */
+/** Saves a session. If its file cannot be written, saves it in the temporary folder and throws. */
 export async function saveSession(file: string, session: SessionFile): Promise<void> {
   const text = `${JSON.stringify(session)}\n`;
   try {
@@ -93,6 +93,9 @@ export async function saveSession(file: string, session: SessionFile): Promise<v
   } catch (problem) {
     const other = path.join(tmpdir(), `kubarium-session-${process.pid}.json`);
     await writeFile(other, text, { mode: 0o600 });
-    throw new UsageError(`cannot write ${file}: ${reasonOf(problem)}; it is in ${other}`, 1);
+    throw new UsageError(
+      `cannot write ${file}: ${describeSystemError(problem)}; it is in ${other}`,
+      1,
+    );
   }
 }

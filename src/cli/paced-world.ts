@@ -1,6 +1,6 @@
 /**
- * A world that runs beside the real clock, at a speed, and that can be talked to: what comes in
- * becomes inputs of its history, a grain after now.
+ * Runs a world against the real clock at a given speed, and connects clients to it. Their messages
+ * become inputs of its history, one grain after the current time.
  */
 import { performance } from 'node:perf_hooks';
 import type { ClientMessage, ServerMessage } from '../k8s/client/wire.ts';
@@ -8,49 +8,49 @@ import { timeResolution, roundTime } from '../kernel/index.ts';
 import type { Input, TimedInput } from '../world/index.ts';
 import type { ApiConnection, ApiLink } from './bridge/api-link.ts';
 
-/** What is paced: a `World`, or a part of one in tests. */
+/** The simulation to pace: a `World`, or a part of one in tests. */
 export interface Simulation {
   readonly now: number;
   enter(timed: TimedInput): void;
   runUntil(at: number): void;
 }
 
-/** Real ms between two looks at the clock. */
+/** Real ms between ticks. */
 const tickMs = 8;
-/** Real ms that the world may run in one go, so that connections are served, too. */
+/** The real ms that the world may run at a time, so that connections are served too. */
 const budgetMs = 24;
-/** Simulated ms that are run between two looks at the budget. */
+/** Simulated ms between checks of the budget. */
 const sliceMs = 50;
-/** How far the world may run ahead of its clock to answer somebody, in simulated ms. */
-const aheadMost = 500;
-/** Real ms that the world may lag before the rest is forgiven. */
-const lagMost = 1_000;
+/** How far the world may run ahead of its clock to answer a request, in simulated ms. */
+const maxAheadMs = 500;
+/** If the world lags by more real ms than this, it stops trying to catch up. */
+const maxLagMs = 1_000;
 
-/** One client's. */
-interface Line {
-  readonly hear: (message: ServerMessage) => void;
-  /** Ids of requests that have no answer yet. */
+/** The state of one client's connection. */
+interface ClientConnection {
+  readonly onMessage: (message: ServerMessage) => void;
+  /** The ids of requests without a response yet. */
   readonly unanswered: Set<number>;
 }
 
 export class PacedWorld implements ApiLink {
-  /** Everything that came in, in order; empty unless it was asked for. */
+  /** All inputs in order; empty unless `keepsInputs` is set. */
   readonly inputs: TimedInput[] = [];
   private readonly world: Simulation;
   private readonly keepsInputs: boolean;
   private rate: number;
-  private readonly lines = new Map<number, Line>();
-  /** How many requests have no answer yet. */
+  private readonly connections = new Map<number, ClientConnection>();
+  /** The number of requests without a response yet. */
   private unanswered = 0;
   private lastClient = 0;
   private anchor = { real: 0, world: 0 };
   private timer: NodeJS.Timeout | undefined;
-  private isHurrying = false;
+  private isRunAheadScheduled = false;
 
   /**
    * @param speed simulated ms per real ms.
-   * @param keepsInputs for a history that is to be saved: they grow with every request.
-   * @param past what was done in this world already, when it goes on from a saved history.
+   * @param keepsInputs whether to keep the inputs for saving. They grow with every request.
+   * @param past the inputs of the saved session that it continues.
    */
   constructor(
     world: Simulation,
@@ -62,10 +62,10 @@ export class PacedWorld implements ApiLink {
     this.keepsInputs = keepsInputs;
     this.rate = speed;
     if (keepsInputs) this.inputs.push(...past);
-    this.leaveOut(past);
+    this.disconnectPastClients(past);
   }
 
-  /** Simulated ms per real ms; 0 lets time pass only as far as answers need it. */
+  /** Simulated ms per real ms. At 0, time advances only as far as responses need. */
   set speed(speed: number) {
     this.setAnchor();
     this.rate = speed;
@@ -85,40 +85,40 @@ export class PacedWorld implements ApiLink {
     this.timer = undefined;
   }
 
-  /** Something is done to the world, now. */
+  /** Enters an input at the current time. */
   enter(input: Input): void {
-    // A world that rests lets time pass for an answer; a slow one is not held back for that.
+    // A paused or slow world may have run ahead for a response. Continue from there.
     if (this.rate < 1 && this.world.now > this.target) this.setAnchor();
     const timed = { at: this.world.now + timeResolution, input };
     if (this.keepsInputs) this.inputs.push(timed);
     this.world.enter(timed);
-    this.hurry();
+    this.scheduleRunAhead();
   }
 
-  /** Called by the world only: the API server answers a client. */
+  /** Passes a message from the API server to its client. Only the world calls this. */
   answer(client: number, message: ServerMessage): void {
-    const line = this.lines.get(client);
-    if (line === undefined) return;
-    if (message.type === 'response') this.settle(line, message.id);
-    line.hear(message);
+    const connection = this.connections.get(client);
+    if (connection === undefined) return;
+    if (message.type === 'response') this.settle(connection, message.id);
+    connection.onMessage(message);
   }
 
-  open(hear: (message: ServerMessage) => void): ApiConnection {
+  open(onMessage: (message: ServerMessage) => void): ApiConnection {
     const client = (this.lastClient += 1);
-    const line: Line = { hear, unanswered: new Set() };
-    this.lines.set(client, line);
+    const connection: ClientConnection = { onMessage, unanswered: new Set() };
+    this.connections.set(client, connection);
     return {
-      send: (message) => this.send(client, line, message),
+      send: (message) => this.send(client, connection, message),
       close: () => {
-        if (!this.lines.delete(client)) return;
-        this.settle(line, -1);
+        if (!this.connections.delete(client)) return;
+        this.settle(connection, -1);
         this.enter({ type: 'api', client, message: null });
       },
     };
   }
 
-  /** Clients of a saved history are gone; those who come have numbers of their own. */
-  private leaveOut(past: readonly TimedInput[]): void {
+  /** Disconnects the clients of a saved session, and makes sure that new clients get new ids. */
+  private disconnectPastClients(past: readonly TimedInput[]): void {
     const open = new Set<number>();
     for (const { input } of past) {
       if (input.type !== 'api') continue;
@@ -129,17 +129,17 @@ export class PacedWorld implements ApiLink {
     for (const client of open) this.enter({ type: 'api', client, message: null });
   }
 
-  private send(client: number, line: Line, message: ClientMessage): void {
-    if (message.type === 'cancel') this.settle(line, message.id);
+  private send(client: number, connection: ClientConnection, message: ClientMessage): void {
+    if (message.type === 'cancel') this.settle(connection, message.id);
     else if (message.type === 'request') {
-      line.unanswered.add(message.id);
+      connection.unanswered.add(message.id);
       this.unanswered += 1;
     }
     this.enter({ type: 'api', client, message });
   }
 
-  /** A request waits no more; below 0, all of the line. */
-  private settle({ unanswered }: Line, id: number): void {
+  /** Marks a request as answered; with a negative id, all requests of the connection. */
+  private settle({ unanswered }: ClientConnection, id: number): void {
     if (id < 0) {
       this.unanswered -= unanswered.size;
       unanswered.clear();
@@ -160,26 +160,28 @@ export class PacedWorld implements ApiLink {
     while (world.now < roundTime(target) && performance.now() < until) {
       world.runUntil(Math.min(roundTime(target), world.now + sliceMs));
     }
-    if (target - world.now > lagMost * this.rate) this.setAnchor();
+    if (target - world.now > maxLagMs * this.rate) this.setAnchor();
   }
 
-  /** Who asks need not wait for the clock's next tick: the world runs ahead to its answer. */
-  private hurry(): void {
-    if (this.isHurrying) return;
-    this.isHurrying = true;
+  /**
+   * Schedules a run ahead to the pending responses, so that clients do not wait for the next tick.
+   */
+  private scheduleRunAhead(): void {
+    if (this.isRunAheadScheduled) return;
+    this.isRunAheadScheduled = true;
     setImmediate(() => {
-      this.isHurrying = false;
+      this.isRunAheadScheduled = false;
       this.runAhead();
     });
   }
 
   private runAhead(): void {
     const { world } = this;
-    const most = this.target + aheadMost;
+    const most = this.target + maxAheadMs;
     const until = performance.now() + budgetMs;
     while (this.unanswered > 0 && world.now < most && performance.now() < until) {
       world.runUntil(world.now + 0.5);
     }
-    if (this.unanswered > 0 && world.now < most) this.hurry();
+    if (this.unanswered > 0 && world.now < most) this.scheduleRunAhead();
   }
 }

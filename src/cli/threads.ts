@@ -1,4 +1,4 @@
-/** Shards in Node's worker threads. */
+/** Runs shards in Node's worker threads. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { MessageChannel, Worker } from 'node:worker_threads';
@@ -7,7 +7,7 @@ import nodeEndpoint from 'comlink/dist/esm/node-adapter.mjs';
 import type { Port, ShardApi } from '../worker/shards/lockstep-protocol.ts';
 import type { StartShard } from '../worker/shards/shard-workers.ts';
 
-/** Starts threads that run a built `shard-thread.ts`. */
+/** Returns a function that starts a thread with the built `shard-thread.ts`. */
 export const threadsOf =
   (script: string): StartShard =>
   async () => {
@@ -27,7 +27,7 @@ export const threadsOf =
     };
   };
 
-/** Built beside the program. */
+/** Starts the shard script that is built next to the program. */
 export const startThread = threadsOf(
   path.join(path.dirname(fileURLToPath(import.meta.url)), 'shard-thread.js'),
 );

@@ -1,4 +1,4 @@
-/** What the program's commands are called, and what they take: light, whatever they load to run. */
+/** The names, usage texts and flags of the commands. It does not import their code. */
 import type { Usage } from './command.ts';
 
 export const usages = {

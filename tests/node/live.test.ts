@@ -7,7 +7,7 @@ import path from 'node:path';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { appServer } from '../../src/cli/bridge/app-server.ts';
-import { Present } from '../../src/cli/live/present.ts';
+import { LivePlayback } from '../../src/cli/live/live-playback.ts';
 import { SharedWorld } from '../../src/cli/live/shared-world.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
 import type { Playback, ServedMessage, ViewUpdate } from '../../src/worker/protocol.ts';
@@ -30,7 +30,7 @@ async function served(token?: string): Promise<{ address: string; world: SharedW
   const opening = { definition, seed: 1, epoch: 1_767_268_680_000, ...nobody };
   const world = new SharedWorld(opening, undefined);
   const paced = new PacedWorld(world, 10);
-  const present = new Present(world, paced, 10);
+  const present = new LivePlayback(world, paced, 10);
   const host = '127.0.0.1';
   const options = { host, port: 0, present, ...(token === undefined ? {} : { token }) };
   const server: Server = appServer(dist, options);

@@ -20,7 +20,7 @@ import type { ApiConnection, ApiLink } from '../../src/cli/bridge/api-link.ts';
 import { createBridge } from '../../src/cli/bridge/bridge.ts';
 import { descriptions } from '../../src/cli/descriptions.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
-import { Scripts } from '../../src/cli/scripts.ts';
+import { ScriptRunner } from '../../src/cli/script-runner.ts';
 import type { ServerMessage } from '../../src/k8s/client/wire.ts';
 import { timeResolution, type TraceEntry } from '../../src/kernel/index.ts';
 import { kubectl } from '../../src/programs/kubectl/late.ts';
@@ -40,14 +40,14 @@ export const epoch = 1_767_268_680_000;
 /** A world whose console runs one script after another, as fast as it will go. */
 export class ConsoleWorld {
   readonly world: World;
-  protected readonly scripts: Scripts;
+  protected readonly scripts: ScriptRunner;
 
   constructor(answer: Answer = () => undefined) {
     const definition = worldByName('three-nodes');
     if (definition === undefined) throw new Error('no world');
-    const sink = (entry: TraceEntry) => this.scripts.take(entry);
+    const sink = (entry: TraceEntry) => this.scripts.handleEntry(entry);
     this.world = new World({ definition, seed: 1, epoch, sink, answer, descriptions });
-    this.scripts = new Scripts((input) => this.enter(input));
+    this.scripts = new ScriptRunner((input) => this.enter(input));
     this.world.runUntil(definition.openAt);
   }
 

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { descriptions } from '../../src/cli/descriptions.ts';
-import { replayed } from '../../src/cli/lesson-results/replayed.ts';
+import { verifySolvedSteps } from '../../src/cli/lesson-results/verify.ts';
 import { printResults } from '../../src/cli/lesson-results/results.ts';
 import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
@@ -41,7 +41,7 @@ describe('a lesson that was finished with cd656bc still has all its steps solved
     const lost = (reached: readonly string[]): readonly string[] =>
       session.result.reached.filter((step) => !reached.includes(step));
     if (lost(reachedWithoutMigration(session, lesson)).length === 0) return;
-    expect(lost(replayed(session, lesson))).toEqual([]);
+    expect(lost(verifySolvedSteps(session, lesson))).toEqual([]);
   });
 });
 

@@ -11,8 +11,8 @@ import type { Duplex } from 'node:stream';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { WebSocketServer } from 'ws';
-import { servePage } from '../live/page-line.ts';
-import type { Present } from '../live/present.ts';
+import { servePage } from '../live/page-socket.ts';
+import type { LivePlayback } from '../live/live-playback.ts';
 import type { KeyPair } from './certificates.ts';
 import { answerClientErrors } from './client-errors.ts';
 import { targetOf } from './http-head.ts';
@@ -24,7 +24,7 @@ import { sendFile } from './static-files.ts';
 export interface AppOptions {
   readonly host: string;
   readonly port: number;
-  readonly present: Present;
+  readonly present: LivePlayback;
   /** Required beyond loopback. It comes in the URL, and is then stored in a cookie. */
   readonly token?: string;
   /** Required beyond loopback. */

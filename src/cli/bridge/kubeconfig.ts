@@ -5,7 +5,7 @@ import path from 'node:path';
 import { asMeant } from '../../api/as-meant.ts';
 import { readYaml } from '../../lib/yaml/index.ts';
 import { UsageError } from '../command.ts';
-import { readText, reasonOf } from '../files.ts';
+import { readText, describeSystemError } from '../files.ts';
 import type { KeyPair } from './certificates.ts';
 
 /** A user and its credentials. With neither `pair` nor `token`, it is anonymous. */
@@ -43,7 +43,7 @@ export async function saveKubeconfig(
   try {
     await writeFile(at, textOf(config), { mode: 0o600 });
   } catch (problem) {
-    throw new UsageError(`cannot write ${at}: ${reasonOf(problem)}`, 1);
+    throw new UsageError(`cannot write ${at}: ${describeSystemError(problem)}`, 1);
   }
   return at;
 }
@@ -124,7 +124,7 @@ async function readConfig(file: string): Promise<Fields> {
   try {
     return fieldsOf(readYaml(asMeant(text)));
   } catch (problem) {
-    throw new UsageError(`cannot read ${file}: ${reasonOf(problem)}`, 1);
+    throw new UsageError(`cannot read ${file}: ${describeSystemError(problem)}`, 1);
   }
 }
 

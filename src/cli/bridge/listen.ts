@@ -1,6 +1,6 @@
 import type { Server } from 'node:net';
 import { UsageError } from '../command.ts';
-import { reasonOf } from '../files.ts';
+import { describeSystemError } from '../files.ts';
 
 /** An address to listen on. `flag` is the command-line flag that sets its port. */
 export interface ListenAddress {
@@ -19,7 +19,12 @@ export async function listen(server: Server, { host, port, flag }: ListenAddress
   return await new Promise((resolve, reject) => {
     server.once('error', (problem) => {
       const hint = `choose another with --${flag}`;
-      reject(new UsageError(`port ${port} cannot be had: it is ${reasonOf(problem)}; ${hint}`, 1));
+      reject(
+        new UsageError(
+          `port ${port} cannot be had: it is ${describeSystemError(problem)}; ${hint}`,
+          1,
+        ),
+      );
     });
     server.listen({ port, host, backlog: listenBacklog }, () => {
       const address = server.address();

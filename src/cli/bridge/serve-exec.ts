@@ -1,6 +1,6 @@
 /** Handles requests to `execPath` by running their script in the served world. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Scripts } from '../scripts.ts';
+import type { ScriptRunner } from '../script-runner.ts';
 import type { ExtraPathHandler } from './bridge.ts';
 import { isAdmin } from './authenticator.ts';
 import { sendResponse } from './response-writer.ts';
@@ -10,7 +10,7 @@ import { failure, RequestError } from './status.ts';
 import { type ExecBody, type ExecLine, execPath } from './exec-path.ts';
 
 export const execPaths =
-  (scripts: Scripts): ExtraPathHandler =>
+  (scripts: ScriptRunner): ExtraPathHandler =>
   (message, out, credential) => {
     if (message.url !== execPath) return false;
     // Console commands run as the console's user, the administrator.
@@ -21,7 +21,11 @@ export const execPaths =
 
 const onlyAdmin = "the console is the cluster administrator's";
 
-async function run(scripts: Scripts, message: IncomingMessage, out: ServerResponse): Promise<void> {
+async function run(
+  scripts: ScriptRunner,
+  message: IncomingMessage,
+  out: ServerResponse,
+): Promise<void> {
   try {
     const { script, stdin } = readExec(message, await readBytes(message));
     if (out.destroyed) return;

@@ -5,8 +5,8 @@ import { type ServerAccess, readAccess } from '../bridge/kubeconfig.ts';
 import { execPath, type ExecBody, type ExecLine } from '../bridge/exec-path.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
-import { readData, reasonOf } from '../files.ts';
-import { shellLine } from '../scripts.ts';
+import { readStdin, describeSystemError } from '../files.ts';
+import { shellLine } from '../script-runner.ts';
 
 export async function run(words: ParsedArguments): Promise<number> {
   const command = [...words.positional, ...words.rest];
@@ -14,7 +14,7 @@ export async function run(words: ParsedArguments): Promise<number> {
   if (access === undefined) throw new UsageError(`usage: kubarium ${usages.exec.usage}`);
   // A single argument is a shell line; several are a command and its arguments.
   const script = command.length === 1 ? (command[0] as string) : shellLine(command);
-  const stdin = words.flags['i'] === true ? { stdin: await readData() } : {};
+  const stdin = words.flags['i'] === true ? { stdin: await readStdin() } : {};
   const response = await post(access, { script, ...stdin });
   if (response.statusCode !== 200) throw new UsageError(await refusal(response), 1);
   return await follow(response);
@@ -65,7 +65,9 @@ async function post(
     request.on('error', (problem) => {
       const isUntrusted = /CERT/.test((problem as NodeJS.ErrnoException).code ?? '');
       const hint = isUntrusted ? '; --kubeconfig FILE says whom to trust' : '';
-      reject(new UsageError(`cannot reach ${url.origin}: ${reasonOf(problem)}${hint}`, 1));
+      reject(
+        new UsageError(`cannot reach ${url.origin}: ${describeSystemError(problem)}${hint}`, 1),
+      );
     });
     request.end(JSON.stringify(body));
   });

@@ -19,17 +19,17 @@ import { linkOf, previewPort } from '../lesson/author/replay-link.ts';
 import { showPlay } from '../lesson/author/show-play.ts';
 import { syncLesson } from '../lesson/author/sync.ts';
 import { watchLessons } from '../lesson/author/watch.ts';
-import { reasonOf } from '../files.ts';
+import { describeSystemError } from '../files.ts';
 import { readSessionFile } from '../open-world.ts';
 
-/** Of each solution, when everything is asked for. */
+/** The number of seeds for `--all`. */
 const allSeeds = 20;
 
 export async function run(words: ParsedArguments): Promise<number> {
   const [what = '', ...asked] = words.positional;
   const given = textFlag(words, 'folder');
   const folder = given ?? 'lessons';
-  // The shell completes an id to a path.
+  // Shell completion turns an id into a path.
   const ids = asked.map((id) => basename(id, '.yaml'));
   const [id = ''] = ids;
   switch (what) {
@@ -38,9 +38,9 @@ export async function run(words: ParsedArguments): Promise<number> {
         ? await watchLessons(folder, () => check(words, folder, ids))
         : await check(words, folder, ids);
     case 'play':
-      return showPlay(folder, known(folder, [id])[0] ?? '', asked[1]);
+      return showPlay(folder, resolveIds(folder, [id])[0] ?? '', asked[1]);
     case 'par':
-      process.stdout.write(parTable(loadLesson(folder, known(folder, [id])[0] ?? '')));
+      process.stdout.write(parTable(loadLesson(folder, resolveIds(folder, [id])[0] ?? '')));
       return 0;
     case 'coverage':
       process.stdout.write(coverageOf(folder, contents(folder)));
@@ -49,7 +49,7 @@ export async function run(words: ParsedArguments): Promise<number> {
       return createLesson(folder, id);
     case 'sync': {
       const isAccepted = words.flags['accept'] === true;
-      const guided = asked.length === 0 ? contents(folder).lessons : known(folder, ids);
+      const guided = asked.length === 0 ? contents(folder).lessons : resolveIds(folder, ids);
       return guided.map((each) => syncLesson(folder, each, isAccepted)).includes(false) ? 1 : 0;
     }
     case 'record':
@@ -58,13 +58,13 @@ export async function run(words: ParsedArguments): Promise<number> {
     case 'results': {
       if (asked.length === 0) throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
       const { printResults } = await import('../lesson-results/results.ts');
-      const own = given ?? (existsSync(folder) ? folder : ownLessons());
+      const own = given ?? (existsSync(folder) ? folder : bundledLessons());
       return printResults(asked, own, words.flags['verify'] === true);
     }
     case 'preview':
       return await previewLesson(
         folder,
-        known(folder, [id])[0] ?? '',
+        resolveIds(folder, [id])[0] ?? '',
         numberFlag(words, 'port', previewPort),
       );
     default:
@@ -72,8 +72,8 @@ export async function run(words: ParsedArguments): Promise<number> {
   }
 }
 
-/** Ids of lessons that there are; all, when none is asked for. */
-function known(folder: string, asked: readonly string[]): readonly string[] {
+/** Returns the given ids, or all ids if none are given. Throws if one does not exist. */
+function resolveIds(folder: string, asked: readonly string[]): readonly string[] {
   const { lessons, broken } = contents(folder);
   const all = [...lessons, ...broken];
   const unknown = asked.find((id) => !all.includes(id));
@@ -89,30 +89,30 @@ async function check(
   folder: string,
   asked: readonly string[],
 ): Promise<number> {
-  const ids = known(folder, asked);
+  const ids = resolveIds(folder, asked);
   const seeds = words.flags['all'] === true ? allSeeds : numberFlag(words, 'seeds', 0);
   const port = numberFlag(words, 'port', previewPort);
   let isSound = true;
   await checkAll(folder, ids, { seeds, hasMutants: true, isKept: true }, (id, verdict) => {
     isSound &&= verdict.problems.length === 0;
-    tellVerdict(folder, id, verdict, port);
+    printVerdict(folder, id, verdict, port);
   });
   for (const problem of asked.length === 0 ? checkFolder(folder) : []) {
-    tell(folder, problem);
+    printProblem(folder, problem);
     if (problem.gate !== undefined) console.log(`    ${problem.gate}`);
     isSound = false;
   }
   return isSound ? 0 : 1;
 }
 
-const tell = (folder: string, problem: Problem): void =>
+const printProblem = (folder: string, problem: Problem): void =>
   console.log(formatProblem(problem, `${folder}/`));
 
-function tellVerdict(folder: string, id: string, verdict: TimedVerdict, port: number): void {
+function printVerdict(folder: string, id: string, verdict: TimedVerdict, port: number): void {
   const { problems, solutions, rejects, seconds } = verdict;
   const beside = folder === 'lessons' ? '' : ` --folder ${folder}`;
   for (const problem of problems) {
-    tell(folder, problem);
+    printProblem(folder, problem);
     const { gate = 'G1', way } = problem;
     const again =
       way === undefined ? '' : `, see it: npx kubarium lesson play ${id} ${way}${beside}`;
@@ -123,13 +123,13 @@ function tellVerdict(folder: string, id: string, verdict: TimedVerdict, port: nu
   console.log(`${id} ${problems.length === 0 ? proven : 'does not work'}, ${seconds.toFixed(1)} s`);
 }
 
-/** Those that came with the program. */
-const ownLessons = (): string => join(dirname(fileURLToPath(import.meta.url)), '..', 'lessons');
+/** Returns the folder of the lessons that ship with the program. */
+const bundledLessons = (): string => join(dirname(fileURLToPath(import.meta.url)), '..', 'lessons');
 
 function contents(folder: string): FolderContents {
   try {
     return contentsOf(folder);
   } catch (problem) {
-    throw new UsageError(`cannot read ${folder}: ${reasonOf(problem)}`, 1);
+    throw new UsageError(`cannot read ${folder}: ${describeSystemError(problem)}`, 1);
   }
 }

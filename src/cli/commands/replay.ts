@@ -1,6 +1,6 @@
 /**
- * `kubarium replay`: a saved history once more. Its hash proves that it is the same; a command that
- * is run after it, or the console's text, shows what was done in it.
+ * `kubarium replay`: replays a saved session. It prints the history's hash, the console's text, or
+ * the output of a command that runs afterwards.
  */
 import { timeResolution, type TraceSink } from '../../kernel/index.ts';
 import { playParallel } from '../../worker/shards/play-parallel.ts';
@@ -13,7 +13,7 @@ import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../comma
 import { usages } from '../usages.ts';
 import { descriptions } from '../descriptions.ts';
 import { readSessionFile } from '../open-world.ts';
-import { Scripts } from '../scripts.ts';
+import { ScriptRunner } from '../script-runner.ts';
 import { startThread } from '../threads.ts';
 
 export async function run(words: ParsedArguments): Promise<number> {
@@ -33,7 +33,7 @@ export async function run(words: ParsedArguments): Promise<number> {
   const isConsoleShown = words.flags['console'] === true;
   if (command !== undefined || isConsoleShown) {
     if (workers > 0) throw new UsageError('--workers is only for the hash: leave it out');
-    return lookAfter(session, until, { command, isConsoleShown });
+    return replayAndInspect(session, until, { command, isConsoleShown });
   }
   const hash =
     workers === 0
@@ -60,18 +60,20 @@ function replayed(session: SessionFile, until: number, sink?: TraceSink): World 
   return world;
 }
 
-/** Simulated ms between two looks at whether the command has ended. */
+/** Simulated ms between checks of whether the command has ended. */
 const sliceMs = 100;
 
-interface Look {
+interface InspectOptions {
   readonly command: string | undefined;
   readonly isConsoleShown: boolean;
 }
 
-/** Prints what stands on the console at the end, and what a command says there; gives its code. */
-function lookAfter(session: SessionFile, until: number, look: Look): number {
+/**
+ * Replays a session, prints the console and runs a command if asked to, and returns the exit code.
+ */
+function replayAndInspect(session: SessionFile, until: number, options: InspectOptions): number {
   const runs = session.inputs.map(({ input }) => (input.type === 'script' ? input.run : 0));
-  const scripts = new Scripts(
+  const scripts = new ScriptRunner(
     (input) => world.enter({ at: world.now + timeResolution, input }),
     runs.reduce((most, run) => Math.max(most, run), 0),
   );
@@ -79,13 +81,13 @@ function lookAfter(session: SessionFile, until: number, look: Look): number {
   const world = replayed(session, until, (entry) => {
     const { record } = entry;
     if (record.type === 'terminal' && record['terminal'] === mainTerminal) text += record['text'];
-    scripts.take(entry);
+    scripts.handleEntry(entry);
   });
-  if (look.isConsoleShown) process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
-  if (look.command === undefined) return 0;
+  if (options.isConsoleShown) process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
+  if (options.command === undefined) return 0;
   let code: number | undefined;
-  scripts.start(look.command, undefined, {
-    printed: (stream, said) => void process[stream].write(said),
+  scripts.start(options.command, undefined, {
+    printed: (stream, output) => void process[stream].write(output),
     ended: (result) => {
       code = result;
     },

@@ -1,27 +1,27 @@
-/** `kubarium run`: a script on the console of a fresh world, as fast as it will go. */
+/** `kubarium run`: runs a script on the console of a fresh world, as fast as possible. */
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import { asMeant } from '../../api/as-meant.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
 import type { TimedInput } from '../../world/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
-import { crashed } from '../crash.ts';
+import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { readText } from '../files.ts';
 import { openWorld, saveSession, sessionOf, worldOf } from '../open-world.ts';
 import { usualEpoch } from '../../world/definition.ts';
-import { Scripts } from '../scripts.ts';
+import { ScriptRunner } from '../script-runner.ts';
 
-/** Simulated ms between two looks at whether the script has ended. */
+/** Simulated ms between checks of whether the script has ended. */
 const sliceMs = 100;
 
 export async function run(words: ParsedArguments): Promise<number> {
   if (words.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.run.usage}`);
   const script = asMeant(await readText(words.positional[0] ?? '-'));
   const inputs: TimedInput[] = [];
-  const sink = (entry: TraceEntry) => scripts.take(entry);
+  const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
   const opening = { ...worldOf(words), epoch: usualEpoch, sink };
-  const scripts: Scripts = new Scripts((input) => {
+  const scripts: ScriptRunner = new ScriptRunner((input) => {
     const timed = { at: world.now + timeResolution, input };
     inputs.push(timed);
     world.enter(timed);
@@ -39,7 +39,7 @@ export async function run(words: ParsedArguments): Promise<number> {
   try {
     while (code === undefined) world.runUntil(world.now + sliceMs);
   } catch (problem) {
-    return await crashed(problem, sessionOf(opening, inputs, world.now));
+    return await reportCrash(problem, sessionOf(opening, inputs, world.now));
   }
   const file = textFlag(words, 'save');
   if (file !== undefined) {

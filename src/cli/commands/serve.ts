@@ -1,4 +1,4 @@
-/** `kubarium serve`: a world in real time, its API for real clients, and the app. */
+/** `kubarium serve`: runs a world in real time, and serves its API and the app. */
 import { migrateSession } from '../../worker/sessions/migrate-session.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
 import { roundTime, type TraceEntry } from '../../kernel/index.ts';
@@ -9,13 +9,13 @@ import { type ApiOptions, validateApiOptions, serveApi } from '../bridge/serve-a
 import { readUser } from '../bridge/users.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
-import { crashed } from '../crash.ts';
+import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
-import { Present } from '../live/present.ts';
+import { LivePlayback } from '../live/live-playback.ts';
 import { SharedWorld } from '../live/shared-world.ts';
 import { readSessionFile, saveSession, sessionOf, worldOf } from '../open-world.ts';
 import { PacedWorld } from '../paced-world.ts';
-import { lastRunIn, Scripts } from '../scripts.ts';
+import { lastRunIn, ScriptRunner } from '../script-runner.ts';
 import { type WorldDefinition, worldByName } from '../../world/index.ts';
 
 export async function run(words: ParsedArguments): Promise<number> {
@@ -26,28 +26,35 @@ export async function run(words: ParsedArguments): Promise<number> {
   const past = saved === undefined ? undefined : await readPast(saved, words);
   const { definition, seed } = past ?? worldOf(words);
   const epoch = past?.epoch ?? Math.floor(Date.now() - definition.openAt);
-  const sink = (entry: TraceEntry) => scripts.take(entry);
+  const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
   const opening = { definition, seed, epoch, sink, book: past?.book };
-  // Both need the other: the world answers, and what comes in enters it. Whom a saved world answered
-  // has gone.
+  // The world and the pacer need each other. Responses to clients of a saved session are dropped.
   let listening: PacedWorld | undefined;
-  const scripts: Scripts = new Scripts((input) => paced.enter(input), lastRunIn(past?.inputs));
+  const scripts: ScriptRunner = new ScriptRunner(
+    (input) => paced.enter(input),
+    lastRunIn(past?.inputs),
+  );
   const world = new SharedWorld(
     { ...opening, answer: (client, message) => listening?.answer(client, message) },
     descriptions,
     past?.inputs,
   );
-  // To open it has taken a while: its clock is to be ours. A saved one's stood still meanwhile.
+  // Catch up with the real clock after booting. A saved session continues from its own end.
   world.runUntil(past?.until ?? roundTime(Date.now() - epoch));
   const file = textFlag(words, 'save');
   const speed = numberFlag(words, 'speed', 1);
   const paced = new PacedWorld(world, speed, file !== undefined, past?.inputs);
   listening = paced;
-  const present = new Present(world, paced, speed);
+  const live = new LivePlayback(world, paced, speed);
   const api = await serveApi(options, paced, execPaths(scripts));
   const { host } = options;
   const guard = api.token === undefined ? {} : { token: api.token, ...tlsOf(api) };
-  const app = await serveApp({ host, port: numberFlag(words, 'port', 8080), present, ...guard });
+  const app = await serveApp({
+    host,
+    port: numberFlag(words, 'port', 8080),
+    present: live,
+    ...guard,
+  });
   paced.start();
   const lines = [
     `world       ${definition.name}, seed ${seed}`,
@@ -58,15 +65,15 @@ export async function run(words: ParsedArguments): Promise<number> {
     `app         ${app}`,
     'Ctrl-C ends it.',
   ];
-  // Whoever reads the last line may end it at once.
+  // Install the signal handlers before printing: a reader may send a signal at once.
   const ending = interrupted();
   console.log(lines.join('\n'));
   const problem = await ending;
   api.stop();
   paced.stop();
-  present.stop();
+  live.stop();
   if (problem !== undefined) {
-    return await crashed(problem, sessionOf(opening, paced.inputs, paced.now));
+    return await reportCrash(problem, sessionOf(opening, paced.inputs, paced.now));
   }
   if (file !== undefined) {
     const played = sessionOf(opening, paced.inputs, paced.now);
@@ -75,7 +82,7 @@ export async function run(words: ParsedArguments): Promise<number> {
   return 0;
 }
 
-/** The history that a served world goes on with. */
+/** Reads the saved session that the served world continues. */
 async function readPast(file: string, words: ParsedArguments) {
   const other = ['world', 'rig', 'seed'].find((flag) => words.flags[flag] !== undefined);
   if (other !== undefined) throw new UsageError(`${file} has its own world: leave --${other} out`);
@@ -99,11 +106,11 @@ function apiOptions(words: ParsedArguments): ApiOptions {
 
 const tlsOf = ({ tls }: { tls: KeyPair | undefined }) => (tls === undefined ? {} : { tls });
 
-/** Until somebody ends it, or the simulation throws: then what it threw. */
+/** Resolves on SIGINT or SIGTERM, or with the error if the simulation throws. */
 const interrupted = (): Promise<unknown> =>
   new Promise((resolve) => {
     const end = (problem?: unknown): void => {
-      // What goes wrong from now on ends the process, as it does everywhere.
+      // From now on, an uncaught exception ends the process as usual.
       process.off('uncaughtException', end);
       resolve(problem);
     };

@@ -1,4 +1,4 @@
-/** `kubarium lesson results`: who reached what, out of the files that learners hand in. */
+/** `kubarium lesson results`: lists the steps that each learner solved, from their result files. */
 import { editionOf, stepsOfEdition } from '../../lesson/editions.ts';
 import type { LessonSource } from '../../lesson/read/index.ts';
 import { readLesson } from '../../lesson/read/index.ts';
@@ -6,10 +6,13 @@ import { resultOf } from '../../lesson/result.ts';
 import { UsageError } from '../command.ts';
 import { readerOf } from '../lesson/folder.ts';
 import { readSessionFile } from '../open-world.ts';
-import { replayed } from './replayed.ts';
-import { inColumns, plain } from './table.ts';
+import { verifySolvedSteps } from './verify.ts';
+import { formatTable, sanitize } from './table.ts';
 
-/** Prints a line a file; gives 1 when one of them cannot be read, or claims what it does not reach. */
+/**
+ * Prints one line per file. Returns 1 if a file is unreadable or claims steps that it did not
+ * solve.
+ */
 export async function printResults(
   files: readonly string[],
   folder: string,
@@ -31,19 +34,19 @@ export async function printResults(
       if (!lessons.has(id)) lessons.set(id, readLesson(read, id).value);
       const lesson = lessons.get(id)?.lesson;
       if (isVerified && lesson === undefined) {
-        throw new UsageError(`${file}: there is no lesson "${plain(id)}" in ${folder}`, 1);
+        throw new UsageError(`${file}: there is no lesson "${sanitize(id)}" in ${folder}`, 1);
       }
       const { edition = 1 } = result;
       const steps = lesson ? stepsOfEdition(lesson, edition) : result.reached;
-      const reached = isVerified && lesson ? replayed(session, lesson) : result.reached;
+      const reached = isVerified && lesson ? verifySolvedSteps(session, lesson) : result.reached;
       const missing = steps.filter((step) => !reached.includes(step));
       const invented = result.reached.filter(
         (step) => !reached.includes(step) && lesson?.steps.some((each) => each.id === step),
       );
       if (isVerified && invented.length > 0) {
-        problems.push(`${file} does not reach ${plain(invented.join(', '))}`);
+        problems.push(`${file} does not reach ${sanitize(invented.join(', '))}`);
       }
-      // Nobody types the same at the same thousandth of a second.
+      // Two learners never type the same commands at the same millisecond, so this is a copy.
       const history = JSON.stringify([session.inputs, session.lesson?.moves]);
       const twin = seen.get(history);
       if (twin === undefined) seen.set(history, file);
@@ -55,10 +58,10 @@ export async function printResults(
         ...(twin === undefined ? [] : [`the same history as ${twin}`]),
       ];
       rows.push([
-        plain(result.name) || '-',
-        plain(id),
+        sanitize(result.name) || '-',
+        sanitize(id),
         `${steps.length - missing.length} of ${steps.length}`,
-        plain(result.at).slice(0, 16).replace('T', ' '),
+        sanitize(result.at).slice(0, 16).replace('T', ' '),
         file,
         notes.join('; '),
       ]);
@@ -67,7 +70,7 @@ export async function printResults(
       problems.push(problem.message);
     }
   }
-  if (rows.length > 1) process.stdout.write(inColumns(rows));
+  if (rows.length > 1) process.stdout.write(formatTable(rows));
   for (const problem of problems) console.error(problem);
   return problems.length === 0 ? 0 : 1;
 }

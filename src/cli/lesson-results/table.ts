@@ -1,13 +1,13 @@
-/** Columns for a terminal, of texts that came from elsewhere. */
+/** Formats untrusted text as a table for the terminal. */
 
-/** Text stays text: without what would steer a terminal, or turn its writing around. */
-export const plain = (text: string): string =>
+/** Removes control and bidirectional characters, and truncates the text. */
+export const sanitize = (text: string): string =>
   text
     .replaceAll(/[\p{C}\p{Zl}\p{Zp}]+/gu, ' ')
     .trim()
     .slice(0, 80);
 
-export function inColumns(rows: readonly (readonly string[])[]): string {
+export function formatTable(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(...rows.map((row) => widthOf(row[column] ?? ''))),
   );
@@ -22,7 +22,7 @@ export function inColumns(rows: readonly (readonly string[])[]): string {
     .join('');
 }
 
-/** Chinese characters are two letters wide. */
+/** Returns the width of a text in columns. Chinese characters take two. */
 const widthOf = (text: string): number =>
   [...text].reduce(
     (sum, sign) =>

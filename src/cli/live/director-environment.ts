@@ -1,4 +1,4 @@
-/** What a director needs of the place where it runs, in Node: here it has one thread. */
+/** The director's environment in Node, with a single thread. */
 import '../../worker/deferred/late.ts';
 import { performance } from 'node:perf_hooks';
 import type { DirectorEnvironment } from '../../worker/director-environment.ts';

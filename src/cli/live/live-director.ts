@@ -1,7 +1,7 @@
 /**
- * The director that a page of a served world talks to. The present is everybody's: what is done
- * there is done to the one world, at its speed. The past is the page's own: it is played again
- * from the history so far, in a director that the page alone looks at.
+ * The director for one page of a served world. All pages share the present: actions change the one
+ * world, at its speed. Each page has its own past, which a private director replays from the
+ * history.
  */
 import { findStuckObject } from '../../worker/queries/stuck.ts';
 import { timeResolution } from '../../kernel/index.ts';
@@ -31,31 +31,31 @@ import type {
   InspectorSubject,
   ReplayProgress,
 } from '../../worker/protocol.ts';
-import { oneHistory, type Present } from './present.ts';
+import { oneHistory, type LivePlayback } from './live-playback.ts';
 
-/** As near to the present as this is the present, in simulated ms. */
+/** A seek within this many simulated ms of the present returns to the present. */
 const nearNow = 100;
 
 export class LiveDirector implements Director {
-  private readonly present: Present;
+  private readonly present: LivePlayback;
   private readonly environment: DirectorEnvironment;
   private readonly isReady: () => boolean;
   private listener: UpdateListener | undefined;
   private unfollow: (() => void) | undefined;
-  /** The end of history as the page was last told. */
-  private toldUntil = Infinity;
+  /** The end of history that was last sent to the page. */
+  private sentUntil = Infinity;
   private past: { readonly director: SessionDirector; close(): void } | undefined;
-  /** Why the past could not be played again. */
+  /** The error from replaying the past, if any. */
   private problem: string | undefined;
 
-  /** @param isReady whether the page has taken in what it was sent. */
-  constructor(present: Present, environment: DirectorEnvironment, isReady: () => boolean) {
+  /** @param isReady returns whether the page has acknowledged its updates. */
+  constructor(present: LivePlayback, environment: DirectorEnvironment, isReady: () => boolean) {
     this.present = present;
     this.environment = environment;
     this.isReady = isReady;
   }
 
-  /** The world is open already, and stays the one that it is. */
+  /** Does nothing: the served world is already open and cannot be replaced. */
   async open(): Promise<Refusal | undefined> {
     return undefined;
   }
@@ -72,9 +72,9 @@ export class LiveDirector implements Director {
     this.unfollow = undefined;
   }
 
-  /** What has happened stays: one acts in the present. */
+  /** Applies an input to the present. The past cannot be changed. */
   async act(input: Input): Promise<void> {
-    // The API and scripts have doors of their own.
+    // API requests and scripts have their own endpoints.
     if (!isInput(input) || /api|script/.test(input.type)) throw new Error('no such input');
     if (this.past !== undefined) this.returnToPresent();
     this.present.act(input);
@@ -100,7 +100,7 @@ export class LiveDirector implements Director {
   }
 
   async seek(at: number): Promise<void> {
-    const end = Math.min(this.toldUntil, this.present.world.now);
+    const end = Math.min(this.sentUntil, this.present.world.now);
     if (at > end - nearNow) return this.returnToPresent();
     await this.goBack(at);
   }
@@ -127,7 +127,7 @@ export class LiveDirector implements Director {
     await this.move();
   }
 
-  /** Of the past that is looked at; the present is everybody's, and has no time for it. */
+  /** Works only in the past. The shared present is too busy for previews. */
   async glimpse(at: number): Promise<ClusterPreview | undefined> {
     return await this.past?.director.glimpse(at);
   }
@@ -174,7 +174,7 @@ export class LiveDirector implements Director {
     return this.session();
   }
 
-  /** A served world is never one that was saved. */
+  /** A served world has no differences from a saved session. */
   async differences(): Promise<readonly []> {
     return [];
   }
@@ -197,14 +197,14 @@ export class LiveDirector implements Director {
 
   private returnToPresent(): void {
     this.close();
-    this.toldUntil = Infinity;
-    this.unfollow = this.present.world.follow({
+    this.sentUntil = Infinity;
+    this.unfollow = this.present.world.subscribe({
       isReady: () => this.isReady(),
-      hear: (update, playback) => void this.listener?.(update, playback),
+      onUpdate: (update, playback) => void this.listener?.(update, playback),
     });
   }
 
-  /** A director of the history up to now, which the page hears instead of the present. */
+  /** Creates a director for the history so far, whose updates replace those of the present. */
   private async enterPast(): Promise<SessionDirector> {
     if (this.past !== undefined) return this.past.director;
     const session = this.session();
@@ -213,7 +213,7 @@ export class LiveDirector implements Director {
     const past = { director, close: stop };
     this.close();
     this.past = past;
-    // The present is others', too: it goes on, whatever the past does.
+    // A crash in the past must not stop the present, which other pages share.
     const crashed = ({ message }: CrashReport): void => {
       this.problem = message;
       this.returnToPresent();
@@ -222,7 +222,7 @@ export class LiveDirector implements Director {
     await director.open({ session });
     await director.pause();
     await director.subscribe(
-      (update, playback) => this.hearPast(past, update, playback, session.until),
+      (update, playback) => this.onPastUpdate(past, update, playback, session.until),
       crashed,
     );
     return director;
@@ -235,22 +235,22 @@ export class LiveDirector implements Director {
     if (problem !== undefined) throw new Error(`this moment could not be played again: ${problem}`);
   }
 
-  private hearPast(
+  private onPastUpdate(
     past: NonNullable<LiveDirector['past']>,
     update: ViewUpdate,
     playback: Playback,
     end: number,
   ): unknown {
     if (this.past !== past) return undefined;
-    // What comes after its last moment did not happen.
+    // At the end of the recorded history, return to the present.
     if (playback.isPlaying && update.now >= end) return this.returnToPresent();
     const { until } = this.present.playback;
-    this.toldUntil = until;
+    this.sentUntil = until;
     return this.listener?.(update, { ...playback, ...oneHistory, until });
   }
 }
 
-/** DirectorEnvironment whose timers can be stopped all at once. */
+/** Wraps an environment so that all its timers can be stopped at once. */
 function stoppable(environment: DirectorEnvironment): {
   environment: DirectorEnvironment;
   stop: () => void;

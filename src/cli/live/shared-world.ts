@@ -1,38 +1,41 @@
 /**
- * A served world that pages look at: the present is one for all of them. It keeps its history, so
- * that a page can look back, as long as that has a sensible size.
+ * A served world that several pages watch. It keeps its history up to a limit, so that a page can
+ * look back.
  */
 import type { Playback, SessionFile, ViewUpdate, TimedInput } from '../../worker/protocol.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Answer } from '../../world/index.ts';
 import { InlineEngine, type EngineOptions } from '../../worker/engine.ts';
 import type { Simulation } from '../paced-world.ts';
-import { type Opening, sessionOf } from '../open-world.ts';
+import { type OpenWorldOptions, sessionOf } from '../open-world.ts';
 
-/** Whoever looks at the present. */
-export interface Onlooker {
-  /** False while it has not taken in what it was told: it gets the whole picture later. */
+/** A page that follows the present. */
+export interface Subscriber {
+  /** False while it has unacknowledged updates. It then gets a full update later. */
   isReady(): boolean;
-  hear(update: ViewUpdate, playback: Playback): void;
+  onUpdate(update: ViewUpdate, playback: Playback): void;
 }
 
-/** More inputs than this are not kept: then the past can no longer be seen. */
-const mostInputs = 20_000;
+/** Beyond this many inputs the history is dropped, and the past cannot be shown. */
+const maxInputs = 20_000;
 
 const unlimited = { stopsAtInterest: false, isOver: () => false };
 
 export class SharedWorld implements Simulation {
   readonly engine: InlineEngine;
-  private readonly opening: Opening;
+  private readonly opening: OpenWorldOptions;
   private inputs: TimedInput[] = [];
   private hasWholeHistory = true;
-  /** Those who follow, and whether they need everything. */
-  private readonly onlookers = new Map<Onlooker, 'whole' | 'changes'>();
-  private told = -1;
+  /** The subscribers, and whether each needs a full update. */
+  private readonly subscribers = new Map<Subscriber, 'whole' | 'changes'>();
+  private lastSentAt = -1;
 
-  /** @param past what was done in it already, when it goes on from a saved history. */
+  /** @param past the inputs of the saved session that it continues. */
   constructor(
-    opening: Opening & { readonly sink: (entry: TraceEntry) => void; readonly answer: Answer },
+    opening: OpenWorldOptions & {
+      readonly sink: (entry: TraceEntry) => void;
+      readonly answer: Answer;
+    },
     descriptions: EngineOptions['descriptions'],
     past: readonly TimedInput[] = [],
   ) {
@@ -57,9 +60,9 @@ export class SharedWorld implements Simulation {
   }
 
   enter(timed: TimedInput): void {
-    if (this.inputs.length >= mostInputs) {
+    if (this.inputs.length >= maxInputs) {
       this.hasWholeHistory = false;
-      // The engine goes on with this very list; a served world has no lesson, so it has no moves.
+      // The engine keeps using this list. A served world has no lesson, so it contains no moves.
       this.inputs = this.engine.dropEnteredInputs() as TimedInput[];
     }
     this.inputs.push(timed);
@@ -69,41 +72,41 @@ export class SharedWorld implements Simulation {
     this.engine.advance(at, unlimited);
   }
 
-  /** What has happened so far; undefined when it was too much to keep. */
+  /** The session so far; undefined if the history was dropped. */
   get session(): SessionFile | undefined {
     if (!this.hasWholeHistory) return undefined;
     return sessionOf(this.opening, [...this.inputs], this.now);
   }
 
-  follow(onlooker: Onlooker): () => void {
-    this.onlookers.set(onlooker, 'whole');
-    return () => this.onlookers.delete(onlooker);
+  subscribe(subscriber: Subscriber): () => void {
+    this.subscribers.set(subscriber, 'whole');
+    return () => this.subscribers.delete(subscriber);
   }
 
-  /** Something about the playback has changed: it is to be told even if nothing else is new. */
+  /** Forces the next update, because the playback state has changed. */
   touch(): void {
-    this.told = -1;
+    this.lastSentAt = -1;
   }
 
-  /** Tells all who follow what is new. Called some thirty times a second. */
-  tell(playback: Playback): void {
-    const { engine, onlookers } = this;
-    const isQuiet = engine.now === this.told && !engine.observer.hasMore;
-    const wanted = [...onlookers].filter(([onlooker]) => onlooker.isReady());
+  /** Sends an update to all subscribers. Called about thirty times a second. */
+  broadcast(playback: Playback): void {
+    const { engine, subscribers } = this;
+    const isQuiet = engine.now === this.lastSentAt && !engine.observer.hasMore;
+    const wanted = [...subscribers].filter(([subscriber]) => subscriber.isReady());
     const newcomers = wanted.filter(([, needs]) => needs === 'whole');
     if (isQuiet && newcomers.length === 0) return;
-    this.told = engine.now;
-    // Taken even when nobody follows: it must not heap up.
+    this.lastSentAt = engine.now;
+    // Collect the changes even without subscribers, so that they do not pile up.
     const changes = engine.observer.update(engine.now, false);
-    for (const [onlooker, needs] of onlookers) {
-      if (!onlooker.isReady()) onlookers.set(onlooker, 'whole');
-      else if (needs === 'changes') onlooker.hear(changes, playback);
+    for (const [subscriber, needs] of subscribers) {
+      if (!subscriber.isReady()) subscribers.set(subscriber, 'whole');
+      else if (needs === 'changes') subscriber.onUpdate(changes, playback);
     }
     if (newcomers.length === 0) return;
     const everything = engine.observer.update(engine.now, true);
-    for (const [onlooker] of newcomers) {
-      onlookers.set(onlooker, 'changes');
-      onlooker.hear(everything, playback);
+    for (const [subscriber] of newcomers) {
+      subscribers.set(subscriber, 'changes');
+      subscriber.onUpdate(everything, playback);
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Scripts that are run in a world from outside, and what comes out of them. */
+/** Runs scripts in a world from outside, and collects their output. */
 import type { TraceEntry } from '../kernel/index.ts';
 import type { Input, TimedInput } from '../world/index.ts';
 
@@ -8,22 +8,22 @@ export interface ScriptListener {
 }
 
 export interface RunningScript {
-  /** Ctrl-C. */
+  /** Sends Ctrl-C. */
   interrupt(): void;
 }
 
-export class Scripts {
+export class ScriptRunner {
   private readonly enter: (input: Input) => void;
   private readonly listeners = new Map<number, ScriptListener>();
   private lastRun: number;
 
-  /** @param lastRun the number of the last script that the world has seen. */
+  /** @param lastRun the number of the last script that ran in the world. */
   constructor(enter: (input: Input) => void, lastRun = 0) {
     this.enter = enter;
     this.lastRun = lastRun;
   }
 
-  /** Runs a script in a bash of its own on the console's machine. */
+  /** Runs a script in a new bash on the console's machine. */
   start(script: string, stdin: string | undefined, listener: ScriptListener): RunningScript {
     const run = (this.lastRun += 1);
     this.listeners.set(run, listener);
@@ -35,8 +35,8 @@ export class Scripts {
     };
   }
 
-  /** Takes the trace. */
-  take({ record }: TraceEntry): void {
+  /** Passes a trace entry's output or exit code to its script's listener. */
+  handleEntry({ record }: TraceEntry): void {
     if (record.type !== 'output' && record.type !== 'ran') return;
     const run = record['run'] as number;
     const listener = this.listeners.get(run);
@@ -50,14 +50,14 @@ export class Scripts {
   }
 }
 
-/** The number of the last script in a history; 0: there is none. */
+/** Returns the number of the last script in a history, or 0 if there is none. */
 export const lastRunIn = (inputs: readonly TimedInput[] = []): number =>
   inputs.reduce(
     (last, { input }) => (input.type === 'script' ? Math.max(last, input.run) : last),
     0,
   );
 
-/** Words as one line that a shell reads as the same words. */
+/** Quotes arguments as one shell line. */
 export const shellLine = (words: readonly string[]): string => words.map(quoted).join(' ');
 
 const quoted = (word: string): string =>

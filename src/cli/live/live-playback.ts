@@ -1,9 +1,9 @@
-/** The present of a served world: one clock for all who look at it. */
+/** Plays the present of a served world, with one clock for all pages. */
 import type { Input, Playback } from '../../worker/protocol.ts';
 import type { PacedWorld } from '../paced-world.ts';
 import type { SharedWorld } from './shared-world.ts';
 
-/** Nobody takes it back, and it has no branches. */
+/** The playback state of a served world: no undo and no branches. */
 export const oneHistory = {
   branch: 'b1',
   branches: [],
@@ -11,10 +11,10 @@ export const oneHistory = {
   isServed: true,
 } as const;
 
-/** Real ms between two pictures. */
+/** Real ms between two updates. */
 const frameMs = 33;
 
-export class Present {
+export class LivePlayback {
   readonly world: SharedWorld;
   private readonly paced: PacedWorld;
   private pace: number;
@@ -25,7 +25,7 @@ export class Present {
     this.world = world;
     this.paced = paced;
     this.pace = pace;
-    this.timer = setInterval(() => world.tell(this.playback), frameMs);
+    this.timer = setInterval(() => world.broadcast(this.playback), frameMs);
   }
 
   stop(): void {
@@ -39,19 +39,19 @@ export class Present {
 
   play(): void {
     this.isPlaying = true;
-    this.follow();
+    this.applyPace();
   }
 
   pause(): void {
     this.isPlaying = false;
-    this.follow();
+    this.applyPace();
   }
 
   /** @param pace simulated ms per real ms. */
   setPace(pace: number): void {
     if (!(pace > 0 && pace <= 1000)) throw new Error(`a speed is from 0 to 1000, not ${pace}`);
     this.pace = pace;
-    this.follow();
+    this.applyPace();
   }
 
   get playback(): Playback {
@@ -67,7 +67,7 @@ export class Present {
     };
   }
 
-  private follow(): void {
+  private applyPace(): void {
     this.paced.speed = this.isPlaying ? this.pace : 0;
     this.world.touch();
   }
