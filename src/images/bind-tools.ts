@@ -1,7 +1,8 @@
 /**
- * nslookup, host and dig as BIND's tools are (bin/dig/nslookup.c, dig.c): they go through the search list
- * of /etc/resolv.conf (dig only with +search). Simplified: dig prints what people read, without the
- * extension's section.
+ * BIND's nslookup, host and dig (bin/dig/nslookup.c, dig.c). They use the search list of
+ * /etc/resolv.conf (dig only with +search).
+ *
+ * Simplified: dig omits the EDNS (OPT) section.
  */
 import type { Process, Program } from '../host/index.ts';
 import { isIp } from '../host/net/address.ts';
@@ -11,7 +12,7 @@ import type { Coroutine } from '../kernel/index.ts';
 
 const timedOut = ';; connection timed out; no servers could be reached\n';
 
-/** The first name that has an answer, with it; else the last answer. */
+/** Queries the names in order. Returns the first successful answer, or else the last one. */
 function* search(
   process: Process,
   names: readonly string[],
@@ -156,7 +157,7 @@ export const bindHost: Program = {
   },
 };
 
-/** Names in answers are whole: they end with a dot. */
+/** Returns a record's data. Names are fully qualified, with a trailing dot. */
 const dataOf = ({ type, data }: DnsRecord): string =>
   ['SRV', 'PTR', 'CNAME', 'NS'].includes(type) ? `${data.replace(/\.$/, '')}.` : data;
 

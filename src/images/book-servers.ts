@@ -1,4 +1,4 @@
-/** Small servers of books and courses that many people learn Kubernetes with. */
+/** Small servers from popular Kubernetes books and courses. */
 import type { Process, Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { defineImage } from './define-image.ts';
@@ -8,19 +8,21 @@ import { slashTime } from './log-times.ts';
 const MB = 1_000_000;
 const hostname = (process: Process): string => process.env['HOSTNAME'] ?? 'localhost';
 
-/** What the app of "Kubernetes in Action" says to its nth visitor; a status other than 200 first. */
-type Answer = (pod: string, visits: number) => string | readonly [number, string];
+/**
+ * The response of the "Kubernetes in Action" app to its nth request: a body, or status and body.
+ */
+type Responder = (pod: string, visits: number) => string | readonly [number, string];
 
-/** Node.js as first process ends at no signal. */
-const kubia = (answer: Answer): Program => ({
+/** As PID 1, Node.js ignores termination signals. */
+const kubia = (answer: Responder): Program => ({
   name: 'node',
   start: (process) => {
     let visits = 0;
     process.print('Kubia server starting...\n');
     serveHttp(process, 8080, (_, { remote }) => {
       process.print(`Received request from ::ffff:${remote.ip}\n`);
-      const said = answer(hostname(process), (visits += 1));
-      const [status, text] = typeof said === 'string' ? ([200, said] as const) : said;
+      const response = answer(hostname(process), (visits += 1));
+      const [status, text] = typeof response === 'string' ? ([200, response] as const) : response;
       return httpResponse(status, text);
     });
     return {};
@@ -28,12 +30,12 @@ const kubia = (answer: Answer): Program => ({
 });
 
 const version =
-  (number: number): Answer =>
+  (number: number): Responder =>
   (pod) =>
     `This is v${number} running in pod ${pod}\n`;
-const hit: Answer = (pod) => `You've hit ${pod}\n`;
+const hit: Responder = (pod) => `You've hit ${pod}\n`;
 
-const kubiaImage = (name: string, answers: Readonly<Record<string, Answer>>) =>
+const kubiaImage = (name: string, answers: Readonly<Record<string, Responder>>) =>
   defineImage({
     repository: `luksa/${name}`,
     entrypoint: ['node', 'app.js'],
@@ -55,7 +57,7 @@ export const kubiaServers = [
     v1: version(1),
     v2: version(2),
     v4: version(4),
-    // The one that a readiness probe is to stop.
+    // The broken version, whose rollout a readiness probe should stop.
     v3: (pod, visits) =>
       visits < 5
         ? version(3)(pod, visits)
@@ -73,7 +75,9 @@ const kuardColours: Readonly<Record<string, string>> = {
   purple: '#6d3a9c',
 };
 
-/** "Kubernetes: Up and Running". Its probes' answers; its page is a short one of ours. */
+/**
+ * The server of "Kubernetes: Up and Running". The probe endpoints are real; the page is a stand-in.
+ */
 const kuard = (colour: string): Program => ({
   name: 'kuard',
   start: (process) => {

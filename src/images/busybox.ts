@@ -1,11 +1,11 @@
 import { bindHost, bindNslookup, dig } from './bind-tools.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { oldNslookup } from './old-nslookup.ts';
-import { releases } from './releases.ts';
+import { releaseTags } from './releases.ts';
 
 const MB = 1_000_000;
 
-/** Before 1.29. */
+/** A release before 1.29, with the old nslookup. */
 const old = (sizeBytes: number) => ({ sizeBytes, programs: { '/bin/nslookup': oldNslookup } });
 
 function release(version: string): TagDefinition {
@@ -20,7 +20,7 @@ export const busybox = defineImage({
   userLand: 'busybox',
   memoryBytes: 0.5 * MB,
   tags: {
-    ...releases(
+    ...releaseTags(
       {
         '1.24': 2,
         '1.25': 1,
@@ -39,7 +39,7 @@ export const busybox = defineImage({
       },
       release,
     ),
-    ...releases({ '1.36': 1, '1.37': 0 }, release, ['-glibc', '-musl', '-uclibc']),
+    ...releaseTags({ '1.36': 1, '1.37': 0 }, release, ['-glibc', '-musl', '-uclibc']),
     stable: { sizeBytes: 2.16 * MB },
     latest: { sizeBytes: 2.16 * MB },
   },
@@ -71,7 +71,7 @@ export const k8sBusybox = defineImage({
   },
 });
 
-/** The oldest of its names. */
+/** The image's oldest name. */
 export const googleBusybox = defineImage({
   repository: 'gcr.io/google-containers/busybox',
   command: ['sh'],
@@ -130,7 +130,7 @@ export const ubuntu = defineImage({
   tags: ubuntuTags,
 });
 
-/** Many older tutorials look around from it. Its packages are no longer served by anybody. */
+/** Many older tutorials use it for debugging. Its package repositories no longer exist. */
 export const centos = defineImage({
   repository: 'centos',
   command: ['/bin/bash'],
@@ -156,7 +156,7 @@ export const alpine = defineImage({
   userLand: 'alpine',
   memoryBytes: 0.5 * MB,
   tags: {
-    ...releases(
+    ...releaseTags(
       {
         '3.8': 5,
         '3.10': 9,
@@ -199,7 +199,7 @@ export const debian = defineImage({
   },
 });
 
-/** What the documentation looks at DNS with. */
+/** The image that the documentation uses to debug DNS. */
 export const dnsUtils = defineImage({
   repository: 'registry.k8s.io/e2e-test-images/jessie-dnsutils',
   command: ['sleep', '3600'],

@@ -1,8 +1,9 @@
 /**
- * Cassandra, as far as its ring is concerned: a node asks its seeds who is there, joins, and from then on
- * tells one other each second what it knows. Who it is and whom it knew lies in its data directory.
- * Upstream: org.apache.cassandra gms/Gossiper.java, service/StorageService.java, tools/nodetool/Status.java.
- * Simplified: there are no tables, and so no CQL.
+ * Cassandra's ring membership: a node contacts its seeds, joins, and then gossips with one other
+ * node every second. It stores its identity and its peers in its data directory. Upstream:
+ * org.apache.cassandra gms/Gossiper.java, service/StorageService.java, tools/nodetool/Status.java.
+ *
+ * Simplified: Cassandra has no tables and no CQL.
  */
 import { type Connection, type Process, type Program, sleep, defaultPath } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
@@ -14,17 +15,17 @@ const MB = 1_000_000;
 const gossipPort = 7000;
 const jmxPort = 7199;
 const cqlPort = 9042;
-/** How long the Java machine takes to begin, and how long a new node looks at the ring before it joins. */
+/** The JVM's start-up time, and how long a new node observes the ring before it joins. */
 const bootMs = 15_000;
 const joinMs = 30_000;
-/** A member that was not heard of for so long is down. */
+/** A member is down after this long without a heartbeat. */
 const silentMs = 12_000;
 
 interface Member {
   readonly id: string;
   readonly ip: string;
   readonly state: 'joining' | 'normal' | 'shutdown';
-  /** When its process began, and how often it has beaten since. */
+  /** The start time of the member's process, and the number of heartbeats since then. */
   readonly generation: number;
   readonly beats: number;
   readonly loadKiB: number;
@@ -32,7 +33,7 @@ interface Member {
   readonly datacenter: string;
   readonly rack: string;
 }
-interface Known extends Member {
+interface KnownMember extends Member {
   readonly heardAt: number;
 }
 interface Gossip {
@@ -48,11 +49,11 @@ interface Jmx {
 const isNewer = (a: Member, b: Member): boolean =>
   a.generation > b.generation || (a.generation === b.generation && a.beats > b.beats);
 
-class Ring {
+class CassandraNode {
   readonly process: Process;
   private readonly directory: string;
-  private readonly known = new Map<string, Known>();
-  private readonly lines = new Map<string, Connection>();
+  private readonly known = new Map<string, KnownMember>();
+  private readonly connections = new Map<string, Connection>();
   private turn = 0;
   self: Member;
 
@@ -68,7 +69,7 @@ class Ring {
             tokens: Array.from({ length: Number(env['CASSANDRA_NUM_TOKENS'] ?? 32) }, () =>
               site.random.fraction(),
             ),
-            // What its own tables take, which are all that there are.
+            // The size of the system tables, which are the only tables.
             loadKiB: 65 + site.random.fraction() * 40,
           }
         : (JSON.parse(saved) as Pick<Member, 'id' | 'tokens' | 'loadKiB'>);
@@ -85,17 +86,17 @@ class Ring {
     };
   }
 
-  note(place: string, text: string): void {
+  log(place: string, text: string): void {
     const time = formatTime(this.process.site.clock).slice(11, 19);
     this.process.print(`INFO  ${time} ${place === '' ? '' : `${place} - `}${text}\n`);
   }
 
-  get members(): readonly Known[] {
+  get members(): readonly KnownMember[] {
     const { now } = this.process.site;
     return [{ ...this.self, heardAt: now }, ...this.known.values()];
   }
 
-  isUp({ heardAt, state }: Known): boolean {
+  isUp({ heardAt, state }: KnownMember): boolean {
     return state !== 'shutdown' && this.process.site.now - heardAt < silentMs;
   }
 
@@ -107,7 +108,7 @@ class Ring {
     const { process } = this;
     process.net.listen(process, gossipPort, () => ({
       received: (payload, connection) => {
-        this.take((payload as Gossip).members);
+        this.mergeGossip((payload as Gossip).members);
         connection.send(
           { type: 'cassandra-gossip', members: this.members, isAnswer: true } satisfies Gossip,
           'gossip',
@@ -126,16 +127,16 @@ class Ring {
     }));
   }
 
-  /** Tells one that is up what it knows, each in turn. */
-  beat(): void {
+  /** Sends one heartbeat, to each known member in turn. */
+  heartbeat(): void {
     if (this.self.state === 'shutdown') return;
     this.self = { ...this.self, beats: this.self.beats + 1 };
     const others = [...this.known.values()];
-    if (others.length > 0) this.tell((others[this.turn++ % others.length] as Known).ip);
+    if (others.length > 0) this.gossipTo((others[this.turn++ % others.length] as KnownMember).ip);
   }
 
-  tell(ip: string): void {
-    const { process, lines } = this;
+  gossipTo(ip: string): void {
+    const { process, connections: lines } = this;
     const message: Gossip = { type: 'cassandra-gossip', members: this.members };
     const line = lines.get(ip);
     if (line !== undefined) return line.send(message, 'gossip');
@@ -146,7 +147,7 @@ class Ring {
         { ip, port: gossipPort },
         {
           opened: (open) => open.send(message, 'gossip'),
-          received: (payload) => this.take((payload as Gossip).members),
+          received: (payload) => this.mergeGossip((payload as Gossip).members),
           closed: () => lines.delete(ip),
         },
         { timeoutMs: 2_000 },
@@ -154,14 +155,14 @@ class Ring {
     );
   }
 
-  private take(members: readonly Member[]): void {
+  private mergeGossip(members: readonly Member[]): void {
     const { now } = this.process.site;
     for (const member of members) {
       if (member.id === this.self.id) continue;
       const old = this.known.get(member.id);
       if (old !== undefined && !isNewer(member, old)) continue;
       if (member.state === 'normal' && (old?.state !== 'normal' || old.ip !== member.ip)) {
-        this.note('', `Node /${member.ip} state jump to NORMAL`);
+        this.log('', `Node /${member.ip} state jump to NORMAL`);
       }
       this.known.set(member.id, { ...member, heardAt: now });
       if (old?.ip !== member.ip) this.savePeers();
@@ -173,18 +174,18 @@ class Ring {
     this.process.files.write(`${this.directory}/peers`, peers);
   }
 
-  /** Says goodbye, so that nobody has to find out. */
+  /** Announces the shutdown, so that the other members need not detect it. */
   leave(word: string): void {
     if (this.self.state === 'shutdown') return;
     this.self = { ...this.self, state: 'shutdown', beats: this.self.beats + 1 };
-    this.note('', 'Announcing shutdown');
-    for (const other of this.known.values()) this.tell(other.ip);
-    this.note('', word);
+    this.log('', 'Announcing shutdown');
+    for (const other of this.known.values()) this.gossipTo(other.ip);
+    this.log('', word);
   }
 }
 
 function* run(process: Process, directory: string): Coroutine<number> {
-  const ring = new Ring(process, directory);
+  const ring = new CassandraNode(process, directory);
   process.daemon = {
     signal: (signal) => {
       if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
@@ -194,7 +195,7 @@ function* run(process: Process, directory: string): Coroutine<number> {
     },
   };
   yield* sleep(bootMs);
-  ring.note('', `Cassandra version: ${process.env['CASSANDRA_VERSION'] ?? ''}`);
+  ring.log('', `Cassandra version: ${process.env['CASSANDRA_VERSION'] ?? ''}`);
   ring.listen();
   const seeds: string[] = [];
   for (const name of (process.env['CASSANDRA_SEEDS'] ?? '').split(',').filter(Boolean)) {
@@ -205,7 +206,8 @@ function* run(process: Process, directory: string): Coroutine<number> {
     seeds.length === 0
       ? process.env['CASSANDRA_SEEDS'] === undefined
       : seeds.includes(ring.self.ip);
-  for (const ip of new Set([...seeds, ...ring.savedPeers])) if (ip !== ring.self.ip) ring.tell(ip);
+  for (const ip of new Set([...seeds, ...ring.savedPeers]))
+    if (ip !== ring.self.ip) ring.gossipTo(ip);
   yield* sleep(2_000);
   if (!isSeed && ring.members.length === 1) {
     yield* sleep(joinMs);
@@ -215,25 +217,25 @@ function* run(process: Process, directory: string): Coroutine<number> {
     return 3;
   }
   if (!isSeed && ring.self.state === 'joining') {
-    ring.note('', 'JOINING: waiting for ring information');
+    ring.log('', 'JOINING: waiting for ring information');
     for (let waited = 0; waited < joinMs; waited += 1_000) {
-      ring.beat();
+      ring.heartbeat();
       yield* sleep(1_000);
     }
-    ring.note('', 'JOINING: Finish joining ring');
+    ring.log('', 'JOINING: Finish joining ring');
   }
   ring.self = { ...ring.self, state: 'normal' };
-  ring.note('', `Node /${ring.self.ip} state jump to NORMAL`);
+  ring.log('', `Node /${ring.self.ip} state jump to NORMAL`);
   process.net.listen(process, cqlPort, () => ({ received: () => undefined }));
-  ring.note('', `Starting listening for CQL clients on /0.0.0.0:${cqlPort} (unencrypted)...`);
+  ring.log('', `Starting listening for CQL clients on /0.0.0.0:${cqlPort} (unencrypted)...`);
   for (;;) {
-    ring.beat();
+    ring.heartbeat();
     yield* sleep(1_000);
   }
 }
 
 /** `nodetool status`. */
-function statusText(ring: Ring): string {
+function statusText(ring: CassandraNode): string {
   const members = ring.members;
   const owned = ownership(members.filter(({ state }) => state !== 'joining'));
   const datacenters = [...new Set(members.map(({ datacenter }) => datacenter))].toSorted();
@@ -272,7 +274,7 @@ function statusText(ring: Ring): string {
   );
 }
 
-/** The share of the ring that each has, when everything lies on two of them. */
+/** Returns each member's share of the ring, with a replication factor of two. */
 function ownership(members: readonly Member[]): Map<string, number> {
   const marks = members
     .flatMap(({ id, tokens }) => tokens.map((at) => ({ at, id })))
@@ -287,7 +289,7 @@ function ownership(members: readonly Member[]): Map<string, number> {
   return shares;
 }
 
-/** Asks the node of the same container. */
+/** Connects to the node in the same container. */
 const nodetool: Program = {
   name: 'nodetool',
   start: (process) => {
@@ -318,7 +320,7 @@ const nodetool: Program = {
   },
 };
 
-/** Ready is who sees itself up and normal. */
+/** The node is ready when it reports itself as up and normal. */
 const readyProbe = `#!/bin/bash
 if nodetool status | grep -w "$POD_IP" | grep -q ^UN; then
   exit 0
@@ -331,7 +333,7 @@ const cassandraAt = (directory: string): Program => ({
   main: (process) => run(process, directory),
 });
 
-/** The one of the tutorial "Deploying Cassandra with a StatefulSet". */
+/** The image of the tutorial "Deploying Cassandra with a StatefulSet". */
 export const cassandraSample = defineImage({
   repository: 'gcr.io/google-samples/cassandra',
   command: ['/run.sh'],

@@ -1,4 +1,4 @@
-/** Images that first tutorials and courses start, beside those that have a file of their own. */
+/** Images from introductory tutorials and courses that have no file of their own. */
 import { type Process, type Program, endOnSignal } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
@@ -18,7 +18,7 @@ const tagged = (names: string) => Object.fromEntries(names.split(' ').map((name)
 
 const podinfoVersion = '6.9.0';
 
-/** Says who it is, in JSON. */
+/** Serves information about itself as JSON. */
 const podinfoServer: Program = {
   name: 'podinfo',
   start: (process) => {
@@ -96,7 +96,7 @@ const simpleapp = defineImage({
   tags: tagged('latest'),
 });
 
-/** nginx with tools for looking at a network, under its old name and its new one. */
+/** nginx with network debugging tools, under its old and new names. */
 const multitools = ['praqma/network-multitool', 'wbitt/network-multitool'].map((repository) =>
   defineImage({
     repository,
@@ -120,7 +120,7 @@ const multitools = ['praqma/network-multitool', 'wbitt/network-multitool'].map((
 const catalina: Program = {
   name: 'java',
   start: (process) => {
-    const begun = process.site.now;
+    const startedAt = process.site.now;
     process.printError('Using CATALINA_HOME:   /usr/local/tomcat\n');
     process.after(900, { type: 'started' });
     return {
@@ -132,7 +132,7 @@ const catalina: Program = {
           }),
         );
         process.printError(
-          `INFO [main] org.apache.catalina.startup.Catalina.start Server startup in [${Math.round(process.site.now - begun)}] milliseconds\n`,
+          `INFO [main] org.apache.catalina.startup.Catalina.start Server startup in [${Math.round(process.site.now - startedAt)}] milliseconds\n`,
         );
       },
       signal: endOnSignal(process, 143),
@@ -153,7 +153,7 @@ const tomcat = defineImage({
   tags: tagged('latest 8 8.5 9 9.0 10 10.1 11'),
 });
 
-/** Node.js without JavaScript: it tells its version, and what it cannot do here. */
+/** A Node.js that runs no JavaScript: it prints its version, or explains the limitation. */
 const node = (version: string): Program => ({
   name: 'node',
   *main(process) {
@@ -200,7 +200,7 @@ const nodeImage = defineImage({
   ),
 });
 
-/** kubectl in a Pod, for Jobs and CronJobs that look after the cluster. */
+/** kubectl images, for Jobs and CronJobs that manage the cluster. */
 const kubectls = [
   'bitnami/kubectl',
   'rancher/kubectl',

@@ -2,7 +2,7 @@ import type { FileTable, Program, Signal } from '../host/index.ts';
 import { type Image, parseReference } from '../host/runtime/index.ts';
 import { type UserLand, userLandContents } from './user-lands.ts';
 
-/** The programs that images share and that this folder does not make: the world hands them in. */
+/** The programs that all images share. The caller provides them; they are defined elsewhere. */
 export interface ImagePrograms {
   /** The shell interpreter. */
   readonly sh: Program;
@@ -12,9 +12,9 @@ export interface ImagePrograms {
 
 /** An image's configuration and behaviour: one literal per repository. */
 export interface ImageDefinition extends TagDefinition {
-  /** As people write it: `nginx`, `registry.k8s.io/pause`. */
+  /** The short name, such as `nginx` or `registry.k8s.io/pause`. */
   readonly repository: string;
-  /** Tag → what differs from the rest of the literal. */
+  /** The tags, each with the fields that it overrides. */
   readonly tags: Readonly<Record<string, TagDefinition>>;
 }
 
@@ -31,18 +31,18 @@ export interface TagDefinition {
   readonly stopSignal?: Signal;
   readonly ports?: readonly number[];
   readonly files?: FileTable;
-  /** What is a link there: path → target. */
+  /** Symbolic links: path → target. */
   readonly links?: Readonly<Record<string, string>>;
-  /** Files and directories that are not root's: path → user. */
+  /** The files and directories that root does not own: path → user ID. */
   readonly owners?: Readonly<Record<string, number>>;
   /** Executables that are this image's own: absolute path → program. */
   readonly programs?: Readonly<Record<string, Program>>;
-  /** Which commands there are beside them. */
+  /** The base set of commands, besides `programs`. */
   readonly userLand?: UserLand;
   readonly startMs?: number;
   readonly memoryBytes?: number;
   readonly cpuMillis?: number;
-  /** Roles of machines that have it from the start. */
+  /** The machine roles on which the image is preloaded. */
   readonly preloadedOn?: readonly string[];
 }
 
@@ -59,44 +59,44 @@ export function imagesOf(definition: ImageDefinition, shared: ImagePrograms): Im
   );
 }
 
-/** One of thousands: what is dear is made when somebody pulls it. */
+/** One tag of an image. There are thousands, so expensive fields are computed lazily. */
 class TaggedImage implements Image {
   readonly repository: string;
   readonly tag: string;
-  /** What the tag says counts before what all tags have. */
-  private readonly said: readonly [TagDefinition, TagDefinition];
+  /** The tag's definition, which takes precedence, and the repository's. */
+  private readonly definitions: readonly [TagDefinition, TagDefinition];
   private readonly shared: ImagePrograms;
-  private madeDigest: string | undefined;
-  private madeFiles: FileTable | undefined;
-  private madePrograms: Readonly<Record<string, Program>> | undefined;
+  private cachedDigest: string | undefined;
+  private cachedFiles: FileTable | undefined;
+  private cachedPrograms: Readonly<Record<string, Program>> | undefined;
 
   constructor(
     repository: string,
     tag: string,
-    said: readonly [TagDefinition, TagDefinition],
+    definitions: readonly [TagDefinition, TagDefinition],
     shared: ImagePrograms,
   ) {
     this.repository = repository;
     this.tag = tag;
-    this.said = said;
+    this.definitions = definitions;
     this.shared = shared;
   }
 
   private field<Name extends keyof TagDefinition>(name: Name): TagDefinition[Name] {
-    const [own, common] = this.said;
+    const [own, common] = this.definitions;
     return own[name] ?? common[name];
   }
 
   get digest(): string {
-    return (this.madeDigest ??= digestOf(`${this.repository}:${this.tag}`));
+    return (this.cachedDigest ??= digestOf(`${this.repository}:${this.tag}`));
   }
 
   get files(): FileTable {
-    return (this.madeFiles ??= sharedFiles(this.land.files, this.field('files')));
+    return (this.cachedFiles ??= sharedFiles(this.userLand.files, this.field('files')));
   }
 
   get links(): Readonly<Record<string, string>> {
-    return { ...this.land.links, ...this.field('links') };
+    return { ...this.userLand.links, ...this.field('links') };
   }
 
   get owners(): Readonly<Record<string, number>> | undefined {
@@ -104,13 +104,13 @@ class TaggedImage implements Image {
   }
 
   get programs(): Readonly<Record<string, Program>> {
-    return (this.madePrograms ??= {
-      ...programsOf(this.land.commands, this.shared),
+    return (this.cachedPrograms ??= {
+      ...programsOf(this.userLand.commands, this.shared),
       ...this.field('programs'),
     });
   }
 
-  private get land() {
+  private get userLand() {
     return userLandContents(this.field('userLand') ?? 'none');
   }
 
@@ -167,7 +167,7 @@ class TaggedImage implements Image {
   }
 }
 
-/** One table for all images that add nothing: what a container makes of it is kept with it. */
+/** Images that add no files share one table, and so share the data that is cached for it. */
 const sharedFiles = (land: FileTable, own: FileTable | undefined): FileTable =>
   own === undefined ? land : { ...land, ...own };
 

@@ -1,4 +1,7 @@
-/** The guestbook's web tier: Apache and a script that asks Redis, leaders for writing. */
+/**
+ * The guestbook's web tier: Apache and a script that writes to the Redis leader and reads from
+ * followers.
+ */
 import type { Connection, Process, Program } from '../host/index.ts';
 import { Inbox, take } from '../host/index.ts';
 import { exchange } from '../host/net/exchange.ts';
@@ -33,21 +36,21 @@ const page = `<html>
 </html>
 `;
 
-/** The names of the two Services, which the versions of the image do not share. */
-interface Tiers {
+/** The names of the two Redis Services, which differ between versions of the image. */
+interface RedisServices {
   readonly leader: string;
   readonly follower: string;
 }
 
-interface Visit {
+interface QueuedRequest {
   readonly request: HttpRequest;
   readonly connection: Connection;
 }
 
-const frontend = (tiers: Tiers): Program => ({
+const frontend = (tiers: RedisServices): Program => ({
   name: 'apache2',
   start: (process) => {
-    const visits = new Inbox<Visit>();
+    const visits = new Inbox<QueuedRequest>();
     process.printError(
       "AH00558: apache2: Could not reliably determine the server's fully qualified " +
         `domain name, using ${process.net.ip ?? '127.0.0.1'}. Set the 'ServerName' ` +
@@ -75,14 +78,14 @@ const frontend = (tiers: Tiers): Program => ({
   },
 });
 
-const worker = (master: Process, tiers: Tiers, visits: Inbox<Visit>): Program => ({
+const worker = (master: Process, tiers: RedisServices, visits: Inbox<QueuedRequest>): Program => ({
   name: 'apache2',
   *main(process) {
     for (;;) {
       const visit = yield* take(visits);
       if (visit === undefined) return 0;
       const { request, connection } = visit;
-      const response = yield* answer(process, tiers, request);
+      const response = yield* handleRequest(process, tiers, request);
       connection.send(response, `${response.status} ${response.reason}`);
       master.print(
         `${connection.remote.ip} - - [${commonLogTime(process.site.clock)}] "${request.method} ` +
@@ -93,7 +96,11 @@ const worker = (master: Process, tiers: Tiers, visits: Inbox<Visit>): Program =>
   },
 });
 
-function* answer(process: Process, tiers: Tiers, request: HttpRequest): Coroutine<HttpResponse> {
+function* handleRequest(
+  process: Process,
+  tiers: RedisServices,
+  request: HttpRequest,
+): Coroutine<HttpResponse> {
   const html = { Server: 'Apache/2.4.38 (Debian)', 'Content-Type': 'text/html; charset=UTF-8' };
   const path = pathOf(request);
   if (path === '/' || path === '/index.html') return httpResponse(200, page, html);
@@ -103,14 +110,14 @@ function* answer(process: Process, tiers: Tiers, request: HttpRequest): Coroutin
   const key = queryOf(request, 'key') ?? '';
   if (command === undefined) return httpResponse(200, 'PHP Version 7.4.3\n', html);
   const words = command === 'set' ? ['set', key, queryOf(request, 'value') ?? ''] : ['get', key];
-  const reply = yield* askRedis(process, command === 'set' ? tiers.leader : tiers.follower, words);
+  const reply = yield* callRedis(process, command === 'set' ? tiers.leader : tiers.follower, words);
   if (reply === undefined) return httpResponse(500, '', html);
   if (command === 'set') return httpResponse(200, '{"message": "Updated"}', json);
   const data = reply === '(nil)' ? '' : reply.replace(/^"(.*)"$/, '$1');
   return httpResponse(200, `{"data": "${data}"}`, json);
 }
 
-function* askRedis(
+function* callRedis(
   process: Process,
   host: string,
   words: readonly string[],
@@ -134,11 +141,11 @@ function* askRedis(
   return undefined;
 }
 
-const web = (tiers: Tiers) => ({
+const web = (tiers: RedisServices) => ({
   programs: { '/usr/local/bin/apache2-foreground': frontend(tiers) },
 });
 
-const frontendIn = (repository: string, tag: string, tiers: Tiers) =>
+const frontendIn = (repository: string, tag: string, tiers: RedisServices) =>
   defineImage({
     repository,
     command: ['apache2-foreground'],
@@ -155,7 +162,7 @@ export const guestbookFrontend = frontendIn(
   'v5',
   { leader: 'redis-leader', follower: 'redis-follower' },
 );
-/** Of the ReplicaSet's page; its Services had older names. */
+/** The older Service names, for the images in the documentation's ReplicaSet page. */
 const old = { leader: 'redis-master', follower: 'redis-slave' };
 export const oldFrontend = frontendIn('gcr.io/google_samples/gb-frontend', 'v3', old);
 export const olderFrontend = frontendIn('gcr.io/google-samples/gb-frontend', 'v4', old);

@@ -1,6 +1,7 @@
 /**
- * Servers whose page tells where it comes from: what courses show a Service and a rollout with. The
- * facts and the variables that they read are the originals'; the pages are our own.
+ * Servers whose page shows which Pod served it. Courses use them to demonstrate Services and
+ * rollouts. They show the same details and read the same variables as the originals, but the pages
+ * are new.
  */
 import { endOnSignal, type Process, type Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
@@ -13,14 +14,19 @@ const MB = 1_000_000;
 const html = { 'Content-Type': 'text/html; charset=utf-8' };
 const hostname = (process: Process): string => process.env['HOSTNAME'] ?? 'localhost';
 
-interface Look {
+interface PageColors {
   readonly background: string;
   readonly ink: string;
 }
-type Fact = readonly [name: string, value: string];
+type Detail = readonly [name: string, value: string];
 
-/** A heading in the middle, and facts beneath it. It has no quotes: it may stand in a configuration. */
-const pageOf = (title: string, heading: string, facts: readonly Fact[], look: Look): string =>
+/** Renders a centred heading with details below. It uses no quotes, so nginx.conf can embed it. */
+const pageOf = (
+  title: string,
+  heading: string,
+  details: readonly Detail[],
+  colors: PageColors,
+): string =>
   `<!doctype html>
 <html lang=en>
 <meta charset=utf-8>
@@ -28,14 +34,14 @@ const pageOf = (title: string, heading: string, facts: readonly Fact[], look: Lo
 <title>${title}</title>
 <style>
 body { display: grid; place-content: center; min-height: 100vh; margin: 0; padding: 1em; box-sizing: border-box;
-  background: ${look.background}; color: ${look.ink}; font: 17px/1.6 system-ui, sans-serif; text-align: center; }
+  background: ${colors.background}; color: ${colors.ink}; font: 17px/1.6 system-ui, sans-serif; text-align: center; }
 h1 { margin: 0; font-size: clamp(22px, 4.5vw, 40px); line-height: 1.25; overflow-wrap: anywhere; }
 dl { display: grid; grid-template-columns: auto auto; gap: 2px 18px; margin: 22px auto 0; text-align: left; }
 dt { opacity: .7; text-align: right; }
 dd { margin: 0; font-family: ui-monospace, monospace; overflow-wrap: anywhere; }
 </style>
 <h1>${heading}</h1>
-${facts.length === 0 ? '' : `<dl>\n${facts.map(([name, value]) => `<dt>${name}<dd>${value}\n`).join('')}</dl>\n`}</html>
+${details.length === 0 ? '' : `<dl>\n${details.map(([name, value]) => `<dt>${name}<dd>${value}\n`).join('')}</dl>\n`}</html>
 `;
 
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
@@ -60,7 +66,7 @@ const nginxPage = pageOf(
   { background: '#e9f5ee', ink: '#10332a' },
 );
 
-/** nginx that tells where it is: its configuration is all there is to it. */
+/** An nginx that shows its address and host name, using only its configuration. */
 export const nginxHello = defineImage({
   repository: 'nginxdemos/hello',
   entrypoint: ['/docker-entrypoint.sh'],
@@ -103,12 +109,12 @@ const colours: Readonly<Record<string, string>> = {
 };
 
 /** The page whose colour comes from `--color`, APP_COLOR, or the version. */
-const coloured = (otherwise: string): Program => ({
+const coloured = (defaultColor: string): Program => ({
   name: 'python',
   start: (process) => {
     const { args, env } = process;
     const given = args.indexOf('--color') < 0 ? undefined : args[args.indexOf('--color') + 1];
-    const name = given ?? env['APP_COLOR'] ?? otherwise;
+    const name = given ?? env['APP_COLOR'] ?? defaultColor;
     const colour = colours[name];
     if (colour === undefined) {
       const known = Object.keys(colours).join(',');
@@ -117,8 +123,8 @@ const coloured = (otherwise: string): Program => ({
       return {};
     }
     process.print(` * Running on http://0.0.0.0:8080/ (Press CTRL+C to quit)\n`);
-    const look = { background: colour, ink: name === 'yellow' ? '#333' : '#f4f4f4' };
-    const page = pageOf('Hello from Flask', `Hello from ${hostname(process)}!`, [], look);
+    const colors = { background: colour, ink: name === 'yellow' ? '#333' : '#f4f4f4' };
+    const page = pageOf('Hello from Flask', `Hello from ${hostname(process)}!`, [], colors);
     serveHttp(process, 8080, (request) =>
       httpResponse(200, pathOf(request) === '/color' ? name : page, html),
     );
@@ -142,7 +148,7 @@ export const webappColor = defineImage({
   ),
 });
 
-/** Its message and what it knows of its place come from the environment, some by the downward API. */
+/** Shows a message and Pod details from environment variables, some set by the downward API. */
 const helloProgram = (version: string): Program => ({
   name: 'node',
   start: (process) => {
@@ -150,14 +156,14 @@ const helloProgram = (version: string): Program => ({
     const port = Number(env['PORT'] ?? '8080');
     const pod = env['KUBERNETES_POD_NAME'] ?? hostname(process);
     const message = escaped(env['MESSAGE'] ?? 'Hello world!');
-    const facts: readonly Fact[] = [
+    const details: readonly Detail[] = [
       ['namespace', env['KUBERNETES_NAMESPACE'] ?? '-'],
       ['pod', pod],
       ['node', `${env['KUBERNETES_NODE_NAME'] ?? '-'} (Linux 6.8.0-60-generic)`],
       ['image', env['CONTAINER_IMAGE'] ?? `paulbouwer/hello-kubernetes:${version}`],
     ];
-    const look = { background: '#326ce5', ink: '#fff' };
-    const page = pageOf('Hello Kubernetes!', message, facts, look);
+    const colors = { background: '#326ce5', ink: '#fff' };
+    const page = pageOf('Hello Kubernetes!', message, details, colors);
     process.print(`Listening on: http://${pod}:${port}\n`);
     serveHttp(process, port, () => httpResponse(200, page, { 'X-Powered-By': 'Express', ...html }));
     return { signal: endOnSignal(process) };

@@ -3,7 +3,7 @@ import { httpResponse } from '../host/net/http.ts';
 import { defineImage } from './define-image.ts';
 import { serveHttp } from './http-server.ts';
 
-/** The smallest page that a tutorial can show: busybox' httpd under a shell that heeds signals. */
+/** A minimal tutorial page: busybox's httpd under a shell that handles signals. */
 const helloPage: Program = {
   name: 'sh',
   start: (process) => {

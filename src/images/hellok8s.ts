@@ -1,4 +1,7 @@
-/** The servers of guangzhengli's tutorial (k8s-tutorials, in Chinese): one a chapter, on port 3000. */
+/**
+ * The servers of guangzhengli's tutorial (k8s-tutorials, in Chinese): one per chapter, on port
+ * 3000.
+ */
 import { endOnSignal, type Process, type Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { defineImage } from './define-image.ts';
@@ -24,7 +27,7 @@ function hello(
         }
         return httpResponse(200, greeting(process), plain);
       });
-      // What Go does as the first process of a container, whom no signal ends.
+      // As PID 1, a Go program cannot be killed by the signal, so its runtime exits with code 2.
       return { signal: endOnSignal(process, 2) };
     },
   };
@@ -35,7 +38,7 @@ const second = () => '[v2] Hello, Kubernetes!';
 const from = ({ env }: Process): string => `From host: ${env['HOSTNAME'] ?? ''}`;
 const value = ({ env }: Process, name: string): string => env[name] ?? '';
 
-/** Well for a quarter of a minute, then ill. */
+/** Healthy for 15 seconds, then unhealthy. */
 const failing: Health = (aliveMs) =>
   aliveMs > 15_000 ? [500, `error: ${aliveMs / 1000}`] : [200, 'ok'];
 

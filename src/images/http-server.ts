@@ -7,8 +7,8 @@ import {
 } from '../host/net/http.ts';
 
 /**
- * Answers HTTP on a port with what `answer` makes of each request. False when the port is taken.
- * An answer of undefined is none at all: the connection stays silent.
+ * Serves HTTP on a port. Returns false if the port is in use. If `answer` returns undefined, no
+ * response is sent.
  */
 export function serveHttp(
   process: Process,
@@ -18,7 +18,7 @@ export function serveHttp(
   if (!isPort(process, port)) return false;
   const listener = process.net.listen(process, port, () => ({
     received: (payload, connection) => {
-      const response = isHttpRequest(payload) ? answer(payload, connection) : unreadable;
+      const response = isHttpRequest(payload) ? answer(payload, connection) : badRequest;
       if (response === undefined) return;
       connection.send(response, `${response.status} ${response.reason}`);
     },
@@ -26,7 +26,7 @@ export function serveHttp(
   return listener !== undefined;
 }
 
-/** A port out of somebody's words may be none: then the server says so, as Go's do, and ends. */
+/** Validates a user-supplied port. If it is invalid, prints Go's error and exits. */
 function isPort(process: Process, port: number): boolean {
   if (Number.isInteger(port) && port >= 0 && port < 65_536) return true;
   process.printError(`listen tcp: address :${port}: invalid port\n`);
@@ -34,8 +34,8 @@ function isPort(process: Process, port: number): boolean {
   return false;
 }
 
-/** What a server says to bytes that are no request: a TLS hello, say. */
-const unreadable = httpResponse(400, '400 Bad Request', {
+/** The response to data that is not an HTTP request, such as a TLS hello. */
+const badRequest = httpResponse(400, '400 Bad Request', {
   'Content-Type': 'text/plain; charset=utf-8',
   Connection: 'close',
 });

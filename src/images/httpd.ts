@@ -3,7 +3,7 @@ import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/h
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { apacheTime, commonLogTime, httpTime } from './log-times.ts';
-import { releases } from './releases.ts';
+import { releaseTags } from './releases.ts';
 import { byteLength } from '../kernel/bytes.ts';
 
 const MB = 1_000_000;
@@ -30,7 +30,7 @@ const httpdProgram = (version: string): Program => ({
     process.printError(unnamed + unnamed);
     if (
       !serveHttp(process, 80, (request, connection) =>
-        answer(process, version, request, connection),
+        serveFile(process, version, request, connection),
       )
     ) {
       process.printError(
@@ -57,7 +57,7 @@ const httpdProgram = (version: string): Program => ({
   },
 });
 
-function answer(
+function serveFile(
   process: Process,
   version: string,
   request: HttpRequest,
@@ -122,7 +122,7 @@ export const httpd = defineImage({
     '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
   },
   tags: {
-    ...releases({ '2.4': 63 }, release, ['', '-alpine']),
+    ...releaseTags({ '2.4': 63 }, release, ['', '-alpine']),
     alpine: release('2.4.63', '-alpine'),
     latest: tag('2.4.63', 58.9 * MB),
   },

@@ -28,11 +28,11 @@ test.each([
       'pull access denied, repository does not exist or may require authorization: server message: ' +
       'insufficient_scope: authorization failed',
   ],
-])('a pull of %s', (name, text) => {
+])("pulling %s gives the real registry's result", (name, text) => {
   expect(errorOf(name)).toBe(text);
 });
 
-test('a registry that nobody knows, and one that is out of reach', () => {
+test('reports an unknown registry and an unreachable one', () => {
   expect(errorOf('example.com/app:1')).toContain(
     'lookup example.com on 127.0.0.53:53: no such host',
   );
@@ -42,7 +42,7 @@ test('a registry that nobody knows, and one that is out of reach', () => {
   );
 });
 
-test('the documentation’s typo must not exist, what it corrects must', () => {
+test('the documentation’s mistyped tag does not exist, but the real tags do', () => {
   expect(errorOf('nginx:1.161')).not.toBe('found');
   for (const tag of [
     '1.7.9',

@@ -1,4 +1,4 @@
-/** What containers do: one literal an image. */
+/** The container images, each defined by one literal. */
 import type { Image } from '../host/runtime/index.ts';
 import { agnhost, livenessImage, serveHostnameImage } from './agnhost/index.ts';
 import {
@@ -126,7 +126,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   etcdExample,
 ];
 
-/** The registry's name until 2022: what older tutorials write. */
+/** The same images under k8s.gcr.io, the registry's name until 2022, which older tutorials use. */
 const underOldName: readonly ImageDefinition[] = imageDefinitions
   .filter(({ repository }) => repository.startsWith('registry.k8s.io/'))
   .map((definition) => ({
@@ -134,6 +134,6 @@ const underOldName: readonly ImageDefinition[] = imageDefinitions
     repository: definition.repository.replace('registry.k8s.io/', 'k8s.gcr.io/'),
   }));
 
-/** All of them, for a registry. */
+/** Returns every tag of every image, for a registry. */
 export const workloadImages = (shared: ImagePrograms): Image[] =>
   [...imageDefinitions, ...underOldName].flatMap((definition) => imagesOf(definition, shared));

@@ -11,7 +11,7 @@ interface Options {
   host: string;
   port: number;
   user: string;
-  /** Undefined: it is to be asked for. */
+  /** Undefined if the client must prompt for it. */
   password: string | undefined;
   database: string;
   statement: string | undefined;
@@ -76,7 +76,7 @@ function set(options: Options, letter: string, value: () => string): void {
 
 const warning = '[Warning] Using a password on the command line interface can be insecure.\n';
 
-/** Connects as the options say; the exit code, when that comes to nothing. */
+/** Connects and logs in. Returns the connection, or an error message. */
 function* login(process: Process, options: Options): Coroutine<SqlConnection | string> {
   const { host, port, user, database } = options;
   let { password } = options;
@@ -86,19 +86,19 @@ function* login(process: Process, options: Options): Coroutine<SqlConnection | s
   }
   const ip = host === '' || host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
   if (ip === undefined) return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (-2)`;
-  const line = yield* connectSql(
+  const connection = yield* connectSql(
     process,
     { ip, port },
     { type: 'sql-login', user, password, database },
   );
-  if (typeof line === 'string') {
-    const why = { refused: 111, timeout: 110, unreachable: 113 }[line as string] ?? 111;
+  if (typeof connection === 'string') {
+    const why = { refused: 111, timeout: 110, unreachable: 113 }[connection as string] ?? 111;
     return host === '' || host === 'localhost'
       ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
       : `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${why})`;
   }
-  if (line.ready.type === 'sql-refused') return line.ready.text;
-  return line;
+  if (connection.ready.type === 'sql-refused') return connection.ready.text;
+  return connection;
 }
 
 export const mysql: Program = {
@@ -108,22 +108,23 @@ export const mysql: Program = {
     options.database ||= options.words[0] ?? '';
     if (process.args.some((word) => /^(-p.|--password=)/.test(word)))
       process.printError(`mysql: ${warning}`);
-    const line = yield* login(process, options);
-    if (typeof line === 'string') {
-      process.printError(`${line}\n`);
+    const connection = yield* login(process, options);
+    if (typeof connection === 'string') {
+      process.printError(`${connection}\n`);
       return 1;
     }
     const { statement } = options;
-    if (statement === undefined && process.tty !== undefined) return yield* converse(process, line);
-    const text = statement ?? (yield* all(process));
+    if (statement === undefined && process.tty !== undefined)
+      return yield* runInteractive(process, connection);
+    const text = statement ?? (yield* readAllInput(process));
     const { whole, rest } = splitStatements(text);
     for (const one of rest.trim() === '' ? whole : [...whole, rest]) {
-      const answer = yield* line.send({ type: 'sql', text: one.trim() });
+      const answer = yield* connection.send({ type: 'sql', text: one.trim() });
       if (answer?.type === 'sql-refused') {
         process.printError(`${answer.text.replace('):', `) at line ${lineOf(text, one)}:`)}\n`);
         return 1;
       }
-      if (answer?.type !== 'sql-outcome') return lost(process);
+      if (answer?.type !== 'sql-outcome') return connectionLost(process);
       const isTable = options.isTable || (process.tty !== undefined && statement !== undefined);
       process.print(isTable ? table(answer.outcome) : plain(answer.outcome, options.isBare));
     }
@@ -134,13 +135,13 @@ export const mysql: Program = {
 const lineOf = (text: string, statement: string): number =>
   text.slice(0, Math.max(0, text.indexOf(statement.trim()))).split('\n').length;
 
-function lost(process: Process): number {
+function connectionLost(process: Process): number {
   process.printError('ERROR 2013 (HY000): Lost connection to MySQL server during query\n');
   return 1;
 }
 
-/** Standard input up to its end. */
-export function* all(process: Process): Coroutine<string> {
+/** Reads standard input to its end. */
+export function* readAllInput(process: Process): Coroutine<string> {
   let text = '';
   for (;;) {
     const more = yield* take(process.stdin);
@@ -149,8 +150,8 @@ export function* all(process: Process): Coroutine<string> {
   }
 }
 
-function* converse(process: Process, line: SqlConnection): Coroutine<number> {
-  const { ready } = line;
+function* runInteractive(process: Process, connection: SqlConnection): Coroutine<number> {
+  const { ready } = connection;
   if (ready.type !== 'sql-ready') return 1;
   process.print(
     'Welcome to the MySQL monitor.  Commands end with ; or \\g.\n' +
@@ -166,19 +167,19 @@ function* converse(process: Process, line: SqlConnection): Coroutine<number> {
       return 0;
     }
     text += `${typed.trimEnd()}\n`;
-    // Without a semicolon, too.
+    // `use` also works without a semicolon.
     if (/^\s*use \w+\s*$/i.test(text)) text += ';';
     const { whole, rest } = splitStatements(text.replaceAll(/\\[gG]/g, ';'));
     for (const statement of whole) {
-      const answer = yield* line.send({ type: 'sql', text: statement });
-      if (answer === undefined) return lost(process);
-      process.print(said(answer));
+      const answer = yield* connection.send({ type: 'sql', text: statement });
+      if (answer === undefined) return connectionLost(process);
+      process.print(formatAnswer(answer));
     }
     text = rest;
   }
 }
 
-function said(answer: SqlAnswer): string {
+function formatAnswer(answer: SqlAnswer): string {
   if (answer.type === 'sql-refused') return `${answer.text}\n`;
   if (answer.type !== 'sql-outcome') return '';
   const { outcome } = answer;
@@ -190,18 +191,18 @@ function said(answer: SqlAnswer): string {
   return `${table(outcome)}${count} row${count === 1 ? '' : 's'} in set (0.00 sec)\n\n`;
 }
 
-const shown = (value: SqlValue): string =>
+const formatValue = (value: SqlValue): string =>
   value === null ? 'NULL' : typeof value === 'boolean' ? (value ? '1' : '0') : String(value);
 
 function plain({ columns = [], rows }: QueryResult, isBare: boolean): string {
   if (rows === undefined || rows.length === 0) return '';
-  const lines = rows.map((row) => row.map(shown).join('\t'));
+  const lines = rows.map((row) => row.map(formatValue).join('\t'));
   return `${(isBare ? lines : [columns.map(({ name }) => name).join('\t'), ...lines]).join('\n')}\n`;
 }
 
 function table({ columns = [], rows }: QueryResult): string {
   if (rows === undefined || rows.length === 0) return '';
-  const cells = rows.map((row) => row.map(shown));
+  const cells = rows.map((row) => row.map(formatValue));
   const widths = columns.map(({ name }, i) =>
     Math.max(name.length, ...cells.map((row) => row[i]?.length ?? 0)),
   );
@@ -220,14 +221,14 @@ export const mysqladmin: Program = {
     const options = optionsOf(process);
     if (process.args.some((word) => /^(-p.|--password=)/.test(word)))
       process.printError(`mysqladmin: ${warning}`);
-    const line = yield* login(process, options);
-    const isAlive = typeof line !== 'string' || line.includes('Access denied');
+    const connection = yield* login(process, options);
+    const isAlive = typeof connection !== 'string' || connection.includes('Access denied');
     if (options.words[0] === 'ping' && isAlive) {
       process.print('mysqld is alive\n');
       return 0;
     }
-    if (typeof line === 'string') {
-      const text = line.replace(/^ERROR \d+ \(\w+\): /, '');
+    if (typeof connection === 'string') {
+      const text = connection.replace(/^ERROR \d+ \(\w+\): /, '');
       process.printError(
         `mysqladmin: connect to server at '${options.host || 'localhost'}' failed\nerror: '${text}'\n`,
       );

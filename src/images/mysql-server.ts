@@ -1,4 +1,6 @@
-/** MySQL's server as its official image starts it: the entry point makes the databases, once. */
+/**
+ * The MySQL server as its official image starts it: the entry point initializes the databases once.
+ */
 import { type Daemon, type Process, type Program, parentOf } from '../host/index.ts';
 import { sha256 } from '../lib/sha256.ts';
 import { formatMicroTime, formatTime } from '../kernel/calendar.ts';
@@ -12,11 +14,11 @@ const dataFolder = '/var/lib/mysql';
 const dataFile = `${dataFolder}/ibdata1`;
 const scripts = '/docker-entrypoint-initdb.d';
 
-export interface Flavour {
+export interface MysqlFlavor {
   readonly name: 'MySQL' | 'MariaDB';
   /** `8.0.42`. */
   readonly version: string;
-  /** What it calls itself to clients. */
+  /** The product name that the server reports to clients. */
   readonly banner: string;
 }
 
@@ -27,8 +29,10 @@ interface Settings {
   readonly userPassword: string | undefined;
 }
 
-/** From the environment, or from files that it names. */
-function settingsOf(process: Process, flavour: Flavour): Settings {
+/**
+ * Reads the settings from environment variables, or from the files that `…_FILE` variables name.
+ */
+function settingsOf(process: Process, flavour: MysqlFlavor): Settings {
   const { env, files } = process;
   const setting = (name: string): string | undefined => {
     const names =
@@ -49,7 +53,7 @@ function settingsOf(process: Process, flavour: Flavour): Settings {
   };
 }
 
-export const mysqlServer = (flavour: Flavour): Program => ({
+export const mysqlServer = (flavour: MysqlFlavor): Program => ({
   name: 'mysqld',
   becomes: (args) => {
     const [, first = 'mysqld'] = args;
@@ -62,10 +66,10 @@ type Step = { readonly step: 'initialize' | 'serve' };
 
 class MysqlServer {
   private readonly process: Process;
-  private readonly flavour: Flavour;
+  private readonly flavour: MysqlFlavor;
   private readonly settings: Settings;
 
-  constructor(process: Process, flavour: Flavour) {
+  constructor(process: Process, flavour: MysqlFlavor) {
     this.process = process;
     this.flavour = flavour;
     this.settings = settingsOf(process, flavour);
@@ -75,9 +79,9 @@ class MysqlServer {
     const { process } = this;
     this.note(`Entrypoint script for ${this.flavour.name} Server ${this.flavour.version} started.`);
     const isNew = process.files.read(dataFile) === undefined;
-    if (isNew && this.settings.password === undefined) return this.refuse();
+    if (isNew && this.settings.password === undefined) return this.failWithoutPassword();
     if (isNew) this.note('Initializing database files');
-    // A new data directory takes its time.
+    // Initializing a new data directory takes longer.
     process.after(isNew ? 6000 : 1200, { step: isNew ? 'initialize' : 'serve' } satisfies Step);
     return {
       receive: ({ step }: Step) => {
@@ -100,7 +104,7 @@ class MysqlServer {
     };
   }
 
-  private refuse(): Daemon {
+  private failWithoutPassword(): Daemon {
     this.process.printError(
       `${this.stamp()} [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n` +
         '    You need to specify one of the following as an environment variable:\n' +
@@ -123,7 +127,7 @@ class MysqlServer {
     this.process.printError(`${at} 0 [System] [${code}] [Server] ${text}\n`);
   }
 
-  /** What the entry point does on an empty data directory. */
+  /** Initializes an empty data directory, as the entry point does. Returns false on failure. */
   private initialize(): boolean {
     const { process, settings } = this;
     process.files.makeDirectory(dataFolder);
@@ -155,7 +159,7 @@ class MysqlServer {
     return true;
   }
 
-  /** SQL that somebody mounted for the first start. */
+  /** Runs the SQL files in /docker-entrypoint-initdb.d. */
   private runScripts(databases: Databases): boolean {
     const { process, settings } = this;
     for (const name of process.files.list(scripts) ?? []) {
@@ -238,12 +242,12 @@ class MysqlServer {
           return `ERROR 1049 (42000): Unknown database '${database}'`;
         return undefined;
       },
-      formatError: complaint,
+      formatError: formatMysqlError,
     };
   }
 }
 
-/** Passwords are kept as what they come to. */
+/** Hashes a password for storage. */
 const digest = (password: string): string =>
   password === ''
     ? ''
@@ -274,7 +278,7 @@ const syntaxHelp =
   'You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for ' +
   'the right syntax to use near';
 
-const complaints: Readonly<Record<SqlErrorKind, (names: readonly string[]) => string>> = {
+const errorMessages: Readonly<Record<SqlErrorKind, (names: readonly string[]) => string>> = {
   syntax: ([rest = '']) => `1064 (42000): ${syntaxHelp} '${rest.slice(0, 80)}' at line 1`,
   'no-database-selected': () => '1046 (3D000): No database selected',
   'no-database': ([name, , isDrop]) =>
@@ -296,4 +300,5 @@ const complaints: Readonly<Record<SqlErrorKind, (names: readonly string[]) => st
   'no-function': ([name]) => `1305 (42000): FUNCTION ${name} does not exist`,
 };
 
-const complaint = ({ kind, names }: SqlError): string => `ERROR ${complaints[kind](names)}`;
+const formatMysqlError = ({ kind, names }: SqlError): string =>
+  `ERROR ${errorMessages[kind](names)}`;

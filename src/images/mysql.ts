@@ -1,12 +1,12 @@
 /** MySQL and MariaDB, with a small SQL (sql/session.ts). Replication is not simulated. */
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { mysql, mysqladmin } from './mysql-client.ts';
-import { type Flavour, mysqlServer } from './mysql-server.ts';
-import { releases } from './releases.ts';
+import { type MysqlFlavor, mysqlServer } from './mysql-server.ts';
+import { releaseTags } from './releases.ts';
 
 const MB = 1_000_000;
 
-const tag = (flavour: Flavour, sizeBytes: number, memoryBytes: number): TagDefinition => {
+const tag = (flavour: MysqlFlavor, sizeBytes: number, memoryBytes: number): TagDefinition => {
   const server = mysqlServer(flavour);
   const own =
     flavour.name === 'MySQL'
@@ -15,7 +15,7 @@ const tag = (flavour: Flavour, sizeBytes: number, memoryBytes: number): TagDefin
           '/usr/sbin/mariadbd': server,
           '/usr/bin/mariadb': mysql,
           '/usr/bin/mariadb-admin': mysqladmin,
-          // From 11 on only the new names.
+          // MariaDB 11 and later have only the new command names.
           ...(Number.parseInt(flavour.version, 10) < 11
             ? { '/usr/bin/mysql': mysql, '/usr/bin/mysqladmin': mysqladmin }
             : {}),
@@ -52,7 +52,7 @@ export const mysqlImage = defineImage({
   ports: [3306],
   userLand: 'debian-slim',
   tags: {
-    ...releases({ '5.6': 51, '5.7': 44, '8.0': 42, '8.4': 5, '9.3': 0 }, mysqlRelease),
+    ...releaseTags({ '5.6': 51, '5.7': 44, '8.0': 42, '8.4': 5, '9.3': 0 }, mysqlRelease),
     '8': mysqlRelease('8.4.5'),
     lts: mysqlRelease('8.4.5'),
     latest: mysqlRelease('9.3.0'),
@@ -67,7 +67,7 @@ export const mariadb = defineImage({
   ports: [3306],
   userLand: 'debian-slim',
   tags: {
-    ...releases({ '10.5': 28, '10.6': 21, '10.11': 11, '11.4': 5, '11.7': 2 }, mariadbRelease),
+    ...releaseTags({ '10.5': 28, '10.6': 21, '10.11': 11, '11.4': 5, '11.7': 2 }, mariadbRelease),
     latest: mariadbRelease('11.7.2'),
   },
 });

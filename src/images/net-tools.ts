@@ -1,11 +1,11 @@
-/** Images that people look at a network with. */
+/** Images for debugging networks. */
 import { defineImage } from './define-image.ts';
 import { bindNslookup } from './bind-tools.ts';
 import type { Program } from '../host/index.ts';
 
 const MB = 1_000_000;
 
-/** Options alone are curl's. */
+/** Runs curl if the first argument is an option or a URL. */
 const curlEntryPoint: Program = {
   name: 'entrypoint.sh',
   becomes: ([, ...words]) =>

@@ -2,7 +2,7 @@ import { defineImage, type TagDefinition } from './define-image.ts';
 import { mimeTypes } from './nginx/mime-types.ts';
 import { packagedSite, entrypointFiles } from './nginx/entry-point.ts';
 import { nginxEntrypoint, nginxProgram } from './nginx/program.ts';
-import { releases } from './releases.ts';
+import { releaseTags } from './releases.ts';
 import { withAccount } from './user-lands.ts';
 import { logLinks } from './nginx/log-files.ts';
 
@@ -135,7 +135,7 @@ const alpine = (version: string, sizeBytes: number): TagDefinition => ({
   userLand: 'alpine',
 });
 
-/** Compressed megabytes of the minor versions: the plain image's, and the one on Alpine. */
+/** Compressed sizes in MB, as [first minor version, Debian image, Alpine image]. */
 const sizes: readonly (readonly [number, number, number])[] = [
   [25, 71, 18],
   [20, 57, 10],
@@ -189,8 +189,8 @@ export const nginx = defineImage({
   startMs: 40,
   memoryBytes: 6 * MB,
   tags: {
-    ...releases(counts, release, ['', '-alpine']),
-    ...releases({ '1.27': 5, '1.28': 0, '1.29': 0 }, release, [
+    ...releaseTags(counts, release, ['', '-alpine']),
+    ...releaseTags({ '1.27': 5, '1.28': 0, '1.29': 0 }, release, [
       '-alpine-slim',
       '-bookworm',
       '-perl',
@@ -208,7 +208,7 @@ export const nginx = defineImage({
   },
 });
 
-/** The same, as nobody in particular: its site is on 8080. */
+/** nginx as a non-root user, listening on 8080. */
 export const unprivilegedNginx = defineImage({
   repository: 'nginxinc/nginx-unprivileged',
   layers: 7,
@@ -222,7 +222,7 @@ export const unprivilegedNginx = defineImage({
   memoryBytes: 6 * MB,
   tags: Object.fromEntries(
     Object.entries({
-      ...releases({ '1.25': 5, '1.26': 3, '1.27': 5, '1.28': 0, '1.29': 0 }, release, [
+      ...releaseTags({ '1.25': 5, '1.26': 3, '1.27': 5, '1.28': 0, '1.29': 0 }, release, [
         '',
         '-alpine',
       ]),
@@ -232,7 +232,7 @@ export const unprivilegedNginx = defineImage({
   ),
 });
 
-/** What the documentation shows HTTPS with; its entry point is a script that starts nginx. */
+/** The documentation's HTTPS example. Its entry point is a script that starts nginx. */
 export const secureNginx = defineImage({
   repository: 'bprashanth/nginxhttps',
   command: ['/home/auto-reload-nginx.sh'],
@@ -255,8 +255,7 @@ export const secureNginx = defineImage({
 });
 
 /**
- * The small nginx of the documentation's StatefulSets. Which nginx is in 0.21 and later is not known
- * to us for sure.
+ * The small nginx of the documentation's StatefulSets. The nginx versions from 0.21 on are a guess.
  */
 export const nginxSlim = defineImage({
   repository: 'registry.k8s.io/nginx-slim',

@@ -1,4 +1,4 @@
-/** The small Node.js servers of the courses for Kubernetes' certificates. */
+/** The small Node.js servers used in courses for the Kubernetes certifications. */
 import { type Connection, Inbox, type Process, type Program, take } from '../host/index.ts';
 import { type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { resolve } from '../host/net/resolver.ts';
@@ -7,18 +7,18 @@ import { defineImage } from './define-image.ts';
 import { serveHttp } from './http-server.ts';
 import { connectSql } from './sql/wire.ts';
 
-/** The answer to a request; a text is what Node.js prints as it dies of an exception. */
-type Answer = (process: Process, earlier: readonly number[]) => Coroutine<HttpResponse | string>;
+/** Handles a request. A string is the uncaught exception with which Node.js exits. */
+type Handler = (process: Process, earlier: readonly number[]) => Coroutine<HttpResponse | string>;
 
 const plain = (status: number, body: string): HttpResponse =>
   httpResponse(status, body, { 'Content-Type': 'text/plain' });
 
-/** The ambassador lets so many calls pass in so much time. */
-const mostCalls = 5;
+/** The ambassador's rate limit: this many calls per time window. */
+const maxCalls = 5;
 const windowMs = 15 * 60_000;
 
-/** Node.js as first process ends at no signal. */
-const server = (port: number, answer: Answer): Program => ({
+/** As PID 1, Node.js ignores termination signals. */
+const server = (port: number, answer: Handler): Program => ({
   name: 'node',
   *main(process) {
     const visits = new Inbox<Connection>();
@@ -31,7 +31,7 @@ const server = (port: number, answer: Answer): Program => ({
         ? `Magic happens on port ${port}\n`
         : `Server running at http://0.0.0.0:${port}/\n`,
     );
-    // When the last few were served.
+    // The times of the last few successful requests.
     let earlier: number[] = [];
     for (;;) {
       const connection = yield* take(visits);
@@ -40,19 +40,19 @@ const server = (port: number, answer: Answer): Program => ({
         process.printError(`${response}\n`);
         return 1;
       }
-      if (response.status === 200) earlier = [...earlier, process.site.now].slice(-mostCalls);
+      if (response.status === 200) earlier = [...earlier, process.site.now].slice(-maxCalls);
       if (connection?.isOpen) connection.send(response, `${response.status} ${response.reason}`);
     }
   },
 });
 
 // oxlint-disable require-yield -- an answer is a coroutine, whether or not it has to wait
-const hello: Answer = function* () {
+const hello: Handler = function* () {
   return plain(200, 'Hello World\n');
 };
 
-/** An init container is to have fetched the file. */
-const readConfig: Answer = function* ({ files }) {
+/** Reads a file that an init container should have downloaded. */
+const readConfig: Handler = function* ({ files }) {
   const path = '/usr/shared/app/config.json';
   const text = files.read(path);
   if (text === undefined) return `Error: ENOENT: no such file or directory, open '${path}'`;
@@ -66,8 +66,8 @@ const readConfig: Answer = function* ({ files }) {
   return plain(200, `Database URL: ${config['host']}:${config['port']}/${config['dbName']}\n`);
 };
 
-const limitRate: Answer = function* ({ site }, earlier) {
-  if (earlier.filter((at) => site.now - at < windowMs).length >= mostCalls)
+const limitRate: Handler = function* ({ site }, earlier) {
+  if (earlier.filter((at) => site.now - at < windowMs).length >= maxCalls)
     return plain(
       429,
       'Too many requests have been made from this IP, please try again after an hour',
@@ -77,7 +77,7 @@ const limitRate: Answer = function* ({ site }, earlier) {
   return httpResponse(200, JSON.stringify(echo), { 'Content-Type': 'application/json' });
 };
 
-const askDatabase: Answer = function* (process) {
+const checkDatabase: Handler = function* (process) {
   const problem = yield* loginProblem(process);
   process.print(problem === undefined ? 'Connected!\n' : `Error: ${problem}\n`);
   return problem === undefined
@@ -85,7 +85,7 @@ const askDatabase: Answer = function* (process) {
     : plain(500, `Failed to connect to database: ${problem}`);
 };
 
-/** In the words of npm's `mysql`, which waits ten seconds. */
+/** Returns the error that npm's `mysql` would report for the login. Its timeout is ten seconds. */
 function* loginProblem(process: Process): Coroutine<string | undefined> {
   const {
     DB_HOST: host = 'localhost',
@@ -109,7 +109,12 @@ function* loginProblem(process: Process): Coroutine<string | undefined> {
     : undefined;
 }
 
-const served = (name: string, port: number, answer: Answer, tags: readonly string[] = ['1.0.0']) =>
+const courseImage = (
+  name: string,
+  port: number,
+  answer: Handler,
+  tags: readonly string[] = ['1.0.0'],
+) =>
   defineImage({
     repository: `bmuschko/${name}`,
     command: ['node', 'app.js'],
@@ -123,9 +128,9 @@ const served = (name: string, port: number, answer: Answer, tags: readonly strin
   });
 
 export const courseServers = [
-  served('nodejs-hello-world', 3000, hello),
-  served('nodejs-read-config', 8080, readConfig),
-  served('nodejs-business-app', 8080, hello),
-  served('nodejs-ambassador', 8081, limitRate),
-  served('web-app', 3000, askDatabase, ['1.0.0', '1.0.1']),
+  courseImage('nodejs-hello-world', 3000, hello),
+  courseImage('nodejs-read-config', 8080, readConfig),
+  courseImage('nodejs-business-app', 8080, hello),
+  courseImage('nodejs-ambassador', 8081, limitRate),
+  courseImage('web-app', 3000, checkDatabase, ['1.0.0', '1.0.1']),
 ];

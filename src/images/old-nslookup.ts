@@ -1,7 +1,6 @@
 /**
- * nslookup of busybox before 1.29 (networking/nslookup.c without FEATURE_NSLOOKUP_BIG). It asks as
- * every program does, by way of the search list, which is why the documentation still names these
- * versions.
+ * nslookup of busybox before 1.29 (networking/nslookup.c without FEATURE_NSLOOKUP_BIG). It uses the
+ * search list like any other program, which is why the documentation still names these versions.
  */
 import type { Process, Program } from '../host/index.ts';
 import { isIp } from '../host/net/address.ts';
@@ -48,12 +47,12 @@ function* addressesOf(
     const found = answer?.records.filter(({ type }) => type === 'A').map(({ data }) => data) ?? [];
     if (found.length > 0) return found;
   }
-  // /etc/hosts, and names for other names.
+  // Fall back to /etc/hosts and CNAMEs.
   const ip = yield* resolve(process, host);
   return ip === undefined ? [] : [ip];
 }
 
-/** With the name that the address has, if it has one. */
+/** Prints an address with its reverse DNS name, if it has one. */
 function* printAddress(process: Process, ip: string, server: string, number = 1): Coroutine {
   const { timeoutMs } = resolverConfig(process);
   const answer = yield* queryServer(process, server, reverseName(ip), 'PTR', timeoutMs);

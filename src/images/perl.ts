@@ -1,13 +1,13 @@
 /**
- * As much of perl as the documentation's Job needs: `perl -Mbignum=bpi -wle 'print bpi(2000)'`, and
- * statements that print texts. Anything else is said to be unknown.
+ * Enough of perl for the documentation's Job, `perl -Mbignum=bpi -wle 'print bpi(2000)'`, and for
+ * statements that print strings. Anything else is reported as unsupported.
  */
 import { type Process, type Program, sleep } from '../host/index.ts';
 import { defineImage } from './define-image.ts';
 
 const MB = 1_000_000;
 
-/** Pi to so many digits, the last one rounded, by Machin's formula in whole numbers. */
+/** Returns `count` digits of pi, the last one rounded, by Machin's formula in integers. */
 export function piDigits(count: number): string {
   const spare = 10;
   const unit = 10n ** BigInt(count - 1 + spare);
@@ -26,15 +26,15 @@ export function piDigits(count: number): string {
   return count === 1 ? digits : `${digits.slice(0, 1)}.${digits.slice(1)}`;
 }
 
-interface Call {
+interface PerlOptions {
   readonly code: string | undefined;
   /** -l: a newline after each print. */
   readonly endsLines: boolean;
   readonly knowsPi: boolean;
 }
 
-/** Flags as perl bundles them: `-wle CODE`. */
-function callOf(args: readonly string[]): Call {
+/** Parses perl's flags, which may be bundled: `-wle CODE`. */
+function parsePerlArguments(args: readonly string[]): PerlOptions {
   let [endsLines, knowsPi] = [false, false];
   for (let at = 1; at < args.length; at++) {
     const word = args[at] ?? '';
@@ -47,7 +47,7 @@ function callOf(args: readonly string[]): Call {
   return { code: undefined, endsLines, knowsPi };
 }
 
-/** Many digits take time: some 5 s of a core for 2,000. */
+/** The computation time: about 5 s of one core for 2,000 digits. */
 const costMs = (digits: number): number => (digits / 2_000) ** 2 * 5_000;
 const digitsMax = 20_000;
 
@@ -59,7 +59,7 @@ function* run(process: Process) {
     );
     return 0;
   }
-  const { code, endsLines, knowsPi } = callOf(args);
+  const { code, endsLines, knowsPi } = parsePerlArguments(args);
   if (code === undefined) {
     process.printError("kubarium's perl runs no scripts, only -e\n");
     return 2;

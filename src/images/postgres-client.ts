@@ -2,7 +2,7 @@
 import { type Process, type Program, take } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { all } from './mysql-client.ts';
+import { readAllInput } from './mysql-client.ts';
 import { formatAligned, formatUnaligned } from './sql/aligned.ts';
 import { splitStatements } from './sql/tokens.ts';
 import { connectSql, type SqlConnection } from './sql/wire.ts';
@@ -49,7 +49,7 @@ function optionsOf({ args, env, user }: Process): Options {
     if (name !== undefined) set(options, long[name] ?? '', () => given ?? rest.shift() ?? '');
     else if (!word.startsWith('-')) words.push(word);
     else {
-      // Letters without a value may stand together: -tAc 'select 1'.
+      // Flags without a value can be bundled: -tAc 'select 1'.
       const [, letters = '', last = '', value = ''] = /^-([tAqXw]*)(\w?)(.*)$/s.exec(word) ?? [];
       for (const letter of letters) set(options, letter, () => '');
       if (last !== '') set(options, last, () => value || (rest.shift() ?? ''));
@@ -71,11 +71,11 @@ function set(options: Options, letter: string, value: () => string): void {
   else if (letter === 'A') options.isPlain = true;
 }
 
-const addressed =
+const connectionUrl =
   /^postgres(?:ql)?:\/\/(?:([^:@/]+)(?::([^@/]*))?@)?([^:/]+)(?::(\d+))?(?:\/(\w+))?/;
 
 function* login(process: Process, options: Options): Coroutine<SqlConnection | string> {
-  const [, user, secret, host, port, database] = addressed.exec(options.database ?? '') ?? [];
+  const [, user, secret, host, port, database] = connectionUrl.exec(options.database ?? '') ?? [];
   if (host !== undefined) {
     Object.assign(options, {
       user: user ?? options.user,
@@ -124,39 +124,40 @@ export const psql: Program = {
       process.printError(`psql: error: ${line}\n`);
       return 2;
     }
-    const talk: Talk = { line, options };
+    const session: PsqlSession = { line, options };
     if (
       options.statements.length === 0 &&
       options.file === undefined &&
       process.tty !== undefined
     ) {
-      return yield* converse(process, talk);
+      return yield* runInteractive(process, session);
     }
     const given = options.file === undefined ? undefined : process.files.read(options.file);
-    const text = given ?? (options.statements.length > 0 ? '' : yield* all(process));
+    const text = given ?? (options.statements.length > 0 ? '' : yield* readAllInput(process));
     const { whole, rest } = splitStatements(text);
     const pieces = [
       ...options.statements,
       ...whole.map((one) => `${one};`),
       ...(rest.trim() === '' ? [] : [rest.trim()]),
     ];
-    let isFine = true;
-    for (const piece of pieces) isFine = yield* run(process, talk, piece);
-    return isFine || options.statements.length === 0 ? 0 : 1;
+    let isOk = true;
+    for (const piece of pieces) isOk = yield* run(process, session, piece);
+    return isOk || options.statements.length === 0 ? 0 : 1;
   },
 };
 
-interface Talk {
+interface PsqlSession {
   line: SqlConnection;
   readonly options: Options;
 }
 
-/** One statement or backslash command; false when it was refused. */
-function* run(process: Process, talk: Talk, text: string): Coroutine<boolean> {
-  if (text.trim().startsWith('\\')) return yield* slash(process, talk, text.trim());
+/** Runs one statement or backslash command. Returns false if it failed. */
+function* run(process: Process, session: PsqlSession, text: string): Coroutine<boolean> {
+  if (text.trim().startsWith('\\'))
+    return yield* runBackslashCommand(process, session, text.trim());
   const several = splitStatements(text);
   for (const one of several.whole.length > 1 ? several.whole.map((each) => `${each};`) : [text]) {
-    const answer = yield* talk.line.send({ type: 'sql', text: one });
+    const answer = yield* session.line.send({ type: 'sql', text: one });
     if (answer?.type === 'sql-refused') {
       process.printError(`${answer.text}\n`);
       return false;
@@ -165,12 +166,12 @@ function* run(process: Process, talk: Talk, text: string): Coroutine<boolean> {
       process.printError('server closed the connection unexpectedly\n');
       return false;
     }
-    process.print(shown(answer.outcome, talk.options));
+    process.print(formatResult(answer.outcome, session.options));
   }
   return true;
 }
 
-const shown = (outcome: QueryResult, { isPlain, isBare }: Options): string =>
+const formatResult = (outcome: QueryResult, { isPlain, isBare }: Options): string =>
   outcome.rows === undefined
     ? `${outcome.tag}\n`
     : isPlain
@@ -180,24 +181,28 @@ const shown = (outcome: QueryResult, { isPlain, isBare }: Options): string =>
 const unknown = (text: string): string =>
   `invalid command ${text.split(' ')[0]}\nTry \\? for help.\n`;
 
-function* slash(process: Process, talk: Talk, text: string): Coroutine<boolean> {
+function* runBackslashCommand(
+  process: Process,
+  session: PsqlSession,
+  text: string,
+): Coroutine<boolean> {
   const [command = '', name] = text.replace(/;$/, '').split(/\s+/);
-  const { options } = talk;
+  const { options } = session;
   if (command === '\\c' || command === '\\connect') {
     const next = yield* login(process, { ...options, database: name ?? options.database });
     if (typeof next === 'string') {
       process.printError(`${next}\nPrevious connection kept\n`);
       return false;
     }
-    talk.line.close();
-    Object.assign(talk, { line: next });
+    session.line.close();
+    Object.assign(session, { line: next });
     options.database = name ?? options.database;
     process.print(
       `You are now connected to database "${options.database}" as user "${options.user}".\n`,
     );
     return true;
   }
-  const answer = yield* talk.line.send({ type: 'sql', text });
+  const answer = yield* session.line.send({ type: 'sql', text });
   if (answer?.type !== 'sql-outcome') {
     process.printError(answer?.type === 'sql-refused' ? `${answer.text}\n` : unknown(text));
     return false;
@@ -215,9 +220,9 @@ function* slash(process: Process, talk: Talk, text: string): Coroutine<boolean> 
   return true;
 }
 
-function* converse(process: Process, talk: Talk): Coroutine<number> {
-  const { options } = talk;
-  const { ready } = talk.line;
+function* runInteractive(process: Process, session: PsqlSession): Coroutine<number> {
+  const { options } = session;
+  const { ready } = session.line;
   if (ready.type !== 'sql-ready') return 2;
   process.print(`psql (${ready.version})\nType "help" for help.\n\n`);
   let text = '';
@@ -229,12 +234,12 @@ function* converse(process: Process, talk: Talk): Coroutine<number> {
       return 0;
     }
     if (text.trim() === '' && typed.trim().startsWith('\\')) {
-      yield* run(process, talk, typed.trim());
+      yield* run(process, session, typed.trim());
       continue;
     }
     text += `${typed.trimEnd()}\n`;
     const { whole, rest } = splitStatements(text);
-    for (const statement of whole) yield* run(process, talk, `${statement};`);
+    for (const statement of whole) yield* run(process, session, `${statement};`);
     text = rest.trim() === '' ? '' : rest;
   }
 }

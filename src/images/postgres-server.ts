@@ -1,4 +1,4 @@
-/** PostgreSQL's server as its official image starts it: the entry point makes a cluster, once. */
+/** The PostgreSQL server as its official image starts it: the entry point runs initdb once. */
 import { type Daemon, type Process, type Program } from '../host/index.ts';
 import { formatMicroTime } from '../kernel/calendar.ts';
 import type { SqlErrorKind, SqlError } from './sql/sql-error.ts';
@@ -152,7 +152,7 @@ class PostgresServer {
     return true;
   }
 
-  /** SQL that somebody mounted for the first start. */
+  /** Runs the SQL files in /docker-entrypoint-initdb.d. */
   private runScripts(databases: Databases, user: string, database: string): boolean {
     const { process } = this;
     const entryPoint = '/usr/local/bin/docker-entrypoint.sh';
@@ -230,12 +230,12 @@ class PostgresServer {
           ? undefined
           : `FATAL:  database "${database}" does not exist`;
       },
-      formatError: complaint,
+      formatError: formatPostgresError,
     };
   }
 }
 
-const complaints: Readonly<Record<SqlErrorKind, (names: readonly string[]) => string>> = {
+const errorMessages: Readonly<Record<SqlErrorKind, (names: readonly string[]) => string>> = {
   syntax: ([rest = '']) => {
     const word = /^('[^']*'|\w+|\S)/.exec(rest)?.[0];
     return word === undefined
@@ -257,8 +257,8 @@ const complaints: Readonly<Record<SqlErrorKind, (names: readonly string[]) => st
   'no-function': ([name]) => `function ${name}() does not exist`,
 };
 
-function complaint({ kind, names, at }: SqlError, text: string): string {
-  const message = `ERROR:  ${complaints[kind](names)}`;
+function formatPostgresError({ kind, names, at }: SqlError, text: string): string {
+  const message = `ERROR:  ${errorMessages[kind](names)}`;
   if (at === undefined) return message;
   const before = text.slice(0, at).split('\n');
   const line = text.split('\n')[before.length - 1] ?? '';

@@ -1,15 +1,17 @@
 /**
- * Python: its web server, and scripts as they stand in manifests. Simplified: numbers, texts, lists,
- * conditions and loops, and a little of os, sys, time and random; no functions of one's own, no prompt.
+ * Python: `http.server`, and the short scripts found in manifests.
+ *
+ * Simplified: Python has numbers, strings, lists, conditions, loops, and a little of os, sys, time
+ * and random. It has no user-defined functions and no interactive prompt.
  */
 import { Inbox, normalizePath, type Process, type Program, take } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { commonLogTime } from './log-times.ts';
-import { all } from './mysql-client.ts';
+import { readAllInput } from './mysql-client.ts';
 import { runPython } from './python/run.ts';
-import { releases } from './releases.ts';
+import { releaseTags } from './releases.ts';
 
 const MB = 1_000_000;
 
@@ -45,7 +47,7 @@ const python = (version: string): Program => ({
       return 1;
     }
     const path = normalizePath(first, process.cwd);
-    const text = first === '-' ? yield* all(process) : process.files.read(path);
+    const text = first === '-' ? yield* readAllInput(process) : process.files.read(path);
     if (text !== undefined) return yield* runPython(process, text, [first, ...rest]);
     process.printError(
       `${process.args[0]}: can't open file '${path}': [Errno 2] No such file or directory\n`,
@@ -61,7 +63,7 @@ function serve(process: Process, version: string, words: readonly string[]): voi
     words.find((word, i) => /^\d+$/.test(word) && words[i - 1] !== '--bind') ?? 8000,
   );
   const isOpen = serveHttp(process, port, (request, connection) => {
-    const response = answer(process, version, folder, request);
+    const response = serveFile(process, version, folder, request);
     const stamp = commonLogTime(process.site.clock).replace(' +0000', '').replace(/:/, ' ');
     process.printError(
       `${connection.remote.ip} - - [${stamp}] "${request.method} ${request.path} HTTP/1.1" ${response.status} -\n`,
@@ -76,7 +78,7 @@ function serve(process: Process, version: string, words: readonly string[]): voi
   process.print(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`);
 }
 
-function answer(
+function serveFile(
   process: Process,
   version: string,
   folder: string,
@@ -132,11 +134,11 @@ export const pythonImage = defineImage({
   layers: 7,
   memoryBytes: 14 * MB,
   tags: {
-    ...releases({ '3.8': 20, '3.9': 22, '3.10': 17, '3.11': 12, '3.12': 10, '3.13': 3 }, release, [
-      '',
-      '-slim',
-      '-alpine',
-    ]),
+    ...releaseTags(
+      { '3.8': 20, '3.9': 22, '3.10': 17, '3.11': 12, '3.12': 10, '3.13': 3 },
+      release,
+      ['', '-slim', '-alpine'],
+    ),
     latest: release('3.13.3', ''),
     slim: release('3.13.3', '-slim'),
     alpine: release('3.13.3', '-alpine'),

@@ -1,16 +1,16 @@
-/** What a redis server keeps, and its answers as redis-cli shows them. */
+/** The data of a Redis server, and its replies as redis-cli shows them. */
 
 type Value = string | readonly string[];
 
 const wrongType = '(error) WRONGTYPE Operation against a key holding the wrong kind of value';
 
-export const numbered = (lines: readonly string[]): string =>
+export const formatArrayReply = (lines: readonly string[]): string =>
   lines.length === 0 ? '(empty array)' : lines.map((line, i) => `${i + 1}) "${line}"`).join('\n');
 
 const quoted = (value: string | undefined): string =>
   value === undefined ? '(nil)' : `"${value}"`;
 
-const writing = [
+const writeCommands = [
   'set',
   'mset',
   'setnx',
@@ -26,9 +26,9 @@ const writing = [
   'append',
 ];
 
-/** Whether a command changes what is kept: replicas refuse it, leaders pass it on. */
+/** Whether a command modifies data. Replicas reject such commands, and leaders replicate them. */
 export const isWrite = ([name = '']: readonly string[]): boolean =>
-  writing.includes(name.toLowerCase());
+  writeCommands.includes(name.toLowerCase());
 
 export class RedisStore {
   private values = new Map<string, Value>();
@@ -37,12 +37,12 @@ export class RedisStore {
     return this.values.size;
   }
 
-  /** All of it, for a replica. */
+  /** Returns all entries, for a replica. */
   copy(): readonly (readonly [string, Value])[] {
     return [...this.values];
   }
 
-  /** Becomes what a leader has. */
+  /** Replaces all entries with a leader's. */
   replace(entries: readonly (readonly [string, Value])[]): void {
     this.values = new Map(entries);
   }
@@ -59,7 +59,7 @@ export class RedisStore {
       case 'exists':
         return `(integer) ${this.values.has(key) ? 1 : 0}`;
       case 'keys':
-        return numbered([...this.values.keys()].sort());
+        return formatArrayReply([...this.values.keys()].sort());
       case 'flushall':
         this.values.clear();
         return 'OK';
@@ -118,26 +118,26 @@ export class RedisStore {
     if (typeof list === 'string') return wrongType;
     switch (name.toLowerCase()) {
       case 'rpush':
-        return this.keep(key, [...list, ...more]);
+        return this.storeList(key, [...list, ...more]);
       case 'lpush':
-        return this.keep(key, [...more.toReversed(), ...list]);
+        return this.storeList(key, [...more.toReversed(), ...list]);
       case 'lpop':
-        this.keep(key, list.slice(1));
+        this.storeList(key, list.slice(1));
         return quoted(list[0]);
       case 'rpop':
-        this.keep(key, list.slice(0, -1));
+        this.storeList(key, list.slice(0, -1));
         return quoted(list.at(-1));
       case 'llen':
         return `(integer) ${list.length}`;
       default: {
         const [from = 0, to = -1] = more.map(Number);
-        return numbered(list.slice(from, to === -1 ? undefined : to + 1));
+        return formatArrayReply(list.slice(from, to === -1 ? undefined : to + 1));
       }
     }
   }
 
-  /** A list without members is no key. */
-  private keep(key: string, list: readonly string[]): string {
+  /** Stores a list. An empty list deletes the key. */
+  private storeList(key: string, list: readonly string[]): string {
     if (list.length === 0) this.values.delete(key);
     else this.values.set(key, list);
     return `(integer) ${list.length}`;

@@ -1,24 +1,27 @@
-/** redis: the few commands that people type, as one message each way; leaders and replicas. */
+/**
+ * Redis, with the few commands that people type, and replication. A request or reply is one
+ * message.
+ */
 import type { Connection, Process, Program } from '../host/index.ts';
 import { Inbox, normalizePath, parentOf, sleep, take } from '../host/index.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { dayFirstTime } from './log-times.ts';
-import { RedisStore, isWrite, numbered } from './redis-store.ts';
-import { releases } from './releases.ts';
+import { RedisStore, isWrite, formatArrayReply } from './redis-store.ts';
+import { releaseTags } from './releases.ts';
 
 const MB = 1_000_000;
 const defaultPort = 6379;
 
-/** What a client sends: the words of a command. */
+/** A client's command with its arguments. */
 interface RedisCommand {
   readonly type: 'redis';
   readonly words: readonly string[];
 }
 
-/** What a leader tells a replica: all that it has, or the next change. */
-type RedisCopy =
+/** A message from a leader to a replica: all data, or the next change. */
+type ReplicationMessage =
   | { readonly type: 'redis-all'; readonly entries: ReturnType<RedisStore['copy']> }
   | { readonly type: 'redis-change'; readonly words: readonly string[] };
 
@@ -26,7 +29,7 @@ const server = (version: string): Program => ({
   name: 'redis-server',
   start: (process) => {
     if (!/^(-v|--version)$/.test(process.args[1] ?? ''))
-      return new RedisServer(process, version).begin();
+      return new RedisServer(process, version).start();
     process.print(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`);
     process.end(0);
     return {};
@@ -39,8 +42,8 @@ class RedisServer {
   private readonly store = new RedisStore();
   private readonly settings: Map<string, string>;
   private readonly replicas = new Set<Connection>();
-  private readonly known = new WeakSet<Connection>();
-  /** The host and port whose replica this is. */
+  private readonly authenticated = new WeakSet<Connection>();
+  /** The leader's host and port, if this server is a replica. */
   private readonly leader: readonly [string, string] | undefined;
 
   constructor(process: Process, version: string) {
@@ -52,10 +55,10 @@ class RedisServer {
     this.leader = at < 0 ? undefined : [args[at + 1] ?? '', args[at + 2] ?? ''];
   }
 
-  begin() {
+  start() {
     const { process } = this;
     const isListening = process.net.listen(process, this.port, () => ({
-      received: (payload, connection) => this.answer(payload as RedisCommand, connection),
+      received: (payload, connection) => this.handleCommand(payload as RedisCommand, connection),
       closed: (_reason, connection) => this.replicas.delete(connection),
     }));
     const boot = (text: string) =>
@@ -67,32 +70,32 @@ class RedisServer {
     if (isListening === undefined) {
       const why =
         'Could not create server TCP listening socket *:6379: bind: Address already in use';
-      this.note(`Warning: ${why}`, '#');
+      this.log(`Warning: ${why}`, '#');
       process.end(1);
       return {};
     }
-    this.note(`Running mode=standalone, port=${this.port}.`);
-    this.note('Server initialized');
+    this.log(`Running mode=standalone, port=${this.port}.`);
+    this.log('Server initialized');
     this.load();
-    this.note('Ready to accept connections tcp');
+    this.log('Ready to accept connections tcp');
     if (this.leader !== undefined) this.followLeader();
     return {
       signal: (signal: string) => {
         if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
-        this.note('User requested shutdown...', this.version < '7' ? '#' : '*');
+        this.log('User requested shutdown...', this.version < '7' ? '#' : '*');
         if (this.isSaved) {
-          this.note('Saving the final RDB snapshot before exiting.');
+          this.log('Saving the final RDB snapshot before exiting.');
           this.save();
-          this.note('DB saved on disk');
+          this.log('DB saved on disk');
         }
-        this.note('Redis is now ready to exit, bye bye...', '#');
+        this.log('Redis is now ready to exit, bye bye...', '#');
         process.end(0);
         return true;
       },
     };
   }
 
-  /** A snapshot at its end, unless `save` is empty; with a log of appends after every change, too. */
+  /** Whether a snapshot is saved at shutdown, which is the case unless `save` is empty. */
   private get isSaved(): boolean {
     return this.settings.get('save') !== '';
   }
@@ -119,26 +122,26 @@ class RedisServer {
     const text = this.process.files.read(this.dumpPath);
     if (text === undefined) return;
     this.store.replace(JSON.parse(text) as ReturnType<RedisStore['copy']>);
-    this.note(`Loading RDB produced by version ${this.version}`);
-    this.note(`Done loading RDB, keys loaded: ${this.store.size}, keys expired: 0.`);
-    this.note(`DB loaded from ${this.isAppending ? 'append only file' : 'disk'}: 0.001 seconds`);
+    this.log(`Loading RDB produced by version ${this.version}`);
+    this.log(`Done loading RDB, keys loaded: ${this.store.size}, keys expired: 0.`);
+    this.log(`DB loaded from ${this.isAppending ? 'append only file' : 'disk'}: 0.001 seconds`);
   }
 
-  private note(text: string, mark = '*'): void {
+  private log(text: string, mark = '*'): void {
     const { process } = this;
     const role = this.leader === undefined ? 'M' : 'S';
     process.print(`1:${role} ${dayFirstTime(process.site.clock)} ${mark} ${text}\n`);
   }
 
-  private answer({ type, words }: RedisCommand, connection: Connection): void {
+  private handleCommand({ type, words }: RedisCommand, connection: Connection): void {
     if (type !== 'redis') return;
     const name = words[0]?.toLowerCase();
-    if (name === 'psync') this.admit(connection);
-    else connection.send(this.allowed(name, words, connection), 'reply');
+    if (name === 'psync') this.addReplica(connection);
+    else connection.send(this.runAuthenticated(name, words, connection), 'reply');
   }
 
-  /** With `requirepass` nothing is told before AUTH. */
-  private allowed(
+  /** Runs a command. With `requirepass`, only AUTH is allowed until it succeeds. */
+  private runAuthenticated(
     name: string | undefined,
     words: readonly string[],
     connection: Connection,
@@ -153,10 +156,10 @@ class RedisServer {
       }
       if (words.at(-1) !== wanted)
         return '(error) WRONGPASS invalid username-password pair or user is disabled.';
-      this.known.add(connection);
+      this.authenticated.add(connection);
       return 'OK';
     }
-    if (wanted !== '' && !this.known.has(connection))
+    if (wanted !== '' && !this.authenticated.has(connection))
       return '(error) NOAUTH Authentication required.';
     return this.reply(name, words);
   }
@@ -172,7 +175,7 @@ class RedisServer {
     if (this.leader !== undefined) {
       return "(error) READONLY You can't write against a read only replica.";
     }
-    const change: RedisCopy = { type: 'redis-change', words };
+    const change: ReplicationMessage = { type: 'redis-change', words };
     for (const replica of this.replicas) replica.send(change, 'replication');
     const answer = this.store.run(words);
     if (this.isAppending) this.save();
@@ -186,16 +189,16 @@ class RedisServer {
       : `# Replication\nrole:slave\nmaster_host:${host}\nmaster_port:${leaderPort}`;
   }
 
-  private admit(connection: Connection): void {
+  private addReplica(connection: Connection): void {
     const { ip } = connection.remote;
-    this.note(`Replica ${ip}:${this.port} asks for synchronization`);
+    this.log(`Replica ${ip}:${this.port} asks for synchronization`);
     this.replicas.add(connection);
-    const all: RedisCopy = { type: 'redis-all', entries: this.store.copy() };
+    const all: ReplicationMessage = { type: 'redis-all', entries: this.store.copy() };
     connection.send(all, 'replication');
-    this.note(`Synchronization with replica ${ip}:${this.port} succeeded`);
+    this.log(`Synchronization with replica ${ip}:${this.port} succeeded`);
   }
 
-  /** Copies for as long as the server lives: what ends is begun again a second later. */
+  /** Replicates for as long as the server runs, and reconnects a second after each failure. */
   private followLeader(): void {
     const { process } = this;
     const [host, leaderPort] = this.leader ?? ['', ''];
@@ -218,34 +221,34 @@ class RedisServer {
   }
 
   private *copyFrom(copier: Process, host: string, leaderPort: number): Coroutine {
-    this.note(`Connecting to MASTER ${host}:${leaderPort}`);
+    this.log(`Connecting to MASTER ${host}:${leaderPort}`);
     const ip = yield* resolve(copier, host);
-    if (ip === undefined) return this.note('Unable to connect to MASTER: Invalid argument', '#');
-    this.note('MASTER <-> REPLICA sync started');
-    const copies = new Inbox<RedisCopy>();
+    if (ip === undefined) return this.log('Unable to connect to MASTER: Invalid argument', '#');
+    this.log('MASTER <-> REPLICA sync started');
+    const copies = new Inbox<ReplicationMessage>();
     copier.net.connect(
       copier,
       { ip, port: leaderPort },
       {
         opened: (connection) => connection.send({ type: 'redis', words: ['psync'] }, 'psync'),
-        received: (payload) => copies.push(payload as RedisCopy),
+        received: (payload) => copies.push(payload as ReplicationMessage),
         closed: () => copies.close(),
       },
       { timeoutMs: 5_000 },
     );
     for (;;) {
       const copy = yield* take(copies);
-      if (copy === undefined) return this.note('Connection with master lost.', '#');
+      if (copy === undefined) return this.log('Connection with master lost.', '#');
       if (copy.type === 'redis-change') this.store.run(copy.words);
       else {
         this.store.replace(copy.entries);
-        this.note('MASTER <-> REPLICA sync: Finished with success');
+        this.log('MASTER <-> REPLICA sync: Finished with success');
       }
     }
   }
 }
 
-/** What `config get` can tell: the defaults, and what the file that it was started with says. */
+/** Returns the settings: the defaults, overridden by the configuration file and the arguments. */
 function settingsOf({ args, files, cwd }: Process): Map<string, string> {
   const settings = new Map([
     ['appendonly', 'no'],
@@ -291,7 +294,7 @@ function configure(settings: Map<string, string>, words: readonly string[]): str
   const [verb = '', name = '', value] = words;
   if (verb.toLowerCase() === 'get') {
     const all = [...settings].filter(([key]) => name === '*' || key === name.toLowerCase());
-    return numbered(all.flat());
+    return formatArrayReply(all.flat());
   }
   if (verb.toLowerCase() !== 'set' || value === undefined)
     return "(error) ERR wrong number of arguments for 'config' command";
@@ -349,14 +352,15 @@ export const redisCli: Program = {
     }
     if (password !== undefined && reply !== 'OK')
       process.printError(`${reply.replace('(error) ', 'AUTH failed: ')}\n`);
-    if (words.length === 0) return yield* converse(process, `${host}:${port}> `, replies, send);
+    if (words.length === 0)
+      return yield* runInteractive(process, `${host}:${port}> `, replies, send);
     const answer = password === undefined ? reply : ((yield* take(replies)) ?? '');
     process.print(`${process.tty === undefined ? rawOf(answer) : answer}\n`);
     return answer.startsWith('(error)') && process.tty === undefined ? 1 : 0;
   },
 };
 
-/** For whoever is no terminal: values without what tells their kind. */
+/** Formats a reply for output that is not a terminal: values without their type markers. */
 const rawOf = (reply: string): string =>
   reply
     .split('\n')
@@ -369,8 +373,8 @@ const rawOf = (reply: string): string =>
     )
     .join('\n');
 
-/** Without a command it asks for one after the other. */
-function* converse(
+/** The interactive prompt, used when no command is given. */
+function* runInteractive(
   process: Process,
   prompt: string,
   replies: Inbox<string>,
@@ -392,7 +396,7 @@ function* converse(
   }
 }
 
-/** Options alone are the server's. */
+/** Runs redis-server if there are only options. */
 const entryPoint: Program = {
   name: 'docker-entrypoint.sh',
   becomes: ([, ...words]) =>
@@ -437,7 +441,7 @@ export const redis = defineImage({
   startMs: 50,
   memoryBytes: 9 * MB,
   tags: {
-    ...releases(
+    ...releaseTags(
       {
         '3.2': 12,
         '4.0': 14,

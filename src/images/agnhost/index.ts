@@ -1,6 +1,8 @@
 /**
- * agnhost: the image that Kubernetes' own tests run, many small programs in one. Follows
- * test/images/agnhost. Simplified: only the commands that upstream’s tests and tutorials use.
+ * agnhost: the image that Kubernetes' own tests run, with many small programs in one. Follows
+ * test/images/agnhost.
+ *
+ * Simplified: agnhost has only the commands that upstream’s tests and tutorials use.
  */
 import type { Daemon, Process, Program } from '../../host/index.ts';
 import { bindNslookup, dig } from '../bind-tools.ts';
@@ -40,7 +42,7 @@ const usage =
     .map((name) => `  ${name}\n`)
     .join('');
 
-/** Goes on as the program that its first word names, in the same process. */
+/** Runs the subcommand that the first argument names. */
 const agnhostProgram: Program = {
   name: 'agnhost',
   start: (process) => {

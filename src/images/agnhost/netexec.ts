@@ -1,7 +1,9 @@
 /**
- * `agnhost netexec`: what network tests talk to. Answers about itself and its client over HTTP and
- * UDP, calls others when it is told to, runs commands, ends when it is asked. Follows
- * test/images/agnhost/netexec. Simplified: nothing can be uploaded, no SCTP.
+ * `agnhost netexec`: the server that network tests use. It reports on itself and its client over
+ * HTTP and UDP and, on request, dials other servers, runs commands or exits. Follows
+ * test/images/agnhost/netexec.
+ *
+ * Simplified: agnhost's netexec has no file upload and no SCTP.
  */
 import { type Connection, type Daemon, type Process, take } from '../../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
@@ -10,10 +12,10 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { pathOf, queryOf, serveHttp } from '../http-server.ts';
 import { goTime } from '../../host/go-time.ts';
 import { dialHttp, dialUdp } from './dial.ts';
-import { hostname, log, option } from './options.ts';
+import { hostname, log, flagValue } from './options.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
-interface Visit {
+interface RequestContext {
   readonly process: Process;
   readonly request: HttpRequest;
   readonly connection: Connection;
@@ -23,51 +25,54 @@ interface Visit {
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 const text = (body: string, status = 200): HttpResponse => httpResponse(status, body, plain);
 
-/** An answer, or none yet: then the page sends its own, or never does. */
-type Page = (visit: Visit) => HttpResponse | undefined;
+/** Handles a path. Returns undefined if it sends its response later, or never. */
+type Handler = (context: RequestContext) => HttpResponse | undefined;
 
-const queried = ({ request }: Visit, name: string): string => queryOf(request, name) ?? '';
+const queryParameter = ({ request }: RequestContext, name: string): string =>
+  queryOf(request, name) ?? '';
 
-const pages: Readonly<Record<string, Page>> = {
+const handlers: Readonly<Record<string, Handler>> = {
   '/clientip': ({ connection: { remote } }) => text(`${remote.ip}:${remote.port}`),
   '/header': header,
-  '/dial': (visit) => later(visit, dial(visit)),
-  '/echo': (visit) => text(queried(visit, 'msg'), Number(queried(visit, 'code') || '200')),
+  '/dial': (context) => respondLater(context, dial(context)),
+  '/echo': (context) =>
+    text(queryParameter(context, 'msg'), Number(queryParameter(context, 'code') || '200')),
   '/exit': exit,
   '/shutdown': ({ process }) => endSoon(process, 0, 0),
   '/healthz': () => httpResponse(200, ''),
-  '/readyz': ({ isEnding }) => (isEnding ? text('shutting down', 503) : text('ok')),
+  '/readyz': ({ isEnding: isShuttingDown }) =>
+    isShuttingDown ? text('shutting down', 503) : text('ok'),
   '/hostname': ({ process }) => text(hostname(process)),
   '/hostName': ({ process }) => text(hostname(process)),
-  '/redirect': (visit) => {
-    const location = queried(visit, 'location');
-    const status = Number(queried(visit, 'code') || '302');
+  '/redirect': (context) => {
+    const location = queryParameter(context, 'location');
+    const status = Number(queryParameter(context, 'code') || '302');
     return httpResponse(status, '', { Location: location });
   },
-  '/shell': (visit) => later(visit, shell(visit)),
+  '/shell': (context) => respondLater(context, shell(context)),
 };
 
-/** Go's server takes every path that nobody else has. */
-const root: Page = ({ process }) => text(`NOW: ${goTime(process)}`);
+/** Go's server routes every unknown path to the root handler. */
+const root: Handler = ({ process }) => text(`NOW: ${goTime(process)}`);
 
 export function netexec(process: Process): Daemon {
-  const port = Number(option(process, 'http-port', '8080'));
-  const delayMs = 1000 * Number(option(process, 'delay-shutdown', '0'));
-  const override = option(process, 'http-override', '');
-  let isEnding = false;
+  const port = Number(flagValue(process, 'http-port', '8080'));
+  const delayMs = 1000 * Number(flagValue(process, 'delay-shutdown', '0'));
+  const override = flagValue(process, 'http-override', '');
+  let isShuttingDown = false;
   serveHttp(process, port, (asked, connection) => {
     const request = override === '' ? asked : { ...asked, method: 'GET', path: override };
-    const page = pages[pathOf(request)];
+    const page = handlers[pathOf(request)];
     log(process, `GET ${page === undefined ? '/' : request.path}`);
-    return (page ?? root)({ process, request, connection, isEnding });
+    return (page ?? root)({ process, request, connection, isEnding: isShuttingDown });
   });
   log(process, `Started HTTP server on port ${port}`);
-  serveUdp(process, Number(option(process, 'udp-port', '8081')));
+  serveUdp(process, Number(flagValue(process, 'udp-port', '8081')));
   return {
     signal: (signal) => {
       if (signal === 'SIGINT') process.end(2, signal);
       if (signal !== 'SIGTERM') return signal === 'SIGINT';
-      isEnding = true;
+      isShuttingDown = true;
       if (delayMs === 0) process.end(0);
       else {
         log(process, `Sleeping ${delayMs / 1000} seconds before terminating...`);
@@ -91,10 +96,10 @@ function serveUdp(process: Process, port: number): void {
   log(process, `Started UDP server on port  ${port}`);
 }
 
-/** One header of the request, or all of them as Go keeps them. */
-function header(visit: Visit): HttpResponse {
-  const key = queried(visit, 'key').toLowerCase();
-  const { headers } = visit.request;
+/** Returns one request header, or all of them in Go's canonical form. */
+function header(context: RequestContext): HttpResponse {
+  const key = queryParameter(context, 'key').toLowerCase();
+  const { headers } = context.request;
   if (key !== '') return text(key === 'host' ? '' : (headers[key] ?? ''));
   const names = Object.keys(headers)
     .filter((name) => name !== 'host')
@@ -105,14 +110,14 @@ function header(visit: Visit): HttpResponse {
   );
 }
 
-/** Without a timeout the process is gone before anybody is answered. */
-function exit(visit: Visit): HttpResponse | undefined {
-  const code = Number(queried(visit, 'code') || '0');
-  const duration = (name: string) => parseGoDuration(queried(visit, name) || '0s') ?? 0;
+/** `/exit`. Without a timeout the process exits before it responds. */
+function exit(context: RequestContext): HttpResponse | undefined {
+  const code = Number(queryParameter(context, 'code') || '0');
+  const duration = (name: string) => parseGoDuration(queryParameter(context, name) || '0s') ?? 0;
   const waitMs = duration('wait');
   const isGraceful = duration('timeout') > 0;
-  if (!isGraceful) return endSoon(visit.process, waitMs, code);
-  endSoon(visit.process, waitMs + 1, code);
+  if (!isGraceful) return endSoon(context.process, waitMs, code);
+  endSoon(context.process, waitMs + 1, code);
   return httpResponse(200, '');
 }
 
@@ -120,9 +125,11 @@ function endSoon(process: Process, ms: number, code: number): undefined {
   process.after(ms, { code });
 }
 
-/** Answers when a coroutine has: it runs beside the server, as a goroutine does. */
-function later(
-  { process, connection }: Visit,
+/**
+ * Runs a coroutine alongside the server, like a goroutine, and sends its result as the response.
+ */
+function respondLater(
+  { process, connection }: RequestContext,
   coroutine: (self: Process) => Coroutine<HttpResponse>,
 ): undefined {
   process.machine.spawn({
@@ -139,10 +146,10 @@ function later(
   });
 }
 
-const dial = (visit: Visit) =>
+const dial = (context: RequestContext) =>
   function* (self: Process): Coroutine<HttpResponse> {
     const [host, port, request, protocol] = ['host', 'port', 'request', 'protocol'].map((name) =>
-      queried(visit, name),
+      queryParameter(context, name),
     ) as [string, string, string, string];
     if (request === '') return text('request parameter not specified. <nil>\n', 400);
     const call = { '': dialHttp, http: dialHttp, udp: dialUdp }[protocol.toLowerCase()];
@@ -153,7 +160,7 @@ const dial = (visit: Visit) =>
     }
     const responses: string[] = [];
     const errors: string[] = [];
-    for (let tries = Number(queried(visit, 'tries') || '1'); tries > 0; tries--) {
+    for (let tries = Number(queryParameter(context, 'tries') || '1'); tries > 0; tries--) {
       const result = yield* call(self, { ip, port: Number(port) }, request);
       if ('text' in result) responses.push(result.text);
       else errors.push(result.error);
@@ -165,9 +172,9 @@ const dial = (visit: Visit) =>
     return text(JSON.stringify(told));
   };
 
-const shell = (visit: Visit) =>
+const shell = (context: RequestContext) =>
   function* (self: Process): Coroutine<HttpResponse> {
-    const command = queried(visit, 'shellCommand') || queried(visit, 'cmd');
+    const command = queryParameter(context, 'shellCommand') || queryParameter(context, 'cmd');
     const program = self.programs?.['/bin/sh'];
     if (program === undefined) {
       return text('{"error":"fork/exec /bin/sh: no such file or directory"}');

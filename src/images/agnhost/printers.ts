@@ -1,8 +1,8 @@
-/** agnhost's commands that print something and end. */
+/** agnhost's commands that print something and exit. */
 import { type FileError, type Process, type Program, sleep } from '../../host/index.ts';
 import { resolverConfig } from '../../host/net/resolver.ts';
 import { klogHeader } from '../../k8s/client/klog.ts';
-import { option } from './options.ts';
+import { flagValue } from './options.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
 const printer = (text: (process: Process) => string): Program => ({
@@ -16,14 +16,14 @@ const printer = (text: (process: Process) => string): Program => ({
 
 const alphabet = 'bcdfghjklmnpqrstvwxz2456789';
 
-/** Lines like an API server's, evenly over the time that is asked for. */
+/** Prints lines like an API server's log, evenly spread over the requested duration. */
 const logsGenerator: Program = {
   name: 'agnhost',
   *main(process) {
     const { random: chance } = process.site;
     const pick = (words: readonly string[]) => words[chance.below(words.length)] ?? '';
-    const total = Number(option(process, 'log-lines-total', option(process, 't', '0')));
-    const duration = parseGoDuration(option(process, 'run-duration', '0s')) ?? 0;
+    const total = Number(flagValue(process, 'log-lines-total', flagValue(process, 't', '0')));
+    const duration = parseGoDuration(flagValue(process, 'run-duration', '0s')) ?? 0;
     for (let id = 0; id < total; id++) {
       const pod = Array.from({ length: 3 + chance.below(2) }, () => pick([...alphabet])).join('');
       const url = `/api/v1/namespaces/${pick(['kube-system', 'default', 'ns'])}/pods/${pod}`;
@@ -55,62 +55,63 @@ const reasons: Readonly<Partial<Record<FileError, string>>> = {
 const missing = 'no such file or directory';
 const newFile = 'mount-tester new file\n';
 
-type Tell = (line: string, isGood?: boolean) => void;
+type Report = (line: string, isSuccess?: boolean) => void;
 
-function show({ files }: Process, path: string, tell: Tell): void {
+function printContent({ files }: Process, path: string, report: Report): void {
   const text = files.read(path);
-  if (text !== undefined) return tell(`content of file "${path}": ${text}`);
-  tell(`error reading file content for "${path}": open ${path}: ${missing}`, false);
+  if (text !== undefined) return report(`content of file "${path}": ${text}`);
+  report(`error reading file content for "${path}": open ${path}: ${missing}`, false);
 }
 
-function writeNew(process: Process, mode: string, tell: Tell): void {
-  const path = option(process, `new_file_${mode}`, '');
+function writeNew(process: Process, mode: string, report: Report): void {
+  const path = flagValue(process, `new_file_${mode}`, '');
   if (path === '') return;
   const error = process.files.write(path, newFile, Number.parseInt(mode, 8));
-  if (error === undefined) return show(process, path, tell);
-  tell(`error writing new file "${path}": open ${path}: ${reasons[error] ?? missing}`, false);
+  if (error === undefined) return printContent(process, path, report);
+  report(`error writing new file "${path}": open ${path}: ${reasons[error] ?? missing}`, false);
 }
 
-function look(process: Process, flag: string, tell: Tell): void {
-  const path = option(process, flag, '');
+function printFileInfo(process: Process, flag: string, report: Report): void {
+  const path = flagValue(process, flag, '');
   if (path === '') return;
   const entry = process.files.stat(path);
   if (entry === undefined || entry.type === 'link') {
-    return tell(`error from Stat("${path}"): stat ${path}: ${missing}`, false);
+    return report(`error from Stat("${path}"): stat ${path}: ${missing}`, false);
   }
   const { owner = 0, group = 0, mode } = entry;
   if (flag === 'file_owner') {
-    tell(`owner UID of "${path}": ${owner}`);
-    return tell(`owner GID of "${path}": ${group}`);
+    report(`owner UID of "${path}": ${owner}`);
+    return report(`owner GID of "${path}": ${group}`);
   }
   if (flag === 'file_perm')
-    return tell(`perms of file "${path}": ${modeText(mode & 0o777, false)}`);
-  tell(`mode of file "${path}": ${modeText(mode, entry.type === 'directory')}`);
+    return report(`perms of file "${path}": ${modeText(mode & 0o777, false)}`);
+  report(`mode of file "${path}": ${modeText(mode, entry.type === 'directory')}`);
 }
 
-/** Looks at files, and writes some, in the order that volume tests count on. */
+/** Writes and inspects files, in the order that volume tests rely on. */
 const mounttest: Program = {
   name: 'agnhost',
   *main(process) {
     let status = 0;
-    const tell: Tell = (line, isGood = true) => {
+    const report: Report = (line, isSuccess = true) => {
       process.print(`${line}\n`);
-      if (!isGood) status = 1;
+      if (!isSuccess) status = 1;
     };
-    for (const mode of ['0644', '0666', '0660', '0777']) writeNew(process, mode, tell);
-    for (const flag of ['file_mode', 'file_perm', 'file_owner']) look(process, flag, tell);
-    const path = option(process, 'file_content', '');
-    if (path !== '') show(process, path, tell);
+    for (const mode of ['0644', '0666', '0660', '0777']) writeNew(process, mode, report);
+    for (const flag of ['file_mode', 'file_perm', 'file_owner'])
+      printFileInfo(process, flag, report);
+    const path = flagValue(process, 'file_content', '');
+    if (path !== '') printContent(process, path, report);
     return yield* watch(process, status);
   },
 };
 
-/** `--file_content_in_loop`: every two seconds, for as long as it is told to. */
+/** `--file_content_in_loop`: prints a file every two seconds until `--retry_time` is over. */
 function* watch(process: Process, status: number) {
-  const path = option(process, 'file_content_in_loop', '');
+  const path = flagValue(process, 'file_content_in_loop', '');
   if (path === '') return status;
-  const isWaiting = option(process, 'break_on_expected_content', 'true') !== 'false';
-  const until = process.site.now + 1000 * Number(option(process, 'retry_time', '180'));
+  const isWaiting = flagValue(process, 'break_on_expected_content', 'true') !== 'false';
+  const until = process.site.now + 1000 * Number(flagValue(process, 'retry_time', '180'));
   while (process.site.now < until) {
     const text = process.files.read(path);
     if (text === undefined) {

@@ -1,37 +1,37 @@
-/** agnhost's small servers, each a command of its own. */
+/** agnhost's small servers, one per subcommand. */
 import { type Daemon, type Process, endOnSignal, normalizePath } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { pathOf, serveHttp } from '../http-server.ts';
-import { hostname, isOn, log, option } from './options.ts';
+import { hostname, isFlagSet, log, flagValue } from './options.ts';
 
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 
-/** A Go program that handles no signals leaves at SIGTERM with 2, though it is the first process. */
-const leave = (process: Process): Daemon => ({ signal: endOnSignal(process, 2) });
+/** A Go program without a signal handler exits with code 2 on SIGTERM, even as PID 1. */
+const exitOnSignal = (process: Process): Daemon => ({ signal: endOnSignal(process, 2) });
 
-/** Its host's name, over HTTP, TCP or UDP. The image of old ends it with a newline. */
+/** Serves the host name over HTTP, TCP or UDP. The old serve_hostname image appends a newline. */
 export function serveHostname(process: Process, end = ''): Daemon {
-  const port = Number(option(process, 'port', '9376'));
-  if (isOn(process, 'http', true)) {
+  const port = Number(flagValue(process, 'port', '9376'));
+  if (isFlagSet(process, 'http', true)) {
     serveHttp(process, port, (_, { remote }) => {
       log(process, `HTTP request from ${remote.ip}:${remote.port}`);
       return httpResponse(200, hostname(process) + end, plain);
     });
   }
-  if (isOn(process, 'tcp')) {
+  if (isFlagSet(process, 'tcp')) {
     process.net.listen(process, port, (connection) => {
       process.after(0, { answer: connection });
       return { received: () => undefined };
     });
   }
-  if (isOn(process, 'udp')) {
+  if (isFlagSet(process, 'udp')) {
     const socket = process.net.openUdp(process, port, ({ from }) =>
       socket?.send(from, hostname(process)),
     );
   }
   log(process, `Serving on port ${port}.`);
   return {
-    // It stays for a minute, so that what still comes is answered.
+    // Keep serving for a minute, so that late requests still get a response.
     signal: (signal) => {
       if (signal !== 'SIGTERM') return false;
       log(process, 'Shutting down after receiving signal: terminated.');
@@ -57,29 +57,29 @@ export function liveness(process: Process): Daemon {
       ? httpResponse(200, 'ok', plain)
       : httpResponse(500, `error: ${seconds.toFixed(9)}`, plain);
   });
-  return leave(process);
+  return exitOnSignal(process);
 }
 
-/** What its environment says, on the ports that it names: `SERVE_PORT_8080=text`. */
+/** Serves the text of each variable such as `SERVE_PORT_8080=text` on the port that it names. */
 export function porter(process: Process): Daemon {
   for (const [name, value] of Object.entries(process.env)) {
     const port = /^SERVE_(?:TLS_)?PORT_(\d+)$/.exec(name)?.[1];
     if (port === undefined) continue;
     serveHttp(process, Number(port), ({ method }) =>
-      isOn(process, 'json-response')
+      isFlagSet(process, 'json-response')
         ? httpResponse(200, JSON.stringify({ Method: method, Body: value }), {
             'Content-Type': 'application/json',
           })
         : httpResponse(200, value, plain),
     );
   }
-  return leave(process);
+  return exitOnSignal(process);
 }
 
-/** The files of its container. */
+/** Serves the container's files. */
 export function testWebserver(process: Process): Daemon {
   const { files } = process;
-  serveHttp(process, Number(option(process, 'port', '80')), (request) => {
+  serveHttp(process, Number(flagValue(process, 'port', '80')), (request) => {
     const path = normalizePath(pathOf(request));
     const entry = files.stat(path);
     if (entry === undefined) return httpResponse(404, '404 page not found\n', plain);
@@ -94,5 +94,5 @@ export function testWebserver(process: Process): Daemon {
     });
     return httpResponse(200, `<pre>\n${links.join('')}</pre>\n`, html);
   });
-  return leave(process);
+  return exitOnSignal(process);
 }

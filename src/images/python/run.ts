@@ -1,26 +1,28 @@
-/** Runs a small script of Python's. What it has beyond that ends it, with a sentence that names it. */
+/**
+ * Runs a small Python script. An unsupported feature ends it with a message that names the feature.
+ */
 import { type Process, sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import {
   type Block,
   type Expression,
-  NotSimulated,
+  UnsupportedPythonError,
   parsePython,
   type Statement,
-  type Value,
+  type PythonValue,
 } from './syntax.ts';
-import { int, isList, isTrue, operate, Raised, repr, str } from './values.ts';
+import { int, isList, isTrue, applyPythonOperator, PythonError, repr, str } from './values.ts';
 
-/** So many rounds of loops take so long: one without an end must not stop the world. */
-const roundsAtOnce = 500;
-const restMs = 50;
+/** Loops sleep after this many iterations, so that an endless loop cannot block the simulation. */
+const iterationsPerPause = 500;
+const pauseMs = 50;
 const longestRange = 1_000_000;
 
 /** `sys.exit`. */
-class Exit extends Error {
-  readonly value: Value;
+class SystemExitError extends Error {
+  readonly value: PythonValue;
 
-  constructor(value: Value) {
+  constructor(value: PythonValue) {
     super();
     this.value = value;
   }
@@ -30,13 +32,13 @@ type Jump = 'break' | 'continue' | undefined;
 
 class Script {
   private readonly process: Process;
-  private readonly variables: Map<string, Value>;
+  private readonly variables: Map<string, PythonValue>;
   private readonly imports = new Map<string, string>();
   private rounds = 0;
 
   constructor(process: Process, argv: readonly string[]) {
     this.process = process;
-    this.variables = new Map<string, Value>([
+    this.variables = new Map<string, PythonValue>([
       ['sys.argv', argv],
       ['__name__', '__main__'],
     ]);
@@ -54,7 +56,7 @@ class Script {
     switch (one.type) {
       case 'import':
         if (!/^(os|sys|time|random|socket)\b/.test(one.name))
-          throw new NotSimulated(`the module ${one.name}`);
+          throw new UnsupportedPythonError(`the module ${one.name}`);
         return void this.imports.set(one.as, one.name);
       case 'do':
         return void this.variables.set(one.to ?? '_', yield* this.value(one.value));
@@ -62,12 +64,12 @@ class Script {
         return yield* this.block(isTrue(yield* this.value(one.test)) ? one.body : one.otherwise);
       case 'while':
         while (isTrue(yield* this.value(one.test)))
-          if ((yield* this.round(one.body)) === 'break') break;
+          if ((yield* this.runIteration(one.body)) === 'break') break;
         return undefined;
       case 'for':
         for (const item of itemsOf(yield* this.value(one.of))) {
           this.variables.set(one.name, item);
-          if ((yield* this.round(one.body)) === 'break') break;
+          if ((yield* this.runIteration(one.body)) === 'break') break;
         }
         return undefined;
       default:
@@ -75,30 +77,31 @@ class Script {
     }
   }
 
-  private *round(body: Block): Coroutine<Jump> {
+  private *runIteration(body: Block): Coroutine<Jump> {
     this.rounds += 1;
-    if (this.rounds % roundsAtOnce === 0) yield* sleep(restMs);
+    if (this.rounds % iterationsPerPause === 0) yield* sleep(pauseMs);
     return yield* this.block(body);
   }
 
-  /** A name as its module has it. */
-  private meant(name: string): string {
+  /** Resolves an imported name to its full name in its module. */
+  private resolveName(name: string): string {
     const [first = '', ...rest] = name.split('.');
     if (rest.length > 0 && !this.imports.has(first) && !this.variables.has(first))
-      throw unknown(first);
+      throw nameError(first);
     return [this.imports.get(first) ?? first, ...rest].join('.');
   }
 
-  private *value(one: Expression | undefined): Coroutine<Value> {
+  private *value(one: Expression | undefined): Coroutine<PythonValue> {
     if (one === undefined || one.type === 'value') return one?.value ?? null;
     if (one.type === 'operation') return yield* this.operation(one.name, one.args);
-    const name = this.meant(one.name);
+    const name = this.resolveName(one.name);
     if (one.type === 'name') {
       const value = this.variables.get(name);
-      if (value === undefined) throw /^\d|\./.test(name) ? new NotSimulated(name) : unknown(name);
+      if (value === undefined)
+        throw /^\d|\./.test(name) ? new UnsupportedPythonError(name) : nameError(name);
       return value;
     }
-    const args: Value[] = [];
+    const args: PythonValue[] = [];
     for (const arg of one.args) args.push(yield* this.value(arg));
     if (name !== 'time.sleep') return this.call(name, args);
     yield* sleep(Math.min(1e12, Number(args[0]) * 1000));
@@ -108,11 +111,15 @@ class Script {
   private *operation(
     operator: string,
     [left, right, last]: readonly Expression[],
-  ): Coroutine<Value> {
-    if (operator === '[]' && left?.type === 'name' && this.meant(left.name) === 'os.environ') {
+  ): Coroutine<PythonValue> {
+    if (
+      operator === '[]' &&
+      left?.type === 'name' &&
+      this.resolveName(left.name) === 'os.environ'
+    ) {
       const key = yield* this.value(right);
       const value = this.call('os.getenv', [key]);
-      if (value === null) throw new Raised(`KeyError: ${repr(key)}`);
+      if (value === null) throw new PythonError(`KeyError: ${repr(key)}`);
       return value;
     }
     const first = yield* this.value(left);
@@ -120,14 +127,14 @@ class Script {
     if (operator === 'if') return yield* this.value(isTrue(first) ? right : last);
     if (operator === 'and' || operator === 'or')
       return isTrue(first) === (operator === 'or') ? first : yield* this.value(right);
-    return operate(operator, first, yield* this.value(right));
+    return applyPythonOperator(operator, first, yield* this.value(right));
   }
 
-  private call(name: string, args: readonly Value[]): Value {
+  private call(name: string, args: readonly PythonValue[]): PythonValue {
     const { env, site } = this.process;
     const [first = null, second = null] = args;
-    const draw = (items: readonly Value[]) =>
-      operate('[]', items, int(site.random.fraction() * items.length));
+    const draw = (items: readonly PythonValue[]) =>
+      applyPythonOperator('[]', items, int(site.random.fraction() * items.length));
     switch (name) {
       case '[]':
         return args;
@@ -144,7 +151,7 @@ class Script {
         return range(args.length === 1 ? [0n, first] : args);
       case 'exit':
       case 'sys.exit':
-        throw new Exit(first);
+        throw new SystemExitError(first);
       case 'sys.stdout.flush':
         return null;
       case 'os.getenv':
@@ -161,27 +168,27 @@ class Script {
       case 'random.choice':
         return draw(itemsOf(first));
       default:
-        throw new NotSimulated(`${name}()`);
+        throw new UnsupportedPythonError(`${name}()`);
     }
   }
 }
 
-const unknown = (name: string) => new Raised(`NameError: name '${name}' is not defined`);
+const nameError = (name: string) => new PythonError(`NameError: name '${name}' is not defined`);
 
-function itemsOf(value: Value): readonly Value[] {
+function itemsOf(value: PythonValue): readonly PythonValue[] {
   if (typeof value === 'string') return [...value];
   if (isList(value)) return value;
-  throw new Raised(`TypeError: ${repr(value)} is not iterable`);
+  throw new PythonError(`TypeError: ${repr(value)} is not iterable`);
 }
 
-function range(args: readonly Value[]): Value[] {
+function range(args: readonly PythonValue[]): PythonValue[] {
   const [from = 0n, to = 0n, step = 1n] = args.map(int);
   const length = Math.ceil(Number(to - from) / Number(step));
-  if (length > longestRange) throw new NotSimulated('a range of this length');
+  if (length > longestRange) throw new UnsupportedPythonError('a range of this length');
   return Array.from({ length }, (_, at) => from + BigInt(at) * step);
 }
 
-/** Gives the exit code. */
+/** Runs a script and returns its exit code. */
 export function* runPython(
   process: Process,
   text: string,
@@ -191,12 +198,12 @@ export function* runPython(
     yield* new Script(process, argv).block(parsePython(text));
     return 0;
   } catch (problem) {
-    if (problem instanceof Exit) {
+    if (problem instanceof SystemExitError) {
       if (typeof problem.value !== 'string') return Number(problem.value) & 0xff;
       process.printError(`${problem.value}\n`);
-    } else if (problem instanceof Raised)
+    } else if (problem instanceof PythonError)
       process.printError(`Traceback (most recent call last):\n${problem.message}\n`);
-    else if (problem instanceof NotSimulated)
+    else if (problem instanceof UnsupportedPythonError)
       process.printError(
         `This simulated Python runs small scripts only: it does not know ${problem.message}.\n`,
       );

@@ -1,16 +1,16 @@
-/** From a text to a program, for the part of Python that the scripts in Jobs' manifests are written in. */
+/** A parser for the subset of Python that the scripts in Job manifests use. */
 
-/** What Python has and this one does not; the message names it. */
-export class NotSimulated extends Error {}
+/** Thrown for a Python feature that is not supported. The message names it. */
+export class UnsupportedPythonError extends Error {}
 
 /** A `bigint` is an int, a `number` a float. */
-export type Value = null | boolean | bigint | number | string | readonly Value[];
+export type PythonValue = null | boolean | bigint | number | string | readonly PythonValue[];
 
 export type Expression =
-  | { readonly type: 'value'; readonly value: Value }
+  | { readonly type: 'value'; readonly value: PythonValue }
   /** With its dots: `os.environ`. */
   | { readonly type: 'name'; readonly name: string }
-  /** Of a function by its name, or of an operator. */
+  /** A call of a function by name, or of an operator. */
   | {
       readonly type: 'call' | 'operation';
       readonly name: string;
@@ -32,12 +32,12 @@ export type Statement =
 
 export type Block = readonly Statement[];
 
-/** Operators, the loosest first. */
+/** The binary operators, from lowest to highest precedence. */
 const levels = ['or', 'and', '== != < <= > >= in', '+ -', '* / // %'].map((names) =>
   names.split(' '),
 );
 
-/** A line end is a token, together with the indentation behind it. */
+/** Splits text into tokens. A newline and the indentation after it form one token. */
 function tokensOf(text: string): string[] {
   const all =
     `\n${text}\n`.match(
@@ -65,24 +65,24 @@ class Parser {
     return wanted.includes(this.tokens[0] ?? '') ? this.tokens.shift() : undefined;
   }
 
-  private need(wanted: string | RegExp): string {
+  private expect(wanted: string | RegExp): string {
     const token = this.tokens.shift() ?? '';
     if (typeof wanted === 'string' ? token === wanted : wanted.test(token)) return token;
-    throw new NotSimulated(
+    throw new UnsupportedPythonError(
       token.trim() === ''
         ? 'a line that ends or is indented like this'
         : `\`${token}\` in this place`,
     );
   }
 
-  /** What `read` finds, when nothing is left behind it. */
-  whole<T>(read: (parser: Parser) => T): T {
+  /** Parses with `read` and requires that no input remains. */
+  parseAll<T>(read: (parser: Parser) => T): T {
     const found = read(this);
-    this.need('\n');
+    this.expect('\n');
     return found;
   }
 
-  /** The lines that begin as `indentation`. */
+  /** Parses consecutive lines that have this indentation. */
   block(indentation: string): Block {
     const statements: Statement[] = [];
     while (this.tokens.length > 1 && this.take(indentation))
@@ -91,7 +91,7 @@ class Parser {
   }
 
   private body(outer: string): Block {
-    this.need(':');
+    this.expect(':');
     const [next = ''] = this.tokens;
     return next.startsWith('\n') && next.length > outer.length
       ? this.block(next)
@@ -112,8 +112,8 @@ class Parser {
     if (this.take('while'))
       return [{ type: 'while', test: this.expression(), body: this.body(indentation) }];
     if (this.take('for')) {
-      const name = this.need(/^\w+$/);
-      this.need('in');
+      const name = this.expect(/^\w+$/);
+      this.expect('in');
       return [{ type: 'for', name, of: this.expression(), body: this.body(indentation) }];
     }
     const statements: Statement[] = [];
@@ -125,23 +125,23 @@ class Parser {
   private simple(): Block {
     if (this.take('pass')) return [];
     for (const type of ['break', 'continue'] as const) if (this.take(type)) return [{ type }];
-    const from = this.take('from') ? `${this.need(/^\w/)}.` : '';
+    const from = this.take('from') ? `${this.expect(/^\w/)}.` : '';
     if (this.take('import')) {
       const imports: Statement[] = [];
       do {
-        const name = this.need(/^\w/);
+        const name = this.expect(/^\w/);
         imports.push({
           type: 'import',
           name: from + name,
-          as: this.take('as') ? this.need(/^\w/) : name,
+          as: this.take('as') ? this.expect(/^\w/) : name,
         });
       } while (this.take(','));
       return imports;
     }
     if (!/^[-+*]?=$/.test(this.tokens[1] ?? '')) return [{ type: 'do', value: this.expression() }];
     const [to, operator, value] = [
-      this.need(/^\w+$/),
-      this.need(/=/).slice(0, -1),
+      this.expect(/^\w+$/),
+      this.expect(/=/).slice(0, -1),
       this.expression(),
     ];
     return [
@@ -157,7 +157,7 @@ class Parser {
     const value = this.level(0);
     if (!this.take('if')) return value;
     const test = this.level(0);
-    this.need('else');
+    this.expect('else');
     return operation('if', test, value, this.expression());
   }
 
@@ -185,10 +185,10 @@ class Parser {
     if (this.take('[')) return { type: 'call', name: '[]', args: this.list(']') };
     if (this.take('(')) {
       const inner = this.expression();
-      this.need(')');
+      this.expect(')');
       return inner;
     }
-    const name = this.need(/^(?!(def|class|try|with|raise|lambda|assert)$)(\w|["'].)/);
+    const name = this.expect(/^(?!(def|class|try|with|raise|lambda|assert)$)(\w|["'].)/);
     if (/^f?["']/.test(name)) return literal(name);
     if (/^\d+(\.\d*)?$/.test(name))
       return { type: 'value', value: name.includes('.') ? Number(name) : BigInt(name) };
@@ -200,10 +200,10 @@ class Parser {
   private list(end: string): Expression[] {
     const items: Expression[] = [];
     while (!this.take(end)) {
-      // Nothing is buffered here.
-      if (this.take('flush') && this.need('=')) this.expression();
+      // Ignore `flush=`: output is never buffered.
+      if (this.take('flush') && this.expect('=')) this.expression();
       else items.push(this.expression());
-      if (this.tokens[0] !== end) this.need(',');
+      if (this.tokens[0] !== end) this.expect(',');
     }
     return items;
   }
@@ -221,12 +221,12 @@ function literal(token: string): Expression {
         : {
             type: 'call',
             name: 'str',
-            args: [new Parser(tokensOf(value).slice(1)).whole((parser) => parser.expression())],
+            args: [new Parser(tokensOf(value).slice(1)).parseAll((parser) => parser.expression())],
           },
     )
     .reduce((left, right) => operation('+', left, right));
 }
 
-/** Throws a NotSimulated. */
+/** Parses a script. Throws an UnsupportedPythonError. */
 export const parsePython = (text: string): Block =>
-  new Parser(tokensOf(text)).whole((parser) => parser.block('\n'));
+  new Parser(tokensOf(text)).parseAll((parser) => parser.block('\n'));
