@@ -1,6 +1,4 @@
-/**
- * One request of one connection, from its arrival to its answer or the end of its stream.
- */
+/** One request on one connection, from its arrival to its response or the end of its stream. */
 import { StatusError, serviceUnavailable, timeout } from '../../api/status.ts';
 import { CoroutineRunner, assert, blocked } from '../../kernel/index.ts';
 import { formatReason } from '../client/reason.ts';
@@ -17,8 +15,8 @@ import {
 } from './request-context.ts';
 import { routeOf } from './paths.ts';
 
-/** Where a request's answers go, and who is told of its end. */
-export interface Line {
+/** The connection that receives a request's responses and is notified when it ends. */
+export interface RequestConnection {
   send(message: ServerMessage): void;
   done(active: ActiveRequest): void;
 }
@@ -30,18 +28,24 @@ export class ActiveRequest implements StreamPort {
   received: ((channel: number, text: string, isEnd: boolean) => void) | undefined;
   private readonly server: Server;
   private readonly wireId: number;
-  private readonly line: Line;
+  private readonly connection: RequestConnection;
   private runner: CoroutineRunner | undefined;
   private address = 0;
-  private asking = 0;
-  private isAnswered = false;
+  private etcdRequestId = 0;
+  private hasResponded = false;
   private isStream = false;
   private isOver = false;
 
-  constructor(server: Server, id: number, wireId: number, request: ApiRequest, line: Line) {
+  constructor(
+    server: Server,
+    id: number,
+    wireId: number,
+    request: ApiRequest,
+    line: RequestConnection,
+  ) {
     this.server = server;
     this.wireId = wireId;
-    this.line = line;
+    this.connection = line;
     this.startedAt = server.site.now;
     const route = routeOf(request, server.registry);
     this.context = {
@@ -77,17 +81,17 @@ export class ActiveRequest implements StreamPort {
     this.runner.start();
   }
 
-  /** It has not come to its end. */
+  /** Whether the request has not finished yet. */
   get isLive(): boolean {
     return !this.isOver;
   }
 
-  /** Waits for its answer, so that it can come too late. */
+  /** Whether no response has been sent yet, so that the request can still time out. */
   get isWaiting(): boolean {
-    return !this.isAnswered && !this.isOver;
+    return !this.hasResponded && !this.isOver;
   }
 
-  /** It has taken too long. */
+  /** Fails the request with a timeout. */
   expire(): void {
     this.stop();
     this.respond(
@@ -98,50 +102,50 @@ export class ActiveRequest implements StreamPort {
     );
   }
 
-  /** The server goes down. */
-  refuse(): void {
+  /** Fails the request because the server is shutting down. */
+  rejectForShutdown(): void {
     this.stop();
     this.respond(statusAnswer(this.context, serviceUnavailable('apiserver is shutting down')));
   }
 
-  /** The client has gone, or wants no more. */
+  /** Ends the request because the client has disconnected or cancelled it. */
   cancel(): void {
     if (this.isOver) return;
     this.isOver = true;
     this.stop();
-    this.leave();
+    this.cleanUp();
   }
 
   respond(response: ApiResponse): void {
-    if (this.isAnswered || this.isOver) return;
-    this.isAnswered = true;
+    if (this.hasResponded || this.isOver) return;
+    this.hasResponded = true;
     const { context } = this;
     this.server.site.trace({ type: 'response', id: context.id, status: response.status });
     this.server.audit?.note(context, 'ResponseComplete', this.startedAt, response);
-    this.line.send({ type: 'response', id: this.wireId, response });
+    this.connection.send({ type: 'response', id: this.wireId, response });
     this.isOver = true;
-    this.leave();
+    this.cleanUp();
   }
 
   begin(response: ApiResponse): void {
-    if (this.isAnswered || this.isOver) return;
-    this.isAnswered = true;
+    if (this.hasResponded || this.isOver) return;
+    this.hasResponded = true;
     this.isStream = true;
     this.server.audit?.note(this.context, 'ResponseStarted', this.startedAt, response);
-    this.line.send({ type: 'response', id: this.wireId, response, isStream: true });
+    this.connection.send({ type: 'response', id: this.wireId, response, isStream: true });
   }
 
   event(event: WatchEvent): void {
     if (this.isOver) return;
     assert(this.isStream, 'a stream begins before its first event:', event.type);
-    this.line.send({ type: 'event', id: this.wireId, event });
+    this.connection.send({ type: 'event', id: this.wireId, event });
   }
 
   data(channel: number, text: string, isEnd = false): void {
     if (this.isOver) return;
     assert(this.isStream, 'a stream begins before its first piece:', channel);
     const end = isEnd ? { isEnd } : {};
-    this.line.send({ type: 'data', id: this.wireId, channel, text, ...end });
+    this.connection.send({ type: 'data', id: this.wireId, channel, text, ...end });
   }
 
   end(): void {
@@ -149,8 +153,8 @@ export class ActiveRequest implements StreamPort {
     this.isOver = true;
     this.server.site.trace({ type: 'response', id: this.context.id, status: 200 });
     this.server.audit?.note(this.context, 'ResponseComplete', this.startedAt, { status: 200 });
-    if (this.isStream) this.line.send({ type: 'end', id: this.wireId });
-    this.leave();
+    if (this.isStream) this.connection.send({ type: 'end', id: this.wireId });
+    this.cleanUp();
   }
 
   endAfter(ms: number): void {
@@ -168,8 +172,8 @@ export class ActiveRequest implements StreamPort {
       this.server.site.after(request.ms, this.receiver(), { type: 'wake' });
       return blocked;
     }
-    this.asking = this.server.etcd.ask(request.ask, (answer, revision) => {
-      this.asking = 0;
+    this.etcdRequestId = this.server.etcd.ask(request.ask, (answer, revision) => {
+      this.etcdRequestId = 0;
       runner.resume({ answer, revision } satisfies EtcdReply);
     });
     return blocked;
@@ -181,16 +185,16 @@ export class ActiveRequest implements StreamPort {
   }
 
   private stop(): void {
-    if (this.asking !== 0) this.server.etcd.forget(this.asking);
+    if (this.etcdRequestId !== 0) this.server.etcd.forget(this.etcdRequestId);
     this.runner?.cancel();
   }
 
-  private leave(): void {
+  private cleanUp(): void {
     if (this.address !== 0) this.server.site.unregister(this.address);
     const { ended } = this;
     this.ended = undefined;
     ended?.();
-    this.line.done(this);
+    this.connection.done(this);
   }
 
   private trace(): void {

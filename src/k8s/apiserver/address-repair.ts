@@ -1,7 +1,7 @@
 /**
- * Sets IPAddress objects and Services' cluster IPs right with each other, when somebody has meddled
- * with one of them. Upstream looks at every change; here at those of IPAddresses that do not fit.
- * Follows pkg/registry/core/service/ipallocator/controller/repairip.go (its events are left out).
+ * Repairs mismatches between IPAddress objects and the cluster IPs of Services. Upstream reacts to
+ * every change; this reacts only to IPAddress changes that cause a mismatch. Follows
+ * pkg/registry/core/service/ipallocator/controller/repairip.go, without its events.
  */
 import { StatusError } from '../../api/status.ts';
 import type { IPAddress, Service } from '../../api/types.gen.ts';
@@ -13,9 +13,9 @@ import type { Server, ServerRequest } from './request-context.ts';
 import { addressResource, allocatorName, dropAddress, recordAddress } from './ip-addresses.ts';
 import type { Resource } from './resource.ts';
 
-/** So long an address may wait for the Service that is being made with it. */
+/** How long an IPAddress may exist before the Service that is being created with it. */
 const graceMs = 60_000;
-/** Workers take up what their queue holds almost at once. */
+/** The delay until a worker picks up a queued item. */
 const soonMs = 20;
 const retryMs = 1_000;
 
@@ -23,41 +23,41 @@ export class AddressRepair {
   private readonly server: Server;
   private readonly address: number;
   private readonly due = new Set<string>();
-  private ticket: TimerHandle | undefined;
+  private timer: TimerHandle | undefined;
   private runner: CoroutineRunner | undefined;
 
   constructor(server: Server) {
     this.server = server;
     this.address = server.site.register(this);
     const resource = addressResource(server);
-    if (resource !== undefined) resource.cache.listener = (event) => this.heard(event);
+    if (resource !== undefined) resource.cache.listener = (event) => this.onChange(event);
   }
 
   stop(): void {
-    if (this.ticket !== undefined) this.server.site.cancel(this.ticket);
+    if (this.timer !== undefined) this.server.site.cancel(this.timer);
     this.server.site.unregister(this.address);
     this.runner?.cancel();
   }
 
-  private heard({ type, entry, previous }: CacheEvent): void {
+  private onChange({ type, entry, previous }: CacheEvent): void {
     const object = (type === 'DELETED' ? (previous ?? entry) : entry).object as IPAddress;
     const ip = object.metadata.name;
     const holder = this.holderOf(ip);
-    if (type === 'DELETED' ? holder === undefined : isOf(object, holder)) return;
+    if (type === 'DELETED' ? holder === undefined : belongsTo(object, holder)) return;
     if (type !== 'DELETED' && holder === undefined && !isManaged(object)) return;
     this.due.add(ip);
     const isYoung = type !== 'DELETED' && holder === undefined;
-    this.later(isYoung ? graceMs : soonMs);
+    this.schedule(isYoung ? graceMs : soonMs);
   }
 
-  private later(ms: number): void {
-    if (this.ticket !== undefined) this.server.site.cancel(this.ticket);
-    this.ticket = this.server.site.after(ms, this.address, { type: 'repair' });
+  private schedule(ms: number): void {
+    if (this.timer !== undefined) this.server.site.cancel(this.timer);
+    this.timer = this.server.site.after(ms, this.address, { type: 'repair' });
   }
 
   /** Called by the kernel only. */
   receive(): void {
-    this.ticket = undefined;
+    this.timer = undefined;
     const ips = [...this.due].sort();
     this.due.clear();
     this.runner = new CoroutineRunner(
@@ -80,17 +80,17 @@ export class AddressRepair {
     if (resource === undefined) return;
     for (const ip of ips) {
       try {
-        yield* this.setRight(resource, ip);
+        yield* this.repairAddress(resource, ip);
       } catch (problem) {
-        // etcd is slow or away.
+        // etcd is slow or unavailable.
         if (!(problem instanceof StatusError)) throw problem;
         this.due.add(ip);
-        this.later(retryMs);
+        this.schedule(retryMs);
       }
     }
   }
 
-  private *setRight(resource: Resource, ip: string): Coroutine {
+  private *repairAddress(resource: Resource, ip: string): Coroutine {
     const { server } = this;
     const object = resource.cache.get(resource.key('', ip))?.object as IPAddress | undefined;
     const context = ownContext(server, resource, { name: ip }, ['{} does not fit its Service', ip]);
@@ -100,15 +100,18 @@ export class AddressRepair {
       const age = server.site.clock - (parseTime(object.metadata.creationTimestamp ?? '') ?? 0);
       if (age >= graceMs) return yield* dropAddress(context, ip);
       this.due.add(ip);
-      return this.later(graceMs - age);
+      return this.schedule(graceMs - age);
     }
     const { namespace = '', name } = service.metadata;
-    if (isOf(object, `${namespace}/${name}`)) return;
+    if (belongsTo(object, `${namespace}/${name}`)) return;
     if (object !== undefined) yield* dropAddress(context, ip);
     yield* recordAddress(context, { namespace, name }, ip);
   }
 
-  /** The allocator knows of Services that are being made, but not of all that others have made. */
+  /**
+   * Returns the Service that holds an address. The allocator knows Services that are being created,
+   * but not all that other servers have created.
+   */
   private holderOf(ip: string): string | undefined {
     const known = this.server.addresses.holderOf(ip);
     if (known !== undefined) return known;
@@ -116,7 +119,7 @@ export class AddressRepair {
     return metadata && `${metadata.namespace}/${metadata.name}`;
   }
 
-  /** The Service that has the address, if it is really there. */
+  /** Returns the existing Service that has the address. */
   private serviceOf(ip: string): Service | undefined {
     const services = this.server.registry.named('services');
     return services?.cache
@@ -129,8 +132,8 @@ export class AddressRepair {
 const isManaged = ({ metadata }: IPAddress): boolean =>
   metadata.labels?.['ipaddress.kubernetes.io/managed-by'] === allocatorName;
 
-/** Whether an IPAddress is as the allocator makes it for this Service. */
-function isOf(object: IPAddress | undefined, holder: string | undefined): boolean {
+/** Whether an IPAddress is what the allocator would create for this Service. */
+function belongsTo(object: IPAddress | undefined, holder: string | undefined): boolean {
   const parent = object?.spec?.parentRef;
   if (object === undefined || parent === undefined || !isManaged(object)) return false;
   if (object.metadata.labels?.['ipaddress.kubernetes.io/ip-family'] !== 'IPv4') return false;

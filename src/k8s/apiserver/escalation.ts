@@ -6,19 +6,24 @@ import { isDeepEqual } from '../../api/equal.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { forbiddenAction, notFound, StatusError } from '../../api/status.ts';
 import type { ClusterRole, PolicyRule, RoleBinding } from '../../api/types.gen.ts';
-import type { Attributes } from './admission/plugin.ts';
+import type { AdmissionAttributes } from './admission/plugin.ts';
 import { type Attempted, attemptOf, isAllowed } from './authorization.ts';
 import { isAllowedByRule, roleOf, rulesOf } from './rbac.ts';
 
 /** Throws when a role or a binding that is written gives more than its writer holds. */
-export function checkEscalation(attributes: Attributes): void {
+export function checkEscalation(attributes: AdmissionAttributes): void {
   const { context } = attributes;
   // Administrators may do anything with any role: there is nothing to compare.
   if (!isAllowed(context, { ...attemptOf(context), verb: '*', resource: '*', name: '' }))
     checkGranted(attributes);
 }
 
-function checkGranted({ context, resource: { kind }, object, previous }: Attributes): void {
+function checkGranted({
+  context,
+  resource: { kind },
+  object,
+  previous,
+}: AdmissionAttributes): void {
   if (object === undefined) return;
   const {
     user,

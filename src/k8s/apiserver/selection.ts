@@ -13,11 +13,11 @@ import type { ServerOptions } from './options.ts';
 import { type RequestContext, intParam, param } from './request-context.ts';
 import { isTrue } from './paths.ts';
 import type { Resource } from './resource.ts';
-import type { Interest } from './watchers.ts';
+import type { WatchFilter } from './watchers.ts';
 import { parseProblem } from '../../lib/go/strconv.ts';
 
 /** The interest of a list or watch request. Throws the Status of a bad selector. */
-export function interestOf(context: RequestContext, resource: Resource): Interest {
+export function interestOf(context: RequestContext, resource: Resource): WatchFilter {
   return {
     namespace: context.route.namespace,
     labels: labelsOf(param(context, 'labelSelector')),

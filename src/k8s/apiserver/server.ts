@@ -23,7 +23,7 @@ import { AddressRepair } from './address-repair.ts';
 import { Bootstrap } from './bootstrap.ts';
 import { Cacher } from './cacher.ts';
 import { Compactor } from './compactor.ts';
-import { ActiveRequest, type Line } from './active-request.ts';
+import { ActiveRequest, type RequestConnection } from './active-request.ts';
 import { Definitions } from './crd/definitions.ts';
 import { EtcdClient } from './etcd-client.ts';
 import { EventLeases } from './event-leases.ts';
@@ -182,7 +182,7 @@ class ApiServer implements Daemon, Server {
 
   signal(signal: Signal): boolean {
     if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
-    for (const active of [...this.waiting]) active.refuse();
+    for (const active of [...this.waiting]) active.rejectForShutdown();
     if (this.etcd.hasPeers) giveUpLease(this);
     this.process.end(0);
     return true;
@@ -220,7 +220,7 @@ class ApiServer implements Daemon, Server {
   }
 
   /** A request has come. */
-  take(message: ClientMessage & { type: 'request' }, line: Line): ActiveRequest {
+  take(message: ClientMessage & { type: 'request' }, line: RequestConnection): ActiveRequest {
     const active = new ActiveRequest(this, (this.lastId += 1), message.id, message.request, line);
     this.waiting.add(active);
     active.start();
@@ -257,7 +257,7 @@ class ApiServer implements Daemon, Server {
 }
 
 /** One client's connection, with all that goes on over it. */
-class ClientConnection implements ConnectionHandler, Line {
+class ClientConnection implements ConnectionHandler, RequestConnection {
   private readonly server: ApiServer;
   private readonly connection: Connection;
   private readonly open = new Map<number, ActiveRequest>();
@@ -300,7 +300,7 @@ class ClientConnection implements ConnectionHandler, Line {
     for (const active of [...this.open.values()]) active.cancel();
   }
 
-  send(message: Parameters<Line['send']>[0]): void {
+  send(message: Parameters<RequestConnection['send']>[0]): void {
     if (this.connection.isOpen) this.connection.send(message, noteOf(message));
   }
 

@@ -1,4 +1,4 @@
-/** One object in two versions; and who may sign, who may ask, and what a patch may not do. */
+/** Tests version conversion, certificate signing requests, patches and access reviews. */
 import { describe, expect, it } from 'vitest';
 import type { ApiRequest, Credential } from '../client/wire.ts';
 import { startRig } from './testing.ts';
@@ -43,7 +43,7 @@ describe('autoscaling/v1 and v2', () => {
     expect(get(v2).items.map(({ apiVersion }: any) => apiVersion)).toEqual(['autoscaling/v2']);
   });
 
-  it('a patch in v1 is a patch of what v1 shows', () => {
+  it('applies a v1 patch to the v1 representation', () => {
     const headers = { 'content-type': 'application/merge-patch+json' };
     const patch = { spec: { targetCPUUtilizationPercentage: 70 } };
     expect(send('PATCH', `${v1}/old`, patch, { headers }).status).toBe(200);
@@ -59,7 +59,7 @@ describe('autoscaling/v1 and v2', () => {
     expect(get(`${v1}/bare`).spec.targetCPUUtilizationPercentage).toBe(80);
   });
 
-  it('what v1 cannot say travels in annotations, there and back', () => {
+  it('round-trips fields that v1 lacks through annotations', () => {
     const pods = {
       type: 'Pods',
       pods: { metric: { name: 'hits' }, target: { type: 'AverageValue', averageValue: '1k' } },
@@ -77,7 +77,7 @@ describe('autoscaling/v1 and v2', () => {
     expect(get(`${v2}/rich`).metadata.annotations).toBeUndefined();
   });
 
-  it('a watch of v1 speaks v1', () => {
+  it('a v1 watch sends v1 objects', () => {
     const watch = rig.watch(v1);
     send('DELETE', `${v2}/bare`);
     rig.run(100);
@@ -90,7 +90,7 @@ describe('events.k8s.io and core events', () => {
   const core = '/api/v1/namespaces/default/events';
   const newer = '/apis/events.k8s.io/v1/namespaces/default/events';
 
-  it('are the same events under other names', () => {
+  it('serves the same events with different field names', () => {
     send('POST', core, {
       metadata: { name: 'e' },
       involvedObject: { kind: 'Pod', name: 'p', namespace: 'default' },
@@ -111,7 +111,7 @@ describe('events.k8s.io and core events', () => {
     expect(event.message).toBeUndefined();
   });
 
-  it('are selected by the names of their version', () => {
+  it('field selectors use the field names of their version', () => {
     const of = (path: string, fieldSelector: string) => get(path, { fieldSelector }).items?.length;
     expect(of(newer, 'regarding.name=p')).toBe(1);
     expect(of(newer, 'regarding.name=q')).toBe(0);
@@ -135,7 +135,7 @@ describe('certificate signing requests', () => {
   };
   const named = { metadata: { name: 'jane' } };
 
-  it('record the requesting user, whatever the client says', () => {
+  it('records the authenticated user, not the one in the request', () => {
     const body = { ...named, spec: { ...spec, username: 'root' } };
     const made = send('POST', path, body, { credential: jane });
     expect(made.body.spec).toMatchObject({
@@ -144,7 +144,7 @@ describe('certificate signing requests', () => {
     });
   });
 
-  it('are approved by /approval alone, which sets the times', () => {
+  it('can be approved only through /approval, which sets the times', () => {
     const current = get(`${path}/jane`);
     const conditions = [{ type: 'Approved', status: 'True', reason: 'Fine' }];
     const wanted = { ...current, status: { conditions } };
@@ -172,7 +172,7 @@ describe('certificate signing requests', () => {
     ['a bare signer', { signerName: 'me' }, "path of the form 'example.com/signer-name'"],
     ['no request', { request: 'aGk=' }, 'PEM block type must be CERTIFICATE REQUEST'],
     ['a short life', { expirationSeconds: 1 }, 'less than 600 seconds (10 minutes)'],
-  ])('with %s are refused', (_, change, text) => {
+  ])('rejects a request with %s', (_, change, text) => {
     const made = send('POST', path, { metadata: { name: 'x' }, spec: { ...spec, ...change } });
     expect(made.status).toBe(422);
     expect(made.body.message).toContain(text);
@@ -200,7 +200,7 @@ describe('patches', () => {
     send('POST', maps, { ...rest, metadata: { ...metadata, annotations } }, { query });
   };
 
-  it('that lead to no object are refused with the converter, or the reader', () => {
+  it('rejects a patch that produces an invalid object, with the converter or decoder error', () => {
     send('POST', maps, config('a', { k: 'v' }));
     const body = { metadata: { labels: 'x' } };
     expect(patch('a', 'strategic-merge-patch+json', body)).toMatchObject({
@@ -218,7 +218,7 @@ describe('patches', () => {
     );
   });
 
-  it("kubectl's server-side apply takes over from its client-side apply, and keeps its note", () => {
+  it("kubectl's server-side apply takes over from client-side apply and updates its annotation", () => {
     clientApplied('b', { k: 'v', old: 'x' });
     const next = config('b', { k: 'w', old: 'x' });
     const other = patch('b', 'apply-patch+yaml', next, { fieldManager: 'somebody' });
@@ -228,7 +228,7 @@ describe('patches', () => {
     expect(JSON.parse(own.body.metadata.annotations[last])).toEqual(next);
   });
 
-  it('conflict where another manager changed a field since kubectl apply', () => {
+  it('reports a conflict if another manager changed a field since kubectl apply', () => {
     clientApplied('c', { k: 'v' });
     patch('c', 'merge-patch+json', { data: { k: 'mine' } }, { fieldManager: 'me' });
     const next = config('c', { k: 'w' });
@@ -238,7 +238,7 @@ describe('patches', () => {
     );
   });
 
-  it('managedFields alone can be changed', () => {
+  it('a patch can change only managedFields', () => {
     clientApplied('d', { k: 'v' });
     const { resourceVersion } = get(`${maps}/d`).metadata;
     const value = [
@@ -258,7 +258,7 @@ describe('patches', () => {
   });
 });
 
-it('a scale can be had as a Table', () => {
+it('serves the scale subresource as a Table', () => {
   const controllers = '/api/v1/namespaces/default/replicationcontrollers';
   const template = {
     metadata: { labels: { app: 'a' } },
@@ -290,7 +290,7 @@ describe('reviews', () => {
   const jane: Credential = { type: 'certificate', commonName: 'jane', organizations: [] };
   const rbac = '/apis/rbac.authorization.k8s.io/v1';
 
-  it('name the binding that allows', () => {
+  it('names the binding that allows the request', () => {
     const { rules, ...meta } = {
       metadata: { name: 'reader' },
       rules: [{ verbs: ['get'], apiGroups: [''], resources: ['pods'], resourceNames: ['p'] }],
@@ -324,7 +324,7 @@ describe('reviews', () => {
   it.each([
     [{}, 'exactly one of nonResourceAttributes or resourceAttributes must be specified'],
     [{ resourceAttributes: {} }, 'at least one of user or group must be specified'],
-  ])('of %o are refused', (spec, text) => {
+  ])('rejects the spec %o', (spec, text) => {
     const asked = send('POST', `${group}/subjectaccessreviews`, { spec });
     expect(asked.status).toBe(422);
     expect(asked.body.message).toContain(text);

@@ -1,7 +1,7 @@
 /**
- * Who watches a resource, found by what they watch. A kubelet watches its own node's Pods and a
- * waiting kubectl one name: looked up, not asked one by one, so that 5,000 of them cost an event
- * nothing. Follows apiserver pkg/storage/cacher/cacher.go (indexedWatchers).
+ * A resource's watchers, indexed by what they watch. A kubelet watches its node's Pods, and
+ * `kubectl wait` watches one name. With the index, an event stays cheap even with 5,000 watchers.
+ * Follows apiserver pkg/storage/cacher/cacher.go (indexedWatchers).
  */
 import { exactValue, type FieldSelector, matchesFields } from '../../api/field-selectors.ts';
 import type { Kind } from '../../api/kind.ts';
@@ -11,8 +11,8 @@ import type { WatchEvent } from '../client/wire.ts';
 import type { CacheEvent } from './cacher.ts';
 import { type Entry, atRevision } from './stored.ts';
 
-/** Which objects somebody is interested in. */
-export interface Interest {
+/** Selects the objects of a watch or list. */
+export interface WatchFilter {
   /** `''` is all namespaces. */
   readonly namespace: string;
   readonly labels: Selector | undefined;
@@ -20,15 +20,15 @@ export interface Interest {
 }
 
 export interface Watcher {
-  readonly interest: Interest;
-  /** Gets a change that is of interest, worded for this watcher. */
+  readonly interest: WatchFilter;
+  /** Receives each matching change, with the event type that applies to this watcher. */
   readonly notify: (type: WatchEvent['type'], entry: Entry) => void;
-  /** The cache begins anew: come back and list. */
+  /** Ends the watch because the cache was reset. The client must list again. */
   readonly end: () => void;
 }
 
-/** Whether an object is of interest. */
-export function isOfInterest(kind: Kind, interest: Interest, object: ApiObject): boolean {
+/** Whether an object matches a filter. */
+export function matchesFilter(kind: Kind, interest: WatchFilter, object: ApiObject): boolean {
   const { namespace, labels, fields } = interest;
   const { metadata } = object;
   if (namespace !== '' && metadata.namespace !== namespace) return false;
@@ -67,7 +67,7 @@ export class WatcherIndex {
     this.count -= 1;
   }
 
-  /** The cache lost its history: every watch ends. */
+  /** Ends all watches, because the cache has lost its history. */
   endAll(): void {
     const all = [...this.groups.values()].flatMap((group) => [...group]);
     this.groups.clear();
@@ -78,39 +78,42 @@ export class WatcherIndex {
   publish(event: CacheEvent): void {
     if (this.count === 0) return;
     const { metadata } = event.entry.object;
-    this.tell('', event);
-    this.tell(`ns ${metadata.namespace ?? ''}`, event);
-    this.tell(`name ${metadata.name}`, event);
+    this.notifyGroup('', event);
+    this.notifyGroup(`ns ${metadata.namespace ?? ''}`, event);
+    this.notifyGroup(`name ${metadata.name}`, event);
     const node = nodeOf(event.entry.object);
-    if (node !== '') this.tell(`node ${node}`, event);
+    if (node !== '') this.notifyGroup(`node ${node}`, event);
     const before = event.previous === undefined ? '' : nodeOf(event.previous.object);
-    if (before !== '' && before !== node) this.tell(`node ${before}`, event);
+    if (before !== '' && before !== node) this.notifyGroup(`node ${before}`, event);
   }
 
-  private tell(group: string, event: CacheEvent): void {
+  private notifyGroup(group: string, event: CacheEvent): void {
     const watchers = this.groups.get(group);
     if (watchers === undefined) return;
-    for (const watcher of watchers) offer(this.kind, watcher, event);
+    for (const watcher of watchers) notifyWatcher(this.kind, watcher, event);
   }
 }
 
-/** Words a change for one watcher: what enters its interest is ADDED, what leaves it DELETED. */
-export function offer(kind: Kind, { interest, notify }: Watcher, event: CacheEvent): void {
+/**
+ * Sends a change to one watcher. An object that starts to match is ADDED, and one that stops is
+ * DELETED.
+ */
+export function notifyWatcher(kind: Kind, { interest, notify }: Watcher, event: CacheEvent): void {
   const { type, entry, previous } = event;
-  const is = type !== 'DELETED' && isOfInterest(kind, interest, entry.object);
-  const was = previous !== undefined && isOfInterest(kind, interest, previous.object);
+  const is = type !== 'DELETED' && matchesFilter(kind, interest, entry.object);
+  const was = previous !== undefined && matchesFilter(kind, interest, previous.object);
   if (is) notify(was ? 'MODIFIED' : 'ADDED', entry);
   else if (was) notify('DELETED', type === 'DELETED' ? entry : lastSeen(previous, event));
 }
 
-/** What a watcher last saw of an object that left its interest, at the revision of its leaving. */
+/** Returns the last matching state of an object, at the revision at which it stopped matching. */
 const lastSeen = (previous: Entry, { revision }: CacheEvent): Entry => ({
   ...previous,
   object: atRevision(previous.object, revision),
   modRevision: revision,
 });
 
-function groupOf({ namespace, fields }: Interest): string {
+function groupOf({ namespace, fields }: WatchFilter): string {
   if (fields !== undefined) {
     const name = exactValue(fields, 'metadata.name');
     if (name !== undefined) return `name ${name}`;

@@ -13,7 +13,7 @@ const versionOf = (rig: Rig, path: string): string =>
     .resourceVersion;
 
 describe('a watch', () => {
-  it('begins with the state, or after a revision', () => {
+  it('starts with the current state, or after a given revision', () => {
     const rig = startRig();
     const path = '/api/v1/namespaces/default/configmaps';
     rig.create(path, { metadata: { name: 'a' } });
@@ -83,7 +83,7 @@ describe('a watch', () => {
     allowWatchBookmarks: 'true',
   };
 
-  it('is no list in 1.33, unless its gate is opened', () => {
+  it('rejects sendInitialEvents in 1.33 unless the WatchList gate is enabled', () => {
     const query = { watch: 'true', ...initial };
     const { status, body } = startRig().request({
       method: 'GET',
@@ -113,7 +113,7 @@ describe('a watch', () => {
     });
   });
 
-  it('comes as Tables, with column definitions in the first only', () => {
+  it('sends Tables, with column definitions only in the first', () => {
     const rig = startRig();
     const watch = rig.watch(
       '/api/v1/namespaces',
@@ -170,7 +170,7 @@ describe('lists', () => {
         'is forbidden unless resourceVersion is provided, resourceVersionMatch: Unsupported value: ' +
         '"Near": supported values: "Exact", "NotOlderThan", ""]',
     ],
-  ])('refuse %s', (_, query, text) => {
+  ])('reject %s', (_, query, text) => {
     const rig = startRig();
     const { body } = rig.request({
       method: 'GET',
@@ -183,7 +183,7 @@ describe('lists', () => {
   });
 });
 
-/** One of the ways in which clients look at Pods. */
+/** The selectors with which the clients watch Pods. */
 const selections: readonly Readonly<Record<string, string>>[] = [
   {},
   { labelSelector: 'app=web' },
@@ -193,15 +193,15 @@ const selections: readonly Readonly<Record<string, string>>[] = [
   { fieldSelector: 'status.phase!=Running', labelSelector: 'app' },
 ];
 
-describe('a list and the events after it are the list as it is now', () => {
+describe('applying watch events to a list gives the current list', () => {
   for (let seed = 1; seed <= 12; seed++) {
     it(`SEED=${seed}`, () => {
       const rig = startRig({ seed });
-      const chance = new SeededRandom(seed, 'watching');
+      const random = new SeededRandom(seed, 'watching');
       const watches = selections.map((query) => open(rig, query));
       for (let turn = 0; turn < 60; turn++) {
-        change(rig, chance);
-        if (chance.fraction() < 0.1) watches.push(open(rig, chance.pick(selections)));
+        change(rig, random);
+        if (random.fraction() < 0.1) watches.push(open(rig, random.pick(selections)));
       }
       rig.run(20);
       for (const { query, state, events } of watches) {
@@ -212,7 +212,7 @@ describe('a list and the events after it are the list as it is now', () => {
           a.metadata.name < b.metadata.name ? -1 : 1,
         );
         expect(seen).toEqual(items);
-        // The cache says what etcd says.
+        // The cache must agree with etcd.
         const cached = rig.request({
           method: 'GET',
           path: '/api/v1/pods',
@@ -252,10 +252,10 @@ function follow(state: Map<string, ApiObject>, { type, object }: WatchEvent): vo
   else state.set(pod.metadata.uid, pod);
 }
 
-function change(rig: Rig, chance: SeededRandom): void {
-  const name = `p${chance.below(5)}`;
+function change(rig: Rig, random: SeededRandom): void {
+  const name = `p${random.below(5)}`;
   const path = `${pods}/${name}`;
-  const label = chance.pick(['web', 'db']);
+  const label = random.pick(['web', 'db']);
   if (rig.request({ method: 'GET', path }).status === 404) {
     rig.create(pods, {
       metadata: { name, labels: { app: label } },
@@ -263,7 +263,7 @@ function change(rig: Rig, chance: SeededRandom): void {
     });
     return;
   }
-  const roll = chance.below(4);
+  const roll = random.below(4);
   const type = { 'content-type': 'application/merge-patch+json' };
   if (roll === 0)
     rig.request({
@@ -276,14 +276,14 @@ function change(rig: Rig, chance: SeededRandom): void {
     rig.request({
       method: 'POST',
       path: `${path}/binding`,
-      body: { target: { kind: 'Node', name: chance.pick(['n1', 'n2']) } },
+      body: { target: { kind: 'Node', name: random.pick(['n1', 'n2']) } },
     });
   } else if (roll === 2) {
     rig.request({
       method: 'PATCH',
       path: `${path}/status`,
       headers: type,
-      body: { status: { phase: chance.pick(['Running', 'Failed']) } },
+      body: { status: { phase: random.pick(['Running', 'Failed']) } },
     });
   } else rig.request({ method: 'DELETE', path, body: { gracePeriodSeconds: 0 } });
 }

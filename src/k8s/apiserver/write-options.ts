@@ -18,7 +18,7 @@ export interface WriteOptions {
 const directives = ['Ignore', 'Strict', 'Warn'];
 const managerMax = 128;
 
-/** @param kind `CreateOptions`, `UpdateOptions`, `PatchOptions`: named in the refusal. */
+/** @param kind `CreateOptions`, `UpdateOptions` or `PatchOptions`, for the error message. */
 export function writeOptions(context: RequestContext, kind: string): WriteOptions {
   const dryRun = param(context, 'dryRun');
   const manager = param(context, 'fieldManager');
@@ -38,7 +38,7 @@ export function writeOptions(context: RequestContext, kind: string): WriteOption
   return {
     isDryRun: dryRun === 'All',
     manager: manager === '' ? userAgentName(context) : manager,
-    // Without a word from the client the server warns (since 1.25).
+    // The default is Warn (since 1.25).
     validation: validation === '' ? 'Warn' : (validation as FieldValidation),
     isForced: isTrue(context.request.query?.['force']),
   };

@@ -1,6 +1,6 @@
 /**
- * YAML bodies: the server takes them wherever it takes JSON. Simplified: whole numbers of more than 53
- * bits are stored rounded; kubectl prints those of a local file exactly.
+ * YAML request bodies, which the server accepts wherever it accepts JSON. Simplified: the API
+ * server rounds integers of more than 53 bits; kubectl prints those in a local file exactly.
  * Upstream: sigs.k8s.io/yaml.
  */
 import { isTooDeep } from '../../lib/depth.ts';
@@ -10,9 +10,9 @@ import { readYaml, YamlError } from '../../lib/yaml/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 
 /**
- * Throws a BadRequest when the text is no YAML.
- * @param refusal what is said about it, with go-yaml's problem in it.
- * @param repeated gets a sentence for each key that stands twice.
+ * Parses a YAML body. Throws a BadRequest if it is invalid.
+ * @param refusal builds the error message from go-yaml's.
+ * @param repeated collects a message for each duplicate key.
  */
 export function parseYaml(
   text: string,
@@ -29,7 +29,10 @@ export function parseYaml(
   throw new StatusError(badRequest(refusal('yaml: exceeded max depth of 10000')));
 }
 
-/** Of a body that names no kind. Follows apiserver pkg/endpoints/handlers/rest.go (summarizeData). */
+/**
+ * Returns the error for a body without a kind. Follows apiserver pkg/endpoints/handlers/rest.go
+ * (summarizeData).
+ */
 export const unrecognized = (kind: string, problem: string, text: string): string =>
   `the object provided is unrecognized (must be of type ${kind}): ${problem} (${summary(text)})`;
 

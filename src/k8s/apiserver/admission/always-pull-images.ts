@@ -1,12 +1,14 @@
 /** AlwaysPullImages. Follows plugin/pkg/admission/alwayspullimages. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Container, Pod } from '../../../api/types.gen.ts';
-import type { Plugin } from './plugin.ts';
+import type { AdmissionPlugin } from './plugin.ts';
 
-/** An image that is on the node already still asks the registry who may have it. */
-export const alwaysPullImages: Plugin = {
+/**
+ * Forces a pull, so that the registry checks access even to an image that is already on the node.
+ */
+export const alwaysPullImages: AdmissionPlugin = {
   name: 'AlwaysPullImages',
-  isOff: true,
+  isOffByDefault: true,
   handles: ({ operation, resource, subresource = '' }) =>
     operation !== 'DELETE' && resource.kind.kind === 'Pod' && subresource === '',
   // oxlint-disable-next-line require-yield -- a plugin that waits for nothing

@@ -1,7 +1,7 @@
 /**
- * Who may approve and sign certificates for a signer, and what nobody may ask for.
- * Follows plugin/pkg/admission/certificates (approval, signing, subjectrestriction, util.go).
- * Simplified: of a request's subject only its organizations are read.
+ * Checks who may approve and sign certificates for a signer, and forbids requests for
+ * system:masters. Follows plugin/pkg/admission/certificates (approval, signing, subjectrestriction,
+ * util.go). Simplified: admission reads only the organizations in a certificate request's subject.
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
@@ -10,24 +10,24 @@ import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
 import { organizationsOfRequest } from '../../client/certificate-request.ts';
 import { isAllowed } from '../authorization.ts';
 import type { RequestContext } from '../request-context.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { refuse } from './refusal.ts';
 
 const clientSigner = 'kubernetes.io/kube-apiserver-client';
 const masters = 'system:masters';
 
-export const certificateApproval: Plugin = {
+export const certificateApproval: AdmissionPlugin = {
   name: 'CertificateApproval',
-  handles: (attributes) => isOfRequests(attributes, 'UPDATE', 'approval'),
+  handles: (attributes) => isCsrOperation(attributes, 'UPDATE', 'approval'),
   // oxlint-disable-next-line require-yield -- plugins are coroutines, whether or not they have to wait
   *validate(attributes) {
     checkSigner(attributes, 'approve', 'approve');
   },
 };
 
-export const certificateSigning: Plugin = {
+export const certificateSigning: AdmissionPlugin = {
   name: 'CertificateSigning',
-  handles: (attributes) => isOfRequests(attributes, 'UPDATE', 'status'),
+  handles: (attributes) => isCsrOperation(attributes, 'UPDATE', 'status'),
   // oxlint-disable-next-line require-yield -- as above
   *validate(attributes) {
     const before = (attributes.previous as CertificateSigningRequest).status;
@@ -39,9 +39,9 @@ export const certificateSigning: Plugin = {
   },
 };
 
-export const certificateSubjectRestriction: Plugin = {
+export const certificateSubjectRestriction: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
-  handles: (attributes) => isOfRequests(attributes, 'CREATE', ''),
+  handles: (attributes) => isCsrOperation(attributes, 'CREATE', ''),
   // oxlint-disable-next-line require-yield -- as above
   *validate(attributes) {
     const { spec } = attributes.object as CertificateSigningRequest;
@@ -52,17 +52,17 @@ export const certificateSubjectRestriction: Plugin = {
   },
 };
 
-const isOfRequests = (
-  { operation, resource: { kind }, context }: Attributes,
-  wanted: Attributes['operation'],
+const isCsrOperation = (
+  { operation, resource: { kind }, context }: AdmissionAttributes,
+  wanted: AdmissionAttributes['operation'],
   subresource: string,
 ): boolean =>
   operation === wanted &&
   kind.kind === 'CertificateSigningRequest' &&
   context.route.subresource === subresource;
 
-/** For this signer, or for all of its domain. */
-function checkSigner(attributes: Attributes, verb: string, doing: string): void {
+/** Requires permission for this signer, or for all signers of its domain. */
+function checkSigner(attributes: AdmissionAttributes, verb: string, doing: string): void {
   const { signerName = '' } = (attributes.previous as CertificateSigningRequest).spec;
   const domain = signerName.split('/')[0] ?? '';
   if (

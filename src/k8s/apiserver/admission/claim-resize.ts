@@ -1,15 +1,15 @@
 /**
- * Only what a class has provisioned, and lets grow, may grow.
- * Follows plugin/pkg/admission/storage/persistentvolume/resize/admission.go.
+ * Allows a claim to grow only if its StorageClass provisioned it and allows expansion. Follows
+ * plugin/pkg/admission/storage/persistentvolume/resize/admission.go.
  */
 import { compareQuantities, parseQuantity } from '../../../api/quantity.ts';
 import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
 import { objectsOf } from './namespace-contents.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { refuse } from './refusal.ts';
 import { storageClassOf } from '../../../api/storage.ts';
 
-export const persistentVolumeClaimResize: Plugin = {
+export const persistentVolumeClaimResize: AdmissionPlugin = {
   name: 'PersistentVolumeClaimResize',
   handles: ({ operation, resource: { kind }, subresource = '' }) =>
     operation === 'UPDATE' &&
@@ -37,7 +37,7 @@ const sizeOf = ({ spec }: PersistentVolumeClaim) =>
   parseQuantity(spec?.resources?.requests?.['storage'] ?? '0');
 
 function mayGrow(
-  { context }: Attributes,
+  { context }: AdmissionAttributes,
   claim: PersistentVolumeClaim,
   previous: PersistentVolumeClaim,
 ): boolean {

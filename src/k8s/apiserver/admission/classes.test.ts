@@ -1,4 +1,4 @@
-/** Default classes, claims that grow, runtime classes, signers. */
+/** Tests admission of default classes, claim expansion, runtime classes and certificate signers. */
 import { describe, expect, it } from 'vitest';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import type { ApiObject } from '../../../api/object.ts';
@@ -29,7 +29,7 @@ const claim = (name: string, more: object = {}) => ({
 const defaultAnnotation = (of: string) => ({ [`${of}.kubernetes.io/is-default-class`]: 'true' });
 
 describe('default classes', () => {
-  it('are given to claims that name none, the newest first', () => {
+  it('gives a claim without a class the newest default StorageClass', () => {
     const classes = '/apis/storage.k8s.io/v1/storageclasses';
     const storage = (name: string, annotations: object, more: object = {}) =>
       rig.create(classes, { metadata: { name, annotations }, provisioner: 'x', ...more });
@@ -47,7 +47,7 @@ describe('default classes', () => {
     expect(classOf('empty', { storageClassName: '' })).toBe('');
   });
 
-  it('are given to Ingresses', () => {
+  it('gives an Ingress without a class the default IngressClass', () => {
     rig.create('/apis/networking.k8s.io/v1/ingressclasses', {
       metadata: { name: 'nginx', annotations: defaultAnnotation('ingressclass') },
       spec: { controller: 'k8s.io/ingress-nginx' },
@@ -64,8 +64,8 @@ describe('default classes', () => {
   });
 });
 
-describe('a claim', () => {
-  it('may grow when it is bound, and its class lets it', () => {
+describe('PersistentVolumeClaimResize', () => {
+  it('lets a claim grow only if it is bound and its class allows expansion', () => {
     const path = (name: string) => `${inDefault('persistentvolumeclaims')}/${name}`;
     const grow = (name: string, storage: string) =>
       message('PATCH', path(name), { spec: { resources: { requests: { storage } } } });
@@ -74,7 +74,7 @@ describe('a claim', () => {
       rig.patch(`${path(name)}/status`, { status: { phase: 'Bound' } });
       rig.run(10);
     };
-    // Validation of a claim that is not bound speaks first, as upstream's does.
+    // For an unbound claim, validation fails first, as it does upstream.
     expect(grow('given', '2Gi')).toMatch(/forbidden|Forbidden/);
     bind('given');
     bind('named');
@@ -92,7 +92,7 @@ describe('RuntimeClass', () => {
     spec: { containers: [{ name: 'c', image: 'c' }], ...spec },
   });
 
-  it('gives its overhead and its nodes', () => {
+  it('adds its overhead and node selector to a Pod', () => {
     rig.create('/apis/node.k8s.io/v1/runtimeclasses', {
       metadata: { name: 'gvisor' },
       handler: 'runsc',
@@ -121,14 +121,14 @@ describe('RuntimeClass', () => {
       'conflict: runtimeClass.scheduling.nodeSelector[sandbox] = yes; ' +
         'pod.spec.nodeSelector[sandbox] = no',
     ],
-  ])('refuses what does not fit: %s', (name, spec, reason) => {
+  ])('rejects a Pod that conflicts with it: %s', (name, spec, reason) => {
     expect(message('POST', inDefault('pods'), pod(name, spec))).toBe(
       `pods "${name}" is forbidden: ${reason}`,
     );
   });
 });
 
-it('one PriorityClass is the default', () => {
+it('only one PriorityClass can be the default', () => {
   const classes = '/apis/scheduling.k8s.io/v1/priorityclasses';
   const body = (name: string) => ({ metadata: { name }, value: 7, globalDefault: true });
   expect(message('POST', classes, body('first'))).toBe(201);
@@ -149,7 +149,7 @@ it('one PriorityClass is the default', () => {
   rig.delete(`${classes}/first`);
 });
 
-it('a mirror Pod has no rights of its own', () => {
+it('a mirror Pod may not reference Secrets or service account tokens', () => {
   const mirror = (spec: object) => ({
     metadata: { name: 'm', annotations: { 'kubernetes.io/config.mirror': 'x' } },
     spec: { containers: [{ name: 'c', image: 'c' }], ...spec },
@@ -176,12 +176,12 @@ describe('certificate requests', () => {
     spec: { request: encodeBase64(text), signerName, usages: ['client auth'] },
   });
 
-  it('tell their organizations', () => {
+  it('reads the organizations of the subject', () => {
     expect(organizationsOfRequest(pem(subject))).toEqual(['system:masters']);
     expect(organizationsOfRequest('nothing')).toEqual([]);
   });
 
-  it('may not ask for the superusers of the cluster', () => {
+  it('rejects a request for system:masters', () => {
     const signer = 'kubernetes.io/kube-apiserver-client';
     expect(message('POST', requests, request('bad', signer, pem(subject)))).toBe(
       'certificatesigningrequests.certificates.k8s.io "bad" is forbidden: ' +
@@ -190,7 +190,7 @@ describe('certificate requests', () => {
     expect(message('POST', requests, request('good', signer, pem('x')))).toBe(201);
   });
 
-  it('are approved by those who may approve for the signer', () => {
+  it('requires the approve permission for the signer', () => {
     const bind = (name: string, rules: object[]) => {
       rig.create('/apis/rbac.authorization.k8s.io/v1/clusterroles', { metadata: { name }, rules });
       rig.create('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {

@@ -5,12 +5,12 @@
 import type { ApiObject } from '../../../api/object.ts';
 import type { Ingress, PersistentVolumeClaim } from '../../../api/types.gen.ts';
 import { objectsOf } from './namespace-contents.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { storageClassAnnotation } from '../../../api/storage.ts';
 
 const oldIngressClass = 'kubernetes.io/ingress.class';
 
-export const defaultStorageClass: Plugin = {
+export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',
   handles: (attributes) => isNew(attributes, '', 'PersistentVolumeClaim'),
   // oxlint-disable-next-line require-yield -- plugins are coroutines, whether or not they have to wait
@@ -27,7 +27,7 @@ export const defaultStorageClass: Plugin = {
   },
 };
 
-export const defaultIngressClass: Plugin = {
+export const defaultIngressClass: AdmissionPlugin = {
   name: 'DefaultIngressClass',
   handles: (attributes) => isNew(attributes, 'networking.k8s.io', 'Ingress'),
   // oxlint-disable-next-line require-yield -- as above
@@ -44,13 +44,13 @@ export const defaultIngressClass: Plugin = {
 };
 
 const isNew = (
-  { operation, resource: { kind }, subresource = '' }: Attributes,
+  { operation, resource: { kind }, subresource = '' }: AdmissionAttributes,
   group: string,
   name: string,
 ): boolean =>
   operation === 'CREATE' && subresource === '' && kind.kind === name && kind.group === group;
 
-/** By time, then by name. */
+/** Returns the name of the newest default class. Ties are broken by name. */
 function newestDefault(
   classes: readonly ApiObject[],
   annotations: readonly string[],

@@ -1,10 +1,10 @@
 /**
- * Every Pod bears a node that is not ready or out of reach for five minutes, unless it says
- * otherwise. Follows plugin/pkg/admission/defaulttolerationseconds/admission.go.
+ * Makes every Pod tolerate a not-ready or unreachable node for five minutes, unless it has its own
+ * tolerations for those. Follows plugin/pkg/admission/defaulttolerationseconds/admission.go.
  */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Pod, Toleration } from '../../../api/types.gen.ts';
-import type { Plugin } from './plugin.ts';
+import type { AdmissionPlugin } from './plugin.ts';
 
 const notReady = 'node.kubernetes.io/not-ready';
 const unreachable = 'node.kubernetes.io/unreachable';
@@ -13,7 +13,7 @@ const toleration = (key: string): Toleration =>
   Object.freeze({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 });
 const defaults = [toleration(notReady), toleration(unreachable)] as const;
 
-export const defaultTolerationSeconds: Plugin = {
+export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   handles: ({ operation, resource, subresource = '' }) =>
     operation === 'CREATE' && resource.kind.kind === 'Pod' && subresource === '',

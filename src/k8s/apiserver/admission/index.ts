@@ -15,7 +15,7 @@ import { defaultTolerationSeconds } from './default-toleration-seconds.ts';
 import { limitRanger } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { podSecurity } from './pod-security/index.ts';
 import { priority } from './priority.ts';
 import { resourceQuotaPlugin } from './resource-quota.ts';
@@ -26,13 +26,13 @@ import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 import { validatingAdmissionPolicy } from './validating-admission-policy.ts';
 import { mutatingWebhooks, validatingWebhooks } from './webhooks/index.ts';
 
-export type { Attributes, Plugin } from './plugin.ts';
+export type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 
 /**
- * All that a server of 1.33 turns on, and NodeRestriction. Not here by name: ClusterTrustBundleAttest
- * (its kind is alpha and not served), PodTopologyLabels (its gate is off).
+ * The default plugins of 1.33, plus NodeRestriction. Omitted: ClusterTrustBundleAttest (its kind is
+ * alpha and not served) and PodTopologyLabels (its feature gate is off).
  */
-const plugins: readonly Plugin[] = [
+const plugins: readonly AdmissionPlugin[] = [
   alwaysPullImages,
   namespaceLifecycle,
   limitRanger,
@@ -53,40 +53,45 @@ const plugins: readonly Plugin[] = [
   mutatingWebhooks,
   validatingAdmissionPolicy,
   validatingWebhooks,
-  // Last: they charge for what is admitted.
+  // Quota comes last, because it charges for what is admitted.
   resourceQuotaPlugin,
 ];
 
-/** All names that a server knows, whether or not there is a plugin here. */
+/** All plugin names that the server's flags accept, whether or not they are simulated. */
 export const pluginNames = (): ReadonlySet<string> =>
-  new Set([...plugins.map(({ name }) => name), autoProvision, ...(others().match(/\w+/g) ?? [])]);
+  new Set([
+    ...plugins.map(({ name }) => name),
+    autoProvision,
+    ...(unsimulatedPlugins().match(/\w+/g) ?? []),
+  ]);
 
-/** Makes the namespace of whatever is created (namespace-provision.ts). */
+/** The plugin that creates missing namespaces (see namespace-provision.ts). */
 export const autoProvision = 'NamespaceAutoProvision';
 
-const others = (): string =>
+const unsimulatedPlugins = (): string =>
   'AlwaysAdmit AlwaysDeny ClusterTrustBundleAttest DenyServiceExternalIPs EventRateLimit ' +
   'ExtendedResourceToleration ImagePolicyWebhook LimitPodHardAntiAffinityTopology ' +
   'MutatingAdmissionPolicy NamespaceExists OwnerReferencesPermissionEnforcement ' +
   'PersistentVolumeLabel PodNodeSelector PodTolerationRestriction PodTopologyLabels';
 
-const chains = new WeakMap<ServerOptions, readonly Plugin[]>();
+const chains = new WeakMap<ServerOptions, readonly AdmissionPlugin[]>();
 
-/** The plugins that this server's flags leave on. */
-export function chainOf(options: ServerOptions): readonly Plugin[] {
+/** Returns the plugins that this server's flags enable. */
+export function chainOf(options: ServerOptions): readonly AdmissionPlugin[] {
   let chain = chains.get(options);
   if (chain === undefined) {
     const { disabledPlugins, enabledPlugins } = options;
     chain = plugins.filter(
-      ({ name, isOff }) => !disabledPlugins.has(name) && (!isOff || enabledPlugins.has(name)),
+      ({ name, isOffByDefault: isOff }) =>
+        !disabledPlugins.has(name) && (!isOff || enabledPlugins.has(name)),
     );
     chains.set(options, chain);
   }
   return chain;
 }
 
-/** Lets every plugin change or refuse the object. */
-export function* runAdmission(attributes: Attributes): Coroutine<ApiObject> {
+/** Runs the mutating phase, in which each plugin may change or reject the object. */
+export function* runAdmission(attributes: AdmissionAttributes): Coroutine<ApiObject> {
   let object = attributes.object as ApiObject;
   for (const plugin of chainOf(attributes.context.server.options)) {
     if (plugin.admit === undefined) continue;
@@ -95,9 +100,9 @@ export function* runAdmission(attributes: Attributes): Coroutine<ApiObject> {
   return object;
 }
 
-/** Lets every plugin refuse what has become of it. */
-export function* runValidation(attributes: Attributes): Coroutine {
-  // No plugin: it cannot be switched off.
+/** Runs the validating phase, in which each plugin may reject the final object. */
+export function* runValidation(attributes: AdmissionAttributes): Coroutine {
+  // The escalation check is not a plugin, so it cannot be disabled.
   if (attributes.resource.kind.group === 'rbac.authorization.k8s.io') checkEscalation(attributes);
   for (const plugin of chainOf(attributes.context.server.options)) {
     if (plugin.validate === undefined) continue;

@@ -3,10 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { startRig } from '../testing.ts';
-import { type Need, itemProblems, podNeeds } from './limits.ts';
+import { type RequestsAndLimits, limitViolations, podRequestsAndLimits } from './limits.ts';
 
-const need = (requests: Need['requests'], limits: Need['limits']): Need =>
-  ({ requests, limits }) as Need;
+const need = (
+  requests: RequestsAndLimits['requests'],
+  limits: RequestsAndLimits['limits'],
+): RequestsAndLimits => ({ requests, limits }) as RequestsAndLimits;
 
 describe('one item of a LimitRange', () => {
   it.each([
@@ -60,10 +62,10 @@ describe('one item of a LimitRange', () => {
       ],
     ],
   ])('%s', (_, item, given, problems) => {
-    expect(itemProblems({ type: 'Container', ...item } as never, given)).toEqual(problems);
+    expect(limitViolations({ type: 'Container', ...item } as never, given)).toEqual(problems);
   });
 
-  it('counts a Pod as the sum of its containers, or its neediest init container', () => {
+  it('counts a Pod as the sum of its containers, or its largest init container', () => {
     const container = (cpu: string, memory?: string) => ({
       name: 'c',
       resources: { requests: { cpu, ...(memory === undefined ? {} : { memory }) } },
@@ -72,8 +74,8 @@ describe('one item of a LimitRange', () => {
       containers: [container('200m', '1Gi'), container('300m')],
       initContainers: [container('400m'), container('700m')],
     };
-    // Memory is not the Pod's, since one container says nothing of it.
-    expect(podNeeds(spec as never).requests).toEqual({ cpu: '700m' });
+    // The Pod has no memory request, because one container does not set it.
+    expect(podRequestsAndLimits(spec as never).requests).toEqual({ cpu: '700m' });
   });
 });
 
@@ -84,7 +86,7 @@ describe('LimitRanger', () => {
     metadata: { name },
     spec: { containers: [{ name: 'c', image: 'nginx', ...(resources && { resources }) }] },
   });
-  const tell = (body: object): Json => {
+  const createPod = (body: object): Json => {
     const answer = rig.request({ method: 'POST', path: path('pods'), body: body as JsonObject });
     return (answer.body as JsonObject)['message'] ?? answer.status;
   };
@@ -96,15 +98,15 @@ describe('LimitRanger', () => {
     rig.run(10);
   };
 
-  it('says what the recorded server says of a Pod without limits', () => {
+  it('rejects a Pod without limits with the recorded message', () => {
     range({ type: 'Pod', max: { cpu: '2', memory: '2Gi' } });
-    expect(tell(pod('nolim2'))).toBe(
+    expect(createPod(pod('nolim2'))).toBe(
       'pods "nolim2" is forbidden: [maximum cpu usage per Pod is 2.  No limit is specified, ' +
         'maximum memory usage per Pod is 2Gi.  No limit is specified]',
     );
   });
 
-  it('gives defaults, and notes them', () => {
+  it('applies defaults and records them in an annotation', () => {
     range({
       type: 'Container',
       default: { memory: '512Mi' },
@@ -121,15 +123,17 @@ describe('LimitRanger', () => {
     expect(made.status?.qosClass).toBe('Burstable');
   });
 
-  it('refuses a limit that is too great, and keeps what fits as it is', () => {
+  it('rejects resources outside the range and accepts those within it', () => {
     range({ type: 'Container', min: { cpu: '200m' }, max: { cpu: '800m' } });
-    expect(tell(pod('big', { limits: { cpu: '1500m' }, requests: { cpu: '500m' } }))).toBe(
+    expect(createPod(pod('big', { limits: { cpu: '1500m' }, requests: { cpu: '500m' } }))).toBe(
       'pods "big" is forbidden: maximum cpu usage per Container is 800m, but limit is 1500m',
     );
-    expect(tell(pod('small', { limits: { cpu: '800m' }, requests: { cpu: '100m' } }))).toBe(
+    expect(createPod(pod('small', { limits: { cpu: '800m' }, requests: { cpu: '100m' } }))).toBe(
       'pods "small" is forbidden: minimum cpu usage per Container is 200m, but request is 100m',
     );
-    expect(tell(pod('right', { limits: { cpu: '800m' }, requests: { cpu: '500m' } }))).toBe(201);
+    expect(createPod(pod('right', { limits: { cpu: '800m' }, requests: { cpu: '500m' } }))).toBe(
+      201,
+    );
   });
 
   it('bounds the storage of claims', () => {

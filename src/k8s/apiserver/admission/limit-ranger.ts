@@ -1,7 +1,7 @@
 /**
- * A namespace's LimitRanges: containers that say nothing get their defaults, and what asks for too
- * little or too much is refused. Follows plugin/pkg/admission/limitranger/admission.go. Simplified:
- * Go looks at a map's resources in any order; here it is by name.
+ * Applies a namespace's LimitRanges: containers get default requests and limits, and values outside
+ * the range are rejected. Follows plugin/pkg/admission/limitranger/admission.go. Simplified:
+ * LimitRange errors are sorted by resource name; the real order is random.
  */
 import { aggregateText } from '../../../api/field.ts';
 import type { ApiObject } from '../../../api/object.ts';
@@ -12,14 +12,14 @@ import type {
   PersistentVolumeClaim,
   Pod,
 } from '../../../api/types.gen.ts';
-import { type Need, itemProblems, podNeeds } from './limits.ts';
+import { type RequestsAndLimits, limitViolations, podRequestsAndLimits } from './limits.ts';
 import { objectsOf } from './namespace-contents.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { refuse } from './refusal.ts';
 
 const annotation = 'kubernetes.io/limit-ranger';
 
-export const limitRanger: Plugin = {
+export const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
   handles: ({ operation, resource: { kind }, subresource = '' }) =>
     kind.group === '' &&
@@ -45,30 +45,32 @@ export const limitRanger: Plugin = {
   },
 };
 
-const rangesOf = ({ context }: Attributes): readonly LimitRange[] =>
+const rangesOf = ({ context }: AdmissionAttributes): readonly LimitRange[] =>
   objectsOf<LimitRange>(context.server, 'limitranges', context.route.namespace);
 
 function problemsOf(item: LimitRangeItem, object: Pod | PersistentVolumeClaim): readonly string[] {
   if (object.kind === 'PersistentVolumeClaim') {
     if (item.type !== 'PersistentVolumeClaim') return [];
     const requests = (object as PersistentVolumeClaim).spec?.resources?.requests ?? {};
-    return itemProblems(item, { requests }, 'requests');
+    return limitViolations(item, { requests }, 'requests');
   }
   const { spec } = object as Pod;
-  if (item.type === 'Pod') return itemProblems(item, podNeeds(spec));
+  if (item.type === 'Pod') return limitViolations(item, podRequestsAndLimits(spec));
   if (item.type !== 'Container') return [];
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
-  return containers.flatMap(({ resources }) => itemProblems(item, (resources ?? {}) as Need));
+  return containers.flatMap(({ resources }) =>
+    limitViolations(item, (resources ?? {}) as RequestsAndLimits),
+  );
 }
 
-/** The Pod with a range's defaults, and the annotation that says which they are. */
+/** Returns the Pod with a range's defaults, and an annotation that lists them. */
 function withDefaults(pod: Pod, range: LimitRange): Pod {
   const items = (range.spec?.limits ?? []).filter(({ type }) => type === 'Container');
   const requests = Object.assign({}, ...items.map(({ defaultRequest }) => defaultRequest));
   const limits = Object.assign({}, ...items.map((item) => item.default));
   const notes: string[] = [];
   const complete = (role: string) => (container: Container) =>
-    completed(container, { requests, limits }, role, notes);
+    withContainerDefaults(container, { requests, limits }, role, notes);
   const containers = (pod.spec?.containers ?? []).map(complete('container'));
   const initContainers = pod.spec?.initContainers?.map(complete('init container'));
   if (notes.length === 0) return pod;
@@ -87,13 +89,13 @@ function withDefaults(pod: Pod, range: LimitRange): Pod {
   } as Pod;
 }
 
-function completed(
+function withContainerDefaults(
   container: Container,
-  defaults: Required<Need>,
+  defaults: Required<RequestsAndLimits>,
   role: string,
   notes: string[],
 ): Container {
-  let resources: Need = (container.resources ?? {}) as Need;
+  let resources: RequestsAndLimits = (container.resources ?? {}) as RequestsAndLimits;
   for (const side of ['requests', 'limits'] as const) {
     const own = resources[side] ?? {};
     const missing = Object.keys(defaults[side])

@@ -1,6 +1,6 @@
 /**
- * Whether requests and limits keep to one item of a LimitRange, in upstream's words.
- * Follows plugin/pkg/admission/limitranger/admission.go (the constraint functions).
+ * Checks requests and limits against one item of a LimitRange, with upstream's messages. Follows
+ * plugin/pkg/admission/limitranger/admission.go (the constraint functions).
  */
 import {
   addQuantities,
@@ -13,18 +13,19 @@ import type { LimitRangeItem, PodSpec } from '../../../api/types.gen.ts';
 
 export type Amounts = Readonly<Record<string, string>>;
 
-/** What a container, a Pod or a claim asks for. */
-export interface Need {
+/** The requests and limits of a container, a Pod or a claim. */
+export interface RequestsAndLimits {
   readonly requests?: Amounts;
   readonly limits?: Amounts;
 }
 
 /**
- * All that is wrong. @param side `requests` for claims, which have no limits.
+ * Returns all violations.
+ * @param side `requests` for claims, which have no limits.
  */
-export function itemProblems(
+export function limitViolations(
   { type, min, max, maxLimitRequestRatio }: LimitRangeItem,
-  { requests = {}, limits = {} }: Need,
+  { requests = {}, limits = {} }: RequestsAndLimits,
   side?: 'requests',
 ): readonly string[] {
   const problems: string[] = [];
@@ -38,9 +39,9 @@ export function itemProblems(
       if (found !== undefined) problems.push(found);
     }
   };
-  check(min, tooLittle);
-  check(max, side === 'requests' ? tooMuchAsked : tooMuch);
-  if (side === undefined) check(maxLimitRequestRatio, tooFar);
+  check(min, minConstraint);
+  check(max, side === 'requests' ? maxRequestConstraint : maxConstraint);
+  if (side === undefined) check(maxLimitRequestRatio, limitRequestRatioConstraint);
   return problems;
 }
 
@@ -55,7 +56,7 @@ interface Subject {
 const head = (which: string, { type, name, bound }: Subject): string =>
   `${which} ${name} usage per ${type} is ${formatQuantity(bound)}`;
 
-/** Below, at or above zero; amounts are compared in thousandths. */
+/** Compares two quantities in thousandths. Returns a negative, zero or positive number. */
 const compare = (text: string, bound: Quantity): number =>
   compareQuantities(inThousandths(parseQuantity(text)), inThousandths(bound));
 
@@ -66,7 +67,7 @@ function inThousandths(quantity: Quantity): Quantity {
   return rest === 0n ? quantity : { ...quantity, nanos: quantity.nanos - rest + million };
 }
 
-function tooLittle(subject: Subject): string | undefined {
+function minConstraint(subject: Subject): string | undefined {
   const { bound, request, limit } = subject;
   const text = head('minimum', subject);
   if (request === undefined) return `${text}.  No request is specified`;
@@ -75,7 +76,7 @@ function tooLittle(subject: Subject): string | undefined {
   return undefined;
 }
 
-function tooMuch(subject: Subject): string | undefined {
+function maxConstraint(subject: Subject): string | undefined {
   const { bound, request, limit } = subject;
   const text = head('maximum', subject);
   if (limit === undefined) return `${text}.  No limit is specified`;
@@ -85,14 +86,20 @@ function tooMuch(subject: Subject): string | undefined {
   return undefined;
 }
 
-function tooMuchAsked(subject: Subject): string | undefined {
+function maxRequestConstraint(subject: Subject): string | undefined {
   const { bound, request } = subject;
   const text = head('maximum', subject);
   if (request === undefined) return `${text}.  No request is specified`;
   return compare(request, bound) > 0 ? `${text}, but request is ${request}` : undefined;
 }
 
-function tooFar({ type, name, bound, request, limit }: Subject): string | undefined {
+function limitRequestRatioConstraint({
+  type,
+  name,
+  bound,
+  request,
+  limit,
+}: Subject): string | undefined {
   const text = `${name} max limit to request ratio per ${type} is ${formatQuantity(bound)}`;
   const asked = parseQuantity(request ?? '0').nanos;
   if (asked === 0n) return `${text}, but no request is specified or request is 0`;
@@ -103,8 +110,11 @@ function tooFar({ type, name, bound, request, limit }: Subject): string | undefi
   return `${text}, but provided ratio is ${ratio.toFixed(6)}`;
 }
 
-/** A Pod's own: all containers together (if each says it), or the neediest init container. */
-export function podNeeds(spec: PodSpec | undefined): Need {
+/**
+ * Returns a Pod's totals: the sum over its containers, if all set the resource, or the largest init
+ * container.
+ */
+export function podRequestsAndLimits(spec: PodSpec | undefined): RequestsAndLimits {
   return { requests: sumOf(spec, 'requests'), limits: sumOf(spec, 'limits') };
 }
 
@@ -115,7 +125,7 @@ function sumOf(spec: PodSpec | undefined, side: 'requests' | 'limits'): Amounts 
     if (lists.some((list) => list[name] === undefined)) continue;
     total[name] = lists
       .map((list) => parseQuantity(list[name] ?? '0'))
-      // Sums are plain numbers: 2147483648, not 2Gi.
+      // Sums are formatted as plain numbers: 2147483648, not 2Gi.
       .reduce(addQuantities, { nanos: 0n, format: 'DecimalSI' });
     total[name] = { ...total[name], format: 'DecimalSI' };
   }

@@ -1,10 +1,13 @@
 /**
- * What of the API a Pod refers to, as a mirror Pod may not.
- * Follows pkg/api/pod/util.go (VisitPodSecretNames, VisitPodConfigmapNames).
+ * Finds a Pod's references to API objects, which a mirror Pod may not have. Follows
+ * pkg/api/pod/util.go (VisitPodSecretNames, VisitPodConfigmapNames).
  */
 import type { Container, PodSpec, Volume } from '../../../api/types.gen.ts';
 
-/** `secrets`, `configmaps`, `persistentvolumeclaims`: those that it names, in that order. */
+/**
+ * Returns which of `secrets`, `configmaps` and `persistentvolumeclaims` it refers to, in that
+ * order.
+ */
 export function referencesOf(spec: PodSpec): readonly string[] {
   const containers = [
     ...(spec.initContainers ?? []),

@@ -1,4 +1,4 @@
-/** What a plugin finds in the caches: the objects of a kind in one namespace. */
+/** Lets admission plugins list the cached objects of a kind in one namespace. */
 import type { ApiObject } from '../../../api/object.ts';
 import { prefixEnd } from '../../etcd/index.ts';
 import type { Server } from '../request-context.ts';
@@ -6,10 +6,13 @@ import type { Entry } from '../stored.ts';
 
 const none: readonly Entry[] = [];
 
-/** @param resource `limitranges`, `runtimeclasses.node.k8s.io`. All of them without a namespace. */
+/**
+ * @param resource such as `limitranges` or `runtimeclasses.node.k8s.io`. Without a namespace, lists
+ * all.
+ */
 export function entriesOf(server: Server, resource: string, namespace = ''): readonly Entry[] {
   const found = server.registry.named(resource);
-  // Nearly always there is nothing, and every Pod asks.
+  // A fast path: the cache is nearly always empty, and this runs for every Pod.
   if (found === undefined || found.cache.size === 0) return none;
   if (namespace === '') return found.cache.under(found.prefix, found.prefixEnd);
   const scope = found.scope(namespace);

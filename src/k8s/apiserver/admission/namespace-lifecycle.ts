@@ -1,16 +1,17 @@
 /**
- * Nothing is created in a namespace that is not there or is going, and the three first namespaces
- * stay. Follows apiserver pkg/admission/plugin/namespace/lifecycle/admission.go.
+ * Rejects new objects in a missing or terminating namespace, and protects the three initial
+ * namespaces from deletion. Follows apiserver
+ * pkg/admission/plugin/namespace/lifecycle/admission.go.
  */
 import { StatusError, forbiddenAction, notFound } from '../../../api/status.ts';
 import type { Namespace } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { readEntry } from '../storage.ts';
 
 const immortal = new Set(['default', 'kube-system', 'kube-public']);
 
-export const namespaceLifecycle: Plugin = {
+export const namespaceLifecycle: AdmissionPlugin = {
   name: 'NamespaceLifecycle',
   handles: ({ operation, resource: { kind } }) =>
     operation === 'CREATE' ? kind.namespaced : operation === 'DELETE' && kind.kind === 'Namespace',
@@ -26,8 +27,13 @@ export const namespaceLifecycle: Plugin = {
   },
 };
 
-function* checkNamespace({ context, resource, object, subresource = '' }: Attributes): Coroutine {
-  // Reviews of access ask about namespaces; they need not be there.
+function* checkNamespace({
+  context,
+  resource,
+  object,
+  subresource = '',
+}: AdmissionAttributes): Coroutine {
+  // Access reviews may ask about namespaces that do not exist.
   if (resource.kind.group === 'authorization.k8s.io') return;
   const namespaces = context.server.registry.named('namespaces');
   const { namespace } = context.route;

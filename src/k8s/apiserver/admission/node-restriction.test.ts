@@ -31,7 +31,7 @@ describe('NodeRestriction', () => {
     spec: { nodeName, containers: [{ name: 'c', image: 'c' }], ...spec },
   });
 
-  it('lets a node register itself, with labels of its own alone', () => {
+  it('lets a node register only itself, and only with allowed labels', () => {
     expect(asNode(rig, 'POST', '/api/v1/nodes', node('n2'))).toBe(
       'nodes "n2" is forbidden: node "n1" is not allowed to modify node "n2"',
     );
@@ -65,7 +65,7 @@ describe('NodeRestriction', () => {
     );
   });
 
-  it('lets it make mirror Pods alone', () => {
+  it('lets a node create only mirror Pods', () => {
     const mirror = { annotations: { 'kubernetes.io/config.mirror': 'x' } };
     const { uid } = rig.get('/api/v1/nodes/n1').metadata;
     const owner = { apiVersion: 'v1', kind: 'Node', name: 'n1', uid, controller: true };
@@ -85,7 +85,7 @@ describe('NodeRestriction', () => {
     expect(refusal(pod('m', 'n1', owned()))).toBe(201);
   });
 
-  it('lets it end and evict its own Pods alone', () => {
+  it('lets a node delete, evict and update only its own Pods', () => {
     rig.create(pods, pod('mine', 'n1'));
     rig.create(pods, pod('other', 'n2'));
     rig.run(10);
@@ -103,7 +103,7 @@ describe('NodeRestriction', () => {
     expect(asNode(rig, 'DELETE', `${pods}/mine`)).toBe(200);
   });
 
-  it('lets it renew its own lease alone', () => {
+  it('lets a node renew only its own Lease', () => {
     const leases = '/apis/coordination.k8s.io/v1/namespaces';
     expect(asNode(rig, 'POST', `${leases}/default/leases`, node('n1'))).toContain(
       'can only access leases in the "kube-node-lease" system namespace',
@@ -114,7 +114,7 @@ describe('NodeRestriction', () => {
     expect(asNode(rig, 'POST', `${leases}/kube-node-lease/leases`, node('n1'))).toBe(201);
   });
 
-  it('is off unless it is asked for', () => {
+  it('is disabled by default', () => {
     const free = startRig();
     expect(asNode(free, 'POST', '/api/v1/nodes', node('n2'))).toBe(201);
   });

@@ -1,7 +1,7 @@
 /**
- * A kubelet changes its own Node, and Pods that run on it, and no more.
- * Follows plugin/pkg/admission/noderestriction/admission.go. Simplified: tokens for Pods are the
- * node authorizer's business alone, and a claim's status may be written whole.
+ * Lets a kubelet change only its own Node and the Pods bound to it. Follows
+ * plugin/pkg/admission/noderestriction/admission.go. Simplified: NodeRestriction leaves Pod token
+ * requests to the Node authorizer, and lets a kubelet write any field of a claim's status.
  */
 import type { ApiObject } from '../../../api/object.ts';
 import { goQuote } from '../../../lib/go/text.ts';
@@ -9,15 +9,15 @@ import { isDeepEqual } from '../../../api/equal.ts';
 import type { Node, Pod } from '../../../api/types.gen.ts';
 import { nodeOf } from '../node-authorizer.ts';
 import { referencesOf } from './mirror-pod.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { refuse } from './refusal.ts';
 
 const mirror = 'kubernetes.io/config.mirror';
 const restricted = 'node-restriction.kubernetes.io';
 
-export const nodeRestriction: Plugin = {
+export const nodeRestriction: AdmissionPlugin = {
   name: 'NodeRestriction',
-  isOff: true,
+  isOffByDefault: true,
   handles: ({ context }) => context.user.name.startsWith('system:node:'),
   // oxlint-disable-next-line require-yield -- plugins are coroutines, whether or not they have to wait
   *admit(attributes, object) {
@@ -25,7 +25,7 @@ export const nodeRestriction: Plugin = {
     if (node !== undefined) restrict({ ...attributes, object }, node);
     return object;
   },
-  // Deletions and evictions are only looked at, never changed.
+  // Deletions and evictions are only validated, never mutated.
   // oxlint-disable-next-line require-yield -- as above
   *validate(attributes) {
     const node = nodeOf(attributes.context.user);
@@ -33,7 +33,7 @@ export const nodeRestriction: Plugin = {
   },
 };
 
-function restrict(attributes: Attributes, node: string): void {
+function restrict(attributes: AdmissionAttributes, node: string): void {
   const { group, kind } = attributes.resource.kind;
   switch (`${group}/${kind}`) {
     case '/Pod':
@@ -55,10 +55,10 @@ function restrict(attributes: Attributes, node: string): void {
   }
 }
 
-const nameOf = ({ object, context }: Attributes): string =>
+const nameOf = ({ object, context }: AdmissionAttributes): string =>
   context.route.name || (object?.metadata.name ?? '');
 
-function restrictPod(attributes: Attributes, node: string): void {
+function restrictPod(attributes: AdmissionAttributes, node: string): void {
   const { operation, previous, context, subresource = '' } = attributes;
   const named = goQuote(node);
   if (operation === 'UPDATE') {
@@ -83,7 +83,7 @@ function restrictPod(attributes: Attributes, node: string): void {
   );
 }
 
-function restrictStatus(attributes: Attributes, node: string): void {
+function restrictStatus(attributes: AdmissionAttributes, node: string): void {
   const { previous, object } = attributes;
   if ((previous as Pod).spec?.nodeName !== node) {
     refuse(
@@ -96,8 +96,8 @@ function restrictStatus(attributes: Attributes, node: string): void {
   }
 }
 
-/** Mirror Pods alone: they stand for what runs anyway. */
-function restrictNewPod(attributes: Attributes, node: string): void {
+/** A node may create only mirror Pods, which represent static Pods that it already runs. */
+function restrictNewPod(attributes: AdmissionAttributes, node: string): void {
   const { metadata, spec } = attributes.object as Pod;
   const named = goQuote(node);
   if (metadata.annotations?.[mirror] === undefined) {
@@ -118,7 +118,7 @@ function restrictNewPod(attributes: Attributes, node: string): void {
   refuse(attributes, `node ${named} can not create pods that reference ${what}`);
 }
 
-function restrictOwner(attributes: Attributes, node: string): void {
+function restrictOwner(attributes: AdmissionAttributes, node: string): void {
   const named = goQuote(node);
   const owners = attributes.object?.metadata.ownerReferences ?? [];
   const itself = 'owner reference set to itself';
@@ -141,7 +141,7 @@ function restrictOwner(attributes: Attributes, node: string): void {
   refuse(attributes, `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`);
 }
 
-function restrictNode(attributes: Attributes, node: string): void {
+function restrictNode(attributes: AdmissionAttributes, node: string): void {
   const { operation, object, previous } = attributes;
   const named = goQuote(node);
   const name = nameOf(attributes);
@@ -166,21 +166,23 @@ const taintsOf = (node: ApiObject): readonly unknown[] => (node as Node).spec?.t
 
 type Labels = Readonly<Record<string, string>>;
 
-/** Changed ones that are not a kubelet's to change. */
+/** Returns the changed labels that a kubelet may not change. */
 function forbiddenLabels(now: Labels, before: Labels): readonly string[] {
   const names = [...new Set([...Object.keys(now), ...Object.keys(before)])].sort();
   return names.filter((name) => {
     if (now[name] === before[name]) return false;
     const domain = name.includes('/') ? (name.split('/')[0] as string) : '';
     if (isIn(domain, restricted)) return true;
-    return (isIn(domain, 'kubernetes.io') || isIn(domain, 'k8s.io')) && !isKubelets(name, domain);
+    return (
+      (isIn(domain, 'kubernetes.io') || isIn(domain, 'k8s.io')) && !isKubeletLabel(name, domain)
+    );
   });
 }
 
 const isIn = (domain: string, parent: string): boolean =>
   domain === parent || domain.endsWith(`.${parent}`);
 
-const kubelets = new Set(
+const kubeletLabels = new Set(
   (
     'kubernetes.io/hostname kubernetes.io/os kubernetes.io/arch ' +
     'topology.kubernetes.io/zone topology.kubernetes.io/region ' +
@@ -190,10 +192,12 @@ const kubelets = new Set(
   ).split(' '),
 );
 
-const isKubelets = (name: string, domain: string): boolean =>
-  kubelets.has(name) || isIn(domain, 'kubelet.kubernetes.io') || isIn(domain, 'node.kubernetes.io');
+const isKubeletLabel = (name: string, domain: string): boolean =>
+  kubeletLabels.has(name) ||
+  isIn(domain, 'kubelet.kubernetes.io') ||
+  isIn(domain, 'node.kubernetes.io');
 
-function restrictLease(attributes: Attributes, node: string): void {
+function restrictLease(attributes: AdmissionAttributes, node: string): void {
   if (attributes.context.route.namespace !== 'kube-node-lease') {
     refuse(attributes, 'can only access leases in the "kube-node-lease" system namespace');
   }

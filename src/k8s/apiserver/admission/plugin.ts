@@ -1,6 +1,6 @@
 /**
- * What an admission plugin gets to see, and how it answers. The real chain is apiserver
- * pkg/admission; the plugins that kubeadm's server runs are in plugin/pkg/admission of kubernetes.
+ * The interface of admission plugins. Upstream, the chain is in apiserver pkg/admission, and the
+ * plugins that kubeadm's server runs are in plugin/pkg/admission of kubernetes.
  */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -8,11 +8,11 @@ import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import type { WriteOptions } from '../write-options.ts';
 
-export interface Attributes {
+export interface AdmissionAttributes {
   readonly context: RequestContext;
   readonly resource: Resource;
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE';
-  /** `''`, or the part below the object that is written. */
+  /** The subresource that is written, or `''`. */
   readonly subresource?: string;
   /** Absent for deletions. */
   readonly object?: ApiObject;
@@ -21,15 +21,15 @@ export interface Attributes {
   readonly options?: WriteOptions;
 }
 
-/** Throws a StatusError to refuse. */
-export interface Plugin {
-  /** As `--disable-admission-plugins` names it. */
+/** An admission plugin. It rejects a request by throwing a StatusError. */
+export interface AdmissionPlugin {
+  /** The name used in `--disable-admission-plugins`. */
   readonly name: string;
-  /** Only on when `--enable-admission-plugins` names it. */
-  readonly isOff?: boolean;
-  /** Which writes are its business, as far as the kind and the verb say. */
-  readonly handles: (attributes: Attributes) => boolean;
-  /** May change the object. */
-  readonly admit?: (attributes: Attributes, object: ApiObject) => Coroutine<ApiObject>;
-  readonly validate?: (attributes: Attributes) => Coroutine;
+  /** Whether the plugin runs only if `--enable-admission-plugins` names it. */
+  readonly isOffByDefault?: boolean;
+  /** Whether the plugin applies to a request, judging by its kind and operation. */
+  readonly handles: (attributes: AdmissionAttributes) => boolean;
+  /** The mutating phase. Returns the object, possibly changed. */
+  readonly admit?: (attributes: AdmissionAttributes, object: ApiObject) => Coroutine<ApiObject>;
+  readonly validate?: (attributes: AdmissionAttributes) => Coroutine;
 }

@@ -5,13 +5,13 @@ import type { ApiObject } from '../../../api/object.ts';
 import type { Pod, PriorityClass } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { readEntry } from '../storage.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { objectsOf } from './namespace-contents.ts';
 import { refuse, refuseEarly } from './refusal.ts';
 
 type Preemption = 'Never' | 'PreemptLowerPriority';
 
-export const priority: Plugin = {
+export const priority: AdmissionPlugin = {
   name: 'Priority',
   handles: ({ operation, resource: { kind }, subresource = '' }) =>
     subresource === '' && ((kind.kind === 'Pod' && operation !== 'DELETE') || isOfClass(kind)),
@@ -86,7 +86,7 @@ const isOfClass = ({ kind, group }: { kind: string; group: string }): boolean =>
   kind === 'PriorityClass' && group === 'scheduling.k8s.io';
 
 /** One class at most is the default. */
-function checkDefault(attributes: Attributes): void {
+function checkDefault(attributes: AdmissionAttributes): void {
   const { globalDefault, metadata } = attributes.object as PriorityClass;
   if (globalDefault !== true) return;
   const classes = objectsOf(attributes.context.server, 'priorityclasses.scheduling.k8s.io');
@@ -99,7 +99,7 @@ function checkDefault(attributes: Attributes): void {
 }
 
 /** The class that a Pod names, or else the cluster's default one. */
-function* classOf(attributes: Attributes, pod: Pod): Coroutine<PriorityClass | undefined> {
+function* classOf(attributes: AdmissionAttributes, pod: Pod): Coroutine<PriorityClass | undefined> {
   const { context } = attributes;
   const classes = context.server.registry.named('priorityclasses.scheduling.k8s.io');
   if (classes === undefined) return undefined;

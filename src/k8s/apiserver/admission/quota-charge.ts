@@ -16,7 +16,7 @@ import {
 import { resourceOf } from '../../../api/kind.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { ResourceQuota } from '../../../api/types.gen.ts';
-import type { Attributes } from './plugin.ts';
+import type { AdmissionAttributes } from './plugin.ts';
 import { refuse } from './refusal.ts';
 
 /** A quota, and its use with what has been admitted since. */
@@ -29,7 +29,7 @@ export interface RunningQuota {
 /** The very same list when nothing is charged. Throws a StatusError to refuse. */
 export function charge(
   quotas: readonly RunningQuota[],
-  attributes: Attributes,
+  attributes: AdmissionAttributes,
 ): readonly RunningQuota[] {
   const { context, resource, object, previous } = attributes;
   const evaluator = evaluatorOf(resourceOf(resource.kind));
@@ -59,7 +59,7 @@ export function charge(
 
 /** Whether a quota counts this object; refuses what does not say what the quota must know. */
 function concerns(
-  attributes: Attributes,
+  attributes: AdmissionAttributes,
   evaluator: Evaluator,
   { quota, hard, used }: RunningQuota,
   object: ApiObject,
@@ -75,7 +75,11 @@ function concerns(
   return true;
 }
 
-function charged(attributes: Attributes, one: RunningQuota, requested: Resources): RunningQuota {
+function charged(
+  attributes: AdmissionAttributes,
+  one: RunningQuota,
+  requested: Resources,
+): RunningQuota {
   const used = addResources(one.used, requested);
   const exceeded = exceeding(maskResources(used, namesOf(requested)), one.hard);
   if (exceeded.length > 0) {

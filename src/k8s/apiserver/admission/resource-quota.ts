@@ -17,7 +17,7 @@ import { readEntry } from '../storage.ts';
 import type { Entry } from '../stored.ts';
 import { updateObject } from '../updating.ts';
 import { entriesOf } from './namespace-contents.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { type RunningQuota, charge } from './quota-charge.ts';
 
 const retriesMax = 3;
@@ -25,7 +25,7 @@ const retriesMax = 3;
 const patienceMs = 10_000;
 const lookMs = 1;
 
-export const resourceQuotaPlugin: Plugin = {
+export const resourceQuotaPlugin: AdmissionPlugin = {
   name: 'ResourceQuota',
   handles({ operation, resource: { kind }, context }) {
     if (!kind.namespaced) return false;
@@ -45,7 +45,7 @@ export const resourceQuotaPlugin: Plugin = {
 };
 
 interface Waiter {
-  readonly attributes: Attributes;
+  readonly attributes: AdmissionAttributes;
   /** Once it is decided. */
   outcome: 'admitted' | StatusError | undefined;
 }
@@ -67,7 +67,7 @@ class NamespaceQueue {
   /** Quotas as this server last wrote them: its cache may not have heard yet. */
   private readonly written = new Map<string, Entry>();
 
-  *admit(attributes: Attributes): Coroutine {
+  *admit(attributes: AdmissionAttributes): Coroutine {
     const waiter: Waiter = { attributes, outcome: undefined };
     this.waiting.push(waiter);
     try {

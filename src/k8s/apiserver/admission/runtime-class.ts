@@ -9,12 +9,12 @@ import type { ApiObject } from '../../../api/object.ts';
 import type { Pod, RuntimeClass, Toleration } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { readEntry } from '../storage.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { refuse, refuseEarly } from './refusal.ts';
 
 const mismatch = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 
-export const runtimeClass: Plugin = {
+export const runtimeClass: AdmissionPlugin = {
   name: 'RuntimeClass',
   handles: ({ operation, resource: { kind }, subresource = '' }) =>
     operation === 'CREATE' && kind.kind === 'Pod' && kind.group === '' && subresource === '',
@@ -39,7 +39,7 @@ export const runtimeClass: Plugin = {
   },
 };
 
-function* classOf(attributes: Attributes, pod: Pod): Coroutine<RuntimeClass | undefined> {
+function* classOf(attributes: AdmissionAttributes, pod: Pod): Coroutine<RuntimeClass | undefined> {
   const name = pod.spec?.runtimeClassName;
   if (!name) return undefined;
   const { context } = attributes;
@@ -53,7 +53,7 @@ function* classOf(attributes: Attributes, pod: Pod): Coroutine<RuntimeClass | un
   return entry.object as RuntimeClass;
 }
 
-function withOverhead(attributes: Attributes, pod: Pod, { overhead }: RuntimeClass): Pod {
+function withOverhead(attributes: AdmissionAttributes, pod: Pod, { overhead }: RuntimeClass): Pod {
   if (overhead === undefined) return pod;
   const fixed = canonicalResources(overhead.podFixed ?? {});
   const own = pod.spec?.overhead;
@@ -61,7 +61,11 @@ function withOverhead(attributes: Attributes, pod: Pod, { overhead }: RuntimeCla
   return { ...pod, spec: { ...pod.spec, overhead: fixed } } as Pod;
 }
 
-function withScheduling(attributes: Attributes, pod: Pod, { scheduling }: RuntimeClass): ApiObject {
+function withScheduling(
+  attributes: AdmissionAttributes,
+  pod: Pod,
+  { scheduling }: RuntimeClass,
+): ApiObject {
   if (scheduling === undefined) return pod;
   const own = pod.spec?.nodeSelector ?? {};
   const wanted = scheduling.nodeSelector ?? {};

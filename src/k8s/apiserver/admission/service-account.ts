@@ -16,7 +16,7 @@ import { pause } from '../request-context.ts';
 import type { Entry } from '../stored.ts';
 import { readEntry } from '../storage.ts';
 import { referencesOf } from './mirror-pod.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { refuseEarly } from './refusal.ts';
 
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -25,7 +25,7 @@ const mirrorAnnotation = 'kubernetes.io/config.mirror';
 const lookMs = 50;
 const looksMax = 10;
 
-export const serviceAccount: Plugin = {
+export const serviceAccount: AdmissionPlugin = {
   name: 'ServiceAccount',
   handles: ({ operation, resource, subresource = '' }) =>
     operation === 'CREATE' && resource.kind.kind === 'Pod' && subresource === '',
@@ -52,7 +52,7 @@ export const serviceAccount: Plugin = {
 };
 
 /** A mirror Pod stands for a static one: it may not have rights of its own. */
-function checkMirror(attributes: Attributes, pod: Pod): void {
+function checkMirror(attributes: AdmissionAttributes, pod: Pod): void {
   if (pod.spec?.serviceAccountName) {
     refuseEarly(attributes, pod, 'a mirror pod may not reference service accounts');
   }
@@ -66,7 +66,11 @@ function checkMirror(attributes: Attributes, pod: Pod): void {
   refuseEarly(attributes, pod, reason);
 }
 
-function* accountOf(attributes: Attributes, pod: Pod, name: string): Coroutine<ServiceAccount> {
+function* accountOf(
+  attributes: AdmissionAttributes,
+  pod: Pod,
+  name: string,
+): Coroutine<ServiceAccount> {
   const { context } = attributes;
   const accounts = context.server.registry.named('serviceaccounts');
   const namespace = context.route.namespace;

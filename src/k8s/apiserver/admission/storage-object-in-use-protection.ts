@@ -2,14 +2,14 @@
  * Volumes and claims stay until nobody uses them.
  * Follows plugin/pkg/admission/storage/storageobjectinuseprotection/admission.go.
  */
-import type { Plugin } from './plugin.ts';
+import type { AdmissionPlugin } from './plugin.ts';
 
 const finalizers: Readonly<Record<string, string>> = {
   PersistentVolume: 'kubernetes.io/pv-protection',
   PersistentVolumeClaim: 'kubernetes.io/pvc-protection',
 };
 
-export const storageObjectInUseProtection: Plugin = {
+export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   handles: ({ operation, resource, subresource = '' }) =>
     operation === 'CREATE' && finalizers[resource.kind.kind] !== undefined && subresource === '',

@@ -3,11 +3,11 @@
  * Follows plugin/pkg/admission/nodetaint/admission.go.
  */
 import type { Node } from '../../../api/types.gen.ts';
-import type { Plugin } from './plugin.ts';
+import type { AdmissionPlugin } from './plugin.ts';
 
 const taint = Object.freeze({ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' });
 
-export const taintNodesByCondition: Plugin = {
+export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   handles: ({ operation, resource, subresource = '' }) =>
     operation === 'CREATE' && resource.kind.kind === 'Node' && subresource === '',

@@ -17,7 +17,7 @@ import type {
   Validation,
 } from '../../../api/types.gen.ts';
 import type { Resource } from '../resource.ts';
-import type { Attributes, Plugin } from './plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { wants } from './webhooks/matching.ts';
 
 const group = 'admissionregistration.k8s.io';
@@ -33,7 +33,7 @@ const exempt = new Set(
   ).split(' '),
 );
 
-export const validatingAdmissionPolicy: Plugin = {
+export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   handles: ({ context, resource }) => {
     const { registry } = context.server;
@@ -51,7 +51,7 @@ export const validatingAdmissionPolicy: Plugin = {
 /** Whether all conditions of a webhook hold; a text: what is wrong with one, and none is false. */
 export function meetsConditions(
   { matchConditions = [] }: Pick<ValidatingWebhook, 'matchConditions'>,
-  attributes: Attributes,
+  attributes: AdmissionAttributes,
   object: ApiObject,
 ): boolean | string {
   const run = new Run(attributes, {} as ValidatingAdmissionPolicy, object, undefined);
@@ -71,7 +71,7 @@ interface Failure {
 }
 
 /** The first denial of all; warnings are told on the way. */
-function judge(attributes: Attributes): Denial | undefined {
+function judge(attributes: AdmissionAttributes): Denial | undefined {
   const { context } = attributes;
   let denial: Denial | undefined;
   const object = attributes.object ?? objectOf(attributes);
@@ -103,17 +103,24 @@ function judge(attributes: Attributes): Denial | undefined {
 }
 
 /** A deletion is about the object as it is. */
-const objectOf = ({ resource, context: { route }, previous }: Attributes): ApiObject | undefined =>
+const objectOf = ({
+  resource,
+  context: { route },
+  previous,
+}: AdmissionAttributes): ApiObject | undefined =>
   previous ?? resource.cache.get(resource.key(route.namespace, route.name))?.object;
 
-function allOf<T>({ context }: Attributes, name: 'policies' | 'policybindings'): readonly T[] {
+function allOf<T>(
+  { context }: AdmissionAttributes,
+  name: 'policies' | 'policybindings',
+): readonly T[] {
   const resource = context.server.registry.named(`validatingadmission${name}.${group}`) as Resource;
   const entries = resource.cache.under(resource.prefix, resource.prefixEnd);
   return entries.map(({ object }) => object as unknown as T);
 }
 
 const bindingsOf = (
-  attributes: Attributes,
+  attributes: AdmissionAttributes,
   { metadata }: ValidatingAdmissionPolicy,
 ): readonly ValidatingAdmissionPolicyBinding[] =>
   allOf<ValidatingAdmissionPolicyBinding>(attributes, 'policybindings').filter(
@@ -123,7 +130,7 @@ const bindingsOf = (
 /** @param isOpen rules that are not there match all (of a binding) */
 function isMatched(
   match: MatchResources | undefined,
-  attributes: Attributes,
+  attributes: AdmissionAttributes,
   object: ApiObject,
   isOpen = false,
 ): boolean {
@@ -161,7 +168,7 @@ interface Judgement {
 const fine: Judgement = { failures: [], isBroken: false };
 
 function failuresOf(
-  attributes: Attributes,
+  attributes: AdmissionAttributes,
   policy: ValidatingAdmissionPolicy,
   binding: ValidatingAdmissionPolicyBinding,
   object: ApiObject,
@@ -181,7 +188,7 @@ function failuresOf(
 
 /** The objects that a binding parametrizes its policy with, or what is wrong with that. */
 function paramsOf(
-  { context }: Attributes,
+  { context }: AdmissionAttributes,
   { spec }: ValidatingAdmissionPolicy,
   binding: ValidatingAdmissionPolicyBinding,
 ): readonly (ApiObject | undefined)[] | string {
@@ -241,7 +248,7 @@ class Run {
   private readonly values: Record<string, unknown>;
 
   constructor(
-    attributes: Attributes,
+    attributes: AdmissionAttributes,
     policy: ValidatingAdmissionPolicy,
     object: ApiObject,
     param: ApiObject | undefined,
@@ -306,7 +313,7 @@ class Run {
 const asValue = (object: ApiObject | undefined): unknown =>
   object === undefined ? null : toCel(undefined, object as unknown as Json);
 
-function namespaceOf({ context, resource }: Attributes): ApiObject | undefined {
+function namespaceOf({ context, resource }: AdmissionAttributes): ApiObject | undefined {
   const { namespace } = context.route;
   if (namespace === '' || !resource.kind.namespaced) return undefined;
   const namespaces = context.server.registry.named('namespaces');
@@ -314,7 +321,10 @@ function namespaceOf({ context, resource }: Attributes): ApiObject | undefined {
 }
 
 /** AdmissionRequest, as far as expressions see it. */
-function requestOf({ context, resource, operation, options }: Attributes, object: ApiObject): Json {
+function requestOf(
+  { context, resource, operation, options }: AdmissionAttributes,
+  object: ApiObject,
+): Json {
   const { kind } = resource;
   const gvk = { group: kind.group, version: kind.version, kind: kind.kind };
   const gvr = { group: kind.group, version: kind.version, resource: kind.plural };
@@ -340,7 +350,7 @@ const codes: Readonly<Record<string, number>> = {
   RequestEntityTooLarge: 413,
 };
 
-function statusOf({ resource, object, context }: Attributes, { message, reason }: Denial) {
+function statusOf({ resource, object, context }: AdmissionAttributes, { message, reason }: Denial) {
   const name = object?.metadata.name ?? context.route.name;
   const refusal = forbiddenAction(resource.kind, name, message);
   const details = { ...refusal.details, causes: [{ message }] };

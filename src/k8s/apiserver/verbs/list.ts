@@ -12,7 +12,7 @@ import { type ListMetadata, presentList } from '../present.ts';
 import type { Resource } from '../resource.ts';
 import { interestOf, versionsOf } from '../selection.ts';
 import type { Entry } from '../stored.ts';
-import { type Interest, isOfInterest } from '../watchers.ts';
+import { type WatchFilter, matchesFilter } from '../watchers.ts';
 import { prefixEnd } from '../../etcd/index.ts';
 
 export interface Listed {
@@ -34,7 +34,7 @@ export function* list(context: RequestContext): Coroutine<ApiResponse> {
 export function* listEntries(
   context: RequestContext,
   resource: Resource,
-  interest: Interest,
+  interest: WatchFilter,
 ): Coroutine<Listed> {
   const { resourceVersion, match } = versionsOf(context, false);
   const limit = Number(param(context, 'limit') || 0);
@@ -78,13 +78,13 @@ const tooLarge = (asked: string, current: number) =>
   }) as const;
 
 /** All of interest that the cache has, in order of their keys. */
-export function listCached(resource: Resource, interest: Interest): Listed {
+export function listCached(resource: Resource, interest: WatchFilter): Listed {
   const { cache } = resource;
   const { kind } = resource.store;
   const scope = resource.scope(interest.namespace);
   const all = cache.under(scope, prefixEnd(scope));
   const isAll = interest.labels === undefined && interest.fields === undefined;
-  const entries = isAll ? all : all.filter(({ object }) => isOfInterest(kind, interest, object));
+  const entries = isAll ? all : all.filter(({ object }) => matchesFilter(kind, interest, object));
   return { entries, metadata: { resourceVersion: String(cache.revision) } };
 }
 
@@ -99,7 +99,7 @@ interface Page {
 function* listPage(
   context: RequestContext,
   resource: Resource,
-  interest: Interest,
+  interest: WatchFilter,
   page: Page,
 ): Coroutine<Listed> {
   const scope = resource.scope(interest.namespace);
@@ -120,7 +120,7 @@ function* listPage(
     for (const kv of found.kvs) {
       taken += 1;
       const entry = (resource.reader ?? context.server.reader).read(kv);
-      if (isOfInterest(resource.store.kind, interest, entry.object)) entries.push(entry);
+      if (matchesFilter(resource.store.kind, interest, entry.object)) entries.push(entry);
       if (page.limit > 0 && entries.length === page.limit) break;
     }
     const last = found.kvs[taken - 1]?.key;

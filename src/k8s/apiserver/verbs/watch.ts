@@ -1,5 +1,5 @@
 /**
- * Watching: the changes after a revision, or the state as ADDED events first.
+ * The watch verb: streams the changes after a revision, or first the current state as ADDED events.
  * Follows apiserver pkg/endpoints/handlers/{get,watch}.go and pkg/storage/cacher.
  */
 import type { JsonObject } from '../../../lib/json.ts';
@@ -18,16 +18,16 @@ import { formOf, shown, tableOf } from '../present.ts';
 import type { Resource } from '../resource.ts';
 import { interestOf, isInitialSent, versionsOf } from '../selection.ts';
 import type { Entry } from '../stored.ts';
-import { type Watcher, offer } from '../watchers.ts';
+import { type Watcher, notifyWatcher } from '../watchers.ts';
 import { currentRevision, listCached } from './list.ts';
 
-/** A watch ends by itself after 30 to 60 minutes, so that clients spread over servers. */
+/** The interval between bookmark events. */
 const bookmarkMs = 60_000;
 const initialEventsEnd = 'k8s.io/initial-events-end';
 
 export function* watch(context: RequestContext): Coroutine<ApiResponse | undefined> {
   const resource = context.route.resource as Resource;
-  const interest = interestOf(context, resource);
+  const filter = interestOf(context, resource);
   const { resourceVersion } = versionsOf(context, true);
   const { cache } = resource;
   if (!cache.isReady) {
@@ -37,12 +37,12 @@ export function* watch(context: RequestContext): Coroutine<ApiResponse | undefin
   if (isInitial && resourceVersion === '') yield* currentRevision(context);
   const past = isInitial ? [] : cache.since(Number(resourceVersion));
   if (typeof past === 'number')
-    return gone(context, tooOldResourceVersion(resourceVersion, String(past)));
+    return respondExpired(context, tooOldResourceVersion(resourceVersion, String(past)));
   const session = new WatchSession(context, resource);
-  // The client may come from a server that was further than this one is.
+  // The client may come from another server that was ahead of this one.
   const seen = isInitial || !context.server.etcd.hasPeers ? 0 : Number(resourceVersion);
   const watcher: Watcher = {
-    interest,
+    interest: filter,
     notify: (type, entry) => {
       if (seen === 0 || cache.revision > seen) session.send(type, entry);
     },
@@ -50,25 +50,25 @@ export function* watch(context: RequestContext): Coroutine<ApiResponse | undefin
   };
   context.stream.begin(answer(context, 200, ''));
   if (isInitial) {
-    const { entries, metadata } = listCached(resource, interest);
+    const { entries, metadata } = listCached(resource, filter);
     for (const entry of entries) session.send('ADDED', entry);
     if (isInitialSent(context)) session.bookmark(Number(metadata.resourceVersion), true);
   }
-  for (const event of past) offer(resource.store.kind, watcher, event);
+  for (const event of past) notifyWatcher(resource.store.kind, watcher, event);
   cache.watchers.add(watcher);
   session.start(() => cache.watchers.remove(watcher));
   return undefined;
 }
 
-/** A watch of a past that is gone opens, says so in its only event, and ends. */
-function gone(context: RequestContext, status: Status): undefined {
+/** Responds to a watch from an expired revision with a single ERROR event. */
+function respondExpired(context: RequestContext, status: Status): undefined {
   context.stream.begin(answer(context, 200, ''));
   context.stream.event({ type: 'ERROR', object: status as unknown as JsonObject });
   context.stream.end();
   return undefined;
 }
 
-/** One open watch: its form, its bookmarks, its end. */
+/** One open watch: formats its events, sends bookmarks, and ends it at its timeout. */
 class WatchSession {
   private readonly context: RequestContext;
   private readonly resource: Resource;
@@ -82,8 +82,12 @@ class WatchSession {
     this.form = formOf(context);
   }
 
-  /** @param leave called once, when the stream is over. */
-  start(leave: () => void): void {
+  /**
+   * Starts the timers. By default a watch ends after 30 to 60 minutes, so that clients spread over
+   * the servers.
+   * @param onEnd called once, when the stream ends.
+   */
+  start(onEnd: () => void): void {
     const { site, options } = this.context.server;
     const asked = Number(param(this.context, 'timeoutSeconds') || 0);
     const timeoutMs =
@@ -91,13 +95,13 @@ class WatchSession {
     this.address = site.register(this);
     this.context.stream.ended = () => {
       site.unregister(this.address);
-      leave();
+      onEnd();
     };
     this.context.stream.endAfter(timeoutMs);
     if (isTrue(this.context.request.query?.['allowWatchBookmarks'])) this.schedule(timeoutMs);
   }
 
-  /** Called by the kernel only: time for a bookmark. */
+  /** Called by the kernel when a bookmark is due. */
   receive(event: { readonly leftMs: number }): void {
     this.bookmark(this.resource.cache.revision, false);
     this.schedule(event.leftMs);
@@ -121,7 +125,7 @@ class WatchSession {
     this.context.stream.event({ type: 'BOOKMARK', object: this.bookmarkShape(object) });
   }
 
-  /** Every minute, and two seconds before the end. */
+  /** Schedules the next bookmark: every minute, and two seconds before the timeout. */
   private schedule(leftMs: number): void {
     const wait = leftMs - 2_000 < bookmarkMs ? leftMs - 2_000 : bookmarkMs;
     if (wait <= 0) return;

@@ -1,4 +1,4 @@
-/** May they? Follows pkg/registry/authorization. */
+/** SubjectAccessReview and its variants. Follows pkg/registry/authorization. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { type FieldError, invalid } from '../../../api/field.ts';
 import { goQuote, goText } from '../../../lib/go/text.ts';
@@ -34,7 +34,7 @@ export function* subjectAccessReview(context: RequestContext): Coroutine<ApiResp
   return review(context, kind, ({ user = '', groups = [] }) => ({ name: user, groups }));
 }
 
-function review(context: RequestContext, kind: string, who: (spec: Spec) => User): ApiResponse {
+function review(context: RequestContext, kind: string, userOf: (spec: Spec) => User): ApiResponse {
   if (context.route.verb !== 'create') throw new StatusError(methodNotAllowed());
   const data = readData(context);
   if (!isObject(data)) throw new StatusError(badRequest(`not a ${kind}`));
@@ -43,7 +43,7 @@ function review(context: RequestContext, kind: string, who: (spec: Spec) => User
   if (errors.length > 0) {
     throw new StatusError(invalidObject({ group: 'authorization.k8s.io', kind }, '', errors));
   }
-  const asked = { ...context, user: who(spec) };
+  const asked = { ...context, user: userOf(spec) };
   const verdict = judge(asked, attemptedOf(spec));
   const reason = verdict === true ? reasonOf(asked, attemptedOf(spec)) : verdict;
   return answer(context, 201, {

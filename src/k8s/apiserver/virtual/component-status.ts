@@ -1,7 +1,8 @@
 /**
- * ComponentStatuses: not stored, but asked of the components when somebody looks. The real one asks
- * scheduler, controller manager and each etcd server (pkg/registry/core/componentstatus/rest.go);
- * here etcd's health is the API server's own connection to it.
+ * ComponentStatuses are not stored: each request probes the components. The real server probes the
+ * scheduler, the controller manager and each etcd server
+ * (pkg/registry/core/componentstatus/rest.go). Here, etcd's health is the state of the API server's
+ * own connection to it.
  */
 import { StatusError, methodNotAllowed, notFound } from '../../../api/status.ts';
 import type { ApiObject } from '../../../api/object.ts';
@@ -32,7 +33,7 @@ const probes: Readonly<Record<string, Probe>> = {
 const healthy: Health = { isHealthy: true, message: 'ok' };
 const unhealthy = (message: string): Health => ({ isHealthy: false, message });
 
-/** pkg/probe/http: how long a component may take. */
+/** The probe timeout, from pkg/probe/http. */
 const probeTimeoutMs = 20_000;
 
 // oxlint-disable-next-line require-yield -- it answers when the components have
@@ -64,21 +65,21 @@ export function* componentStatus(context: RequestContext): Coroutine<ApiResponse
   return undefined;
 }
 
-/** Looks at a component's /healthz, on the API server's own machine. */
+/** Probes a component's /healthz on the API server's own machine. */
 function probe(
   { server: { process } }: RequestContext,
   port: number,
   found: (health: Health) => void,
 ) {
   let isOver = false;
-  const over = (health: Health) => {
+  const finish = (health: Health) => {
     if (isOver) return;
     isOver = true;
     found(health);
     connection.close();
   };
   const failed = (problem: string) =>
-    over(
+    finish(
       unhealthy(`Get "https://127.0.0.1:${port}/healthz": dial tcp 127.0.0.1:${port}: ${problem}`),
     );
   const connection: Connection = process.net.connect(
@@ -88,7 +89,7 @@ function probe(
       opened: (opened) => opened.send(overTls(httpRequest('GET', '/healthz')), 'GET /healthz'),
       received: (payload) => {
         const { status, body = plainAnswer } = fromTls(payload) ?? {};
-        over(status === 200 ? healthy : unhealthy(body));
+        finish(status === 200 ? healthy : unhealthy(body));
       },
       closed: (reason) =>
         failed(reason === 'refused' ? 'connect: connection refused' : 'i/o timeout'),

@@ -1,4 +1,4 @@
-/** Kinds that are asked and answered but never stored. */
+/** Kinds that are computed for each request and never stored. */
 import type { Handler } from '../request-context.ts';
 import { createBinding } from '../subresources/binding.ts';
 import { selfSubjectAccessReview, subjectAccessReview } from './access-review.ts';
@@ -6,7 +6,7 @@ import { selfSubjectRulesReview } from './rules-review.ts';
 import { componentStatus } from './component-status.ts';
 import { selfSubjectReview, tokenReview } from './subject-review.ts';
 
-/** By `plural.group`. */
+/** The handlers, by `plural.group`. */
 export const virtualKinds: Readonly<Record<string, Handler>> = {
   'bindings.': createBinding,
   'componentstatuses.': componentStatus,

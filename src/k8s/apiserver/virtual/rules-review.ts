@@ -1,6 +1,6 @@
 /**
- * What may I do here? The rules of every authorizer that can tell them.
- * Follows pkg/registry/authorization/selfsubjectrulesreview/rest.go and the authorizers' RulesFor.
+ * SelfSubjectRulesReview: lists the user's rules from every authorizer that can list them. Follows
+ * pkg/registry/authorization/selfsubjectrulesreview/rest.go and the authorizers' RulesFor.
  */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.ts';
@@ -11,8 +11,8 @@ import { type RequestContext, answer } from '../request-context.ts';
 import { rulesOf } from '../rbac.ts';
 import { isObject, readData } from '../read-body.ts';
 
-const everything: PolicyRule = { verbs: ['*'], apiGroups: ['*'], resources: ['*'] };
-const everywhere: PolicyRule = { verbs: ['*'], nonResourceURLs: ['*'] };
+const allResources: PolicyRule = { verbs: ['*'], apiGroups: ['*'], resources: ['*'] };
+const allUrls: PolicyRule = { verbs: ['*'], nonResourceURLs: ['*'] };
 
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
 export function* selfSubjectRulesReview(context: RequestContext): Coroutine<ApiResponse> {
@@ -25,9 +25,9 @@ export function* selfSubjectRulesReview(context: RequestContext): Coroutine<ApiR
   const rules = context.server.options.authorizationModes.flatMap((mode) =>
     rulesIn(context, mode, namespace),
   );
-  // Nodes may do more than their rules say: what their Pods need.
+  // The Node authorizer also allows what a node's Pods need, which no rule lists.
   const isNode = context.user.groups.includes('system:nodes');
-  const isUnsure = isNode && context.server.options.authorizationModes.includes('Node');
+  const isIncomplete = isNode && context.server.options.authorizationModes.includes('Node');
   return answer(context, 201, {
     kind: 'SelfSubjectRulesReview',
     apiVersion: 'authorization.k8s.io/v1',
@@ -36,8 +36,8 @@ export function* selfSubjectRulesReview(context: RequestContext): Coroutine<ApiR
     status: {
       resourceRules: rules.filter(hasResources).map(resourceRule),
       nonResourceRules: rules.filter(hasPaths).map(pathRule),
-      incomplete: isUnsure,
-      ...(isUnsure
+      incomplete: isIncomplete,
+      ...(isIncomplete
         ? { evaluationError: 'node authorizer does not support user rule resolution' }
         : {}),
     },
@@ -46,7 +46,7 @@ export function* selfSubjectRulesReview(context: RequestContext): Coroutine<ApiR
 
 function rulesIn(context: RequestContext, mode: string, namespace: string): readonly PolicyRule[] {
   if (mode === 'RBAC') return rulesOf(context.server.registry, context.user, namespace);
-  return mode === 'AlwaysAllow' ? [everything, everywhere] : [];
+  return mode === 'AlwaysAllow' ? [allResources, allUrls] : [];
 }
 
 const hasResources = ({ resources = [] }: PolicyRule): boolean => resources.length > 0;

@@ -1,4 +1,4 @@
-/** Who am I, and whose token is this? Follows pkg/registry/authentication. */
+/** SelfSubjectReview and TokenReview. Follows pkg/registry/authentication. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.ts';
 import { formatTime } from '../../../kernel/calendar.ts';

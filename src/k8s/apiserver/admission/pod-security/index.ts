@@ -17,7 +17,7 @@ import type {
 } from '../../../../api/types.gen.ts';
 import type { Server } from '../../request-context.ts';
 import { objectsOf } from '../namespace-contents.ts';
-import type { Attributes, Plugin } from '../plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from '../plugin.ts';
 import { refuse } from '../refusal.ts';
 import type { PodLike } from './check.ts';
 import { detailsText, evaluate, reasonsText } from './evaluate.ts';
@@ -45,7 +45,7 @@ const workloadGroups = new Set(['', 'apps', 'batch']);
 /** Of a namespace, so many Pods are looked at. */
 const podsMax = 3_000;
 
-export const podSecurity: Plugin = {
+export const podSecurity: AdmissionPlugin = {
   name: 'PodSecurity',
   handles({ operation, resource: { kind }, subresource = '', context }) {
     if (operation === 'DELETE' || subresource !== '') return false;
@@ -68,7 +68,7 @@ export const podSecurity: Plugin = {
   },
 };
 
-function checkPod(attributes: Attributes, pod: Pod): void {
+function checkPod(attributes: AdmissionAttributes, pod: Pod): void {
   const policy = policyOfNamespace(attributes);
   const { enforce, warn } = policy;
   if (isFullyPrivileged(policy)) return;
@@ -99,7 +99,7 @@ function isSignificant({ spec }: Pod, { spec: old }: Pod): boolean {
 }
 
 /** Workloads are never refused: their Pods will be. */
-function checkWorkload(attributes: Attributes, object: ApiObject): void {
+function checkWorkload(attributes: AdmissionAttributes, object: ApiObject): void {
   const { warn } = policyOfNamespace(attributes);
   if (warn.level === 'privileged') return;
   const template = templateOf(object);
@@ -115,24 +115,27 @@ function templateOf(object: ApiObject): PodTemplateSpec | undefined {
   return (object as Deployment).spec?.template;
 }
 
-function tellOf({ context }: Attributes, subject: PodLike, level: LevelVersion): void {
+function tellOf({ context }: AdmissionAttributes, subject: PodLike, level: LevelVersion): void {
   const findings = evaluate(subject, level);
   if (findings.length === 0) return;
   warn(context, `would violate PodSecurity "${levelText(level)}": ${detailsText(findings)}`);
 }
 
 /** A change that is tried again says it once. */
-function warn({ warnings }: Attributes['context'], text: string): void {
+function warn({ warnings }: AdmissionAttributes['context'], text: string): void {
   if (!warnings.includes(text)) warnings.push(text);
 }
 
-function policyOfNamespace({ context: { server, route } }: Attributes): Policy {
+function policyOfNamespace({ context: { server, route } }: AdmissionAttributes): Policy {
   const namespaces = server.registry.named('namespaces');
   const entry = namespaces?.cache.get(namespaces.key('', route.namespace));
   return policyOf(entry?.object.metadata.labels);
 }
 
-function checkNamespace({ context, resource, previous }: Attributes, namespace: Namespace): void {
+function checkNamespace(
+  { context, resource, previous }: AdmissionAttributes,
+  namespace: Namespace,
+): void {
   const { metadata } = namespace;
   const policy = policyOf(metadata.labels);
   const before = previous === undefined ? undefined : policyOf(previous.metadata.labels);

@@ -10,7 +10,7 @@ import { StatusError, badRequest, internalError } from '../../../../api/status.t
 import type { ValidatingWebhookConfiguration } from '../../../../api/types.gen.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { objectsOf } from '../namespace-contents.ts';
-import type { Attributes, Plugin } from '../plugin.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from '../plugin.ts';
 import { refuse } from '../refusal.ts';
 import { meetsConditions } from '../validating-admission-policy.ts';
 import { callProblem } from './calling.ts';
@@ -20,7 +20,7 @@ const group = 'admissionregistration.k8s.io';
 const mutating = `mutatingwebhookconfigurations.${group}`;
 const validating = `validatingwebhookconfigurations.${group}`;
 
-export const mutatingWebhooks: Plugin = {
+export const mutatingWebhooks: AdmissionPlugin = {
   name: 'MutatingAdmissionWebhook',
   handles: (attributes) => isConcerned(attributes, mutating),
   *admit(attributes, object) {
@@ -35,7 +35,7 @@ export const mutatingWebhooks: Plugin = {
   },
 };
 
-export const validatingWebhooks: Plugin = {
+export const validatingWebhooks: AdmissionPlugin = {
   name: 'ValidatingAdmissionWebhook',
   handles: (attributes) => isConcerned(attributes, validating),
   *validate(attributes) {
@@ -45,15 +45,18 @@ export const validatingWebhooks: Plugin = {
 };
 
 /** Nobody may lock himself out of the configurations. */
-const isConcerned = ({ context, resource: { kind } }: Attributes, resource: string): boolean =>
+const isConcerned = (
+  { context, resource: { kind } }: AdmissionAttributes,
+  resource: string,
+): boolean =>
   kind.group !== group && (context.server.registry.named(resource)?.cache.size ?? 0) > 0;
 
-function existing({ context, resource }: Attributes): ApiObject | undefined {
+function existing({ context, resource }: AdmissionAttributes): ApiObject | undefined {
   const { namespace, name } = context.route;
   return resource.cache.get(resource.key(namespace, name))?.object;
 }
 
-function* callAll(attributes: Attributes, resource: string, object: ApiObject): Coroutine {
+function* callAll(attributes: AdmissionAttributes, resource: string, object: ApiObject): Coroutine {
   const { context, options } = attributes;
   const hooks = objectsOf<ValidatingWebhookConfiguration>(context.server, resource).flatMap(
     ({ webhooks = [] }) => webhooks as readonly Webhook[],
@@ -73,7 +76,7 @@ function* callAll(attributes: Attributes, resource: string, object: ApiObject): 
 }
 
 /** What its match conditions say; where one cannot be worked out, its failurePolicy decides. */
-function isMeant(hook: Webhook, attributes: Attributes, object: ApiObject): boolean {
+function isMeant(hook: Webhook, attributes: AdmissionAttributes, object: ApiObject): boolean {
   if ((hook.matchConditions?.length ?? 0) === 0) return true;
   const outcome = meetsConditions(hook, attributes, object);
   if (typeof outcome === 'boolean') return outcome;

@@ -10,12 +10,12 @@ import type {
   RuleWithOperations,
   ValidatingWebhook,
 } from '../../../../api/types.gen.ts';
-import type { Attributes } from '../plugin.ts';
+import type { AdmissionAttributes } from '../plugin.ts';
 
 export type Webhook = MutatingWebhook | ValidatingWebhook;
 
 /** @param object as it is now; for deletions, as it was. */
-export function wants(hook: Webhook, attributes: Attributes, object: ApiObject): boolean {
+export function wants(hook: Webhook, attributes: AdmissionAttributes, object: ApiObject): boolean {
   if (!(hook.rules ?? []).some((rule) => matchesRule(rule, attributes))) return false;
   const { previous } = attributes;
   const isChosen = [object, previous].some(
@@ -27,7 +27,7 @@ export function wants(hook: Webhook, attributes: Attributes, object: ApiObject):
 
 function matchesRule(
   rule: RuleWithOperations,
-  { operation, resource, context }: Attributes,
+  { operation, resource, context }: AdmissionAttributes,
 ): boolean {
   const { kind } = resource;
   const { subresource } = context.route;
@@ -51,7 +51,7 @@ function matchesRule(
 /** By the labels of the namespace; a Namespace counts as being in itself. */
 function isInNamespaces(
   { namespaceSelector }: Webhook,
-  { resource, context }: Attributes,
+  { resource, context }: AdmissionAttributes,
   object: ApiObject,
 ): boolean {
   const selector = toSelector(namespaceSelector ?? {});
