@@ -24,7 +24,7 @@ const transitionAlias = {
   replacement: fileURLToPath(new URL('./src/app/stage/no-transition.ts', import.meta.url)),
 };
 
-const visit = firstVisit('src/app/opening.ts');
+const visit = firstVisit('src/app/state/opening.ts');
 
 /** That the rehearsal takes most of a build is known; a newcomer need not read pages about it. */
 const checks = { bundlerTimings: false };

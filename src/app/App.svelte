@@ -1,26 +1,32 @@
 <script lang="ts">
   /** The page: the reader's column, bar, stage, timeline, dock; the inspector of what is selected. */
   import { flushSync, onMount } from 'svelte';
-  import type { Action } from './actions.ts';
-  import Address from './Address.svelte';
-  import { leaveInspector } from './areas.ts';
-  import Bar from './Bar.svelte';
+  import type { Action } from './state/actions.ts';
+  import Address from './layout/Address.svelte';
+  import { leaveInspector } from './layout/areas.ts';
+  import Bar from './layout/Bar.svelte';
   import { shell } from './console/console.svelte.ts';
-  import Dock, { heightOf, type Pane } from './Dock.svelte';
-  import Keys from './Keys.svelte';
-  import Notice from './Notice.svelte';
+  import Dock, { heightOf, type Pane } from './layout/Dock.svelte';
+  import Keys from './layout/Keys.svelte';
+  import Notice from './ui/Notice.svelte';
   import { place } from './lesson/place.svelte.ts';
   import Reader from './layout/Reader.svelte';
-  import { hasColumn, hasLessonColumn, hasRoomForEditor, hasTwoColumns, isNarrow } from './room.ts';
-  import { isEmbedded } from './role.ts';
-  import { applySettings, settings } from './settings.svelte.ts';
-  import type { Shortcut } from './shortcuts.ts';
+  import {
+    hasColumn,
+    hasLessonColumn,
+    hasRoomForEditor,
+    hasTwoColumns,
+    isNarrow,
+  } from './layout/room.ts';
+  import { isEmbedded } from './state/role.ts';
+  import { applySettings, settings } from './state/settings.svelte.ts';
+  import type { Shortcut } from './layout/shortcuts.ts';
   import Stage from './stage/Stage.svelte';
-  import type { Tab } from './Tabs.svelte';
+  import type { Tab } from './layout/Tabs.svelte';
   import Timeline from './timeline/Timeline.svelte';
   import { words } from './words/index.svelte.ts';
   import Way from './stage/Way.svelte';
-  import { world } from './world.svelte.ts';
+  import { world } from './state/world.svelte.ts';
 
   /** Pixels: what the inspector takes. */
   const SIDE = 372;
@@ -134,7 +140,7 @@
       tab = 'console';
       dock.openEditor({ path: file.name, text });
     };
-    const { readManifest, readSession } = await import('./files.ts');
+    const { readManifest, readSession } = await import('./session/files.ts');
     await (/\.ya?ml$/.test(file.name) ? readManifest : readSession)(file, openText);
   }
 </script>
@@ -202,7 +208,7 @@
     </div>
   {/if}
   {#if isNarrow()}
-    {#await import('./Tabs.svelte') then { default: Tabs }}<Tabs bind:tab />{/await}
+    {#await import('./layout/Tabs.svelte') then { default: Tabs }}<Tabs bind:tab />{/await}
   {/if}
 </div>
 
@@ -213,7 +219,7 @@
 {/if}
 {#if menu}
   {@const { key, ...at } = menu}
-  {#await import('./Menu.svelte') then { default: Menu }}
+  {#await import('./ui/Menu.svelte') then { default: Menu }}
     <Menu
       {at}
       {key}
@@ -227,10 +233,13 @@
   {#await import('./embed/Embed.svelte') then { default: Embed }}<Embed onact={act} />{/await}
 {/if}
 {#if isHelping}
-  {#await import('./Help.svelte') then { default: Help }}<Help bind:isOpen={isHelping} />{/await}
+  {#await import('./layout/Help.svelte') then { default: Help }}<Help
+      bind:isOpen={isHelping}
+    />{/await}
 {/if}
 {#if world.crash}
-  {#await import('./CrashDialog.svelte') then { default: CrashDialog }}<CrashDialog />{/await}
+  {#await import('./layout/CrashDialog.svelte') then { default: CrashDialog }}<CrashDialog
+    />{/await}
 {/if}
 {#if world.isOpen}
   {#await import('./narration/StoryVoice.svelte') then { default: StoryVoice }}<StoryVoice

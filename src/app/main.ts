@@ -1,13 +1,13 @@
 import '../worker/builtins.ts';
-import './theme.css';
+import './ui/theme.css';
 import '../scene/scene.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
-import { missingFile } from './notice.ts';
-import { isAudience, isEmbedded, isHandout } from './role.ts';
-import { settings } from './settings.svelte.ts';
+import { missingFile } from './ui/notice.ts';
+import { isAudience, isEmbedded, isHandout } from './state/role.ts';
+import { settings } from './state/settings.svelte.ts';
 import { speak } from './words/index.svelte.ts';
-import { world } from './world.svelte.ts';
+import { world } from './state/world.svelte.ts';
 
 addEventListener('vite:preloadError', () => (world.notice = missingFile()));
 
@@ -34,7 +34,7 @@ void speak(settings.language).then(async () => {
 const worker = import.meta.env.PROD && !isEmbedded() ? navigator.serviceWorker : undefined;
 // Text does not wait for its letters, nor the world for them: what is kept here is there at once.
 const isLineFree = worker?.controller ? Promise.resolve() : world.reached;
-void isLineFree.then(() => import('./fonts.css'));
+void isLineFree.then(() => import('./ui/fonts.css'));
 
 /** Real ms after the opening until all that may ever be needed is fetched, to be kept. */
 const keepMs = 3_000;

@@ -2,16 +2,16 @@
  * Every screen of every lesson fits the lesson panel without scrolling. The real page is rendered
  * once; instead of a simulation, it is handed made-up views of each step.
  */
-import '../../src/app/theme.css';
-import '../../src/app/fonts.css';
+import '../../src/app/ui/theme.css';
+import '../../src/app/ui/fonts.css';
 import { flushSync, mount, tick, unmount } from 'svelte';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import App from '../../src/app/App.svelte';
 import { lesson } from '../../src/app/lesson/lesson.svelte.ts';
-import { settings } from '../../src/app/settings.svelte.ts';
+import { settings } from '../../src/app/state/settings.svelte.ts';
 import { type Language, speak } from '../../src/app/words/index.svelte.ts';
-import { world } from '../../src/app/world.svelte.ts';
+import { world } from '../../src/app/state/world.svelte.ts';
 import type { Block, LessonModule } from '../../src/worker/protocol.ts';
 import { type Screen, screensOf } from './lesson-layout/views.ts';
 

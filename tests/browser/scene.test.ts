@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import '../../src/app/theme.css';
+import '../../src/app/ui/theme.css';
 import '../../src/scene/scene.css';
 import { compose } from '../../src/scene/compose.ts';
 import { ENGLISH } from '../../src/scene/fixtures/english.ts';

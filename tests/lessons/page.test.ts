@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { courses, lessonAfter, loadLesson, loadSolutions } from '../../src/app/lessons.ts';
+import { courses, lessonAfter, loadLesson, loadSolutions } from '../../src/app/state/lessons.ts';
 
 it('the page has every lesson of its courses', async () => {
   expect(courses.map(({ id }) => id)).toContain('build-one-yourself');

@@ -7,7 +7,7 @@
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { clock } from '../../src/app/clock.ts';
+import { clock } from '../../src/app/ui/clock.ts';
 import { reasonInEnglish } from '../../src/app/words/reasons.en.ts';
 import { reasonInChinese } from '../../src/app/words/reasons.zh.ts';
 import { storyIn as english } from '../../src/app/words/story.en.ts';

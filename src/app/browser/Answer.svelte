@@ -2,7 +2,7 @@
   /** Who has answered: the Pod whose page it is, to be looked at on the stage. */
   import { onMount } from 'svelte';
   import type { RequestHop } from '../../worker/protocol.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { said } from './words/index.ts';
 
   let { by, at }: { by: readonly RequestHop[]; at: number } = $props();

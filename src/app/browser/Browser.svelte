@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The web browser of the laptop: what is opened here goes through the simulated network. */
   import type { Input } from '../../worker/protocol.ts';
-  import Icon from '../Icon.svelte';
-  import { isOfInputMethod } from '../shortcuts.ts';
-  import { world } from '../world.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { isOfInputMethod } from '../layout/shortcuts.ts';
+  import { world } from '../state/world.svelte.ts';
   import { hostOf, shortAddress } from './address.ts';
   import Answer from './Answer.svelte';
   import { nodePortLinks } from './node-port-links.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The whole catalogue in order: the path, challenges, demos, sandboxes and the learner's progress. */
   import { addressOfLesson } from '../session/address.ts';
-  import Icon from '../Icon.svelte';
+  import Icon from '../ui/Icon.svelte';
   import { goToLesson } from '../lesson/place.svelte.ts';
-  import { isServed } from '../served.ts';
+  import { isServed } from '../state/served.ts';
   import { addressOfHandout } from '../session/address.ts';
   import { words } from '../words/index.svelte.ts';
   import { ofTheDay, surprise } from './challenge-picks.ts';

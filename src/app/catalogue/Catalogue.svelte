@@ -1,12 +1,12 @@
 <script lang="ts">
   /** The catalogue and the cheat sheet: a full page that covers the session, which keeps running. */
   import { onMount } from 'svelte';
-  import Icon from '../Icon.svelte';
+  import Icon from '../ui/Icon.svelte';
   import { closeCatalogue, place } from '../lesson/place.svelte.ts';
-  import { isEmbedded } from '../role.ts';
-  import { settings } from '../settings.svelte.ts';
+  import { isEmbedded } from '../state/role.ts';
+  import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import './catalogue.css';
   import Lessons from './Lessons.svelte';
   import { text } from './words.ts';

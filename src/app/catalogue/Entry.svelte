@@ -2,8 +2,8 @@
   /** A lesson, challenge, demo or sandbox in a list. All of it is one link; its prerequisites are others. */
   import { addressOfLesson } from '../session/address.ts';
   import type { CatalogueEntry } from '../../worker/protocol.ts';
-  import Icon from '../Icon.svelte';
-  import { isServed } from '../served.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { isServed } from '../state/served.ts';
   import { words } from '../words/index.svelte.ts';
   import Badges from './Badges.svelte';
   import Marked from './Marked.svelte';

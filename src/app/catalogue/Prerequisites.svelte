@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Links to the lessons that an entry builds on, each marked as finished or not. Nothing is locked. */
   import { addressOfLesson } from '../session/address.ts';
-  import Icon from '../Icon.svelte';
+  import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import { contents } from './entries.ts';
   import Glyph from './Glyph.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Exports, imports and resets the learner's progress. */
-  import { download } from '../download.ts';
-  import { textOf } from '../files.ts';
+  import { download } from '../ui/download.ts';
+  import { textOf } from '../session/files.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import { resetAll, resetLesson } from '../progress/resets.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { text } from './words.ts';
 
   let input: HTMLInputElement;

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A search field. `/` focuses it; Escape empties it before it closes the catalogue. */
-  import Icon from '../Icon.svelte';
+  import Icon from '../ui/Icon.svelte';
   import Glyph from './Glyph.svelte';
   import { text } from './words.ts';
 

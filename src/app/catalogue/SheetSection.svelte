@@ -1,9 +1,9 @@
 <script lang="ts">
   /** One lesson's part of the cheat sheet. */
   import { addressOfLesson } from '../session/address.ts';
-  import Icon from '../Icon.svelte';
+  import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { type SheetSection, textOf } from './cheat-sheet.ts';
   import { contents } from './entries.ts';
   import Glyph from './Glyph.svelte';

@@ -1,6 +1,6 @@
 /** Everything that the catalogue lists. Only the catalogue downloads this. */
 import type { CatalogueEntry } from '../../worker/protocol.ts';
-import { courses } from '../lessons.ts';
+import { courses } from '../state/lessons.ts';
 import { arrange } from './path.ts';
 
 const files = import.meta.glob<CatalogueEntry>(

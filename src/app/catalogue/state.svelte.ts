@@ -3,9 +3,9 @@ import type { Difficulty, Topic } from '../../worker/protocol.ts';
 import { isFinished } from '../progress/finished.svelte.ts';
 import { goToLesson } from '../lesson/place.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
-import { isServed } from '../served.ts';
+import { isServed } from '../state/served.ts';
 import { addressOfLesson } from '../session/address.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import type { Learner } from './path.ts';
 
 interface Filters {

@@ -2,8 +2,8 @@
   /** The console as ordinary text and an ordinary field: for screen readers, and for fingers. */
   import { onMount, tick } from 'svelte';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
-  import { isOfInputMethod } from '../shortcuts.ts';
+  import { world } from '../state/world.svelte.ts';
+  import { isOfInputMethod } from '../layout/shortcuts.ts';
   import { splitAtAddresses } from './addresses.ts';
   import { PASTE_MAX, shell } from './console.svelte.ts';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The console as a terminal; loaded right after the first picture. */
   import { onMount } from 'svelte';
-  import { isEmbedded } from '../role.ts';
-  import { settings } from '../settings.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { isEmbedded } from '../state/role.ts';
+  import { settings } from '../state/settings.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
   import { tintLabels } from './tint.ts';
   import type { Screen } from './screen.ts';

@@ -2,7 +2,7 @@
   /** The clicked commands that wait for the prompt, why they wait, and the way out. */
   import { messages } from '../lesson/words/index.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
   import { clearObstacle, obstacle } from './obstacle.ts';
 

@@ -1,5 +1,5 @@
 /** The console's wits: the line, its history, completion, pasting; shared by both its looks. */
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import { words } from '../words/index.svelte.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';

@@ -1,5 +1,5 @@
 /** Why the shell is not at its prompt. */
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 
 export type Obstacle = 'editor' | 'paused' | 'shell' | 'unfinished' | 'running';
 

@@ -3,7 +3,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import { LABEL_HUES } from '../../scene/text.ts';
-import { isOfInputMethod } from '../shortcuts.ts';
+import { isOfInputMethod } from '../layout/shortcuts.ts';
 import { blink } from './cursor.ts';
 import type { Line } from './line-editor.ts';
 import { linkAddresses } from './links.ts';

@@ -2,12 +2,12 @@
   /** The editor: writes files on the laptop and applies them, and serves `kubectl edit`. */
   import { onMount, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
-  import Icon from '../Icon.svelte';
+  import Icon from '../ui/Icon.svelte';
   import { messages } from '../lesson/words/index.ts';
-  import { settings } from '../settings.svelte.ts';
-  import { isOfInputMethod } from '../shortcuts.ts';
+  import { settings } from '../state/settings.svelte.ts';
+  import { isOfInputMethod } from '../layout/shortcuts.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
   import { EditorFiles } from './files.svelte.ts';
   import type { Sheet, Slip } from './monaco.ts';

@@ -4,7 +4,7 @@
  */
 import type { OpenFile } from '../../worker/protocol.ts';
 import { loadDrafts, saveDraft } from '../session/store.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 
 const FIRST = 'nginx-deployment.yaml';
 /** Drafts of lessons and of `kubectl edit` have a prefix; those of the sandbox are plain paths. */

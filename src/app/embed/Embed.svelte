@@ -4,14 +4,14 @@
    * an ear for it. Only the page right around is heard and told, and only of the origin that the address
    * names (`?embed=https://school.example`), when it names one.
    */
-  import type { Action } from '../actions.ts';
-  import Icon from '../Icon.svelte';
+  import type { Action } from '../state/actions.ts';
+  import Icon from '../ui/Icon.svelte';
   import { fetchLesson } from '../lesson/fetch-lesson.ts';
   import { closeCatalogue } from '../lesson/place.svelte.ts';
   import { addressOfLesson } from '../session/address.ts';
-  import { settings } from '../settings.svelte.ts';
+  import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { askedIn, type Asked, progressOf } from './messages.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();

@@ -3,7 +3,7 @@
  * each with its name under `kubarium`. lessons/README.md shows them at work.
  */
 import type { LessonView } from '../../worker/protocol.ts';
-import type { Theme } from '../settings.svelte.ts';
+import type { Theme } from '../state/settings.svelte.ts';
 import type { Language } from '../words/index.svelte.ts';
 
 export type Asked =

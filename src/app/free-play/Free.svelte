@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Without a lesson: one sentence on what to try, and the command for it, run at a click. */
-  import type { Action } from '../actions.ts';
-  import { hasColumn } from '../room.ts';
+  import type { Action } from '../state/actions.ts';
+  import { hasColumn } from '../layout/room.ts';
   import { later } from '../stage/beat.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import Below from '../narration/Below.svelte';
   import { showCatalogue } from '../lesson/place.svelte.ts';
   import { watchStuck } from './stuck-watch.svelte.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Greets a first-time visitor. Begin opens the first lesson of the path. */
-  import { isServed } from '../served.ts';
+  import { isServed } from '../state/served.ts';
   import { addressOfLesson } from '../session/address.ts';
-  import { settings } from '../settings.svelte.ts';
+  import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { firstLesson } from '../lesson/fetch-lesson.ts';
 
   let isBeginning = $state(false);

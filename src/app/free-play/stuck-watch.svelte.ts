@@ -1,7 +1,7 @@
 /** Asks the world, while its time passes, what of the learner's does not get on. */
 import type { StuckObject } from '../../worker/protocol.ts';
 import { later } from '../stage/beat.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 
 /** Real ms between two questions. */
 const ASK_MS = 600;

@@ -1,13 +1,13 @@
 <script lang="ts">
   /** Any lesson on paper. The browser's own printing makes A4, Letter, or a PDF of it. */
   import { onMount } from 'svelte';
-  import { courses } from '../lessons.ts';
+  import { courses } from '../state/lessons.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { lessonInAddress } from '../session/address.ts';
-  import { applySettings, settings } from '../settings.svelte.ts';
+  import { applySettings, settings } from '../state/settings.svelte.ts';
   import Stage from '../stage/Stage.svelte';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { rehearsal } from './rehearsal.svelte.ts';
   import Sheet from './Sheet.svelte';
   import { printed } from './words.ts';

@@ -3,10 +3,10 @@
  * what the names in its words stand for, and which guess comes true.
  */
 import type { LearnerAction } from '../../worker/protocol.ts';
-import type { Action } from '../actions.ts';
+import type { Action } from '../state/actions.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { pass, perform, until } from '../lesson/perform.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 
 /** Simulated seconds a second, or as many as the computer can do. */
 const PACE = 1_000;
@@ -28,7 +28,7 @@ class Rehearsal {
   isOver = $state(false);
 
   async play(id: string): Promise<void> {
-    const { loadLesson, loadSolutions } = await import('../lessons.ts');
+    const { loadLesson, loadSolutions } = await import('../state/lessons.ts');
     const [{ lesson: played }, [way = {}]] = await Promise.all([loadLesson(id), loadSolutions(id)]);
     // Its words can be read while the cluster is on its way.
     world.lessonId = id;

@@ -4,7 +4,7 @@
   import { columnFacts, otherTables } from './columns.ts';
   import { words } from '../words/index.svelte.ts';
   import { inspectorWords } from '../words/inspector.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let { card, tables }: { card: CardView; tables: Inspection['tables'] } = $props();
 

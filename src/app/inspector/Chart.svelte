@@ -2,7 +2,7 @@
   /** A statechart as it stands: every state, every arrow, where it is, and what it waits for. */
   import type { ChartView } from '../../worker/protocol.ts';
   import { inspectorWords } from '../words/inspector.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { STATE_HEIGHT, isIn, planChart, waysOn } from './chart-layout.ts';
 
   let { chart }: { chart: ChartView } = $props();

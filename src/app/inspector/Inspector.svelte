@@ -2,16 +2,16 @@
   /** What is known of the selected thing, and what can be done to it. */
   import { onMount } from 'svelte';
   import type { Inspection } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
-  import { actionsFor } from '../actions.ts';
-  import { leaveInspector, showInspector } from '../areas.ts';
-  import Icon from '../Icon.svelte';
-  import { nameOf, subjectOf, termOf } from '../subject.ts';
+  import type { Action } from '../state/actions.ts';
+  import { actionsFor } from '../state/actions.ts';
+  import { leaveInspector, showInspector } from '../layout/areas.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { nameOf, subjectOf, termOf } from '../state/subject.ts';
   import { cardMeanings } from '../words/card-meanings.ts';
   import type { Words } from '../words/en.ts';
   import { words } from '../words/index.svelte.ts';
   import { inspectorWords } from '../words/inspector.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import Card from './Card.svelte';
   import Chart from './Chart.svelte';
   import { newestOf } from './chart-layout.ts';

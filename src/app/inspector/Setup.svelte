@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Of a machine: why it is NotReady, its member of etcd, kubeadm's steps, and what is installed. */
   import { setup } from '../stage/late-setup.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let { key }: { key: string } = $props();
 

@@ -5,7 +5,7 @@
   import { columnFacts, otherTables } from './columns.ts';
   import Setup from './Setup.svelte';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let {
     key,

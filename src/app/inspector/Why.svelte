@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Why a thing is as it is: who did what to it, and to what made it, back to somebody's command. */
   import type { Cause } from '../../worker/protocol.ts';
-  import { clock } from '../clock.ts';
+  import { clock } from '../ui/clock.ts';
   import { reasonText } from '../words/reason-text.ts';
   import { speaker } from '../words/speaker.ts';
   import { words } from '../words/index.svelte.ts';
   import { inspectorWords } from '../words/inspector.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { chainOf } from './chain.ts';
 
   let { causes }: { causes: readonly Cause[] } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** What stands in the column once somebody has begun; fetched after the first picture. */
-  import type { Action } from '../actions.ts';
-  import { world } from '../world.svelte.ts';
+  import type { Action } from '../state/actions.ts';
+  import { world } from '../state/world.svelte.ts';
   import Free from '../free-play/Free.svelte';
   import Lesson from '../lesson/Lesson.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';

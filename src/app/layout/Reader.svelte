@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The column beside the stage: from here somebody who has come to learn is led. */
-  import type { Action } from '../actions.ts';
-  import Icon from '../Icon.svelte';
-  import { settings } from '../settings.svelte.ts';
+  import type { Action } from '../state/actions.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import Welcome from '../free-play/Welcome.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();

@@ -2,7 +2,7 @@
   /** A goal that asks for something: it is typed here, or clicked on the stage. */
   import { onMount } from 'svelte';
   import type { GoalView } from '../../worker/protocol.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import { toldObject } from './told-object.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A command that types itself into the console, to be seen; by hand it counts as well. */
   import { isReadOnlyCommand } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import { shell } from '../console/console.svelte.ts';
   import './action.css';
   import type { Look } from './Blocks.svelte';

@@ -5,9 +5,9 @@
    */
   import { onMount } from 'svelte';
   import type { CueView, StepWords } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import { cued } from '../stage/cued.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { reveal } from './reveal.ts';
   import Said from './Said.svelte';
   import { keyOf } from './told-object.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The end of a lesson: its recap, the certificate, and the next lesson. */
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import { words } from '../words/index.svelte.ts';
   import Blocks from './Blocks.svelte';
   import BrokenEntry from '../challenges/BrokenEntry.svelte';

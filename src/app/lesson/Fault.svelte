@@ -1,8 +1,8 @@
 <script lang="ts">
   /** What the hand does to the cluster: no command is typed, it happens. */
   import { faultOf } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
-  import Icon from '../Icon.svelte';
+  import type { Action } from '../state/actions.ts';
+  import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import type { Look } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';

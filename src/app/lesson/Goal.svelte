@@ -1,8 +1,8 @@
 <script lang="ts">
   /** One goal: whether it is met, and if not, why not; where it broke for good, one can go there. */
   import type { GoalView, StepWords } from '../../worker/protocol.ts';
-  import { clock } from '../clock.ts';
-  import { world } from '../world.svelte.ts';
+  import { clock } from '../ui/clock.ts';
+  import { world } from '../state/world.svelte.ts';
   import Answer from './Answer.svelte';
   import { lesson } from './lesson.svelte.ts';
   import Said from './Said.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** What is to come true; ticks come off while the cluster moves. */
   import type { GoalView, StepWords } from '../../worker/protocol.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import Goal from './Goal.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';

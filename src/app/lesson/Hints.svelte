@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Hints that were asked for, one after the other, and advice that has come by itself. */
   import type { StepWords } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
-  import { world } from '../world.svelte.ts';
+  import type { Action } from '../state/actions.ts';
+  import { world } from '../state/world.svelte.ts';
   import Blocks from './Blocks.svelte';
   import Command from './Command.svelte';
   import { lesson } from './lesson.svelte.ts';

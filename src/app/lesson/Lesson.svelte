@@ -2,11 +2,11 @@
   /** The lesson panel while a lesson or a challenge is open: its title, and the current step or the end. */
   import './lesson.css';
   import { untrack } from 'svelte';
-  import type { Action } from '../actions.ts';
-  import Icon from '../Icon.svelte';
-  import { isNarrow } from '../room.ts';
-  import { settings } from '../settings.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import type { Action } from '../state/actions.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { isNarrow } from '../layout/room.ts';
+  import { settings } from '../state/settings.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { broken } from '../challenges/broken-words.ts';
   import End from './End.svelte';
   import { finish } from '../progress/finished.svelte.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** A button that opens the step's manifest in the editor. */
   import './action.css';
-  import type { Action } from '../actions.ts';
-  import { world } from '../world.svelte.ts';
+  import type { Action } from '../state/actions.ts';
+  import { world } from '../state/world.svelte.ts';
   import { messages } from './words/index.ts';
 
   let { path, onact }: { path: string; onact: (action: Action) => void } = $props();

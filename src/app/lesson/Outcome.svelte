@@ -1,7 +1,7 @@
 <script lang="ts">
   /** What a solved step says: how the guess turned out, and what the cluster did. */
   import type { StepWords } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import Blocks from './Blocks.svelte';
   import { broken } from '../challenges/broken-words.ts';
   import Cost from '../challenges/Cost.svelte';

@@ -5,9 +5,9 @@
    * can. On small screens it scrolls instead.
    */
   import { onMount, type Snippet } from 'svelte';
-  import Icon from '../Icon.svelte';
-  import { hasLessonColumn } from '../room.ts';
-  import { settings } from '../settings.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { hasLessonColumn } from '../layout/room.ts';
+  import { settings } from '../state/settings.svelte.ts';
   import { paginate } from './paginate.ts';
   import { messages } from './words/index.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** One looks back: how to return; and where a goal broke, how to take back what broke it. */
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
 

@@ -3,7 +3,7 @@
   import './question.css';
   import { untrack } from 'svelte';
   import { plainText, type QuizView, type QuizWords } from '../../worker/protocol.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import Said from './Said.svelte';

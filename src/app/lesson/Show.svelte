@@ -1,7 +1,7 @@
 <script lang="ts">
   /** While a step is shown: what is done, what comes of it, and the way back. */
   import type { StepWords } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import CommandText from './CommandText.svelte';
   import Fault from './Fault.svelte';
   import Goals from './Goals.svelte';

@@ -2,9 +2,9 @@
   /** One step: its task with a prediction or questions, the pinned goals, the outcome, and the quiz. */
   import { untrack } from 'svelte';
   import type { StepWords } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
-  import { hasLessonColumn } from '../room.ts';
-  import { world } from '../world.svelte.ts';
+  import type { Action } from '../state/actions.ts';
+  import { hasLessonColumn } from '../layout/room.ts';
+  import { world } from '../state/world.svelte.ts';
   import Blocks, { type Look } from './Blocks.svelte';
   import { broken } from '../challenges/broken-words.ts';
   import Cue from './Cue.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** How far one has come: a stroke for each step. */
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './words/index.ts';
 </script>

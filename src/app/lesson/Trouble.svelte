@@ -1,7 +1,7 @@
 <script lang="ts">
   /** What the lesson itself has let break in this step: whoever reads here would not see it elsewhere. */
   import { CHANCE } from '../words/story.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import { toldStory } from '../narration/story-told.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A button that opens an address in the laptop's browser. */
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import './action.css';
   import type { Look } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';

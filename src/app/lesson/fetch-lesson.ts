@@ -1,12 +1,12 @@
 /** Downloads a lesson when it is opened: the first load has none. */
 import type { LessonModule } from '../../worker/protocol.ts';
-import type { Notice } from '../notice.ts';
+import type { Notice } from '../ui/notice.ts';
 import { words } from '../words/index.svelte.ts';
 
 /** Returns undefined if there is no such lesson, or if it cannot be downloaded. */
 export async function fetchLesson(id: string): Promise<LessonModule | undefined> {
   try {
-    const { loadLesson } = await import('../lessons.ts');
+    const { loadLesson } = await import('../state/lessons.ts');
     return await loadLesson(id);
   } catch {
     return undefined;
@@ -15,7 +15,7 @@ export async function fetchLesson(id: string): Promise<LessonModule | undefined>
 
 /** Returns the message for a lesson that `fetchLesson` did not deliver. */
 export async function missingLessonNotice(id: string): Promise<Notice> {
-  const list = await import('../lessons.ts').catch(() => undefined);
+  const list = await import('../state/lessons.ts').catch(() => undefined);
   if (list?.hasLesson(id) !== false) return { text: words.now.noLesson, kind: 'bad' };
   const way = { text: words.now.browseLessons, go: () => void (location.hash = 'lessons') };
   return { text: words.now.unknownLesson(id.slice(0, 60)), kind: 'bad', way };
@@ -23,6 +23,6 @@ export async function missingLessonNotice(id: string): Promise<Notice> {
 
 /** Returns the id of the first lesson of the path. */
 export async function firstLesson(): Promise<string> {
-  const { courses } = await import('../lessons.ts');
+  const { courses } = await import('../state/lessons.ts');
   return courses[0].lessons[0]?.id ?? '';
 }

@@ -11,7 +11,7 @@ import type {
   StepWords,
 } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import { finish, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from './place.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
@@ -49,7 +49,7 @@ class OpenLesson {
     this.hasFailed = false;
     this.forget();
     try {
-      const { courses, courseOf, lessonAfter, loadLesson } = await import('../lessons.ts');
+      const { courses, courseOf, lessonAfter, loadLesson } = await import('../state/lessons.ts');
       const module = await loadLesson(id);
       if (world.lessonId !== id) return;
       this.course = courseOf(id);

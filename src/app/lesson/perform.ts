@@ -1,8 +1,8 @@
 /** Does before somebody's eyes what a solution says: typed, clicked, or waited for. */
 import { faultOf, interruptionIn, type LearnerAction } from '../../worker/protocol.ts';
-import type { Action } from '../actions.ts';
+import type { Action } from '../state/actions.ts';
 import { shell } from '../console/console.svelte.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 
 /** Real ms: until a command stands there, and to look at what came of it. */

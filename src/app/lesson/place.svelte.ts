@@ -1,5 +1,5 @@
 /** Keeps the page in step with its address: links, Back and Forward open lessons and the catalogue. */
-import { isGuest } from '../role.ts';
+import { isGuest } from '../state/role.ts';
 import {
   type CataloguePage,
   cataloguePageInAddress,
@@ -9,7 +9,7 @@ import {
   setFragment,
   showInAddress,
 } from '../session/address.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import { fetchLesson } from './fetch-lesson.ts';
 
 let page = $state(cataloguePageInAddress());

@@ -3,10 +3,10 @@
  * the learner was. It earns nothing: history says that it was only shown.
  */
 import type { LearnerAction, Pace, Solutions } from '../../worker/protocol.ts';
-import type { Action } from '../actions.ts';
+import type { Action } from '../state/actions.ts';
 import { shell } from '../console/console.svelte.ts';
 import { clearObstacle } from '../console/obstacle.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 import { pass, perform, until } from './perform.ts';
 
@@ -39,7 +39,7 @@ class Show {
   async begin(act: (action: Action) => void): Promise<void> {
     const { lessonId = '', lesson: view, playback, now } = world;
     const { step = '', isShown } = view ?? {};
-    const { loadSolutions } = await import('../lessons.ts');
+    const { loadSolutions } = await import('../state/lessons.ts');
     const ways = waysOf(await loadSolutions(lessonId), step);
     const { branch, isPlaying, pace } = playback;
     if (isShown !== true) {

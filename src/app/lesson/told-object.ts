@@ -1,7 +1,7 @@
 /** What was clicked on the stage, by name: in a later release it has another uid. */
 import type { SceneModel } from '../../scene/model.ts';
 import type { ObjectName } from '../../worker/protocol.ts';
-import { nameOf, termOf } from '../subject.ts';
+import { nameOf, termOf } from '../state/subject.ts';
 
 /** Undefined for what a lesson cannot ask for: a program on a machine, a group of things. */
 export function toldObject(key: string, model: SceneModel): ObjectName | undefined {

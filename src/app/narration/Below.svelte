@@ -1,6 +1,6 @@
 <script lang="ts">
   /** In free play, the narration takes the rest of the panel. */
-  import { hasColumn } from '../room.ts';
+  import { hasColumn } from '../layout/room.ts';
   import Story from './Story.svelte';
 </script>
 

@@ -3,9 +3,9 @@
    * The narration below the cluster view: its newest sentence, or all of them on request. In a lesson it
    * takes no room until something has happened.
    */
-  import Icon from '../Icon.svelte';
-  import { isNarrow } from '../room.ts';
-  import { world } from '../world.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { isNarrow } from '../layout/room.ts';
+  import { world } from '../state/world.svelte.ts';
   import Story from './Story.svelte';
   import StoryLine from './StoryLine.svelte';
   import { toldStory } from './story-told.ts';

@@ -4,11 +4,11 @@
    * is given; what is older is quieter, and scrolls.
    */
   import type { Activity } from '../../worker/protocol.ts';
-  import Icon from '../Icon.svelte';
-  import { settings } from '../settings.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { settings } from '../state/settings.svelte.ts';
   import { isSlow, later } from '../stage/beat.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import StorySentence from './StorySentence.svelte';
   import StorySteps from './StorySteps.svelte';
   import StoryWait from './StoryWait.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Where there is no column for the whole story: the sentence of now, under the stage. */
-  import { isNarrow } from '../room.ts';
+  import { isNarrow } from '../layout/room.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import StorySentence from './StorySentence.svelte';
   import StorySteps from './StorySteps.svelte';
   import { toldStory } from './story-told.ts';

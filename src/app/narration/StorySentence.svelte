@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A sentence as a button: what it speaks of is shown on the stage, and selected by a click. */
   import type { Activity } from '../../worker/protocol.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import StoryPhrase from './StoryPhrase.svelte';
 
   let { activity, tabindex = 0 }: { activity: Activity; tabindex?: 0 | -1 } = $props();

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** From sentence to sentence. */
-  import Icon from '../Icon.svelte';
+  import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let { onstep }: { onstep?: () => void } = $props();
 

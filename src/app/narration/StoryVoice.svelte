@@ -3,7 +3,7 @@
   import type { Activity } from '../../worker/protocol.ts';
   import { words } from '../words/index.svelte.ts';
   import { plain } from '../words/story.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { toldStory } from './story-told.ts';
   import { sentences } from './story-words.svelte.ts';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** How much of a wait is left: an image on its way, a container that is tried again, an eviction. */
   import type { Activity } from '../../worker/protocol.ts';
-  import { clock } from '../clock.ts';
+  import { clock } from '../ui/clock.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let { activity }: { activity: Activity } = $props();
 

@@ -4,7 +4,7 @@
  */
 import type { Activity } from '../../worker/protocol.ts';
 import { CHANCE } from '../words/story.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 
 const none: readonly Activity[] = [];
 /** Simulated ms between trouble and the lesson's note of it. */

@@ -4,14 +4,14 @@
    * of the console. Nothing to click: the keys of a remote go to the presenter's window.
    */
   import { onMount } from 'svelte';
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import { shell } from '../console/console.svelte.ts';
   import Screen from '../console/Screen.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import { applySettings, settings } from '../settings.svelte.ts';
+  import { applySettings, settings } from '../state/settings.svelte.ts';
   import Stage from '../stage/Stage.svelte';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import Caption from './Caption.svelte';
   import { followPresenter, onSeen, pass } from './follow.ts';
   import type { Seen } from './line.ts';

@@ -4,13 +4,13 @@
    * look at, then what came of it. It follows from history, so each window finds it by itself.
    */
   import type { Block } from '../../worker/protocol.ts';
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import { isButton } from '../lesson/is-button.ts';
   import Blocks from '../lesson/Blocks.svelte';
   import Cue from '../lesson/Cue.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import Said from '../lesson/Said.svelte';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { told } from './words.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The column of whoever presents: what to say, what comes next, and the buttons. Nobody else sees it. */
-  import type { Action } from '../actions.ts';
-  import Icon from '../Icon.svelte';
+  import type { Action } from '../state/actions.ts';
+  import Icon from '../ui/Icon.svelte';
   import Blocks from '../lesson/Blocks.svelte';
   import CommandText from '../lesson/CommandText.svelte';
   import Cue from '../lesson/Cue.svelte';
@@ -12,7 +12,7 @@
   import Steps from '../lesson/Steps.svelte';
   import { addressOfHandout } from '../session/address.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { audience } from './audience.svelte.ts';
   import Clock from './Clock.svelte';
   import { demo } from './demo.svelte.ts';

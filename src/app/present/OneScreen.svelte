@@ -3,7 +3,7 @@
    * A demo where the class sees the very window that the presenter uses: what the class reads stands
    * above the stage, in place of the cluster's own sentences, and the remote's keys do the rest.
    */
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import { audience } from './audience.svelte.ts';
   import Caption from './Caption.svelte';
   import { demo } from './demo.svelte.ts';

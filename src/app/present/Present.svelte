@@ -3,7 +3,7 @@
    * The page before a class: the stage, the sentence of now, and three lines of console, for whoever
    * sits in the last row. The timeline comes when the edge under the stage is touched.
    */
-  import type { Action } from '../actions.ts';
+  import type { Action } from '../state/actions.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { words } from '../words/index.svelte.ts';
 

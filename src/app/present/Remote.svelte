@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Hears a presenter's remote, wherever the focus is. */
   import { shell } from '../console/console.svelte.ts';
-  import { isOfInputMethod } from '../shortcuts.ts';
+  import { isOfInputMethod } from '../layout/shortcuts.ts';
   import { type Press, pressOf } from './remote.ts';
 
   let { onpress }: { onpress: (press: Press) => void } = $props();

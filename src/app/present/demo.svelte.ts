@@ -4,10 +4,10 @@
  * it can be seen again exactly as it was.
  */
 import type { LearnerAction, Solutions } from '../../worker/protocol.ts';
-import type { Action } from '../actions.ts';
+import type { Action } from '../state/actions.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { perform, until } from '../lesson/perform.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 
 type Act = (action: Action) => void;
 
@@ -50,7 +50,7 @@ class Demo {
     this.#loaded = id;
     this.startedAt = undefined;
     this.isBlack = false;
-    const { loadSolutions } = await import('../lessons.ts');
+    const { loadSolutions } = await import('../state/lessons.ts');
     const [way = {}] = await loadSolutions(id);
     if (this.#loaded === id) this.way = way;
   }

@@ -4,7 +4,7 @@
  * so either can be closed, loaded anew or opened by hand, and there can be a second projector.
  */
 import type { UpdateMessage } from '../../worker/protocol.ts';
-import type { Theme } from '../settings.svelte.ts';
+import type { Theme } from '../state/settings.svelte.ts';
 import type { Language } from '../words/index.svelte.ts';
 import type { Press } from './remote.ts';
 

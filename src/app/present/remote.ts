@@ -3,7 +3,7 @@
  * some the arrows; Logitech's have a button that sends F5 and Escape in turn, and one that sends a full
  * stop for a black screen.
  */
-import { isOnStage, keepsFocus, takesText } from '../shortcuts.ts';
+import { isOnStage, keepsFocus, takesText } from '../layout/shortcuts.ts';
 
 export type Press = 'forward' | 'back' | 'black' | 'start';
 

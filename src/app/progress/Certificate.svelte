@@ -2,7 +2,7 @@
   /** A certificate to look at, print, and save as a file that can be verified. */
   import { onMount } from 'svelte';
   import { plainText } from '../../worker/protocol.ts';
-  import Icon from '../Icon.svelte';
+  import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import type { Certificate } from './certificate-data.ts';
   import { handIn } from './hand-in.ts';

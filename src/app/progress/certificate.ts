@@ -7,7 +7,7 @@ import {
   type SessionFile,
   stepsOfEdition,
 } from '../../worker/protocol.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';
 import { fetchLesson } from '../lesson/fetch-lesson.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';

@@ -1,7 +1,7 @@
 /** A finished lesson as one small file: whoever has it can play it again, and see what was reached. */
 import { editionOf, solvedStepsOf, type ResultFile } from '../../worker/protocol.ts';
-import { download } from '../download.ts';
-import { world } from '../world.svelte.ts';
+import { download } from '../ui/download.ts';
+import { world } from '../state/world.svelte.ts';
 import { fetchLesson } from '../lesson/fetch-lesson.ts';
 
 export async function handIn(name: string): Promise<void> {

@@ -4,7 +4,7 @@
  */
 import { removeLessons, saveSession, LESSON } from '../session/store.ts';
 import { words } from '../words/index.svelte.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { progress } from './progress.svelte.ts';
 import { messages } from '../lesson/words/index.ts';

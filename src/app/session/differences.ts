@@ -1,9 +1,9 @@
 /** What is other than it was in a session that an earlier version has saved: in one sentence. */
 import type { SessionDifference, SessionFile } from '../../worker/protocol.ts';
-import { download } from '../download.ts';
-import { settings } from '../settings.svelte.ts';
+import { download } from '../ui/download.ts';
+import { settings } from '../state/settings.svelte.ts';
 import { words } from '../words/index.svelte.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 
 const en = {
   head: 'An earlier version saved this session. One thing is different now: ',

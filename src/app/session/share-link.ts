@@ -1,6 +1,6 @@
 /** A link that holds the whole session, for the clipboard. */
 import { words } from '../words/index.svelte.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import { toFragment } from './share.ts';
 
 /** Discord takes so many characters a message; older programs of Microsoft hardly more in a link. */

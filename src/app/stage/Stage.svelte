@@ -9,11 +9,11 @@
   import type { SceneRenderer } from '../../scene/renderer.ts';
   import { createRenderer } from '../../scene/renderer.ts';
   import { flagsOf } from '../../scene/text.ts';
-  import Icon from '../Icon.svelte';
-  import { settings } from '../settings.svelte.ts';
-  import { nameOf, termOf } from '../subject.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { settings } from '../state/settings.svelte.ts';
+  import { nameOf, termOf } from '../state/subject.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { isSlow, startBeat } from './beat.ts';
   import { Camera, LETTER, shotOf, unitOf } from './camera.ts';
   import { cued } from './cued.svelte.ts';

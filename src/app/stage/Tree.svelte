@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The stage as text: a tree that arrow keys walk and screen readers read. */
-  import { enterInspector } from '../areas.ts';
+  import { enterInspector } from '../layout/areas.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { later } from './beat.ts';
   import { setup } from './late-setup.svelte.ts';
   import type { Branch } from './outline.ts';

@@ -4,9 +4,9 @@
    * console is there before its world is: one may type, and nothing is lost.
    */
   import type { ReplayProgress } from '../../worker/protocol.ts';
-  import { clock } from '../clock.ts';
+  import { clock } from '../ui/clock.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   /** Real ms before anything is said, and between two looks. */
   const PATIENCE_MS = 700;

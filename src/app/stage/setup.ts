@@ -3,7 +3,7 @@ import { createOverlay } from '../../scene/overlay/overlay.ts';
 import type { MachineView } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
 import { setupWords } from '../words/setup.en.ts';
-import { world } from '../world.svelte.ts';
+import { world } from '../state/world.svelte.ts';
 import type { Branch } from './outline.ts';
 import { type Section, sectionsOf } from './setup-outline.ts';
 

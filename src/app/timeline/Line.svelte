@@ -4,10 +4,10 @@
    * it the branches that left it.
    */
   import type { Branch, ClusterPreview, Tick } from '../../worker/protocol.ts';
-  import { clock } from '../clock.ts';
+  import { clock } from '../ui/clock.ts';
   import { later } from '../stage/beat.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';
   import { marksOf, timeScale } from './scale.ts';
   import type Strands from './Strands.svelte';

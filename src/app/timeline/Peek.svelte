@@ -1,7 +1,7 @@
 <script lang="ts">
   /** What was at another moment: the cluster in small, and what happened just then. */
   import type { ClusterPreview, Tick } from '../../worker/protocol.ts';
-  import { clock } from '../clock.ts';
+  import { clock } from '../ui/clock.ts';
   import { words } from '../words/index.svelte.ts';
 
   let {

@@ -2,7 +2,7 @@
   /** The other branches: each leaves the line where the past was changed, and can be gone to. */
   import type { Branch } from '../../worker/protocol.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import type { TimeScale } from './scale.ts';
   import { BEND, LANE, type Strand, laneY, nameOfBranch } from './strands.ts';
 

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** The memory of the world: play, step, speed, and the line of what happened. */
   import type { Breakpoint, Pace } from '../../worker/protocol.ts';
-  import { clock, factorText } from '../clock.ts';
-  import Icon from '../Icon.svelte';
-  import Popover from '../Popover.svelte';
+  import { clock, factorText } from '../ui/clock.ts';
+  import Icon from '../ui/Icon.svelte';
+  import Popover from '../ui/Popover.svelte';
   import type { Words } from '../words/en.ts';
   import { words } from '../words/index.svelte.ts';
-  import { world } from '../world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
   import Line from './Line.svelte';
   import { nameOfBranch } from './strands.ts';
 

@@ -11,7 +11,7 @@ const SIZES = [
 const FRAMES = 60;
 /** Loaded from source, because the built page has no fixtures with thousands of Pods. */
 const MEASURE = '/src/scene/fixtures/frame-times.ts';
-const THEME = '/src/app/theme.css';
+const THEME = '/src/app/ui/theme.css';
 
 /** Returns nothing without Chromium. */
 export async function measureFrames(bareMs: number): Promise<readonly Measurement[]> {

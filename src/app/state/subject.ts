@@ -1,6 +1,6 @@
 /** From a key on the stage to what the director can be asked about, and to a name. */
-import type { SceneModel } from '../scene/model.ts';
-import type { InspectorSubject } from '../worker/protocol.ts';
+import type { SceneModel } from '../../scene/model.ts';
+import type { InspectorSubject } from '../../worker/protocol.ts';
 
 export function subjectOf(key: string): InspectorSubject {
   const [type, name, component] = key.split('/');

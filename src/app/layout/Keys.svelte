@@ -5,11 +5,11 @@
    * from everywhere else the first letter brings the console, and is not lost.
    */
   import { walkAreas } from './areas.ts';
-  import { shell } from './console/console.svelte.ts';
-  import { moveOf } from './narration/story-keys.ts';
-  import { settings } from './settings.svelte.ts';
+  import { shell } from '../console/console.svelte.ts';
+  import { moveOf } from '../narration/story-keys.ts';
+  import { settings } from '../state/settings.svelte.ts';
   import * as keys from './shortcuts.ts';
-  import { world } from './world.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let {
     actions,

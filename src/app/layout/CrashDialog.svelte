@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The simulation threw: say so, hand the session over, and go on from where all was well. */
-  import { clock } from './clock.ts';
-  import { shell } from './console/console.svelte.ts';
-  import { download } from './download.ts';
-  import { type RecoveryOption, recoveryOf } from './session/recovery.ts';
-  import { crashWords } from './words/crash.ts';
-  import { world } from './world.svelte.ts';
+  import { clock } from '../ui/clock.ts';
+  import { shell } from '../console/console.svelte.ts';
+  import { download } from '../ui/download.ts';
+  import { type RecoveryOption, recoveryOf } from '../session/recovery.ts';
+  import { crashWords } from '../words/crash.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let dialog: HTMLDialogElement;
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** One message at a time: what happened, why, and what to do. */
-  import { shell } from './console/console.svelte.ts';
+  import { shell } from '../console/console.svelte.ts';
   import Icon from './Icon.svelte';
-  import { words } from './words/index.svelte.ts';
-  import { world } from './world.svelte.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let { onopen }: { onopen: (text: string) => void } = $props();
 

@@ -5,7 +5,7 @@ import {
   type PageMessage,
   type ServedMessage,
   remoteDirector,
-} from '../worker/protocol.ts';
+} from '../../worker/protocol.ts';
 
 /** Whether this page was given out by `kubarium serve`, which says so in the address. */
 export const isServed = (): boolean => new URLSearchParams(location.search).has('served');

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Help, shortcuts, how to read the stage, settings: all in one place. */
   import { type Snippet, onMount } from 'svelte';
-  import Icon from './Icon.svelte';
-  import { settings } from './settings.svelte.ts';
-  import { helpWords } from './words/help.ts';
-  import { words } from './words/index.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { settings } from '../state/settings.svelte.ts';
+  import { helpWords } from '../words/help.ts';
+  import { words } from '../words/index.svelte.ts';
 
   let { isOpen = $bindable(false) }: { isOpen: boolean } = $props();
   let dialog: HTMLDialogElement;

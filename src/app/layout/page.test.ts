@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { midRollout, nodeLost } from '../scene/fixtures/sample-states.ts';
-import { applyUpdate, emptyModel } from '../scene/model.ts';
-import { nodeMonitorGracePeriodMs, type ViewUpdate, type Tick } from '../worker/protocol.ts';
-import { actionsFor } from './actions.ts';
-import { clock, factorText } from './clock.ts';
-import { planChart } from './inspector/chart-layout.ts';
-import { flatten, outline } from './stage/outline.ts';
-import { bucketsOf } from './timeline/buckets.ts';
-import { marksOf, timeScale } from './timeline/scale.ts';
-import { meaningsInChinese } from './words/meanings-zh.ts';
-import { en } from './words/en.ts';
-import { zh } from './words/zh.ts';
-import { tintLabels } from './console/tint.ts';
-import { labelLines } from './editor/label-lines.ts';
-import { hueOf } from '../scene/text.ts';
+import { midRollout, nodeLost } from '../../scene/fixtures/sample-states.ts';
+import { applyUpdate, emptyModel } from '../../scene/model.ts';
+import { nodeMonitorGracePeriodMs, type ViewUpdate, type Tick } from '../../worker/protocol.ts';
+import { actionsFor } from '../state/actions.ts';
+import { clock, factorText } from '../ui/clock.ts';
+import { planChart } from '../inspector/chart-layout.ts';
+import { flatten, outline } from '../stage/outline.ts';
+import { bucketsOf } from '../timeline/buckets.ts';
+import { marksOf, timeScale } from '../timeline/scale.ts';
+import { meaningsInChinese } from '../words/meanings-zh.ts';
+import { en } from '../words/en.ts';
+import { zh } from '../words/zh.ts';
+import { tintLabels } from '../console/tint.ts';
+import { labelLines } from '../editor/label-lines.ts';
+import { hueOf } from '../../scene/text.ts';
 
 const modelOf = (update: ViewUpdate) => applyUpdate(emptyModel(), update);
 

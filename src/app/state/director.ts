@@ -5,13 +5,13 @@ import {
   type Director,
   type UpdateListener,
   remoteDirector,
-} from '../worker/protocol.ts';
+} from '../../worker/protocol.ts';
 import { connectServed, isServed, type LineListener } from './served.ts';
 
 /** A worker whose script has arrived; whoever asked another one would wait for ever. */
 function startWorker(heardFiles: LineListener, isAgain = false): Promise<Worker> {
   return new Promise((resolve) => {
-    const worker = new Worker(new URL('../worker/director.worker.ts', import.meta.url), {
+    const worker = new Worker(new URL('../../worker/director.worker.ts', import.meta.url), {
       type: 'module',
       name: 'director',
     });
@@ -38,7 +38,7 @@ export async function connect(
   if (import.meta.env.DEV) {
     const name = new URLSearchParams(location.search).get('fixture');
     if (name !== null) {
-      const { fixtureDirector } = await import('../scene/fixtures/director.ts');
+      const { fixtureDirector } = await import('../../scene/fixtures/director.ts');
       return fixtureDirector(name);
     }
   }

@@ -1,5 +1,5 @@
 /** The lessons of the page: the list comes with it, each lesson when it is opened. */
-import type { Course, LessonModule, Solutions } from '../worker/protocol.ts';
+import type { Course, LessonModule, Solutions } from '../../worker/protocol.ts';
 
 const files = import.meta.glob<Course>('../../lessons/courses/*.yaml', {
   eager: true,

@@ -1,9 +1,9 @@
 /** What the reader chose for this page: kept in this browser, no part of a session. */
 import { isAudience, isEmbedded, isHandout } from './role.ts';
-import { NARROW } from './room.ts';
-import type { Language } from './words/index.svelte.ts';
-import { bringUpToDate } from './session/storage-format.ts';
-import { languageOfBrowser, speak } from './words/index.svelte.ts';
+import { NARROW } from '../layout/room.ts';
+import type { Language } from '../words/index.svelte.ts';
+import { bringUpToDate } from '../session/storage-format.ts';
+import { languageOfBrowser, speak } from '../words/index.svelte.ts';
 
 export type Theme = 'abyss' | 'chart';
 

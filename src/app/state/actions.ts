@@ -2,10 +2,10 @@
  * What can be done to a thing. Where Kubernetes has a command for it, the command is what is done:
  * it is typed on the console, to be seen and learnt. Faults have no command: they happen.
  */
-import type { Fault, MachineView, OwnerView, PodView } from '../worker/protocol.ts';
-import type { SceneModel } from '../scene/model.ts';
-import type { EditorRequest } from './editor/request.ts';
-import type { Words } from './words/en.ts';
+import type { Fault, MachineView, OwnerView, PodView } from '../../worker/protocol.ts';
+import type { SceneModel } from '../../scene/model.ts';
+import type { EditorRequest } from '../editor/request.ts';
+import type { Words } from '../words/en.ts';
 
 export interface Action {
   readonly id: string;

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The bar: the name, the world, the session, and how the page looks and speaks. */
-  import Icon from './Icon.svelte';
-  import Popover from './Popover.svelte';
-  import { settings } from './settings.svelte.ts';
-  import type { Words } from './words/en.ts';
-  import { words } from './words/index.svelte.ts';
-  import { world } from './world.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import Popover from '../ui/Popover.svelte';
+  import { settings } from '../state/settings.svelte.ts';
+  import type { Words } from '../words/en.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let { onhelp, onpresent }: { onhelp: () => void; onpresent: () => void } = $props();
 
@@ -29,13 +29,13 @@
     input.accept = '.json,application/json';
     input.addEventListener('change', () => {
       const file = input.files?.[0];
-      if (file) void import('./files.ts').then(({ readSession }) => readSession(file));
+      if (file) void import('../session/files.ts').then(({ readSession }) => readSession(file));
     });
     input.click();
   }
 
   async function share(): Promise<void> {
-    await (await import('./session/share-link.ts')).share();
+    await (await import('../session/share-link.ts')).share();
   }
 </script>
 

@@ -1,4 +1,4 @@
-import type { Playback } from '../worker/protocol.ts';
+import type { Playback } from '../../worker/protocol.ts';
 
 /** How it plays while there is no world. */
 export const IDLE: Playback = {

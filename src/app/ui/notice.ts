@@ -1,4 +1,4 @@
-import { words } from './words/index.svelte.ts';
+import { words } from '../words/index.svelte.ts';
 
 /** What the page says for a moment, above everything else. */
 export interface Notice {

@@ -4,11 +4,11 @@
    * what does no harm, and nothing lies under the pointer: a second click or Enter breaks nothing.
    */
   import { onMount } from 'svelte';
-  import type { Action } from './actions.ts';
-  import { actionsFor } from './actions.ts';
-  import { nameOf } from './subject.ts';
-  import { words } from './words/index.svelte.ts';
-  import { world } from './world.svelte.ts';
+  import type { Action } from '../state/actions.ts';
+  import { actionsFor } from '../state/actions.ts';
+  import { nameOf } from '../state/subject.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let {
     at,

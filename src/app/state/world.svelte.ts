@@ -19,25 +19,25 @@ import type {
   SessionFile,
   ViewUpdate,
   TerminalText,
-} from '../worker/protocol.ts';
-import { applyUpdate, emptyModel } from '../scene/model.ts';
+} from '../../worker/protocol.ts';
+import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { connect } from './director.ts';
-import { download } from './download.ts';
+import { download } from '../ui/download.ts';
 import { IDLE } from './idle.ts';
 import { opening } from './opening.ts';
-import { afterFile, type Notice } from './notice.ts';
-import { fetchLesson, missingLessonNotice } from './lesson/fetch-lesson.ts';
-import { lessonInAddress, showInAddress } from './session/address.ts';
-import { checkSession, isRefusal, lessonOf } from './session/check.ts';
+import { afterFile, type Notice } from '../ui/notice.ts';
+import { fetchLesson, missingLessonNotice } from '../lesson/fetch-lesson.ts';
+import { lessonInAddress, showInAddress } from '../session/address.ts';
+import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
 import { isEmbedded, isGuest } from './role.ts';
-import { type Earlier, type Found, Keeper } from './session/keeper.ts';
-import { pictureOf } from './session/picture.ts';
-import { Saver } from './session/saver.ts';
-import { inTime } from './stage/beat.ts';
+import { type Earlier, type Found, Keeper } from '../session/keeper.ts';
+import { pictureOf } from '../session/picture.ts';
+import { Saver } from '../session/saver.ts';
+import { inTime } from '../stage/beat.ts';
 import { stopUnwatched } from './unwatched.ts';
-import type { RecoveryOption } from './session/recovery.ts';
-import { words } from './words/index.svelte.ts';
-import { refusalText } from './words/refusals.ts';
+import type { RecoveryOption } from '../session/recovery.ts';
+import { words } from '../words/index.svelte.ts';
+import { refusalText } from '../words/refusals.ts';
 
 type TerminalListener = (text: TerminalText, isWhole: boolean) => void;
 
@@ -194,7 +194,7 @@ class World {
     const differences = refusal === undefined ? await this.director?.differences() : undefined;
     if (!differences?.length) return refusal;
     await this.#keeper.renew(id);
-    (await import('./session/differences.ts')).sayDifferences(differences, session);
+    (await import('../session/differences.ts')).sayDifferences(differences, session);
     return undefined;
   }
 
@@ -279,7 +279,7 @@ class World {
   }
 
   async #openLink(): Promise<boolean> {
-    const { fromFragment } = await import('./session/share.ts');
+    const { fromFragment } = await import('../session/share.ts');
     const linked = fromFragment(location.hash);
     const refusal = isRefusal(linked) ? linked : await this.#openKept(linked);
     if (refusal !== undefined) this.say(refusalText(refusal, 'link'), 'bad');

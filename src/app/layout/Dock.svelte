@@ -12,14 +12,14 @@
    * The large editor leaves it, and stands beside the cluster view or covers it.
    */
   import { tick, untrack } from 'svelte';
-  import Screen from './console/Screen.svelte';
-  import { shell } from './console/console.svelte.ts';
-  import type { EditorRequest } from './editor/request.ts';
-  import Icon from './Icon.svelte';
+  import Screen from '../console/Screen.svelte';
+  import { shell } from '../console/console.svelte.ts';
+  import type { EditorRequest } from '../editor/request.ts';
+  import Icon from '../ui/Icon.svelte';
   import { hasRoomForEditor, isNarrow } from './room.ts';
-  import { settings } from './settings.svelte.ts';
-  import { words } from './words/index.svelte.ts';
-  import { world } from './world.svelte.ts';
+  import { settings } from '../state/settings.svelte.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   const PANES: readonly Pane[] = ['console', 'editor', 'browser', 'events'];
 
@@ -182,7 +182,7 @@
     {/if}
   </div>
   {#if shell.waiting.length > 0}
-    {#await import('./console/Waiting.svelte') then { default: Waiting }}<Waiting />{/await}
+    {#await import('../console/Waiting.svelte') then { default: Waiting }}<Waiting />{/await}
   {/if}
   <div class="body">
     <div
@@ -193,7 +193,7 @@
       hidden={pane !== 'console'}
     >
       {#if settings.isPlainConsole}
-        {#await import('./console/Plain.svelte') then { default: Plain }}<Plain
+        {#await import('../console/Plain.svelte') then { default: Plain }}<Plain
             onopen={openAddress}
           />{/await}
       {:else}
@@ -216,7 +216,7 @@
         hidden={!isVisible}
         style:--under="{pixels}px"
       >
-        {#await import('./editor/Editor.svelte') then { default: Editor }}
+        {#await import('../editor/Editor.svelte') then { default: Editor }}
           <Editor
             bind:request
             {isVisible}
@@ -230,12 +230,12 @@
     {/if}
     {#if pane === 'browser'}
       <div class="pane" role="tabpanel" id="pane-browser" aria-labelledby="tab-browser">
-        {#await import('./browser/Browser.svelte') then { default: Browser }}<Browser />{/await}
+        {#await import('../browser/Browser.svelte') then { default: Browser }}<Browser />{/await}
       </div>
     {/if}
     {#if pane === 'events'}
       <div class="pane" role="tabpanel" id="pane-events" aria-labelledby="tab-events">
-        {#await import('./Events.svelte') then { default: Events }}<Events />{/await}
+        {#await import('../timeline/Events.svelte') then { default: Events }}<Events />{/await}
       </div>
     {/if}
   </div>

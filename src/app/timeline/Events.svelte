@@ -1,9 +1,9 @@
 <script lang="ts">
   /** What happened, newest first; each line leads back to its moment. */
-  import type { Tick } from '../worker/protocol.ts';
-  import { clock } from './clock.ts';
-  import { words } from './words/index.svelte.ts';
-  import { world } from './world.svelte.ts';
+  import type { Tick } from '../../worker/protocol.ts';
+  import { clock } from '../ui/clock.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   const SHOWN_MAX = 300;
   let ticks = $state.raw<readonly Tick[]>([]);

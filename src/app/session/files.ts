@@ -1,9 +1,9 @@
 /** Files that come from outside. */
-import { asMeant, type SessionFile } from '../worker/protocol.ts';
-import { checkSession, isRefusal } from './session/check.ts';
-import { words } from './words/index.svelte.ts';
-import { refusalText } from './words/refusals.ts';
-import { world } from './world.svelte.ts';
+import { asMeant, type SessionFile } from '../../worker/protocol.ts';
+import { checkSession, isRefusal } from './check.ts';
+import { words } from '../words/index.svelte.ts';
+import { refusalText } from '../words/refusals.ts';
+import { world } from '../state/world.svelte.ts';
 
 /** A session file is a few kilobytes; the editor and the world take somewhat more. */
 const FILE_MAX = 32 * 1024 * 1024;
@@ -15,7 +15,7 @@ export async function readSession(file: File, asManifest?: (text: string) => voi
   if (asManifest !== undefined && /"apiVersion"\s*:/.test(text.slice(0, 10_000))) {
     return asManifest(asMeant(text));
   }
-  const { savedJson } = await import('../worker/saved.ts');
+  const { savedJson } = await import('../../worker/saved.ts');
   const found = savedJson(text);
   const session =
     'value' in found
@@ -30,7 +30,7 @@ async function openSession(session: SessionFile): Promise<void> {
   if (!(await world.openSession(session))) return;
   // What differs from how it was saved matters more.
   world.notice ??= { text: words.now.sessionImported, kind: 'good' };
-  if ('result' in session) await (await import('./progress/certificate.ts')).verify(session);
+  if ('result' in session) await (await import('../progress/certificate.ts')).verify(session);
 }
 
 /** A manifest or a script that was dropped on the page. */
@@ -45,7 +45,7 @@ export async function textOf(file: File): Promise<string | undefined> {
     world.say(words.now.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`), 'bad');
     return undefined;
   }
-  const { savedText } = await import('../worker/saved.ts');
+  const { savedText } = await import('../../worker/saved.ts');
   const text = savedText(new Uint8Array(await file.arrayBuffer()));
   if (typeof text === 'string') return text;
   world.say(words.now.fileNoUnicode(text.line), 'bad');

@@ -5,8 +5,8 @@
 <script lang="ts">
   /** On a phone: chooses the part of the page that is shown. A dot marks a part with something new. */
   import { onMount } from 'svelte';
-  import { words } from './words/index.svelte.ts';
-  import { world } from './world.svelte.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let { tab = $bindable() }: { tab: Tab } = $props();
 

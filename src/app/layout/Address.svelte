@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Follows the address bar, sets the document's title, and loads the catalogue when it is asked for. */
-  import type { LessonModule } from '../worker/protocol.ts';
-  import { fetchLesson } from './lesson/fetch-lesson.ts';
-  import { closeCatalogue, followAddress, place } from './lesson/place.svelte.ts';
-  import { words } from './words/index.svelte.ts';
-  import { world } from './world.svelte.ts';
+  import type { LessonModule } from '../../worker/protocol.ts';
+  import { fetchLesson } from '../lesson/fetch-lesson.ts';
+  import { closeCatalogue, followAddress, place } from '../lesson/place.svelte.ts';
+  import { words } from '../words/index.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let open = $state.raw<LessonModule | undefined>();
   /** Following a link takes the focus away before the catalogue is there to remember it. */
@@ -37,7 +37,7 @@
 />
 
 {#if place.page !== undefined}
-  {#await import('./catalogue/Catalogue.svelte').catch(closeCatalogue) then loaded}
+  {#await import('../catalogue/Catalogue.svelte').catch(closeCatalogue) then loaded}
     {#if loaded}<loaded.default onclosed={restoreFocus} />{/if}
   {/await}
 {/if}
