@@ -292,7 +292,7 @@ describe('the stage keeps still', () => {
 
   it('a sentence says what one looks at, until something of one’s own is there', () => {
     const first = (computers: number) => (computers === 0 ? [] : [`${computers} computers`]);
-    const attention = { ...NOTHING, speech: { ...ENGLISH, first } };
+    const attention = { ...NOTHING, messages: { ...ENGLISH, first } };
     const said = (name: string) =>
       frameOf(moment(name), wide, attention).notes.filter(({ size }) => size !== undefined);
     expect(said('just-opened').map(({ text }) => text)).toEqual(['3 computers']);
@@ -315,7 +315,7 @@ describe('more Services than the sky has room for', () => {
     expect(note?.text).toBe(`+${all - count(folded)}`);
     for (const { box } of folded.services) expect(box.x + box.width).toBeLessThan(note!.at.x);
 
-    const attention = { ...NOTHING, unfolded: new Set(['floats']) };
+    const attention = { ...NOTHING, expanded: new Set(['floats']) };
     const open = frameOf({ ...update, services }, viewport, attention);
     expect(count(open)).toBe(all);
     for (const { box } of open.services) expect(box.x + box.width).toBeLessThan(open.bounds.width);

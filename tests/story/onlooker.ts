@@ -69,8 +69,8 @@ export class Onlooker {
       const view = { x: 0, y: 0, width, height };
       for (const words of [inEnglish, inChinese]) {
         const attention = {
-          unfolded: new Set<string>(),
-          speech: ENGLISH,
+          expanded: new Set<string>(),
+          messages: ENGLISH,
           overlay: createOverlay(words),
         };
         const frame = compose(model, { width, height, scale: 1, view }, attention);

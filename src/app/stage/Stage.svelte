@@ -51,7 +51,7 @@
 
   const CROWD = 60;
   const CROWD_FRAME_MS = 40;
-  let shelf: CardArea | undefined;
+  let cardArea: CardArea | undefined;
   let composedAt = 0;
   /** Real ms that drawing may take of one frame: style, layout and paint come on top. */
   const DRAW_MS = 5;
@@ -61,17 +61,17 @@
 
   /** Changes that alter the frame, told apart from those that only move the clock. */
   function signature(): string {
-    const { selected, hovered, focused, unfolded, version, resets } = world;
+    const { selected, hovered, focused, expanded, version, resets } = world;
     const shot = camera?.shot ?? { x: 0, y: 0, k: 1 };
     const isOpening = shot.k >= OPEN_SCALE * unitOf(width, height, letter);
     const lens = isOpening
       ? `${shot.k.toFixed(2)},${Math.round(shot.x / 40)},${Math.round(shot.y / 40)}`
       : '';
-    const looks = [selected, hovered, focused, ...unfolded, ...cued.keys].join();
+    const looks = [selected, hovered, focused, ...expanded, ...cued.keys].join();
     return `${words.language}|${version}|${resets}|${width}x${height}|${lens}|${looks}`;
   }
 
-  const speech = () => ({
+  const sceneMessages = () => ({
     off: words.now.stageOff,
     cut: words.now.cableCut,
     cordoned: words.now.stageCordoned,
@@ -98,14 +98,18 @@
     drawn = wanted;
     const { x, y, k } = camera?.shot ?? { x: 0, y: 0, k: 1 };
     const view = { x: -x / k, y: -y / k, width: width / k, height: height / k };
-    const { selected, hovered, focused, unfolded } = world;
+    const { selected, hovered, focused, expanded } = world;
     if (world.model.cards.size > 0) void fetchShelf();
     setup.fetchFor(world.model);
     const overlay = setup.now?.overlay();
-    const looks = { selected, hovered, focused, unfolded, speech: speech(), shelf, overlay };
+    const viewState = { selected, hovered, focused, expanded, cardArea, overlay, cued: cued.keys };
     const unit = unitOf(width, height, letter);
     const room = { width: width / unit, height: height / unit };
-    frame = compose(world.model, { ...room, scale: k / unit, view }, { ...looks, cued: cued.keys });
+    frame = compose(
+      world.model,
+      { ...room, scale: k / unit, view },
+      { ...viewState, messages: sceneMessages() },
+    );
     crowd = isCrowd;
     leaveWhatMoved(frame);
     isBehind = !picture.draw(frame, isPlaced ? DRAW_MS : Infinity);
@@ -121,8 +125,8 @@
   async function fetchShelf(): Promise<void> {
     if (isShelfAsked) return;
     isShelfAsked = true;
-    ({ cardArea: shelf } = await import('../../scene/shelf/card-area.ts'));
-    picture?.add(shelf.layer);
+    ({ cardArea } = await import('../../scene/shelf/card-area.ts'));
+    picture?.add(cardArea.layer);
     drawn = '';
   }
   let isShelfAsked = false;

@@ -61,7 +61,7 @@ class World {
   selected = $state<string | undefined>();
   hovered = $state<string | undefined>();
   focused = $state<string | undefined>();
-  unfolded = $state.raw<ReadonlySet<string>>(new Set());
+  expanded = $state.raw<ReadonlySet<string>>(new Set());
   breakpoints = $state.raw<readonly Breakpoint[]>([]);
   crash = $state.raw<CrashReport | undefined>();
   /** How many inputs the last recovery went on with. */
@@ -440,9 +440,9 @@ class World {
   }
 
   fold(what: string): void {
-    const next = new Set(this.unfolded);
+    const next = new Set(this.expanded);
     if (!next.delete(what)) next.add(what);
-    this.unfolded = next;
+    this.expanded = next;
   }
 
   say(text: string, kind: Notice['kind'], way?: Notice['way']): void {
