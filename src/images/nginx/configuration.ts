@@ -1,39 +1,39 @@
-/** What a configuration comes to: checked as nginx checks it, and its servers by port. */
+/** Validates a configuration as nginx does, and groups its servers by port. */
 import type { Files } from '../../host/index.ts';
-import { contextOf, isTable, type Known, knownDirectives } from './directives-data.ts';
-import { type Directive, readConfiguration, Refused } from './syntax.ts';
+import { contextOf, isTable, type DirectiveSpec, knownDirectives } from './directives-data.ts';
+import { type Directive, readConfiguration, NginxConfigError } from './syntax.ts';
 
-/** Directives of a block, and of those around it: the nearest that says something counts. */
-export interface Scope {
+/** A block's directives and its enclosing scope. The innermost scope that sets a directive wins. */
+export interface ConfigScope {
   readonly directives: readonly Directive[];
-  readonly outer?: Scope | undefined;
+  readonly outer?: ConfigScope | undefined;
 }
 
-export interface Server {
-  readonly scope: Scope;
+export interface VirtualServer {
+  readonly scope: ConfigScope;
   readonly names: readonly string[];
 }
 
-export interface Port {
+export interface ListenPort {
   readonly number: number;
   readonly isTls: boolean;
-  /** Its default server first. */
-  readonly servers: readonly Server[];
+  /** The port's servers, with the default server first. */
+  readonly servers: readonly VirtualServer[];
 }
 
 export interface Upstream {
   readonly servers: readonly { readonly host: string; readonly port: number }[];
 }
 
-export interface Configuration {
+export interface NginxConfig {
   readonly main: readonly Directive[];
-  readonly http: Scope;
-  readonly ports: readonly Port[];
+  readonly http: ConfigScope;
+  readonly ports: readonly ListenPort[];
   readonly upstreams: ReadonlyMap<string, Upstream>;
 }
 
-/** All of the nearest scope that has any. */
-export function nearest(scope: Scope | undefined, name: string): readonly Directive[] {
+/** Returns all directives with this name from the innermost scope that has any. */
+export function findDirectives(scope: ConfigScope | undefined, name: string): readonly Directive[] {
   for (let at = scope; at !== undefined; at = at.outer) {
     const found = at.directives.filter((directive) => directive.name === name);
     if (found.length > 0) return found;
@@ -41,21 +41,23 @@ export function nearest(scope: Scope | undefined, name: string): readonly Direct
   return [];
 }
 
-/** The words of the nearest. */
-export const setting = (scope: Scope | undefined, name: string): readonly string[] | undefined =>
-  nearest(scope, name).at(-1)?.args;
+/** Returns the arguments of the directive that is in effect. */
+export const directiveArgs = (
+  scope: ConfigScope | undefined,
+  name: string,
+): readonly string[] | undefined => findDirectives(scope, name).at(-1)?.args;
 
 export const blocksOf = (directives: readonly Directive[], name: string): readonly Directive[] =>
   directives.filter((directive) => directive.name === name && directive.block !== undefined);
 
-export function configurationOf(files: Files, path: string): Configuration | Refused {
+export function loadNginxConfig(files: Files, path: string): NginxConfig | NginxConfigError {
   const main = readConfiguration(files, path);
-  if (main instanceof Refused) return main;
-  const problem = problemIn(main, 'm') ?? sectionProblem(main);
-  if (problem !== undefined) return new Refused(problem);
-  const http: Scope = { directives: blocksOf(main, 'http')[0]?.block ?? [] };
+  if (main instanceof NginxConfigError) return main;
+  const problem = validateBlock(main, 'm') ?? sectionProblem(main);
+  if (problem !== undefined) return new NginxConfigError(problem);
+  const http: ConfigScope = { directives: blocksOf(main, 'http')[0]?.block ?? [] };
   const missing = missingCertificate(files, http);
-  if (missing !== undefined) return new Refused(missing);
+  if (missing !== undefined) return new NginxConfigError(missing);
   const upstreams = blocksOf(http.directives, 'upstream').map(
     ({ args, block = [] }) => [args[0] ?? '', upstreamOf(block)] as const,
   );
@@ -65,35 +67,36 @@ export function configurationOf(files: Files, path: string): Configuration | Ref
 const sectionProblem = (main: readonly Directive[]): string | undefined =>
   blocksOf(main, 'events').length === 0 ? 'no "events" section in configuration' : undefined;
 
-function problemIn(directives: readonly Directive[], context: string): string | undefined {
+function validateBlock(directives: readonly Directive[], context: string): string | undefined {
   for (const directive of directives) {
     const { name, block } = directive;
-    const problem = problemOf(directive, context);
-    if (problem !== undefined) return problem + directive.place;
+    const problem = validateDirective(directive, context);
+    if (problem !== undefined) return problem + directive.location;
     if (block === undefined || isTable(name)) continue;
-    const inner = problemIn(block, contextOf[name] ?? '');
+    const inner = validateBlock(block, contextOf[name] ?? '');
     if (inner !== undefined) return inner;
   }
   return undefined;
 }
 
-function problemOf({ name, args, block }: Directive, context: string): string | undefined {
+function validateDirective({ name, args, block }: Directive, context: string): string | undefined {
   const known = knownDirectives.get(name);
   if (known === undefined) return `unknown directive "${name}"`;
   const here = known.find(({ contexts }) => contexts.includes(context));
   if (here === undefined) return `"${name}" directive is not allowed here`;
   if (here.hasBlock && block === undefined) return `directive "${name}" has no opening "{"`;
   if (!here.hasBlock && block !== undefined) return `directive "${name}" is not terminated by ";"`;
-  if (!takes(here, args.length)) return `invalid number of arguments in "${name}" directive`;
+  if (!acceptsArgumentCount(here, args.length))
+    return `invalid number of arguments in "${name}" directive`;
   return undefined;
 }
 
-const takes = ({ words }: Known, count: number): boolean =>
+const acceptsArgumentCount = ({ argumentCounts: words }: DirectiveSpec, count: number): boolean =>
   words === '+' ? count > 0 : words.includes(String(count));
 
-function missingCertificate(files: Files, http: Scope): string | undefined {
+function missingCertificate(files: Files, http: ConfigScope): string | undefined {
   for (const { block = [] } of blocksOf(http.directives, 'server')) {
-    const path = setting({ directives: block, outer: http }, 'ssl_certificate')?.[0];
+    const path = directiveArgs({ directives: block, outer: http }, 'ssl_certificate')?.[0];
     if (path === undefined || files.read(path) !== undefined) continue;
     return (
       `cannot load certificate "${path}": BIO_new_file() failed (SSL: error:80000002:system library::` +
@@ -106,23 +109,23 @@ function missingCertificate(files: Files, http: Scope): string | undefined {
 const upstreamOf = (block: readonly Directive[]): Upstream => ({
   servers: block
     .filter(({ name, args }) => name === 'server' && !args.includes('down'))
-    .map(({ args }) => endpointOf(args[0] ?? '')),
+    .map(({ args }) => parseHostPort(args[0] ?? '')),
 });
 
-/** `app:8080`; without a port the scheme's own. */
-export function endpointOf(text: string, otherwise = 80): { host: string; port: number } {
+/** Parses `app:8080`. The port defaults to the scheme's. */
+export function parseHostPort(text: string, defaultPort = 80): { host: string; port: number } {
   const [host = '', port] = text.split(':');
-  return { host, port: port === undefined ? otherwise : Number(port) };
+  return { host, port: port === undefined ? defaultPort : Number(port) };
 }
 
 interface Listening {
   readonly port: number;
   readonly isTls: boolean;
   readonly isDefault: boolean;
-  readonly server: Server;
+  readonly server: VirtualServer;
 }
 
-function portsOf(http: Scope): Port[] {
+function portsOf(http: ConfigScope): ListenPort[] {
   const all = blocksOf(http.directives, 'server').flatMap(({ block = [] }) =>
     listeningOf(block, http),
   );
@@ -136,7 +139,7 @@ function portsOf(http: Scope): Port[] {
   });
 }
 
-function listeningOf(block: readonly Directive[], http: Scope): Listening[] {
+function listeningOf(block: readonly Directive[], http: ConfigScope): Listening[] {
   const names = block.filter(({ name }) => name === 'server_name').flatMap(({ args }) => args);
   const server = { scope: { directives: block, outer: http }, names };
   const listens = block.filter(({ name }) => name === 'listen').map(({ args }) => args);

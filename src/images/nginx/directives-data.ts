@@ -1,7 +1,7 @@
 /**
- * What nginx's modules know: a directive, where it may stand, how many words it takes.
- * m main, e events, h http, s server, l location, i `if`, u upstream, t types, p map, g geo, z stream.
- * `+`: at least one; `{`: it has a block.
+ * The directives of nginx's modules: name, allowed contexts and numbers of arguments. Contexts: m
+ * main, e events, h http, s server, l location, i `if`, u upstream, t types, p map, g geo, z
+ * stream. `+` means at least one argument, and `{` that the directive has a block.
  */
 const table = `
 user m 12|worker_processes m 1|worker_rlimit_nofile m 1|worker_shutdown_timeout m 1|pid m 1
@@ -54,16 +54,16 @@ ssl_client_certificate hs 1|ssl_verify_client hs 1|ssl_verify_depth hs 1|ssl_sta
 ssl_trusted_certificate hs 1|ssl_buffer_size hs 1|ssl_password_file hs 1|ssl_reject_handshake hs 1
 `;
 
-export interface Known {
+export interface DirectiveSpec {
   readonly contexts: string;
-  /** Counts of words, `+` for any but none. */
-  readonly words: string;
+  /** The allowed numbers of arguments, or `+` for one or more. */
+  readonly argumentCounts: string;
   readonly hasBlock: boolean;
 }
 
-/** By name; a name may mean two things. */
-export const knownDirectives: ReadonlyMap<string, readonly Known[]> = (() => {
-  const known = new Map<string, Known[]>();
+/** The directives by name. A name can have different meanings in different contexts. */
+export const knownDirectives: ReadonlyMap<string, readonly DirectiveSpec[]> = (() => {
+  const known = new Map<string, DirectiveSpec[]>();
   for (const line of table.trim().split(/[\n|]/)) {
     const [name = '', contexts = '', words = ''] = line.trim().split(' ');
     const one = { contexts, words: words.replace('{', ''), hasBlock: words.endsWith('{') };
@@ -72,7 +72,7 @@ export const knownDirectives: ReadonlyMap<string, readonly Known[]> = (() => {
   return known;
 })();
 
-/** What a block's directives stand in. */
+/** The context that each block directive opens. */
 export const contextOf: Readonly<Record<string, string>> = {
   events: 'e',
   http: 'h',
@@ -83,6 +83,6 @@ export const contextOf: Readonly<Record<string, string>> = {
   limit_except: 'l',
 };
 
-/** Blocks of pairs: their lines are no directives. */
+/** Whether a block holds key-value pairs instead of directives. */
 export const isTable = (name: string): boolean =>
   ['types', 'map', 'geo', 'split_clients'].includes(name);

@@ -1,4 +1,4 @@
-/** What the official image's entry point says it does. */
+/** The steps and log output of the official image's entry point. */
 import type { Process } from '../../host/index.ts';
 
 const site = '/etc/nginx/conf.d/default.conf';
@@ -21,7 +21,10 @@ export const packagedSite = `server {
 `;
 const withIpv6 = packagedSite.replace('80;\n', '80;\n    listen  [::]:80;\n');
 
-/** It makes the site listen on IPv6, too, where it may write its file and knows it. */
+/**
+ * Enables IPv6 in the default site, if it is writable and unmodified, and applies templates.
+ * Returns the log.
+ */
 export function entrypointLines(process: Process): string {
   return [
     '/docker-entrypoint.sh: /docker-entrypoint.d/ is not empty, will attempt to perform configuration',
@@ -48,7 +51,9 @@ function ipv6Lines({ files }: Process): readonly string[] {
   return [asked, `Enabled listen on IPv6 in ${site}`];
 }
 
-/** Templates become configuration; only variables that the environment has are filled in. */
+/**
+ * Renders templates into configuration files. Only defined environment variables are substituted.
+ */
 function templateLines({ files, env }: Process): readonly string[] {
   const from = env['NGINX_ENVSUBST_TEMPLATE_DIR'] ?? '/etc/nginx/templates';
   const to = env['NGINX_ENVSUBST_OUTPUT_DIR'] ?? '/etc/nginx/conf.d';
@@ -69,7 +74,10 @@ function templateLines({ files, env }: Process): readonly string[] {
 
 const script = (text: string): string => `#!/bin/sh\nset -e\n\n${text}\n`;
 
-/** What one finds of it in the image. The programs themselves do what these say. */
+/**
+ * The entry point's scripts, as files in the image. They are never run: the code above does their
+ * work.
+ */
 export const entrypointFiles: Readonly<Record<string, string>> = {
   '/docker-entrypoint.sh': script(
     'for f in /docker-entrypoint.d/*.sh; do\n    [ -x "$f" ] && "$f"\ndone\nexec "$@"',

@@ -1,10 +1,18 @@
-/** Which server and which location answer: src/http/ngx_http_core_module.c. */
+/** Selects the server and the location for a request: src/http/ngx_http_core_module.c. */
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { blocksOf, type Port, type Scope, type Server } from './configuration.ts';
+import {
+  blocksOf,
+  type ListenPort,
+  type ConfigScope,
+  type VirtualServer,
+} from './configuration.ts';
 import type { Directive } from './syntax.ts';
 
-/** By the Host header: the name itself, then one with a star, then a pattern; or the default. */
-export function serverFor(port: Port, host: string): Server {
+/**
+ * Selects by the Host header: an exact name, then a wildcard, then a regex, then the default
+ * server.
+ */
+export function serverFor(port: ListenPort, host: string): VirtualServer {
   const name = host.replace(/:\d+$/, '').toLowerCase();
   const by = (matches: (pattern: string) => boolean) =>
     port.servers.find(({ names }) => names.some(matches));
@@ -15,14 +23,14 @@ export function serverFor(port: Port, host: string): Server {
     by((pattern) => pattern.startsWith('*.') && name.endsWith(pattern.slice(1))) ??
     by((pattern) => pattern.endsWith('.*') && name.startsWith(pattern.slice(0, -1))) ??
     by((pattern) => pattern.startsWith('~') && linearRegExp(pattern.slice(1)).test(name)) ??
-    (port.servers[0] as Server)
+    (port.servers[0] as VirtualServer)
   );
 }
 
-export interface Location {
+export interface MatchedLocation {
   readonly directive: Directive;
-  readonly scope: Scope;
-  /** What a pattern's brackets caught. */
+  readonly scope: ConfigScope;
+  /** The capture groups of a regex location. */
   readonly captures: readonly string[];
 }
 
@@ -32,45 +40,47 @@ interface Candidate {
   readonly path: string;
 }
 
-const candidatesIn = (scope: Scope): Candidate[] =>
+const candidatesIn = (scope: ConfigScope): Candidate[] =>
   blocksOf(scope.directives, 'location').map((directive) => {
     const [first = '', second] = directive.args;
     return { directive, sign: second === undefined ? '' : first, path: second ?? first };
   });
 
-/** The location of a URI, the innermost of nested ones; undefined: the server's own. */
-export function locationFor(scope: Scope, uri: string): Location | undefined {
+/**
+ * Returns the innermost location that matches a URI, or undefined to use the server's directives.
+ */
+export function locationFor(scope: ConfigScope, uri: string): MatchedLocation | undefined {
   const all = candidatesIn(scope);
   const exact = all.find(({ sign, path }) => sign === '=' && path === uri);
-  if (exact !== undefined) return entered(exact, scope);
+  if (exact !== undefined) return toMatch(exact, scope);
   const prefix = all
     .filter(
       ({ sign, path }) =>
         (sign === '' || sign === '^~') && path.startsWith('/') && uri.startsWith(path),
     )
     .toSorted((a, b) => b.path.length - a.path.length)[0];
-  const best = prefix === undefined ? undefined : entered(prefix, scope);
+  const best = prefix === undefined ? undefined : toMatch(prefix, scope);
   const inner = best === undefined ? undefined : locationFor(best.scope, uri);
   if (inner !== undefined || prefix?.sign === '^~') return inner ?? best;
   for (const one of all) {
     if (!one.sign.startsWith('~')) continue;
     const found = linearRegExp(one.path, one.sign === '~*' ? 'i' : '').exec(uri);
-    if (found !== null) return entered(one, scope, found.slice(1));
+    if (found !== null) return toMatch(one, scope, found.slice(1));
   }
   return best;
 }
 
-/** `@name`, which other locations send requests to. */
-export function namedLocation(scope: Scope, name: string): Location | undefined {
+/** Finds a named location (`@name`), the target of internal redirects. */
+export function namedLocation(scope: ConfigScope, name: string): MatchedLocation | undefined {
   const found = candidatesIn(scope).find(({ path }) => path === name);
-  return found === undefined ? undefined : entered(found, scope);
+  return found === undefined ? undefined : toMatch(found, scope);
 }
 
-const entered = (
+const toMatch = (
   { directive }: Candidate,
-  outer: Scope,
+  outer: ConfigScope,
   captures: readonly string[] = [],
-): Location => ({
+): MatchedLocation => ({
   directive,
   scope: { directives: directive.block ?? [], outer },
   captures,

@@ -1,20 +1,20 @@
 /**
- * Where nginx's logs go. The image has linked its two files to the standard streams: a volume at
- * /var/log/nginx hides the links, and then they are files that a sidecar can follow.
+ * nginx's log files. The image links them to the standard streams. A volume at /var/log/nginx hides
+ * the links, and the logs are then files that a sidecar can follow.
  */
 import type { Process } from '../../host/index.ts';
-import { type Configuration, type Scope, setting } from './configuration.ts';
+import { type NginxConfig, type ConfigScope, directiveArgs } from './configuration.ts';
 import type { Directive } from './syntax.ts';
 
-export const usualAccessLog = '/var/log/nginx/access.log';
-const usualErrorLog = '/var/log/nginx/error.log';
+export const defaultAccessLog = '/var/log/nginx/access.log';
+const defaultErrorLog = '/var/log/nginx/error.log';
 
-/** As the image has them. */
-export const logLinks = { [usualAccessLog]: '/dev/stdout', [usualErrorLog]: '/dev/stderr' };
+/** The image's links from the log files to the standard streams. */
+export const logLinks = { [defaultAccessLog]: '/dev/stdout', [defaultErrorLog]: '/dev/stderr' };
 
-/** Adds to a log; the error number where it cannot be opened. */
+/** Appends to a log. Returns the error code if it cannot be opened. */
 export function writeLog(process: Process, path: string, text: string): string | undefined {
-  // What is not a path is a name of the image's own, or a server elsewhere.
+  // A target that is not an absolute path is a built-in name or a remote server.
   const at = path.startsWith('/') ? process.files.follow(path) : path;
   if (/^(stderr|\/dev\/stderr|\/proc\/\w+\/fd\/2|logs\/error.log)$/.test(at))
     process.printError(text);
@@ -23,11 +23,12 @@ export function writeLog(process: Process, path: string, text: string): string |
   return undefined;
 }
 
-/** The error log of the nearest block that names one, or the master's. */
-export const errorLogOf = ({ main }: Pick<Configuration, 'main'>, scope?: Scope): string =>
-  (setting(scope, 'error_log') ?? setting({ directives: main }, 'error_log'))?.[0] ?? usualErrorLog;
+/** Returns the error log of the innermost block that sets one, or else the main one. */
+export const errorLogOf = ({ main }: Pick<NginxConfig, 'main'>, scope?: ConfigScope): string =>
+  (directiveArgs(scope, 'error_log') ?? directiveArgs({ directives: main }, 'error_log'))?.[0] ??
+  defaultErrorLog;
 
-/** All logs that directives name, however deep. */
+/** Returns the paths of all logs that the directives name, at any depth. */
 export const logsIn = (directives: readonly Directive[]): readonly string[] =>
   directives.flatMap(({ name, args: [path = ''], block = [] }) =>
     /^(access|error)_log$/.test(name) && !path.includes('$') ? [path] : logsIn(block),

@@ -1,5 +1,5 @@
-/** The image's mime.types, as far as people have such files. */
-const endings: Readonly<Record<string, string>> = {
+/** The image's mime.types, limited to common file types. */
+const extensions: Readonly<Record<string, string>> = {
   'text/html': 'html htm shtml',
   'text/css': 'css',
   'text/xml': 'xml',
@@ -23,7 +23,7 @@ const endings: Readonly<Record<string, string>> = {
 
 export const mimeTypes = `
 types {
-${Object.entries(endings)
+${Object.entries(extensions)
   .map(([type, names]) => `    ${type.padEnd(45)} ${names};`)
   .join('\n')}
 }

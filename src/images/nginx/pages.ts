@@ -1,11 +1,11 @@
-/** nginx's own pages and heads. */
+/** nginx's built-in pages and response headers. */
 import { type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { httpTime } from '../log-times.ts';
-import { nearest } from './configuration.ts';
-import { filled, type Visit } from './visit.ts';
+import { findDirectives } from './configuration.ts';
+import { expandNginxVariables, type NginxRequest } from './request.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 
-/** Where its phrases are not those of the RFC. */
+/** The reason phrases that differ from the RFC's. */
 const phrases: Readonly<Record<number, string>> = {
   302: 'Moved Temporarily',
   405: 'Not Allowed',
@@ -13,12 +13,12 @@ const phrases: Readonly<Record<number, string>> = {
   503: 'Service Temporarily Unavailable',
   504: 'Gateway Time-out',
 };
-/** What its pages call them. */
+/** The page titles that differ from the reason phrase. */
 const titles: Readonly<Record<number, string>> = { 302: 'Found', 401: 'Authorization Required' };
 
-/** With the fields that nginx adds, in its order. */
-export function answered(
-  visit: Visit,
+/** Builds a response with the headers that nginx adds, in nginx's order. */
+export function buildResponse(
+  visit: NginxRequest,
   status: number,
   body: string,
   type: string,
@@ -27,45 +27,45 @@ export function answered(
   const { process, request, version } = visit;
   const { reason } = httpResponse(status, '');
   const { 'Last-Modified': modified, Location, ...rest } = more;
-  const isBare = status === 204 || status === 304;
+  const hasNoBody = status === 204 || status === 304;
   return {
     type: 'http-response',
     status,
     reason: phrases[status] ?? reason,
     headers: {
-      Server: setTokens(visit) ? `nginx/${version}` : 'nginx',
+      Server: showsVersion(visit) ? `nginx/${version}` : 'nginx',
       Date: httpTime(process.site.clock),
-      ...(isBare ? {} : { 'Content-Type': type, 'Content-Length': String(byteLength(body)) }),
+      ...(hasNoBody ? {} : { 'Content-Type': type, 'Content-Length': String(byteLength(body)) }),
       ...(modified === undefined ? {} : { 'Last-Modified': modified }),
       ...(Location === undefined ? {} : { Location }),
       Connection: 'keep-alive',
       ...rest,
       ...addedHeaders(visit, status),
     },
-    body: request.method === 'HEAD' || isBare ? '' : body,
+    body: request.method === 'HEAD' || hasNoBody ? '' : body,
   };
 }
 
-const setTokens = ({ scope }: Visit): boolean =>
-  nearest(scope, 'server_tokens').at(-1)?.args[0] !== 'off';
+const showsVersion = ({ scope }: NginxRequest): boolean =>
+  findDirectives(scope, 'server_tokens').at(-1)?.args[0] !== 'off';
 
 const successes = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308]);
 
-/** `add_header`, which is for good answers unless it says `always`. */
-export function addedHeaders(visit: Visit, status: number): Record<string, string> {
-  const added = nearest(visit.scope, 'add_header')
+/** Returns the `add_header` headers. Error responses get only those marked `always`. */
+export function addedHeaders(visit: NginxRequest, status: number): Record<string, string> {
+  const added = findDirectives(visit.scope, 'add_header')
     .filter(({ args }) => successes.has(status) || args[2] === 'always')
-    .map(({ args: [name = '', value = ''] }) => [name, filled(visit, value)] as const)
+    .map(({ args: [name = '', value = ''] }) => [name, expandNginxVariables(visit, value)] as const)
     .filter(([, value]) => value !== '');
   return Object.fromEntries(added);
 }
 
-/** What it tells a client that speaks no TLS where TLS is spoken. */
-export const plainAtTls = 'The plain HTTP request was sent to HTTPS port';
+/** The error for a plain HTTP request to a TLS port. */
+export const httpToHttpsError = 'The plain HTTP request was sent to HTTPS port';
 
-/** The page of a status, as plain as it is. */
-export function plainPage(
-  visit: Visit,
+/** Returns nginx's default page for a status. */
+export function defaultStatusPage(
+  visit: NginxRequest,
   status: number,
   more: Readonly<Record<string, string>> = {},
   note?: string,
@@ -73,7 +73,7 @@ export function plainPage(
   const { version } = visit;
   const { reason } = httpResponse(status, '');
   const title = `${status} ${titles[status] ?? phrases[status] ?? reason}`;
-  // Older than 1.15: the page has a colour.
+  // Before 1.15 the page sets a background colour.
   const body = /^1\.([0-9]|1[0-4])\./.test(version) ? '<body bgcolor="white">' : '<body>';
   const text = [
     '<html>',
@@ -81,10 +81,10 @@ export function plainPage(
     body,
     `<center><h1>${title}</h1></center>`,
     ...(note === undefined ? [] : [`<center>${note}</center>`]),
-    `<hr><center>${setTokens(visit) ? `nginx/${version}` : 'nginx'}</center>`,
+    `<hr><center>${showsVersion(visit) ? `nginx/${version}` : 'nginx'}</center>`,
     '</body>',
     '</html>',
     '',
   ].join('\r\n');
-  return answered(visit, status, text, 'text/html', more);
+  return buildResponse(visit, status, text, 'text/html', more);
 }

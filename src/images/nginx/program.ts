@@ -9,54 +9,63 @@ import {
 } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import { slashTime } from '../log-times.ts';
-import { type Configuration, configurationOf, setting } from './configuration.ts';
+import { type NginxConfig, loadNginxConfig, directiveArgs } from './configuration.ts';
 import { entrypointLines } from './entry-point.ts';
-import { hostsOf, type Peers } from './proxy.ts';
-import { Server } from './server.ts';
-import { Refused } from './syntax.ts';
+import { upstreamHostsOf, type ProxyRuntime } from './proxy.ts';
+import { NginxListener } from './server.ts';
+import { NginxConfigError } from './syntax.ts';
 import { errorLogOf, writeLog } from './log-files.ts';
-import { changeUser, complainOf, makePaths, openLogs, writePid } from './start-up.ts';
+import { changeUser, logStartupError, makePaths, openLogs, writePid } from './start-up.ts';
 
 const configurationPath = '/etc/nginx/nginx.conf';
 
-/** Nobody needs more, and a mistyped number may ask for any. */
-const mostWorkers = 64;
+/** Limits the worker processes, because a mistyped number could request any amount. */
+const maxWorkers = 64;
 
-/** @param version `1.25.5`. @param isChatty whether the image's entry point tells what it does. */
-export const nginxProgram = (version: string, isChatty: boolean): Program => ({
+/**
+ * @param version such as `1.25.5`.
+ * @param logsNotices whether the image logs at level `notice`.
+ */
+export const nginxProgram = (version: string, logsNotices: boolean): Program => ({
   name: 'nginx',
   start: (process) => {
     const { args } = process;
-    introduce(process);
+    runEntrypointScripts(process);
     if (args.includes('-v') || args.includes('-V')) {
       process.printError(`nginx version: nginx/${version}\n`);
       process.end(0);
       return {};
     }
     const path = args.includes('-c') ? (args[args.indexOf('-c') + 1] ?? '') : configurationPath;
-    const configuration = configurationOf(process.files, path);
-    if (args.includes('-t') || args.includes('-T')) return test(process, path, configuration);
-    if (configuration instanceof Refused) return refuse(process, configuration.message);
-    if (args.includes('-s')) return signalNginx(process, isChatty);
-    return new Master(process, version, isChatty, path).start(configuration);
+    const configuration = loadNginxConfig(process.files, path);
+    if (args.includes('-t') || args.includes('-T'))
+      return testConfiguration(process, path, configuration);
+    if (configuration instanceof NginxConfigError)
+      return failToStart(process, configuration.message);
+    if (args.includes('-s')) return signalNginx(process, logsNotices);
+    return new Master(process, version, logsNotices, path).start(configuration);
   },
 });
 
-/** The official image's entry point: tells what it sets up, then becomes nginx. */
+/** The official image's entry point: logs its set-up, then execs nginx. */
 export const nginxEntrypoint = (version: string): Program => ({
   ...nginxProgram(version, true),
   becomes: (args) => (/^nginx(-debug)?$/.test(args[1] ?? 'nginx') ? undefined : args.slice(1)),
 });
 
-/** The entry point's own words, when that is what was started. */
-function introduce(process: Process): void {
+/** Prints the entry point's log, if the process was started through it. */
+function runEntrypointScripts(process: Process): void {
   if (process.args[0]?.endsWith('/docker-entrypoint.sh')) process.print(entrypointLines(process));
 }
 
-function test(process: Process, path: string, configuration: Configuration | Refused): Daemon {
+function testConfiguration(
+  process: Process,
+  path: string,
+  configuration: NginxConfig | NginxConfigError,
+): Daemon {
   const file = `nginx: configuration file ${path} test`;
-  if (configuration instanceof Refused) {
-    complainOf(process, 'emerg', configuration.message);
+  if (configuration instanceof NginxConfigError) {
+    logStartupError(process, 'emerg', configuration.message);
     process.printError(`${file} failed\n`);
     process.end(1);
     return {};
@@ -76,7 +85,7 @@ const signals: Readonly<Record<string, Signal>> = {
 };
 
 /** `nginx -s quit` sends a signal to the master of the same container. */
-function signalNginx(process: Process, isChatty: boolean): Daemon {
+function signalNginx(process: Process, logsNotices: boolean): Daemon {
   const { args, machine, pidNamespace, visiblePid } = process;
   const signal = signals[args[args.indexOf('-s') + 1] ?? ''];
   const master = [...machine.processes.values()].find(
@@ -89,9 +98,9 @@ function signalNginx(process: Process, isChatty: boolean): Daemon {
   if (signal === undefined) {
     process.printError(`nginx: invalid option: "-s ${args[args.indexOf('-s') + 1] ?? ''}"\n`);
   } else if (master === undefined) {
-    complainOf(process, 'error', 'invalid PID number "" in "/run/nginx.pid"');
+    logStartupError(process, 'error', 'invalid PID number "" in "/run/nginx.pid"');
   } else {
-    if (isChatty)
+    if (logsNotices)
       process.printError(notices(process.site.clock, ['signal process started'], visiblePid));
     master.kill(signal);
   }
@@ -99,53 +108,53 @@ function signalNginx(process: Process, isChatty: boolean): Daemon {
   return {};
 }
 
-function refuse(process: Process, text: string): Daemon {
-  complainOf(process, 'emerg', text);
+function failToStart(process: Process, text: string): Daemon {
+  logStartupError(process, 'emerg', text);
   process.end(1);
   return {};
 }
 
 type MasterEvent = { readonly call: number };
 
-class Master implements Peers {
+class Master implements ProxyRuntime {
   private readonly process: Process;
   private readonly version: string;
-  private readonly isChatty: boolean;
+  private readonly logsNotices: boolean;
   private readonly path: string;
   private readonly workers: Process[] = [];
-  /** What the container sees of them. */
+  /** The workers' PIDs inside the container. */
   private pids: readonly number[] = [];
   private readonly addresses = new Map<string, string>();
   private readonly turns = new Map<string, number>();
-  private readonly calls = new Map<number, () => void>();
+  private readonly timers = new Map<number, () => void>();
   private lastCall = 0;
   private errorLog = 'stderr';
-  private server: Server | undefined;
+  private server: NginxListener | undefined;
 
-  constructor(process: Process, version: string, isChatty: boolean, path: string) {
+  constructor(process: Process, version: string, logsNotices: boolean, path: string) {
     this.process = process;
     this.version = version;
-    this.isChatty = isChatty;
+    this.logsNotices = logsNotices;
     this.path = path;
   }
 
-  start(configuration: Configuration): Daemon {
+  start(configuration: NginxConfig): Daemon {
     const { process } = this;
     const failure = makePaths(process, configuration) ?? openLogs(process, configuration);
-    if (failure !== undefined) return refuse(process, failure);
-    this.withAddresses(configuration, (problem) => {
+    if (failure !== undefined) return failToStart(process, failure);
+    this.resolveUpstreams(configuration, (problem) => {
       if (problem === undefined) this.serve(configuration);
-      else refuse(process, problem);
+      else failToStart(process, problem);
     });
     return {
-      receive: ({ call }: MasterEvent) => this.called(call),
+      receive: ({ call }: MasterEvent) => this.runTimer(call),
       signal: (signal) => this.signal(signal),
     };
   }
 
-  /** Looks its upstreams up, once: it will not start without. */
-  private withAddresses(configuration: Configuration, go: (problem?: string) => void): void {
-    const hosts = hostsOf(configuration);
+  /** Resolves the upstream host names once. nginx does not start if one fails. */
+  private resolveUpstreams(configuration: NginxConfig, go: (problem?: string) => void): void {
+    const hosts = upstreamHostsOf(configuration);
     if (hosts.length === 0) return go();
     const { addresses } = this;
     const resolving: Program = {
@@ -160,7 +169,7 @@ class Master implements Peers {
           addresses.set(host, ip);
         }
         go();
-        // From now on it is a worker like the others.
+        // From here on this process is an ordinary worker.
         return (yield* take(new Inbox<number>())) ?? 0;
       },
     };
@@ -179,24 +188,24 @@ class Master implements Peers {
     });
   }
 
-  private serve(configuration: Configuration): void {
+  private serve(configuration: NginxConfig): void {
     const { process } = this;
-    this.server = new Server(process, this.version, configuration, this);
-    const taken = this.server.use(configuration);
+    this.server = new NginxListener(process, this.version, configuration, this);
+    const taken = this.server.applyConfiguration(configuration);
     if (taken !== undefined) {
-      refuse(process, `bind() to 0.0.0.0:${taken} failed (98: Address already in use)`);
+      failToStart(process, `bind() to 0.0.0.0:${taken} failed (98: Address already in use)`);
       return;
     }
     const failure = writePid(process, configuration);
-    if (failure !== undefined) return void refuse(process, failure);
+    if (failure !== undefined) return void failToStart(process, failure);
     this.errorLog = errorLogOf(configuration);
-    // A first process that goes to the background takes its container with it.
-    if (!this.staysInFront(configuration)) return process.end(0);
-    // What `ps` shows of it from now on.
+    // If PID 1 daemonizes, the container exits.
+    if (!this.isDaemonOff(configuration)) return process.end(0);
+    // Set the process title that `ps` shows.
     const words = process.args.filter((word) => !word.endsWith('/docker-entrypoint.sh'));
     (process as { args: readonly string[] }).args = [`nginx: master process ${words.join(' ')}`];
-    this.employ(configuration);
-    this.note(
+    this.startWorkers(configuration);
+    this.logNotice(
       'using the "epoll" event method',
       `nginx/${this.version}`,
       'built by gcc 12.2.0 (Debian 12.2.0-14) ',
@@ -206,11 +215,11 @@ class Master implements Peers {
       ...this.pids.map((pid) => `start worker process ${pid}`),
     );
     const refused = changeUser(process, configuration);
-    if (refused !== undefined) this.loseWorkers(refused);
+    if (refused !== undefined) this.killWorkers(refused);
   }
 
-  /** The master lives on, and its ports take connections that nobody answers. */
-  private loseWorkers(problem: string): void {
+  /** Ends the workers. The master keeps running and accepts connections that get no response. */
+  private killWorkers(problem: string): void {
     const { process } = this;
     const time = slashTime(process.site.clock);
     for (const pid of this.pids) {
@@ -224,24 +233,25 @@ class Master implements Peers {
     if (this.server !== undefined) this.server.hasWorkers = false;
   }
 
-  /** Starts as many workers as there shall be. */
-  private employ(configuration: Configuration): void {
-    const count = Math.min(this.workerCount(configuration) || 1, mostWorkers);
+  /** Starts the configured number of workers. */
+  private startWorkers(configuration: NginxConfig): void {
+    const count = Math.min(this.workerCount(configuration) || 1, maxWorkers);
     while (this.workers.length < count)
       this.workers.push(this.spawn({ name: 'nginx', start: () => ({}) }));
     this.pids = this.workers.map((worker) => worker.pidFor(this.process));
   }
 
-  private workerCount({ main }: Configuration): number {
-    const said = setting({ directives: main }, 'worker_processes')?.[0] ?? '1';
-    return said === 'auto' ? this.process.machine.description.cpus : Number(said);
+  private workerCount({ main }: NginxConfig): number {
+    const configured = directiveArgs({ directives: main }, 'worker_processes')?.[0] ?? '1';
+    return configured === 'auto' ? this.process.machine.description.cpus : Number(configured);
   }
 
-  private staysInFront({ main }: Configuration): boolean {
+  private isDaemonOff({ main }: NginxConfig): boolean {
     const { args } = this.process;
     const given = args.includes('-g') ? (args[args.indexOf('-g') + 1] ?? '') : '';
     return (
-      /\bdaemon\s+off\s*;/.test(given) || setting({ directives: main }, 'daemon')?.[0] === 'off'
+      /\bdaemon\s+off\s*;/.test(given) ||
+      directiveArgs({ directives: main }, 'daemon')?.[0] === 'off'
     );
   }
 
@@ -252,57 +262,57 @@ class Master implements Peers {
     }
     const isGraceful = signal === 'SIGQUIT';
     if (!isGraceful && signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
-    this.note(
+    this.logNotice(
       `signal ${isGraceful ? 3 : 15} (${signal}) received, ${isGraceful ? 'shutting down' : 'exiting'}`,
     );
-    this.noteEnds(isGraceful);
-    this.note('exit');
+    this.logWorkerExits(isGraceful);
+    this.logNotice('exit');
     for (const worker of this.workers) worker.end(0);
     this.process.end(0);
     return true;
   }
 
-  private noteEnds(isGraceful: boolean): void {
+  private logWorkerExits(isGraceful: boolean): void {
     const last = [...(isGraceful ? ['gracefully shutting down'] : []), 'exiting', 'exit'];
-    for (const pid of this.pids) this.noteOf(pid, ...last);
+    for (const pid of this.pids) this.logNoticeFor(pid, ...last);
     for (const pid of this.pids) {
-      this.note(
+      this.logNotice(
         `signal 17 (SIGCHLD) received from ${pid}`,
         `worker process ${pid} exited with code 0`,
       );
     }
   }
 
-  /** A configuration that is refused leaves the old one in force. */
+  /** Reloads the configuration. If the new one is invalid, the old one stays in effect. */
   private reload(): void {
-    this.note('signal 1 (SIGHUP) received, reconfiguring', 'reconfiguring');
-    const configuration = configurationOf(this.process.files, this.path);
+    this.logNotice('signal 1 (SIGHUP) received, reconfiguring', 'reconfiguring');
+    const configuration = loadNginxConfig(this.process.files, this.path);
     const problem = (text: string) =>
       void writeLog(
         this.process,
         this.errorLog,
         `${slashTime(this.process.site.clock)} [emerg] 1#1: ${text}\n`,
       );
-    if (configuration instanceof Refused) return problem(configuration.message);
+    if (configuration instanceof NginxConfigError) return problem(configuration.message);
     const old = this.workers.splice(0);
     const { pids } = this;
-    this.withAddresses(configuration, (text) => {
+    this.resolveUpstreams(configuration, (text) => {
       if (text !== undefined) {
         this.workers.push(...old);
         return problem(text);
       }
       openLogs(this.process, configuration);
       this.errorLog = errorLogOf(configuration);
-      this.server?.use(configuration);
-      this.employ(configuration);
+      this.server?.applyConfiguration(configuration);
+      this.startWorkers(configuration);
       const next = this.pids;
-      this.note(
+      this.logNotice(
         'using the "epoll" event method',
         'start worker processes',
         ...next.map((pid) => `start worker process ${pid}`),
       );
       this.pids = pids;
-      this.noteEnds(true);
+      this.logWorkerExits(true);
       this.pids = next;
       for (const worker of old) worker.end(0);
     });
@@ -316,33 +326,33 @@ class Master implements Peers {
         : this.addresses.get(host);
   }
 
-  turnOf(upstream: string): number {
+  nextIndex(upstream: string): number {
     const turn = this.turns.get(upstream) ?? 0;
     this.turns.set(upstream, turn + 1);
     return turn;
   }
 
-  later(ms: number, call: () => void): () => void {
+  setTimer(ms: number, call: () => void): () => void {
     const id = (this.lastCall += 1);
-    this.calls.set(id, call);
+    this.timers.set(id, call);
     const ticket = this.process.after(ms, { call: id } satisfies MasterEvent);
     return () => {
-      if (this.calls.delete(id)) this.process.cancel(ticket);
+      if (this.timers.delete(id)) this.process.cancel(ticket);
     };
   }
 
-  private called(id: number): void {
-    const call = this.calls.get(id);
-    this.calls.delete(id);
+  private runTimer(id: number): void {
+    const call = this.timers.get(id);
+    this.timers.delete(id);
     call?.();
   }
 
-  private note(...texts: readonly string[]): void {
-    this.noteOf(1, ...texts);
+  private logNotice(...texts: readonly string[]): void {
+    this.logNoticeFor(1, ...texts);
   }
 
-  private noteOf(pid: number, ...texts: readonly string[]): void {
-    if (this.isChatty)
+  private logNoticeFor(pid: number, ...texts: readonly string[]): void {
+    if (this.logsNotices)
       writeLog(this.process, this.errorLog, notices(this.process.site.clock, texts, pid));
   }
 }

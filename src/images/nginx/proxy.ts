@@ -1,35 +1,41 @@
 /** `proxy_pass`: src/http/modules/ngx_http_proxy_module.c and the upstream module. Plain HTTP only. */
 import { type HttpRequest, type HttpResponse, isHttpResponse } from '../../host/net/http.ts';
 import type { CloseReason, Connection, Endpoint } from '../../host/socket.ts';
-import { type Configuration, endpointOf, nearest, setting } from './configuration.ts';
-import { addedHeaders, answered, plainPage } from './pages.ts';
-import { complain, filled, type Visit } from './visit.ts';
+import { type NginxConfig, parseHostPort, findDirectives, directiveArgs } from './configuration.ts';
+import { addedHeaders, buildResponse, defaultStatusPage } from './pages.ts';
+import { logRequestError, expandNginxVariables, type NginxRequest } from './request.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 
-/** The world as a worker sees it: addresses of names, turns of upstreams, and a clock. */
-export interface Peers {
+/**
+ * The services that proxying needs from the master: resolved addresses, round robin, and timers.
+ */
+export interface ProxyRuntime {
   addressOf(host: string): string | undefined;
-  /** Counts up, for whose turn it is. */
-  turnOf(upstream: string): number;
-  /** Calls back when so much time has passed; returns what stops it. */
-  later(ms: number, call: () => void): () => void;
+  /** Returns the next value of an upstream's round-robin counter. */
+  nextIndex(upstream: string): number;
+  /** Calls back after `ms`. Returns a function that cancels the timer. */
+  setTimer(ms: number, call: () => void): () => void;
 }
 
 const target = /^https?:\/\/([^/:]+(?::\d+)?)(\/.*)?$/;
 
-/** The hosts that must have an address before nginx starts. */
-export function hostsOf({ http, upstreams }: Configuration): { host: string; place: string }[] {
+/** Returns the host names that must resolve before nginx starts. */
+export function upstreamHostsOf({
+  http,
+  upstreams,
+}: NginxConfig): { host: string; place: string }[] {
   const found: { host: string; place: string }[] = [];
-  const walk = (directives: Configuration['main']) => {
+  const walk = (directives: NginxConfig['main']) => {
     for (const {
       name,
       args: [first = ''],
       block,
-      place,
+      location: place,
     } of directives) {
       if (name === 'upstream') {
-        for (const { name: inner, args, place: at } of block ?? [])
-          if (inner === 'server') found.push({ host: endpointOf(args[0] ?? '').host, place: at });
+        for (const { name: inner, args, location: at } of block ?? [])
+          if (inner === 'server')
+            found.push({ host: parseHostPort(args[0] ?? '').host, place: at });
       } else if (block !== undefined) walk(block);
       const host =
         name === 'proxy_pass' && !first.includes('$')
@@ -42,38 +48,40 @@ export function hostsOf({ http, upstreams }: Configuration): { host: string; pla
   return found;
 }
 
-/** Asks the upstream's servers, one after the other, until one answers. */
-export function passOn(
-  visit: Visit,
+/** Proxies a request to the upstream's servers in turn, until one responds. */
+export function proxyPass(
+  visit: NginxRequest,
   to: string,
-  { upstreams }: Configuration,
-  peers: Peers,
+  { upstreams }: NginxConfig,
+  peers: ProxyRuntime,
   done: (response: HttpResponse) => void,
 ): void {
-  const [, authority = '', path] = target.exec(filled(visit, to)) ?? [];
-  const servers = upstreams.get(authority)?.servers ?? [endpointOf(authority)];
+  const [, authority = '', path] = target.exec(expandNginxVariables(visit, to)) ?? [];
+  const servers = upstreams.get(authority)?.servers ?? [parseHostPort(authority)];
   const request = requestFor(visit, authority, path);
-  const first = peers.turnOf(authority);
+  const first = peers.nextIndex(authority);
   const attempt = (round: number, status: number): void => {
-    if (round >= servers.length) return done(plainPage(visit, status));
+    if (round >= servers.length) return done(defaultStatusPage(visit, status));
     const { host, port } = servers[(first + round) % servers.length] as {
       host: string;
       port: number;
     };
     const ip = peers.addressOf(host);
     if (ip === undefined) {
-      complain(visit, `no resolver defined to resolve ${host}`);
+      logRequestError(visit, `no resolver defined to resolve ${host}`);
       return attempt(round + 1, 502);
     }
     visit.upstream = `http://${ip}:${port}${request.path}`;
-    ask(visit, { ip, port }, request, peers, (response, failure) =>
-      response === undefined ? attempt(round + 1, failure) : done(taken(visit, response)),
+    sendUpstream(visit, { ip, port }, request, peers, (response, failure) =>
+      response === undefined
+        ? attempt(round + 1, failure)
+        : done(toClientResponse(visit, response)),
     );
   };
   attempt(0, 502);
 }
 
-function requestFor(visit: Visit, authority: string, path: string | undefined): HttpRequest {
+function requestFor(visit: NginxRequest, authority: string, path: string | undefined): HttpRequest {
   const { request, uri, args, prefix, scope } = visit;
   const query = args === '' ? '' : `?${args}`;
   const headers: Record<string, string> = {
@@ -83,8 +91,8 @@ function requestFor(visit: Visit, authority: string, path: string | undefined): 
   };
   for (const {
     args: [name = '', value = ''],
-  } of nearest(scope, 'proxy_set_header')) {
-    const text = filled(visit, value.replaceAll('$proxy_host', authority));
+  } of findDirectives(scope, 'proxy_set_header')) {
+    const text = expandNginxVariables(visit, value.replaceAll('$proxy_host', authority));
     if (text === '') delete headers[name.toLowerCase()];
     else headers[name.toLowerCase()] = text;
   }
@@ -93,9 +101,9 @@ function requestFor(visit: Visit, authority: string, path: string | undefined): 
   return { ...request, headers, path: rest + query };
 }
 
-const milliseconds = (visit: Visit, name: string): number => {
+const milliseconds = (visit: NginxRequest, name: string): number => {
   const [, count = '60', unit = 's'] =
-    /^(\d+)(ms|s|m)?$/.exec(setting(visit.scope, name)?.[0] ?? '60s') ?? [];
+    /^(\d+)(ms|s|m)?$/.exec(directiveArgs(visit.scope, name)?.[0] ?? '60s') ?? [];
   return Number(count) * ({ ms: 1, s: 1000, m: 60_000 }[unit] ?? 1000);
 };
 
@@ -108,21 +116,21 @@ const failures: Readonly<Partial<Record<CloseReason, string>>> = {
     'recv() failed (104: Connection reset by peer) while reading response header from upstream',
 };
 
-function ask(
-  visit: Visit,
+function sendUpstream(
+  visit: NginxRequest,
   remote: Endpoint,
   request: HttpRequest,
-  peers: Peers,
+  peers: ProxyRuntime,
   done: (response: HttpResponse | undefined, status: number) => void,
 ): void {
   const { process } = visit;
   let isOver = false;
-  const begun = process.site.now;
+  const startedAt = process.site.now;
   const end = (response: HttpResponse | undefined, problem = '', status = 502) => {
     if (isOver) return;
     isOver = true;
     stop();
-    if (response === undefined) complain(visit, problem);
+    if (response === undefined) logRequestError(visit, problem);
     done(response, status);
   };
   const connection: Connection = process.net.connect(
@@ -137,7 +145,7 @@ function ask(
           visit.variables.set('upstream_response_length', String(byteLength(payload.body)));
           visit.variables.set(
             'upstream_response_time',
-            ((process.site.now - begun) / 1000).toFixed(3),
+            ((process.site.now - startedAt) / 1000).toFixed(3),
           );
           end(payload);
         } else
@@ -150,7 +158,7 @@ function ask(
     },
     { timeoutMs: milliseconds(visit, 'proxy_connect_timeout') },
   );
-  const stop = peers.later(milliseconds(visit, 'proxy_read_timeout'), () => {
+  const stop = peers.setTimer(milliseconds(visit, 'proxy_read_timeout'), () => {
     connection.close();
     end(
       undefined,
@@ -160,9 +168,9 @@ function ask(
   });
 }
 
-/** The upstream's answer with nginx's own fields in place of its. */
-function taken(visit: Visit, response: HttpResponse): HttpResponse {
-  const own = answered(
+/** Returns the upstream's response with nginx's own headers replacing the upstream's. */
+function toClientResponse(visit: NginxRequest, response: HttpResponse): HttpResponse {
+  const own = buildResponse(
     visit,
     response.status,
     response.body,

@@ -1,4 +1,4 @@
-/** The sockets of a running nginx, and what its workers do with what comes in. */
+/** The listening sockets of a running nginx, and the handling of incoming requests. */
 import type { Connection, Listener, Process } from '../../host/index.ts';
 import {
   type HttpRequest,
@@ -7,32 +7,35 @@ import {
   isHttpRequest,
 } from '../../host/net/http.ts';
 import type { ApiRequest, ClientMessage } from '../../k8s/client/wire.ts';
-import type { Configuration, Port } from './configuration.ts';
+import type { NginxConfig, ListenPort } from './configuration.ts';
 import { serverFor } from './locate.ts';
 import { logAccess } from './logging.ts';
-import { plainAtTls, plainPage } from './pages.ts';
-import { passOn, type Peers } from './proxy.ts';
-import { errorPage, replyTo } from './reply.ts';
-import type { Visit } from './visit.ts';
+import { httpToHttpsError, defaultStatusPage } from './pages.ts';
+import { proxyPass, type ProxyRuntime } from './proxy.ts';
+import { errorPage, processRequest } from './request-phases.ts';
+import type { NginxRequest } from './request.ts';
 
-export class Server {
+export class NginxListener {
   hasWorkers = true;
-  private configuration: Configuration;
+  private configuration: NginxConfig;
   private readonly process: Process;
   private readonly version: string;
-  private readonly peers: Peers;
+  private readonly peers: ProxyRuntime;
   private readonly listeners = new Map<number, Listener>();
   private connections = 0;
 
-  constructor(process: Process, version: string, configuration: Configuration, peers: Peers) {
+  constructor(process: Process, version: string, configuration: NginxConfig, peers: ProxyRuntime) {
     this.process = process;
     this.version = version;
     this.configuration = configuration;
     this.peers = peers;
   }
 
-  /** Opens what is not open yet and closes what is no longer wanted. The port that is taken, if one is. */
-  use(configuration: Configuration): number | undefined {
+  /**
+   * Applies a configuration: opens new ports and closes unused ones. Returns a port that is in use,
+   * if any.
+   */
+  applyConfiguration(configuration: NginxConfig): number | undefined {
     this.configuration = configuration;
     const wanted = new Set(configuration.ports.map(({ number }) => number));
     for (const [port, listener] of this.listeners) {
@@ -59,28 +62,29 @@ export class Server {
   private received(payload: unknown, connection: Connection, at: number, number: number): void {
     const port = this.configuration.ports.find((one) => one.number === at);
     if (port === undefined || !this.hasWorkers) return;
-    const secret = secretRequest(payload);
-    const request = secret?.request ?? (isHttpRequest(payload) ? payload : undefined);
+    const tls = fromTlsRequest(payload);
+    const request = tls?.request ?? (isHttpRequest(payload) ? payload : undefined);
     if (request === undefined) return;
-    const visit = this.visit(request, connection, port, number);
+    const visit = this.createRequest(request, connection, port, number);
     const send = (response: HttpResponse) => {
       logAccess(visit, response);
       connection.send(
-        secret === undefined || !port.isTls ? response : secretAnswer(secret.id, response),
+        tls === undefined || !port.isTls ? response : toTlsResponse(tls.id, response),
         `${response.status} ${response.reason}`,
       );
     };
-    // What is no TLS at a port for it, and what is at one that has none.
-    if (port.isTls && secret === undefined) return send(plainPage(visit, 400, {}, plainAtTls));
-    if (!port.isTls && secret !== undefined) return send(plainPage(visit, 400));
-    this.answer(visit, send);
+    // Reject plain HTTP on a TLS port, and TLS on a plain port.
+    if (port.isTls && tls === undefined)
+      return send(defaultStatusPage(visit, 400, {}, httpToHttpsError));
+    if (!port.isTls && tls !== undefined) return send(defaultStatusPage(visit, 400));
+    this.handleRequest(visit, send);
   }
 
-  private answer(visit: Visit, send: (response: HttpResponse) => void): void {
-    const reply = replyTo(visit);
+  private handleRequest(visit: NginxRequest, send: (response: HttpResponse) => void): void {
+    const reply = processRequest(visit);
     if (reply === undefined) return visit.connection.close();
     if (reply.type === 'http-response') return send(reply);
-    passOn(visit, reply.to, this.configuration, this.peers, (response) => {
+    proxyPass(visit, reply.to, this.configuration, this.peers, (response) => {
       const page =
         response.headers['Server'] === undefined || response.status < 500
           ? response
@@ -89,7 +93,12 @@ export class Server {
     });
   }
 
-  private visit(request: HttpRequest, connection: Connection, port: Port, number: number): Visit {
+  private createRequest(
+    request: HttpRequest,
+    connection: Connection,
+    port: ListenPort,
+    number: number,
+  ): NginxRequest {
     const { process, version } = this;
     const server = serverFor(port, request.headers['host'] ?? '');
     const [path = '/', args = ''] = request.path.split(/\?(.*)/s);
@@ -102,7 +111,7 @@ export class Server {
       server,
       version,
       number,
-      begun: process.site.now,
+      startedAt: process.site.now,
       uri: unescaped(path),
       args,
       scope: server.scope,
@@ -123,8 +132,8 @@ function unescaped(path: string): string {
   }
 }
 
-/** HTTPS is spoken in the messages of the API's clients. */
-function secretRequest(payload: unknown): { id: number; request: HttpRequest } | undefined {
+/** Converts an HTTPS request, which is simulated with the API client's messages. */
+function fromTlsRequest(payload: unknown): { id: number; request: HttpRequest } | undefined {
   const message = payload as ClientMessage;
   if (message.type !== 'request') return undefined;
   const { method, path, query = {}, headers = {}, body } = message.request;
@@ -140,7 +149,7 @@ function queryText(query: NonNullable<ApiRequest['query']>): string {
   return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }
 
-const secretAnswer = (id: number, { status, headers, body }: HttpResponse) => ({
+const toTlsResponse = (id: number, { status, headers, body }: HttpResponse) => ({
   type: 'response',
   id,
   response: { status, headers, body },

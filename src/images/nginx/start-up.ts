@@ -1,10 +1,13 @@
-/** What nginx's master needs to be allowed before it serves. Each step gives its complaint, if it has one. */
+/**
+ * The privileged steps of nginx's master before it serves. Each returns an error message if it
+ * fails.
+ */
 import { isCapable, parentOf, type Process } from '../../host/index.ts';
 import { slashTime } from '../log-times.ts';
-import { type Configuration, setting } from './configuration.ts';
+import { type NginxConfig, directiveArgs } from './configuration.ts';
 import { logsIn, writeLog } from './log-files.ts';
 
-const numbers: Readonly<Record<string, string>> = {
+const errnoTexts: Readonly<Record<string, string>> = {
   EPERM: '1: Operation not permitted',
   ENOENT: '2: No such file or directory',
   EACCES: '13: Permission denied',
@@ -12,14 +15,14 @@ const numbers: Readonly<Record<string, string>> = {
   EROFS: '30: Read-only file system',
 };
 
-/** Of the image's user `nginx`, whose the workers are. */
+/** The UID of the image's `nginx` user, which the workers run as. */
 const workerId = 101;
 
 const failed = (call: string, error: string | undefined): string | undefined =>
-  numbers[error ?? ''] && `${call} failed (${numbers[error ?? '']})`;
+  errnoTexts[error ?? ''] && `${call} failed (${errnoTexts[error ?? '']})`;
 
-/** In the words of its log; and on the console, for it has no log yet. */
-export function complainOf(process: Process, level: string, text: string): void {
+/** Prints an error to stderr in both log and console format, because the log is not open yet. */
+export function logStartupError(process: Process, level: string, text: string): void {
   const { clock } = process.site;
   const pid = process.visiblePid;
   process.printError(
@@ -27,25 +30,25 @@ export function complainOf(process: Process, level: string, text: string): void 
   );
 }
 
-/** Whether the workers are to be somebody else than the master. */
-const changesUser = ({ identity }: Process, { main }: Configuration): boolean =>
-  identity.uid === 0 && setting({ directives: main }, 'user')?.[0] !== 'root';
+/** Whether the workers run as a different user from the master. */
+const changesUser = ({ identity }: Process, { main }: NginxConfig): boolean =>
+  identity.uid === 0 && directiveArgs({ directives: main }, 'user')?.[0] !== 'root';
 
-/** Makes the directories that it keeps bodies in, and gives them to the workers. */
-export function makePaths(process: Process, configuration: Configuration): string | undefined {
+/** Creates the temporary directories and makes the workers their owner. */
+export function makePaths(process: Process, configuration: NginxConfig): string | undefined {
   const { identity, files } = process;
   const user = configuration.main.find(({ name }) => name === 'user');
   if (identity.uid !== 0 && user !== undefined) {
-    complainOf(
+    logStartupError(
       process,
       'warn',
       'the "user" directive makes sense only if the master process runs with super-user ' +
-        `privileges, ignored${user.place}`,
+        `privileges, ignored${user.location}`,
     );
   }
   for (const kind of ['client', 'proxy', 'fastcgi', 'uwsgi', 'scgi']) {
     const name = kind === 'client' ? 'client_body_temp_path' : `${kind}_temp_path`;
-    const path = setting(configuration.http, name)?.[0] ?? `/var/cache/nginx/${kind}_temp`;
+    const path = directiveArgs(configuration.http, name)?.[0] ?? `/var/cache/nginx/${kind}_temp`;
     const problem = failed(`mkdir() "${path}"`, files.makeDirectory(path));
     if (problem !== undefined) return problem;
     if (changesUser(process, configuration) && !isCapable(identity, 'CHOWN'))
@@ -54,8 +57,8 @@ export function makePaths(process: Process, configuration: Configuration): strin
   return undefined;
 }
 
-/** Makes the files of its logs, though nothing is in them yet. */
-export function openLogs(process: Process, { main }: Configuration): string | undefined {
+/** Creates the log files. */
+export function openLogs(process: Process, { main }: NginxConfig): string | undefined {
   for (const path of logsIn(main)) {
     const problem = failed(`open() "${path}"`, writeLog(process, path, ''));
     if (problem !== undefined) return problem;
@@ -63,17 +66,17 @@ export function openLogs(process: Process, { main }: Configuration): string | un
   return undefined;
 }
 
-/** Writes its PID where `nginx -s` looks for it. */
-export function writePid({ files }: Process, { main }: Configuration): string | undefined {
-  const path = setting({ directives: main }, 'pid')?.[0] ?? '/run/nginx.pid';
+/** Writes the PID file, which `nginx -s` reads. */
+export function writePid({ files }: Process, { main }: NginxConfig): string | undefined {
+  const path = directiveArgs({ directives: main }, 'pid')?.[0] ?? '/run/nginx.pid';
   return failed(
     `open() "${path}"`,
     files.makeDirectory(parentOf(path)) ?? files.write(path, '1\n'),
   );
 }
 
-/** What each worker does first. */
-export function changeUser(process: Process, configuration: Configuration): string | undefined {
+/** Checks that the workers can switch to their user, which each does first. */
+export function changeUser(process: Process, configuration: NginxConfig): string | undefined {
   if (!changesUser(process, configuration)) return undefined;
   const missing = ['SETGID', 'SETUID'].find((name) => !isCapable(process.identity, name));
   return missing && failed(`${missing.toLowerCase()}(${workerId})`, 'EPERM');

@@ -1,13 +1,13 @@
-/** nginx's configuration as text: src/core/ngx_conf_file.c. Complaints are in its words. */
+/** Parses nginx's configuration files, with nginx's error messages: src/core/ngx_conf_file.c. */
 import type { Files } from '../../host/index.ts';
 
-/** `proxy_pass http://app;`, or one with a block. */
+/** A directive, such as `proxy_pass http://app;`, which may have a block. */
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
   readonly block?: readonly Directive[];
-  /** ` in /etc/nginx/nginx.conf:12`, for complaints. */
-  readonly place: string;
+  /** The location for error messages, such as ` in /etc/nginx/nginx.conf:12`. */
+  readonly location: string;
 }
 
 interface Token {
@@ -16,8 +16,8 @@ interface Token {
   readonly line: number;
 }
 
-/** What a configuration is refused for. */
-export class Refused {
+/** An error in a configuration. It is returned, not thrown. */
+export class NginxConfigError {
   readonly message: string;
   constructor(message: string) {
     this.message = message;
@@ -27,31 +27,28 @@ export class Refused {
 const prefix = '/etc/nginx';
 const absolute = (path: string): string => (path.startsWith('/') ? path : `${prefix}/${path}`);
 
-type Reading = readonly Directive[] | Refused;
+type ParseResult = readonly Directive[] | NginxConfigError;
 
-/**
- * Files that include nothing, by path and text: a thousand containers have the same ones. A pure
- * memory: it changes no answer.
- */
-const known = new Map<string, Reading>();
-const knownMax = 200;
+/** Caches files without `include` by path and text, because many containers have the same ones. */
+const cache = new Map<string, ParseResult>();
+const cacheMax = 200;
 
-/** The directives of a file, those of the files that it includes in their place. */
-export function readConfiguration(files: Files, path: string, from = ''): Reading {
+/** Parses a file into directives, with includes expanded in place. */
+export function readConfiguration(files: Files, path: string, from = ''): ParseResult {
   const text = files.read(path);
   if (text === undefined) {
-    return new Refused(`open() "${path}" failed (2: No such file or directory)${from}`);
+    return new NginxConfigError(`open() "${path}" failed (2: No such file or directory)${from}`);
   }
-  const read = (): Reading => new Reader(files, path, tokensOf(text)).block(false);
+  const read = (): ParseResult => new ConfigParser(files, path, tokensOf(text)).block(false);
   if (text.includes('include')) return read();
   const key = `${path}\n${text}`;
-  const kept = known.get(key) ?? read();
-  if (known.size >= knownMax) known.clear();
-  known.set(key, kept);
-  return kept;
+  const cached = cache.get(key) ?? read();
+  if (cache.size >= cacheMax) cache.clear();
+  cache.set(key, cached);
+  return cached;
 }
 
-class Reader {
+class ConfigParser {
   private readonly files: Files;
   private readonly path: string;
   private readonly tokens: readonly Token[];
@@ -64,44 +61,46 @@ class Reader {
   }
 
   /** Directives up to the end of the block, or of the file. */
-  block(isInner: boolean): readonly Directive[] | Refused {
+  block(isInner: boolean): readonly Directive[] | NginxConfigError {
     const found: Directive[] = [];
     for (;;) {
       const first = this.take();
       if (first.kind === 'end') {
-        return isInner ? this.refuse('unexpected end of file, expecting "}"', first) : found;
+        return isInner ? this.error('unexpected end of file, expecting "}"', first) : found;
       }
-      if (first.kind === '}') return isInner ? found : this.refuse('unexpected "}"', first);
-      if (first.kind !== 'word') return this.refuse(`unexpected "${first.text}"`, first);
+      if (first.kind === '}') return isInner ? found : this.error('unexpected "}"', first);
+      if (first.kind !== 'word') return this.error(`unexpected "${first.text}"`, first);
       const next = this.directive(first);
-      if (next instanceof Refused) return next;
+      if (next instanceof NginxConfigError) return next;
       found.push(...next);
     }
   }
 
-  private directive(first: Token): readonly Directive[] | Refused {
+  private directive(first: Token): readonly Directive[] | NginxConfigError {
     const args: string[] = [];
     for (;;) {
       const token = this.take();
-      const place = this.placeOf(token);
+      const place = this.locationOf(token);
       if (token.kind === 'word') args.push(token.text);
       else if (token.kind === ';') {
         if (first.text === 'include') return this.include(args[0] ?? '', place);
-        return [{ name: first.text, args, place }];
+        return [{ name: first.text, args, location: place }];
       } else if (token.kind === '{') {
         const block = this.block(true);
-        return block instanceof Refused ? block : [{ name: first.text, args, block, place }];
-      } else if (token.kind === '}') return this.refuse('unexpected "}"', token);
-      else return this.refuse('unexpected end of file, expecting ";" or "}"', token);
+        return block instanceof NginxConfigError
+          ? block
+          : [{ name: first.text, args, block, location: place }];
+      } else if (token.kind === '}') return this.error('unexpected "}"', token);
+      else return this.error('unexpected end of file, expecting ";" or "}"', token);
     }
   }
 
-  private include(name: string, place: string): readonly Directive[] | Refused {
+  private include(name: string, place: string): readonly Directive[] | NginxConfigError {
     const path = absolute(name);
     const found: Directive[] = [];
     for (const one of /[*?[]/.test(path) ? this.matching(path) : [path]) {
       const directives = readConfiguration(this.files, one, place);
-      if (directives instanceof Refused) return directives;
+      if (directives instanceof NginxConfigError) return directives;
       found.push(...directives);
     }
     return found;
@@ -123,16 +122,16 @@ class Reader {
     return token;
   }
 
-  private refuse(what: string, token: Token): Refused {
-    return new Refused(what + this.placeOf(token));
+  private error(what: string, token: Token): NginxConfigError {
+    return new NginxConfigError(what + this.locationOf(token));
   }
 
-  private placeOf({ line }: Token): string {
+  private locationOf({ line }: Token): string {
     return ` in ${this.path}:${line}`;
   }
 }
 
-/** A file name's pattern, as `include` takes it. */
+/** Compiles a glob pattern of `include`. */
 const globPattern = (pattern: string): RegExp =>
   new RegExp(
     `^(?!\\.)${pattern
@@ -148,17 +147,17 @@ function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   let line = 1;
   for (const [whole, sign, double, single, word] of text.matchAll(mark)) {
-    // A quoted text counts as its last line.
+    // A multi-line string gets the number of its last line.
     line += whole.split('\n').length - 1;
     if (sign !== undefined) tokens.push({ kind: sign as ';', text: sign, line });
-    const said = double ?? single ?? word;
-    if (said !== undefined) tokens.push({ kind: 'word', text: unescaped(said), line });
+    const value = double ?? single ?? word;
+    if (value !== undefined) tokens.push({ kind: 'word', text: unescaped(value), line });
   }
   return [...tokens, { kind: 'end', text: '', line }];
 }
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
 
-/** Other backslashes stay: a regular expression needs them. */
+/** Other backslashes are kept, because regular expressions need them. */
 const unescaped = (text: string): string =>
   text.replaceAll(/\\(["'\\ntr])/g, (_, letter: string) => escapes[letter] ?? letter);

@@ -1,4 +1,4 @@
-/** One request on its way through nginx, and what its variables say. */
+/** The state of one request in nginx, and its variables. */
 import type { Connection, Process } from '../../host/index.ts';
 import type { HttpRequest, HttpResponse } from '../../host/net/http.ts';
 import { formatTime } from '../../kernel/calendar.ts';
@@ -6,41 +6,41 @@ import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { commonLogTime, slashTime } from '../log-times.ts';
 import {
   blocksOf,
-  type Configuration,
-  type Port,
-  type Scope,
-  type Server,
+  type NginxConfig,
+  type ListenPort,
+  type ConfigScope,
+  type VirtualServer,
 } from './configuration.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { errorLogOf, writeLog } from './log-files.ts';
 
-export interface Visit {
+export interface NginxRequest {
   readonly process: Process;
   /** The directives outside of all blocks. */
-  readonly main: Configuration['main'];
+  readonly main: NginxConfig['main'];
   readonly request: HttpRequest;
   readonly connection: Connection;
-  readonly port: Port;
-  readonly server: Server;
+  readonly port: ListenPort;
+  readonly server: VirtualServer;
   readonly version: string;
-  /** The connection's number, as the error log has it. */
+  /** The connection's number, as shown in the error log. */
   readonly number: number;
-  readonly begun: number;
-  /** What rewriting changes. */
+  readonly startedAt: number;
+  /** The fields that rewriting changes. */
   uri: string;
   args: string;
-  scope: Scope;
-  /** What the location begins with. */
+  scope: ConfigScope;
+  /** The prefix of the matched location. */
   prefix: string;
-  /** The file that was asked for. */
+  /** The path of the requested file. */
   file: string;
   readonly variables: Map<string, string>;
   upstream: string;
   redirects: number;
 }
 
-/** A line of the error log about a request. */
-export function complain(visit: Visit, text: string): void {
+/** Writes an error about a request to the error log. */
+export function logRequestError(visit: NginxRequest, text: string): void {
   const { process, request, connection, server, number, upstream } = visit;
   const to = upstream === '' ? '' : `upstream: "${upstream}", `;
   writeLog(
@@ -52,11 +52,11 @@ export function complain(visit: Visit, text: string): void {
   );
 }
 
-/** The host that was asked for, without its port. */
-export const hostOf = ({ request, server }: Visit): string =>
+/** Returns the requested host, without its port. */
+export const hostOf = ({ request, server }: NginxRequest): string =>
   (request.headers['host'] ?? server.names[0] ?? '').replace(/:\d+$/, '').toLowerCase();
 
-const known: Readonly<Record<string, (visit: Visit) => string>> = {
+const builtInVariables: Readonly<Record<string, (visit: NginxRequest) => string>> = {
   host: hostOf,
   http_host: ({ request }) => request.headers['host'] ?? '',
   uri: ({ uri }) => uri,
@@ -69,7 +69,7 @@ const known: Readonly<Record<string, (visit: Visit) => string>> = {
   request_method: ({ request }) => request.method,
   request_body: ({ request }) => request.body,
   request_filename: ({ file }) => file,
-  request_time: ({ process, begun }) => ((process.site.now - begun) / 1000).toFixed(3),
+  request_time: ({ process, startedAt: begun }) => ((process.site.now - begun) / 1000).toFixed(3),
   scheme: ({ port }) => (port.isTls ? 'https' : 'http'),
   https: ({ port }) => (port.isTls ? 'on' : ''),
   server_protocol: () => 'HTTP/1.1',
@@ -108,30 +108,30 @@ const known: Readonly<Record<string, (visit: Visit) => string>> = {
   pipe: () => '.',
 };
 
-/** The value of a variable; undefined where nobody knows it. */
-export function variable(visit: Visit, name: string): string | undefined {
+/** Returns the value of a variable, or undefined if it is unknown. */
+export function variableValue(visit: NginxRequest, name: string): string | undefined {
   const set = visit.variables.get(name);
   if (set !== undefined) return set;
-  if (name.startsWith('http_') && known[name] === undefined) {
+  if (name.startsWith('http_') && builtInVariables[name] === undefined) {
     return visit.request.headers[name.slice(5).replaceAll('_', '-')] ?? '';
   }
   if (name.startsWith('arg_')) return argument(visit.args, name.slice(4));
-  return known[name]?.(visit) ?? mapped(visit, name);
+  return builtInVariables[name]?.(visit) ?? mapped(visit, name);
 }
 
 /** `map $source $name { value result; }` */
-function mapped(visit: Visit, name: string): string | undefined {
+function mapped(visit: NginxRequest, name: string): string | undefined {
   const maps = blocksOf(visit.server.scope.outer?.directives ?? [], 'map');
   const map = maps.find(({ args }) => args[1] === `$${name}`);
   if (map === undefined) return undefined;
-  const value = filled(visit, map.args[0] ?? '');
+  const value = expandNginxVariables(visit, map.args[0] ?? '');
   const row = map.block?.find(({ name: key }) =>
     key.startsWith('~')
       ? linearRegExp(key.replace(/^~\*?/, ''), key[1] === '*' ? 'i' : '').test(value)
       : key !== 'default' && key.toLowerCase() === value.toLowerCase(),
   );
   const found = row ?? map.block?.find(({ name: key }) => key === 'default');
-  return filled(visit, found?.args[0] ?? '');
+  return expandNginxVariables(visit, found?.args[0] ?? '');
 }
 
 function argument(args: string, name: string): string {
@@ -139,15 +139,19 @@ function argument(args: string, name: string): string {
   return pair?.slice(name.length + 1) ?? '';
 }
 
-/** A text with its variables filled in. */
-export const filled = (visit: Visit, text: string): string =>
+/** Replaces the variables in a text with their values. */
+export const expandNginxVariables = (visit: NginxRequest, text: string): string =>
   text.replaceAll(
     /\$(?:\{(\w+)\}|(\w+))/g,
-    (_, braced?: string, bare?: string) => variable(visit, braced ?? bare ?? '') ?? '',
+    (_, braced?: string, bare?: string) => variableValue(visit, braced ?? bare ?? '') ?? '',
   );
 
-/** What only the answer tells, for the access log. */
-export function rememberAnswer(visit: Visit, response: HttpResponse, bytes: number): void {
+/** Sets the variables that depend on the response, for the access log. */
+export function setResponseVariables(
+  visit: NginxRequest,
+  response: HttpResponse,
+  bytes: number,
+): void {
   visit.variables.set('status', String(response.status));
   visit.variables.set('body_bytes_sent', String(bytes));
   visit.variables.set('bytes_sent', String(bytes + 238));
