@@ -1,6 +1,5 @@
 import type { MachineDescription } from '../host/index.ts';
 import { kubernetesReleases, kubernetesVersion } from '../k8s/client/index.ts';
-import { defaultWorld, type WorldDefinition, suggestWorldNames, worldByName } from './index.ts';
 
 /** A world before anything has happened: its machines, and what kubeadm has left on their disks. */
 export interface WorldDefinition {

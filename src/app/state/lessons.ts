@@ -1,16 +1,16 @@
 /** The lessons of the page: the list comes with it, each lesson when it is opened. */
 import type { Course, LessonModule, Solutions } from '../../worker/protocol.ts';
 
-const files = import.meta.glob<Course>('../../lessons/courses/*.yaml', {
+const files = import.meta.glob<Course>('../../../lessons/courses/*.yaml', {
   eager: true,
   import: 'default',
 });
 const modules = import.meta.glob<LessonModule>(
-  ['../../lessons/*/lesson.yaml', '../../lessons/broken/*.yaml', '!**/shared.yaml'],
+  ['../../../lessons/*/lesson.yaml', '../../../lessons/broken/*.yaml', '!**/shared.yaml'],
   { import: 'default' },
 );
 const solutions = import.meta.glob<Solutions>(
-  ['../../lessons/*/lesson.yaml', '../../lessons/broken/*.yaml', '!**/shared.yaml'],
+  ['../../../lessons/*/lesson.yaml', '../../../lessons/broken/*.yaml', '!**/shared.yaml'],
   { query: '?solutions', import: 'default' },
 );
 
