@@ -4,7 +4,7 @@
  */
 import { type Document, YAMLParseError } from 'yaml';
 import { readYaml, YamlError } from '../lib/yaml/index.ts';
-import { documentsOf } from '../programs/kubectl/manifest/documents.ts';
+import { splitDocuments } from '../programs/kubectl/manifest/documents.ts';
 
 /** Replaces the documents' parse errors with kubectl's error for the text, if any. */
 export function useKubectlErrors(text: string, documents: readonly Document[]): void {
@@ -28,7 +28,7 @@ const isRepeatedKey = ({ code }: Document['errors'][number]): boolean => code ==
 function firstProblemIn(text: string): { words: string; line: number } | undefined {
   let first = 0;
   try {
-    for (const document of documentsOf(text)) {
+    for (const document of splitDocuments(text)) {
       readYaml(document);
       first += document.split('\n').length;
     }

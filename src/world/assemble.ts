@@ -31,7 +31,7 @@ import { apk } from '../shell/commands/packages/apk.ts';
 import { rpmTools } from '../shell/commands/packages/machine/dnf.ts';
 import { packageTools } from '../shell/commands/packages/machine/tools.ts';
 import { sshd } from '../shell/commands/net/sshd.ts';
-import { kubectl } from '../programs/kubectl/late.ts';
+import { kubectl } from '../programs/kubectl/lazy.ts';
 import { shell } from '../shell/shell.ts';
 import { type Answer, ApiPort } from './inputs/api-port.ts';
 import { controlPlaneImages, isPreloaded } from './control-plane-images.ts';

@@ -1,7 +1,7 @@
 /**
- * `kubectl __complete`: what may come next on a command line, a candidate a line, and after them
- * how the shell shall take them. Completion scripts ask it.
- * Follows spf13/cobra completions.go and kubectl pkg/util/completion/completion.go.
+ * `kubectl __complete`, which completion scripts call. It prints one candidate per line, then a
+ * directive for the shell. Follows spf13/cobra completions.go and kubectl
+ * pkg/util/completion/completion.go.
  */
 import type { Process } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -15,7 +15,7 @@ import { globalFlags } from './help/flags.gen.ts';
 import { loadConfig } from './kubeconfig.ts';
 import { findCommand } from './find-command.ts';
 
-/** How the shell shall take the candidates, as cobra numbers it. */
+/** cobra's ShellCompDirective values. */
 const directive = { plain: 0, noSpace: 2, noFiles: 4, byEnding: 8 } as const;
 const names: Readonly<Record<number, string>> = {
   0: 'ShellCompDirectiveDefault',
@@ -25,22 +25,22 @@ const names: Readonly<Record<number, string>> = {
 };
 
 export interface Candidates {
-  /** A tab and a description may follow. */
+  /** The candidates. Each may be followed by a tab and a description. */
   readonly words: readonly string[];
   readonly directive: number;
 }
 
-const nothing: Candidates = { words: [], directive: directive.plain };
+const noCandidates: Candidates = { words: [], directive: directive.plain };
 const listed = (words: readonly string[]): Candidates => ({ words, directive: directive.noFiles });
 
-/** Answers for a command line without its first word; the last word is the one begun. */
+/** Prints the completions for the arguments after `kubectl`. The last one is being typed. */
 export function* complete(
   process: Process,
   words: readonly string[],
   fetchUrl: FetchUrl,
   isBare: boolean,
 ): Coroutine<number> {
-  const found = yield* candidates(process, words, fetchUrl);
+  const found = yield* completionCandidates(process, words, fetchUrl);
   for (const word of found.words) {
     const [line = ''] = word.split('\n');
     process.print(`${isBare ? line.split('\t')[0] : line}\n`);
@@ -50,8 +50,8 @@ export function* complete(
   return 0;
 }
 
-/** @param sourceOf says where the names of objects come from. */
-export function* candidates(
+/** @param sourceOf creates the source of object names. */
+export function* completionCandidates(
   process: Process,
   words: readonly string[],
   fetchUrl: FetchUrl,
@@ -64,7 +64,7 @@ export function* candidates(
     found = findCommand(before);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    return nothing;
+    return noCandidates;
   }
   const { command, path, rest } = found;
   const table: FlagTable = { ...globalFlags, ...command?.help.flags };
@@ -75,10 +75,10 @@ export function* candidates(
     parsed = parseFlags(typed, table, path);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    return nothing;
+    return noCandidates;
   }
   const context = new Context(process, parsed.flags as never, fetchUrl);
-  const ask: Asking = {
+  const request: CompletionRequest = {
     context,
     source: sourceOf(context),
     command,
@@ -88,10 +88,10 @@ export function* candidates(
     changed: parsed.flags.changed,
   };
   try {
-    if (open !== undefined) return yield* flagValues(ask, open.name);
-    return begun.startsWith('-') ? flagNames(ask) : yield* wordsFor(ask);
+    if (open !== undefined) return yield* flagValues(request, open.name);
+    return begun.startsWith('-') ? flagNames(request) : yield* wordsFor(request);
   } catch (error) {
-    // Without a server there is nothing to offer.
+    // Without a server there are no candidates.
     if (!(error instanceof CommandError)) throw error;
     return listed([]);
   } finally {
@@ -99,15 +99,15 @@ export function* candidates(
   }
 }
 
-/** Whether the shell completes names of files: it is asked to, or nothing else was found. */
+/** Whether the shell should complete file names: by directive, or for lack of candidates. */
 export const wantsFile = ({ words, directive: taken }: Candidates): boolean =>
   taken === directive.byEnding || (taken === directive.plain && words.length === 0);
 
-interface Asking {
+interface CompletionRequest {
   readonly context: Context;
   readonly source: NameSource;
   readonly command: Command | undefined;
-  /** Without `kubectl`. */
+  /** The command path without `kubectl`. */
   readonly path: string;
   readonly args: readonly string[];
   readonly begun: string;
@@ -130,7 +130,7 @@ function openFlag(table: FlagTable, rest: readonly string[], begun: string) {
   return { name, begun: equals?.[2] ?? begun, isOwnWord: equals === null };
 }
 
-const starting = (begun: string, words: readonly string[]): readonly string[] =>
+const withPrefix = (begun: string, words: readonly string[]): readonly string[] =>
   words.filter((word) => word.startsWith(begun));
 
 export const outputFormats: readonly string[] = (
@@ -138,20 +138,23 @@ export const outputFormats: readonly string[] = (
   'jsonpath-as-json jsonpath-file custom-columns custom-columns-file wide'
 ).split(' ');
 
-/** What only some sources know beside a real kubectl. */
-function moreFor({ source, path, args, begun }: Asking, flag?: string): Candidates {
+/** Returns extra candidates that only some sources have, beyond those of the real kubectl. */
+function extraCandidates(
+  { source, path, args, begun }: CompletionRequest,
+  flag?: string,
+): Candidates {
   const words = source.more?.({ path, args, ...(flag === undefined ? {} : { flag }) });
-  return words === undefined ? nothing : listed(starting(begun, words));
+  return words === undefined ? noCandidates : listed(withPrefix(begun, words));
 }
 
-function* flagValues(ask: Asking, name: string): Coroutine<Candidates> {
-  const { context, source, path, begun } = ask;
+function* flagValues(request: CompletionRequest, name: string): Coroutine<Candidates> {
+  const { context, source, path, begun } = request;
   const { contexts, clusters, users } = loadConfig(context.process, context.flags.kubeconfig);
   const known = (list: readonly { readonly name: string }[]) =>
-    listed(starting(begun, list.map((one) => one.name).sort()));
+    listed(withPrefix(begun, list.map((one) => one.name).sort()));
   switch (name) {
     case 'namespace':
-      return listed(starting(begun, yield* source.names('namespaces')));
+      return listed(withPrefix(begun, yield* source.names('namespaces')));
     case 'context':
       return known(contexts);
     case 'cluster':
@@ -161,13 +164,15 @@ function* flagValues(ask: Asking, name: string): Coroutine<Candidates> {
     case 'filename':
       return { words: ['json', 'yaml', 'yml'], directive: directive.byEnding };
     case 'output':
-      return path === 'get' ? listed(starting(begun, outputFormats)) : moreFor(ask, name);
+      return path === 'get'
+        ? listed(withPrefix(begun, outputFormats))
+        : extraCandidates(request, name);
     default:
-      return moreFor(ask, name);
+      return extraCandidates(request, name);
   }
 }
 
-/** Flags that the command does not run without. */
+/** The required flag of each command. */
 const required: Readonly<Record<string, string>> = {
   scale: 'replicas',
   autoscale: 'max',
@@ -178,8 +183,8 @@ const required: Readonly<Record<string, string>> = {
 
 const described = (name: string, usage: string): string => `${name}\t${usage.split('\n')[0] ?? ''}`;
 
-/** The flags themselves, the global ones first. */
-function flagNames({ command, path, begun, changed }: Asking): Candidates {
+/** Completes flag names, global ones first. */
+function flagNames({ command, path, begun, changed }: CompletionRequest): Candidates {
   const own: FlagTable = {
     ...command?.help.flags,
     help: {
@@ -194,36 +199,36 @@ function flagNames({ command, path, begun, changed }: Asking): Candidates {
       .sort()
       .flatMap((name) => {
         const { short, type, usage = '' } = table[name] ?? {};
-        const isAgain = type === 'list' || type === 'array';
-        if (changed.has(name) && !isAgain) return [];
+        const isRepeatable = type === 'list' || type === 'array';
+        if (changed.has(name) && !isRepeatable) return [];
         const long = described(`--${name}`, usage);
         return short === undefined ? [long] : [long, described(`-${short}`, usage)];
       }),
   );
-  return listed(starting(begun, words).filter((word) => word.split('\t')[0]?.startsWith(begun)));
+  return listed(withPrefix(begun, words).filter((word) => word.split('\t')[0]?.startsWith(begun)));
 }
 
-function* wordsFor(ask: Asking): Coroutine<Candidates> {
-  const { command, path, args, begun, changed } = ask;
+function* wordsFor(request: CompletionRequest): Coroutine<Candidates> {
+  const { command, path, args, begun, changed } = request;
   const children = command === undefined ? commands : (command.children ?? []);
   if (children.length > 0 && args.length === 0) {
     const own = children.map(({ help: { name, short } }) => described(name, short));
     const all = command === undefined ? [...own, described('help', 'Help about any command')] : own;
-    const below = starting(begun, all.toSorted());
+    const below = withPrefix(begun, all.toSorted());
     if (below.length > 0 || command?.run === undefined) return listed(below);
   }
   const needed = required[path];
-  const found = yield* positional(ask);
+  const found = yield* positional(request);
   if (needed === undefined || changed.has(needed) || args.length > 0) return found;
   const flag = described(`--${needed}`, command?.help.flags[needed]?.usage ?? '');
-  return { ...found, words: [...starting(begun, [flag]), ...found.words] };
+  return { ...found, words: [...withPrefix(begun, [flag]), ...found.words] };
 }
 
 const controllers = ['deployment', 'daemonset', 'statefulset'];
 const scaled = ['deployment', 'replicaset', 'replicationcontroller', 'statefulset'];
 
-/** Commands that take certain types, and then their names. */
-const typed: Readonly<Record<string, readonly string[]>> = {
+/** Commands that take one of certain types, followed by names. */
+const typesByCommand: Readonly<Record<string, readonly string[]>> = {
   'rollout status': controllers,
   'rollout history': controllers,
   'rollout restart': controllers,
@@ -254,7 +259,7 @@ const anyType = new Set([
   'patch',
   'debug',
 ]);
-const ofPods = new Set(['logs', 'exec', 'attach', 'port-forward']);
+const podCommands = new Set(['logs', 'exec', 'attach', 'port-forward']);
 const podOwners = [
   'daemonsets',
   'deployments',
@@ -265,8 +270,8 @@ const podOwners = [
   'services',
   'statefulsets',
 ];
-/** Commands that take names of one sort. */
-const named: Readonly<Record<string, string>> = {
+/** Commands that take the names of one resource type. */
+const typeByCommand: Readonly<Record<string, string>> = {
   cordon: 'nodes',
   uncordon: 'nodes',
   drain: 'nodes',
@@ -275,28 +280,28 @@ const named: Readonly<Record<string, string>> = {
   'create token': 'serviceaccounts',
 };
 
-function* positional(ask: Asking): Coroutine<Candidates> {
-  const { source, path, args, begun } = ask;
+function* positional(request: CompletionRequest): Coroutine<Candidates> {
+  const { source, path, args, begun } = request;
   if (path === 'completion')
     return args.length > 0
       ? listed([])
-      : listed(starting(begun, ['bash', 'zsh', 'fish', 'powershell']));
-  if (path.startsWith('config ')) return configured(ask);
-  if (ofPods.has(path)) return yield* podOrOwner(ask);
-  const sort = named[path];
+      : listed(withPrefix(begun, ['bash', 'zsh', 'fish', 'powershell']));
+  if (path.startsWith('config ')) return configNames(request);
+  if (podCommands.has(path)) return yield* podOrOwner(request);
+  const sort = typeByCommand[path];
   if (sort !== undefined) {
     const left = (yield* source.names(sort)).filter((name) => !args.includes(name));
-    return listed(args.length > 0 && path !== 'drain' ? [] : starting(begun, left));
+    return listed(args.length > 0 && path !== 'drain' ? [] : withPrefix(begun, left));
   }
-  const types = typed[path];
-  if (types === undefined && !anyType.has(path)) return moreFor(ask);
+  const types = typesByCommand[path];
+  if (types === undefined && !anyType.has(path)) return extraCandidates(request);
   if (args.length === 0) {
     if (begun.includes('/')) return listed(yield* pairsOf(source, begun));
-    // Of a list the last one is being typed: `pods,secre`.
+    // Complete the last item of a list: `pods,secre`.
     const before = begun.slice(0, begun.lastIndexOf(',') + 1);
     const all = types ?? (yield* source.types());
     return listed(
-      starting(
+      withPrefix(
         begun,
         all.map((type) => before + type),
       ),
@@ -304,10 +309,10 @@ function* positional(ask: Asking): Coroutine<Candidates> {
   }
   const [type = ''] = args;
   const left = (yield* source.names(type)).filter((name) => !args.slice(1).includes(name));
-  return listed(starting(begun, left));
+  return listed(withPrefix(begun, left));
 }
 
-function configured({ context, path, args, begun }: Asking): Candidates {
+function configNames({ context, path, args, begun }: CompletionRequest): Candidates {
   const { contexts, clusters, users } = loadConfig(context.process, context.flags.kubeconfig);
   const last = path.split(' ').at(-1) ?? '';
   const lists: Readonly<Record<string, readonly { readonly name: string }[]>> = {
@@ -322,15 +327,15 @@ function configured({ context, path, args, begun }: Asking): Candidates {
     'set-credentials': users,
   };
   const list = lists[last];
-  if (list === undefined) return nothing;
-  return listed(args.length > 0 ? [] : starting(begun, list.map(({ name }) => name).sort()));
+  if (list === undefined) return noCandidates;
+  return listed(args.length > 0 ? [] : withPrefix(begun, list.map(({ name }) => name).sort()));
 }
 
-function* podOrOwner({ source, path, args, begun }: Asking): Coroutine<Candidates> {
+function* podOrOwner({ source, path, args, begun }: CompletionRequest): Coroutine<Candidates> {
   if (args.length === 0) {
     if (begun.includes('/')) return listed(yield* pairsOf(source, begun));
-    const own = starting(begun, yield* source.names('pods'));
-    const owners = starting(
+    const own = withPrefix(begun, yield* source.names('pods'));
+    const owners = withPrefix(
       begun,
       podOwners.map((type) => `${type}/`),
     );
@@ -341,11 +346,11 @@ function* podOrOwner({ source, path, args, begun }: Asking): Coroutine<Candidate
     };
   }
   if (args.length > 1 || (path !== 'logs' && path !== 'attach')) return listed([]);
-  return listed(starting(begun, yield* source.containers(args[0] ?? '')));
+  return listed(withPrefix(begun, yield* source.containers(args[0] ?? '')));
 }
 
-/** `po/we` as `po/web`. */
+/** Completes `po/we` to `po/web`. */
 function* pairsOf(source: NameSource, begun: string): Coroutine<readonly string[]> {
   const [type = '', name = ''] = begun.split('/');
-  return starting(name, yield* source.names(type)).map((one) => `${type}/${one}`);
+  return withPrefix(name, yield* source.names(type)).map((one) => `${type}/${one}`);
 }

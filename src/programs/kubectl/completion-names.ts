@@ -1,14 +1,14 @@
-/** Where completion has its names from: the API server's answers, or objects that are at hand. */
+/** Sources of names for completion: the API server, or objects already in memory. */
 import type { Pod } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
-import { pathOf } from './discovery.ts';
+import { resourcePath } from './discovery.ts';
 import { pods } from './generate.ts';
 import { itemsOf, metadataOf } from './targets.ts';
 
-/** What is being completed: a flag's value, or an argument of a command. */
-export interface Completing {
-  /** Without `kubectl`: `rollout status`. */
+/** The position being completed: a flag's value, or a command's argument. */
+export interface CompletionPosition {
+  /** The command path without `kubectl`: `rollout status`. */
   readonly path: string;
   readonly args: readonly string[];
   /** The flag whose value is being typed. */
@@ -16,17 +16,17 @@ export interface Completing {
 }
 
 export interface NameSource {
-  /** All types that can be asked for. */
+  /** Returns all resource types that support `get`. */
   types(): Coroutine<readonly string[]>;
-  /** Names of the objects of a type, in the namespace of the command line. */
+  /** Returns the names of a type's objects in the command line's namespace. */
   names(type: string): Coroutine<readonly string[]>;
-  /** Of a Pod, those that prepare it first. */
+  /** Returns a Pod's container names, init containers first. */
   containers(pod: string): Coroutine<readonly string[]>;
-  /** Words where a real kubectl has none of its own; undefined: there are none either. */
-  more?(completing: Completing): readonly string[] | undefined;
+  /** Returns candidates where the real kubectl has none, or undefined. */
+  more?(completing: CompletionPosition): readonly string[] | undefined;
 }
 
-/** What a real kubectl asks: the server. */
+/** Fetches names from the API server, as the real kubectl does. */
 export const serverNames = (context: Context): NameSource => ({
   *types() {
     const found = (yield* context.resources())
@@ -39,7 +39,7 @@ export const serverNames = (context: Context): NameSource => ({
   *names(type) {
     const resource = yield* context.resource(type);
     const list = yield* context.request({
-      path: pathOf(resource, resource.isNamespaced ? context.namespace : ''),
+      path: resourcePath(resource, resource.isNamespaced ? context.namespace : ''),
     });
     return itemsOf(list).map((item) => metadataOf(item).name);
   },

@@ -1,7 +1,6 @@
 /**
- * What `kubectl completion` prints: small scripts of our own that ask `kubectl __complete`, as the
- * real ones do. Where a shell has no programmable completion (ours completes by itself) the one
- * for bash does nothing.
+ * The scripts that `kubectl completion` prints. They are our own, and call `kubectl __complete` as
+ * the real ones do. The bash script does nothing in a shell without programmable completion.
  */
 const bash = `# bash completion for kubectl: asks "kubectl __complete" what may come next.
 if type compgen >/dev/null 2>&1; then eval '
@@ -46,5 +45,5 @@ Register-ArgumentCompleter -Native -CommandName kubectl -ScriptBlock {
 }
 `;
 
-/** By the shell's name. */
+/** The scripts, by shell name. */
 export const completionScripts: Readonly<Record<string, string>> = { bash, zsh, fish, powershell };

@@ -1,7 +1,4 @@
-/**
- * The wire between kubectl and an API server: requests, answers that go on, and what kubectl says
- * when the server is not there.
- */
+/** kubectl's connection to the API server: requests, streaming responses and connection errors. */
 import { withoutDigits } from '../../lib/long-integers.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Process, take } from '../../host/index.ts';
@@ -20,21 +17,20 @@ import type { ClientSettings } from './kubeconfig.ts';
 import { addressInHosts } from '../../host/net/resolver.ts';
 import { isIp } from '../../host/net/address.ts';
 
-/** An answer that goes on: a watch, a followed log, a shell in a container. */
+/** A streaming response: a watch, a followed log, or a shell in a container. */
 export interface Stream {
   readonly response: ApiResponse;
-  /** What follows the head; undefined when the head is the whole answer. */
+  /** The rest of the stream. Undefined if `response` is already complete. */
   readonly open: OpenStream | undefined;
 }
 
-/** How kubectl names itself to the server. */
 export const userAgent = 'kubectl/v1.33.1 (linux/amd64) kubernetes/8adc0f0';
 
-/** kubectl waits for an answer for as long as it takes; the server ends it before this. */
-const answerTimeoutMs = 3_600_000;
+/** kubectl has no default timeout. The server ends a request before this one. */
+const defaultTimeoutMs = 3_600_000;
 
 export class ServerConnection {
-  /** `192.168.56.10:6443`: how messages name the server. */
+  /** The server's address in messages: `192.168.56.10:6443`. */
   readonly host: string;
   private readonly process: Process;
   private readonly settings: ClientSettings;
@@ -46,25 +42,30 @@ export class ServerConnection {
     this.host = settings.server.replace(/^https?:\/\//, '').replace(/\/.*$/, '');
   }
 
-  /** One request and its whole answer, whatever its status. */
-  *call(request: ApiRequest, timeoutMs = answerTimeoutMs): Coroutine<ApiResponse> {
+  /** Sends a request and returns the whole response, whatever its status. */
+  *call(request: ApiRequest, timeoutMs = defaultTimeoutMs): Coroutine<ApiResponse> {
     const sent =
       request.body === undefined ? request : { ...request, body: withoutDigits(request.body) };
-    const response = yield* this.dialled().call(this.signed(sent), timeoutMs);
+    const response = yield* this.connect().call(this.withImpersonation(sent), timeoutMs);
     this.check(response);
     return response;
   }
 
-  /** One request and the head of its answer. A watch ends after `timeoutMs`. */
-  *open(asked: ApiRequest, timeoutMs?: number): Coroutine<Stream> {
+  /**
+   * Sends a request and returns the response's headers and stream. A watch ends after `timeoutMs`.
+   */
+  *open(original: ApiRequest, timeoutMs?: number): Coroutine<Stream> {
     const request =
-      timeoutMs === undefined || asked.query?.['watch'] === undefined
-        ? asked
+      timeoutMs === undefined || original.query?.['watch'] === undefined
+        ? original
         : {
-            ...asked,
-            query: { ...asked.query, timeoutSeconds: String(Math.ceil(timeoutMs / 1000)) },
+            ...original,
+            query: { ...original.query, timeoutSeconds: String(Math.ceil(timeoutMs / 1000)) },
           };
-    const open = this.dialled().open(this.signed(request), timeoutMs ?? answerTimeoutMs);
+    const open = this.connect().open(
+      this.withImpersonation(request),
+      timeoutMs ?? defaultTimeoutMs,
+    );
     const first = yield* take(open.inbox);
     if (first?.type === 'response') return { response: first.response, open };
     const response = open.failure ?? { status: 200, body: '' };
@@ -82,15 +83,15 @@ export class ServerConnection {
     if (failure !== undefined) throw connectionError(failure, this.host);
   }
 
-  private signed(request: ApiRequest): ApiRequest {
+  private withImpersonation(request: ApiRequest): ApiRequest {
     const { impersonate } = this.settings;
     return { ...request, headers: { ...request.headers, ...impersonate } };
   }
 
-  private dialled(): ApiClient {
+  private connect(): ApiClient {
     if (this.client !== undefined) return this.client;
     const address = parseServer(this.settings.server);
-    const ip = address === undefined ? undefined : known(this.process, address.ip);
+    const ip = address === undefined ? undefined : resolveHost(this.process, address.ip);
     if (address === undefined || ip === undefined) {
       throw new ConnectionError(
         'unreachable',
@@ -107,13 +108,13 @@ export class ServerConnection {
   }
 }
 
-/** The address of a server: nobody else's name servers are asked for it. */
-function known(process: Process, name: string): string | undefined {
+/** Resolves a server's name from /etc/hosts only, without DNS. */
+function resolveHost(process: Process, name: string): string | undefined {
   if (isIp(name)) return name;
   return addressInHosts(process, name) ?? (name === 'localhost' ? '127.0.0.1' : undefined);
 }
 
-/** What kubectl says when a server cannot be reached. */
+/** Creates kubectl's error for an unreachable server. */
 function connectionError({ reason, body }: NetworkFailure, host: string): ConnectionError {
   const kind = reason === 'deadline' ? 'timeout' : reason;
   return new ConnectionError(
@@ -124,7 +125,7 @@ function connectionError({ reason, body }: NetworkFailure, host: string): Connec
   );
 }
 
-/** The next event of a watch; undefined when it has ended. */
+/** Returns the next event of a watch, or undefined when it has ended. */
 export function* nextEvent({ open }: Stream): Coroutine<WatchEvent | undefined> {
   if (open === undefined) return undefined;
   const arrival = yield* take(open.inbox);

@@ -1,4 +1,6 @@
-/** Which Pod and which container a command means (kubectl pkg/cmd/util/podcmd, polymorphichelpers). */
+/**
+ * Selects the Pod and container for a command (kubectl pkg/cmd/util/podcmd, polymorphichelpers).
+ */
 import type { JsonObject } from '../../lib/json.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { isPodActive, isPodReady } from '../../api/kinds/pod/facts.ts';
@@ -6,8 +8,8 @@ import { formatLabels } from '../../api/selectors.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
 import { selectorText } from './describe/workloads.ts';
-import { type Resource, pathOf } from './discovery.ts';
-import { failed } from './errors.ts';
+import { type Resource, resourcePath } from './discovery.ts';
+import { cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { pods } from './generate.ts';
 import { fieldAt } from './pod-spec.ts';
@@ -15,7 +17,7 @@ import { itemsOf, metadataOf } from './targets.ts';
 
 const defaultKey = 'kubectl.kubernetes.io/default-container';
 
-/** The container that is meant when none is named; says so when there are several. */
+/** Returns a Pod's default container, and prints a notice if there are several. */
 export function defaultContainer(
   context: Pick<Context, 'printError'>,
   pod: Pod,
@@ -26,7 +28,7 @@ export function defaultContainer(
   const all = [...containers, ...initContainers, ...ephemeralContainers].map(({ name }) => name);
   if (named !== undefined && all.includes(named)) return named;
   const [first] = containers;
-  if (first === undefined) throw failed(`no container found in pod ${pod.metadata.name}`);
+  if (first === undefined) throw cmdError(`no container found in pod ${pod.metadata.name}`);
   if (all.length > 1 && !isQuiet) {
     const names = [
       ...containers.map(({ name }) => name),
@@ -38,7 +40,7 @@ export function defaultContainer(
   return first.name;
 }
 
-/** Whether a Pod has a container of any sort by this name. */
+/** Whether a Pod has a regular, init or ephemeral container with this name. */
 export const hasContainer = ({ spec }: Pod, container: string): boolean =>
   [
     ...(spec?.containers ?? []),
@@ -46,19 +48,25 @@ export const hasContainer = ({ spec }: Pod, container: string): boolean =>
     ...(spec?.ephemeralContainers ?? []),
   ].some(({ name }) => name === container);
 
-/** `web`, `pod/web` or `deploy/web` as a Pod. */
+/** Resolves `web`, `pod/web` or `deploy/web` to a Pod. */
 export function* findPod(context: Context, word: string): Coroutine<Pod> {
   const slash = word.indexOf('/');
   if (slash < 0) return (yield* context.get(pods, context.namespace, word)) as unknown as Pod;
   const resource = yield* context.resource(word.slice(0, slash));
   const object = yield* context.get(resource, context.namespace, word.slice(slash + 1));
-  return yield* podOf(context, resource, object);
+  return yield* podForObject(context, resource, object);
 }
 
-/** The Pod behind an object: itself, or the best of those it selects. */
-export function* podOf(context: Context, resource: Resource, object: JsonObject): Coroutine<Pod> {
+/** Returns the object if it is a Pod, or else the best of the Pods that it selects. */
+export function* podForObject(
+  context: Context,
+  resource: Resource,
+  object: JsonObject,
+): Coroutine<Pod> {
   if (resource.kind === 'Pod' && resource.group === '') return object as unknown as Pod;
-  const candidates = (yield* podsOf(context, resource, object, 'attach to')).toSorted(compareUse);
+  const candidates = (yield* podsForObject(context, resource, object, 'attach to')).toSorted(
+    byLogging,
+  );
   const [best] = candidates;
   if (best === undefined) {
     throw new CommandError('error: timed out waiting for the condition');
@@ -66,7 +74,7 @@ export function* podOf(context: Context, resource: Resource, object: JsonObject)
   return best;
 }
 
-const selecting = new Set([
+const kindsWithSelector = new Set([
   'DaemonSet',
   'Deployment',
   'Job',
@@ -76,18 +84,18 @@ const selecting = new Set([
   'StatefulSet',
 ]);
 
-/** The Pods that an object selects. */
-// oxlint-disable-next-line max-params -- the words of a refusal
-export function* podsOf(
+/** Lists the Pods that an object selects. */
+// oxlint-disable-next-line max-params -- `purpose` is for the error message
+export function* podsForObject(
   context: Context,
   { kind, version }: Resource,
   object: JsonObject,
   purpose: 'attach to' | 'get the logs from',
 ): Coroutine<readonly Pod[]> {
   const selector = fieldAt(object, ['spec', 'selector']);
-  if (selector === undefined || !selecting.has(kind)) {
+  if (selector === undefined || !kindsWithSelector.has(kind)) {
     const type = `*${version}.${kind}`;
-    throw failed(
+    throw cmdError(
       `cannot ${purpose} ${type}: ` +
         (kind === 'Service'
           ? `invalid service '${metadataOf(object).name}': Service is defined without a selector`
@@ -99,20 +107,20 @@ export function* podsOf(
     ? formatLabels(selector as Readonly<Record<string, string>>)
     : selectorText(selector);
   const list = yield* context.request({
-    path: pathOf(pods, metadataOf(object).namespace),
+    path: resourcePath(pods, metadataOf(object).namespace),
     query: { labelSelector },
   });
   return itemsOf(list) as unknown as readonly Pod[];
 }
 
-/** Those first that are of most use for logs: assigned, running, ready, oldest. */
-function compareUse(a: Pod, b: Pod): number {
-  const worth = (pod: Pod) =>
+/** Sorts the Pods most useful for logs first: scheduled, running, ready, oldest. */
+function byLogging(a: Pod, b: Pod): number {
+  const score = (pod: Pod) =>
     Number(!!pod.spec?.nodeName) * 8 +
     Number(pod.status?.phase === 'Running') * 4 +
     Number(isPodReady(pod)) * 2 +
     Number(isPodActive(pod));
-  const difference = worth(b) - worth(a);
+  const difference = score(b) - score(a);
   if (difference !== 0) return difference;
   const [x, y] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp];
   if (x !== y) return x < y ? -1 : 1;

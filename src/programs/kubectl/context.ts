@@ -1,4 +1,4 @@
-/** What every command works with: the process it runs in, its flags, the server, the output. */
+/** The context of a kubectl command: its process, flags, server connection and output. */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Process } from '../../host/index.ts';
@@ -12,64 +12,70 @@ import {
 } from '../../k8s/client/index.ts';
 import { klogHeader } from '../../k8s/client/klog.ts';
 import { ServerConnection, type Stream, userAgent } from './connection.ts';
-import { type Resource, expandCategory, findResource, pathOf, readDiscovery } from './discovery.ts';
-import { askedOf, ConnectionError, errorOf, failed } from './errors.ts';
+import {
+  type Resource,
+  expandCategory,
+  findResource,
+  resourcePath,
+  readDiscovery,
+} from './discovery.ts';
+import { describeRequest, ConnectionError, responseError, cmdError } from './errors.ts';
 import { type ClientSettings, clientSettings, configPaths, homeOf } from './kubeconfig.ts';
 import { withCause } from './record.ts';
 import { logRequest, logResponse, logStart } from './verbose.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
-/** Manifests that stand for URLs: what a world without an internet can still download. */
+/** Returns the simulated internet's manifest at a URL, if there is one. */
 export type FetchUrl = (url: string) => string | undefined;
 
 type Query = Readonly<Record<string, string | readonly string[] | undefined>>;
 
-/** A request with the parts that most leave out. */
-export interface Call {
+/** An API request. Most parts are optional. */
+export interface RequestOptions {
   readonly method?: Method;
   readonly path: string;
   readonly query?: Query;
   readonly accept?: string;
   readonly contentType?: string;
-  /** `--raw`: of no resource that the client knows. */
+  /** `--raw`: the path is not a resource that the client knows. */
   readonly isRaw?: boolean;
-  /** Further headers. */
+  /** Additional headers. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Json;
   readonly because?: Reason;
 }
 
-/** Where an object is created. */
-interface Place {
+/** The resource and namespace in which an object is created. */
+interface CreateTarget {
   readonly resource: Resource;
   readonly namespace: string;
 }
 
-/** Discovery answers are kept for six hours, as client-go keeps them. */
+/** Discovery results are cached for six hours, as in client-go. */
 const cacheMs = 6 * 3_600_000;
 
 export class Context {
   readonly process: Process;
   readonly flags: GlobalFlags;
   readonly fetchUrl: FetchUrl;
-  /** The command line as typed, for the trace's "why?". */
-  readonly typed: string;
+  /** The command line as typed, recorded as the reason for requests in the trace. */
+  readonly commandLine: string;
   private knownSettings: ClientSettings | undefined;
   private knownConnection: ServerConnection | undefined;
-  /** With `--record`: what every write is annotated with. */
-  cause: string | undefined;
+  /** The change-cause annotation that `--record` adds to every write. */
+  changeCause: string | undefined;
   private known: readonly Resource[] | undefined;
   private isFresh = false;
   private readonly logged = new Set<string>();
-  private hasBegun = false;
+  private hasLoggedStart = false;
   private readonly warned = new Set<string>();
 
   constructor(process: Process, flags: GlobalFlags, fetchUrl: FetchUrl) {
     this.process = process;
     this.flags = flags;
     this.fetchUrl = fetchUrl;
-    this.typed = process.args.map(asTyped).join(' ');
+    this.commandLine = process.args.map(shellQuote).join(' ');
   }
 
   get settings(): ClientSettings {
@@ -101,69 +107,79 @@ export class Context {
     this.knownConnection?.close();
   }
 
-  /** The answer's body; an answer that is no success is thrown as an error. */
-  *request(call: Call): Coroutine<JsonObject> {
-    const { cause } = this;
-    if (cause === undefined || call.body === undefined || Array.isArray(call.body)) {
-      return (yield* this.answer(call)) as JsonObject;
+  /** Sends a request and returns the response's body. Throws a ServerError for an error status. */
+  *request(options: RequestOptions): Coroutine<JsonObject> {
+    const { changeCause: cause } = this;
+    if (cause === undefined || options.body === undefined || Array.isArray(options.body)) {
+      return (yield* this.rawRequest(options)) as JsonObject;
     }
-    if (!call.path.endsWith('/scale')) {
-      const body = withCause(call.body as JsonObject, cause);
-      return (yield* this.answer({ ...call, body })) as JsonObject;
+    if (!options.path.endsWith('/scale')) {
+      const body = withCause(options.body as JsonObject, cause);
+      return (yield* this.rawRequest({ ...options, body })) as JsonObject;
     }
-    const scaled = yield* this.answer(call);
-    const path = call.path.replace(/\/scale$/, '');
+    const scaled = yield* this.rawRequest(options);
+    const path = options.path.replace(/\/scale$/, '');
     const contentType = 'application/merge-patch+json';
-    yield* this.answer({ method: 'PATCH', path, contentType, body: withCause({}, cause) });
+    yield* this.rawRequest({ method: 'PATCH', path, contentType, body: withCause({}, cause) });
     return scaled as JsonObject;
   }
 
-  /** Creates an object; a version that it brings along is of another life, and is left out. */
-  *create({ resource, namespace }: Place, object: JsonObject, query: Query): Coroutine<JsonObject> {
+  /** Creates an object, dropping any resourceVersion that it has. */
+  *create(
+    { resource, namespace }: CreateTarget,
+    object: JsonObject,
+    query: Query,
+  ): Coroutine<JsonObject> {
     const { resourceVersion: _, ...metadata } = (object['metadata'] ?? {}) as JsonObject;
     const body = { ...object, metadata };
-    return yield* this.request({ method: 'POST', path: pathOf(resource, namespace), body, query });
+    return yield* this.request({
+      method: 'POST',
+      path: resourcePath(resource, namespace),
+      body,
+      query,
+    });
   }
 
-  /** Like `request`, for answers that may be texts. */
-  *answer(call: Call): Coroutine<Json> {
-    const request = this.requestOf(call);
-    const since = this.begin(request);
+  /** Like `request`, but the body may be text. */
+  *rawRequest(options: RequestOptions): Coroutine<Json> {
+    const request = this.requestOf(options);
+    const since = this.logStartOf(request);
     const response = yield* this.connection.call(request, timeoutOf(this.flags));
     logResponse(this, request, { response, ms: this.process.site.now - since });
     this.warn(response.headers?.['warning']);
     if (response.status >= 400) {
-      const asked = call.isRaw === true ? '' : askedOf(request.method, request.path);
-      throw errorOf(response, asked);
+      const asked = options.isRaw === true ? '' : describeRequest(request.method, request.path);
+      throw responseError(response, asked);
     }
     const location = redirectOf(request, response);
-    if (location !== undefined) return yield* this.answer({ ...call, path: location, query: {} });
+    if (location !== undefined)
+      return yield* this.rawRequest({ ...options, path: location, query: {} });
     return response.body;
   }
 
-  /** Opens an answer that goes on. */
-  *stream(call: Call): Coroutine<Stream> {
-    const request = this.requestOf(call);
-    const since = this.begin(request);
+  /** Opens a streaming response. */
+  *stream(options: RequestOptions): Coroutine<Stream> {
+    const request = this.requestOf(options);
+    const since = this.logStartOf(request);
     const stream = yield* this.connection.open(request, timeoutOf(this.flags));
     logResponse(this, request, { response: stream.response, ms: this.process.site.now - since });
     this.warn(stream.response.headers?.['warning']);
     if (stream.response.status >= 400) {
-      throw errorOf(stream.response, askedOf(request.method, request.path));
+      throw responseError(stream.response, describeRequest(request.method, request.path));
     }
     return stream;
   }
 
-  /** Logs the request, and what goes before the first one; the moment, in simulated ms. */
-  private begin(request: ApiRequest): number {
-    if (!this.hasBegun) logStart(this, configPaths(this.process, this.flags.kubeconfig));
-    this.hasBegun = true;
+  /** Logs a request, after the startup lines if it is the first. Returns the start time. */
+  private logStartOf(request: ApiRequest): number {
+    if (!this.hasLoggedStart) logStart(this, configPaths(this.process, this.flags.kubeconfig));
+    this.hasLoggedStart = true;
     logRequest(this, request, userAgent);
     return this.process.site.now;
   }
 
-  private requestOf(call: Call) {
-    const { method = 'GET', path, query, accept, contentType, body, because } = call;
+  private requestOf(options: RequestOptions) {
+    const { method = 'GET', path, query, accept, contentType, body, because } = options;
     const known = Object.entries(query ?? {}).filter(([, value]) => value !== undefined);
     return {
       method,
@@ -172,10 +188,10 @@ export class Context {
       headers: {
         accept: accept ?? 'application/json',
         ...(body === undefined ? {} : { 'content-type': contentType ?? 'application/json' }),
-        ...call.headers,
+        ...options.headers,
       },
       ...(body === undefined ? {} : { body }),
-      because: because ?? ['{}', this.typed],
+      because: because ?? ['{}', this.commandLine],
     } satisfies ApiRequest;
   }
 
@@ -189,27 +205,27 @@ export class Context {
     }
   }
 
-  /** With `--warnings-as-errors`: the server's warnings end a command that went well. */
+  /** With `--warnings-as-errors`, throws if the server sent any warnings. */
   checkWarnings(): void {
     const { size: warnings } = this.warned;
     if (!this.flags['warnings-as-errors'] || warnings === 0) return;
-    throw failed(`${warnings} warning${warnings === 1 ? '' : 's'} received`);
+    throw cmdError(`${warnings} warning${warnings === 1 ? '' : 's'} received`);
   }
 
-  /** Every resource of the server, from the cache where it is fresh enough. */
+  /** Returns the server's resources, from the cache if it is fresh. */
   *resources(): Coroutine<readonly Resource[]> {
     return (this.known ??= this.cached() ?? (yield* this.discover()));
   }
 
-  /** The resource that a word means. A word unknown to an old cache is asked for again. */
+  /** Resolves a resource name. If the cache does not have it, runs discovery again. */
   *resource(word: string): Coroutine<Resource> {
     const found = yield* this.lookUp((resources) => findResource(resources, word));
     if (found !== undefined) return found;
     const [name = ''] = word.split('.');
-    throw failed(`the server doesn't have a resource type ${JSON.stringify(name)}`);
+    throw cmdError(`the server doesn't have a resource type ${JSON.stringify(name)}`);
   }
 
-  /** What `find` makes of the resources; asks the server again when a cache may be old. */
+  /** Calls `find` on the resources, and retries after discovery if the cache may be stale. */
   *lookUp<T>(find: (resources: readonly Resource[]) => T | undefined): Coroutine<T | undefined> {
     const found = find(yield* this.resources());
     if (found !== undefined || this.isFresh) return found;
@@ -217,7 +233,7 @@ export class Context {
     return find(this.known);
   }
 
-  /** A category's members, or the word itself. */
+  /** Expands a category into its resources. Any other word is returned as is. */
   *expand(word: string): Coroutine<readonly string[]> {
     return expandCategory(yield* this.resources(), word);
   }
@@ -234,18 +250,18 @@ export class Context {
     return this.nowMs - at < cacheMs && this.nowMs >= at ? resources : undefined;
   }
 
-  /** Groups and versions that the server could not tell about when it was last asked. */
-  stale: readonly string[] = [];
+  /** The group versions that the last discovery reported as stale. */
+  staleGroupVersions: readonly string[] = [];
 
-  /** Asks the server what it has (kubectl tries five times before it gives up). */
+  /** Runs discovery. kubectl tries five times before it gives up. */
   *discover(): Coroutine<readonly Resource[]> {
     for (let attempt = 1; ; attempt += 1) {
       try {
         const core = yield* this.request({ path: '/api', accept: discoveryAccept });
         const groups = yield* this.request({ path: '/apis', accept: discoveryAccept });
         const resources = [...readDiscovery(core), ...readDiscovery(groups)];
-        this.stale = staleVersions(groups);
-        this.keep(resources);
+        this.staleGroupVersions = staleVersions(groups);
+        this.writeCache(resources);
         return resources;
       } catch (error) {
         if (!(error instanceof ConnectionError)) throw error;
@@ -257,7 +273,7 @@ export class Context {
     }
   }
 
-  private keep(resources: readonly Resource[]): void {
+  private writeCache(resources: readonly Resource[]): void {
     this.isFresh = true;
     const path = this.cachePath;
     this.process.files.makeDirectory(path.slice(0, path.lastIndexOf('/')));
@@ -273,12 +289,12 @@ export class Context {
     this.log('E', 'memcache.go:265', `"Unhandled Error" err="${why}"`);
   }
 
-  /** A line as klog writes it. */
+  /** Writes a line in klog's format. */
   log(level: 'E' | 'W' | 'I', place: string, text: string): void {
     this.printError(`${klogHeader(level, this.nowMs, this.process.pid)} ${place}] ${text}\n`);
   }
 
-  /** The same, unless it was written before. */
+  /** Like `log`, but writes each text only once. */
   logOnce(level: 'E' | 'W' | 'I', place: string, text: string): void {
     if (this.logged.has(text)) return;
     this.logged.add(text);
@@ -287,22 +303,22 @@ export class Context {
 
   /** `GET` of one object. */
   *get(resource: Resource, namespace: string | undefined, name: string): Coroutine<JsonObject> {
-    return yield* this.request({ path: pathOf(resource, namespace, name) });
+    return yield* this.request({ path: resourcePath(resource, namespace, name) });
   }
 }
 
-/** `--request-timeout`: a number of seconds, or a duration; undefined: none. */
+/** Parses `--request-timeout`: seconds or a duration. Returns undefined for no timeout. */
 function timeoutOf({ 'request-timeout': text }: GlobalFlags): number | undefined {
   const ms = /^\d+$/.test(text) ? Number(text) * 1000 : (parseGoDuration(text) ?? 0);
   return ms > 0 ? ms : undefined;
 }
 
-/** Where Go's HTTP client goes next, when the answer says so. */
+/** Returns the location of a redirect that Go's HTTP client follows. */
 function redirectOf({ method }: ApiRequest, { status, headers }: ApiResponse): string | undefined {
   const isMoved = [301, 302, 303, 307, 308].includes(status);
   return isMoved && method === 'GET' ? headers?.['location'] : undefined;
 }
 
-/** A word as one types it in a shell: what means more there than itself stands in quotes. */
-const asTyped = (word: string): string =>
+/** Quotes a word for the shell if it has special characters. */
+const shellQuote = (word: string): string =>
   /^[\w@%+=:,./{}[\]-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;

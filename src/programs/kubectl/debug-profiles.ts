@@ -1,7 +1,7 @@
-/** What a debugging container may do, by profile. Follows kubectl pkg/cmd/debug/profiles.go. */
+/** The security profiles of `kubectl debug`. Follows kubectl pkg/cmd/debug/profiles.go. */
 import type { Container, Pod, PodSpec } from '../../api/types.gen.ts';
 
-/** A container in the Pod itself, a copy of the Pod, or a Pod on a node. */
+/** An ephemeral container in the Pod, a copy of the Pod, or a Pod on a node. */
 export type DebugStyle = 'ephemeral' | 'copy' | 'node';
 
 export const profileNames: readonly string[] = [
@@ -13,36 +13,36 @@ export const profileNames: readonly string[] = [
   'sysadmin',
 ];
 
-type Kept = 'labels' | 'annotations' | 'liveness' | 'readiness' | 'startup' | 'init-containers';
+type KeepFlag = 'labels' | 'annotations' | 'liveness' | 'readiness' | 'startup' | 'init-containers';
 
-export interface ProfileUse {
+export interface ProfileOptions {
   readonly container: string;
   readonly style: DebugStyle;
   /** The `--keep-…` flags. */
-  readonly keeps: (what: Kept) => boolean;
+  readonly keeps: (what: KeepFlag) => boolean;
 }
 
-/** The Pod as the profile makes it. */
-export function withProfile(profile: string, pod: Pod, use: ProfileUse): Pod {
+/** Applies a profile to a Pod. */
+export function withProfile(profile: string, pod: Pod, use: ProfileOptions): Pod {
   const { style, keeps, container } = use;
   if (profile === 'legacy') {
     if (style === 'node') return withHost(pod, container);
-    return style === 'copy' ? stripped(pod, (what) => what !== 'labels') : pod;
+    return style === 'copy' ? stripForCopy(pod, (what) => what !== 'labels') : pod;
   }
   let next = pod;
   if (profile !== 'general' || style !== 'node') {
-    next = containerOf(next, container, (one) => secured(one, profile));
+    next = updateContainer(next, container, (one) => withSecurityContext(one, profile));
   }
-  if (style === 'copy') return shared(stripped(next, keeps));
+  if (style === 'copy') return shareProcessNamespace(stripForCopy(next, keeps));
   if (style === 'ephemeral') return next;
   if (profile === 'general')
-    return withHost(containerOf(next, container, withoutSecurity), container);
+    return withHost(updateContainer(next, container, withoutSecurity), container);
   if (profile === 'sysadmin') return withHost(next, container);
   return profile === 'netadmin' ? inHostNamespaces(next) : next;
 }
 
-/** The Pod with one of its containers, of whatever sort, changed. */
-export function containerOf(
+/** Returns the Pod with its regular, init or ephemeral container `name` changed. */
+export function updateContainer(
   pod: Pod,
   name: string,
   change: (container: Container) => Container,
@@ -63,7 +63,7 @@ export function containerOf(
   return { ...pod, spec: spec as PodSpec };
 }
 
-function secured(container: Container, profile: string): Container {
+function withSecurityContext(container: Container, profile: string): Container {
   switch (profile) {
     case 'general':
       return withCapabilities(container, ['SYS_PTRACE']);
@@ -103,11 +103,11 @@ const inHostNamespaces = (pod: Pod): Pod => ({
   spec: { ...(pod.spec as PodSpec), hostNetwork: true, hostPID: true, hostIPC: true },
 });
 
-/** The host's files at /host, and its namespaces. */
+/** Mounts the host's root at /host and joins the host's namespaces. */
 function withHost(pod: Pod, container: string): Pod {
   const volume = { name: 'host-root', hostPath: { path: '/' } };
   const mount = { mountPath: '/host', name: 'host-root' };
-  const mounted = containerOf(pod, container, (one) => ({
+  const mounted = updateContainer(pod, container, (one) => ({
     ...one,
     volumeMounts: [...(one.volumeMounts ?? []), mount],
   }));
@@ -118,13 +118,13 @@ function withHost(pod: Pod, container: string): Pod {
   });
 }
 
-function shared(pod: Pod): Pod {
+function shareProcessNamespace(pod: Pod): Pod {
   if (pod.spec?.shareProcessNamespace !== undefined) return pod;
   return { ...pod, spec: { ...(pod.spec as PodSpec), shareProcessNamespace: true } };
 }
 
-/** Without what would make a copy part of something, or have it restarted. */
-function stripped(pod: Pod, keeps: (what: Kept) => boolean): Pod {
+/** Removes the labels, annotations, probes and init containers that `keeps` does not keep. */
+function stripForCopy(pod: Pod, keeps: (what: KeepFlag) => boolean): Pod {
   const { labels, annotations, ...metadata } = pod.metadata;
   const { initContainers, containers, ...spec } = pod.spec as PodSpec;
   const bare = ({ livenessProbe, readinessProbe, startupProbe, ...one }: Container): Container => ({

@@ -1,10 +1,10 @@
 /**
- * Which resources a server has, and what a learner's word for one means: `po`, `deploy`,
- * `deployments.v1.apps`, `Pod`. Follows client-go discovery and restmapper, and their cache.
+ * API discovery, and mapping names such as `po`, `deploy`, `deployments.v1.apps` or `Pod` to
+ * resources. Follows client-go's discovery and restmapper, and their cache.
  */
 import type { JsonObject } from '../../lib/json.ts';
 
-/** A resource that the server serves, in the version it prefers. */
+/** An API resource in one version. */
 export interface Resource {
   readonly group: string;
   readonly version: string;
@@ -37,7 +37,7 @@ interface DiscoveredGroup {
   }[];
 }
 
-/** The resources in an `APIGroupDiscoveryList`, all versions, in the server's order. */
+/** Returns the resources of an `APIGroupDiscoveryList`, in all versions, in the server's order. */
 export function readDiscovery(list: JsonObject): readonly Resource[] {
   const groups = (list['items'] ?? []) as unknown as readonly DiscoveredGroup[];
   return groups.flatMap((group) =>
@@ -68,10 +68,10 @@ export const resourceName = ({ group, plural }: Resource): string =>
 export const kindName = ({ group, kind }: Pick<Resource, 'group' | 'kind'>): string =>
   (group === '' ? kind : `${kind}.${group}`).toLowerCase();
 
-/** The package of a kind's Go type, as `%T` shows it. */
+/** Returns the package name of a kind's Go type, as `%T` shows it. */
 export const goPackage = ({ version }: Pick<Resource, 'version'>): string => version;
 
-/** How errors name a resource: Go prints the core group as nothing before the slash. */
+/** Formats a resource for error messages. The core group is empty before the slash. */
 export const resourceAndKind = ({ group, version, plural, kind }: Resource): string =>
   `Resource: "${group}/${version}, Resource=${plural}", ` +
   `GroupVersionKind: "${group}/${version}, Kind=${kind}"`;
@@ -80,8 +80,8 @@ export const resourceAndKind = ({ group, version, plural, kind }: Resource): str
 export const groupVersion = ({ group, version }: Pick<Resource, 'group' | 'version'>): string =>
   group === '' ? version : `${group}/${version}`;
 
-/** The path of a resource's list, or of one object, or of its subresource. */
-export function pathOf(
+/** Returns the URL path of a collection, an object or a subresource. */
+export function resourcePath(
   resource: Resource,
   namespace: string | undefined,
   name?: string,
@@ -96,7 +96,7 @@ export function pathOf(
   return subresource === undefined || subresource === '' ? path : `${path}/${subresource}`;
 }
 
-/** The resource that a word means: a plural, singular or short name, or a kind. */
+/** Finds a resource by its plural, singular or short name, or by its kind. */
 export function findResource(resources: readonly Resource[], word: string): Resource | undefined {
   const [typed = '', ...rest] = word.split('.');
   const name = typed.toLowerCase();
@@ -137,14 +137,14 @@ export const resourceOfKind = (
   apiVersion: string,
   kind: string,
 ): Resource | undefined =>
-  // In small letters it is found, too: the server will say what is wrong with it.
+  // A lower-case kind also matches, so that the server reports the error.
   resources.find(
     (resource) =>
       (resource.kind === kind || resource.kind.toLowerCase() === kind) &&
       groupVersion(resource) === apiVersion,
   );
 
-/** What a category such as `all` stands for, as words that find its resources. */
+/** Expands a category such as `all` into its resource names. Any other word is returned as is. */
 export function expandCategory(resources: readonly Resource[], word: string): readonly string[] {
   const members = resources.filter(({ categories }) => categories.includes(word));
   return members.length === 0 ? [word] : [...new Set(members.map(resourceName))];

@@ -1,23 +1,26 @@
 /**
- * How kubectl ends when something is wrong: the text on standard error and the exit code.
- * Follows kubectl pkg/cmd/util/helpers.go.
+ * kubectl's errors: their text on standard error, and their exit codes. Follows kubectl
+ * pkg/cmd/util/helpers.go.
  */
 import type { CloseReason } from '../../host/index.ts';
 import type { Status } from '../../api/status.ts';
 import type { ApiResponse } from '../../k8s/client/wire.ts';
 import { CommandError } from '../../lib/command-error.ts';
 
-/** `error: …`. */
-export const failed = (message: string): CommandError => new CommandError(`error: ${message}`);
+/** Creates an error with the prefix `error: `. */
+export const cmdError = (message: string): CommandError => new CommandError(`error: ${message}`);
 
-/** The same; among several failures, too, it says `error: ` (kubectl wrote it into the text itself). */
-export const failedAlways = (message: string): CommandError =>
+/**
+ * Like `cmdError`, but keeps the prefix inside an aggregate, where kubectl has it in the text
+ * itself.
+ */
+export const prefixedError = (message: string): CommandError =>
   new CommandError(`error: ${message}`, 1, '', true);
 
-/** Ends with a code and without a word. */
-export const silently = (code = 1): CommandError => new CommandError('', code);
+/** Creates an error that exits with a code and prints nothing. */
+export const silentExit = (code = 1): CommandError => new CommandError('', code);
 
-/** The server said no. */
+/** An error response from the API server. */
 export class ServerError extends CommandError {
   readonly status: Status;
   constructor(status: Status) {
@@ -26,7 +29,7 @@ export class ServerError extends CommandError {
   }
 }
 
-/** The server was not reached. */
+/** The API server could not be reached. */
 export class ConnectionError extends CommandError {
   readonly reason: CloseReason | 'tls';
   constructor(reason: CloseReason | 'tls', message: string) {
@@ -35,8 +38,8 @@ export class ConnectionError extends CommandError {
   }
 }
 
-/** Several failures; each is told on a line of its own. */
-export class ManyErrors extends CommandError {
+/** Several failures, printed one per line. */
+export class AggregateCommandError extends CommandError {
   readonly errors: readonly CommandError[];
   constructor(errors: readonly CommandError[]) {
     super(errors.map(messageOf).join('\n'));
@@ -44,13 +47,13 @@ export class ManyErrors extends CommandError {
   }
 }
 
-/** Throws what went wrong, if anything did. */
-export function throwAll(errors: readonly CommandError[]): void {
+/** Throws the errors, if there are any. */
+export function throwIfErrors(errors: readonly CommandError[]): void {
   if (errors.length === 1) throw errors[0];
-  if (errors.length > 1) throw new ManyErrors(errors);
+  if (errors.length > 1) throw new AggregateCommandError(errors);
 }
 
-/** What an error says without `error: ` (in front of which a command may put words). */
+/** Returns an error's message without its prefix, so that a command can add its own. */
 export const bareMessage = (error: CommandError): string =>
   error instanceof ServerError
     ? (error.status.message ?? '')
@@ -59,7 +62,7 @@ export const bareMessage = (error: CommandError): string =>
 const messageOf = ({ message, keepsPrefix }: CommandError): string =>
   (keepsPrefix ? message : message.replace(/^error: /, '')).replace(/\n$/, '');
 
-/** What kubectl's `StandardErrorMessage` makes of a Status. */
+/** Formats a Status as kubectl's `StandardErrorMessage` does. */
 export function standardMessage(status: Status): string {
   if (status.reason === 'Invalid' && status.details !== undefined) return invalidMessage(status);
   const message = status.message ?? '';
@@ -77,16 +80,16 @@ function invalidMessage(status: Status): string {
   else if (status.message !== undefined && causes.length === 0) head += `: ${status.message}`;
   const errors = [...new Set(causes.map(({ field = '', message = '' }) => `${field}: ${message}`))];
   if (errors.length === 0) return head;
-  // Its own line break comes even after one of the message.
+  // kubectl adds a newline even if the message ends with one.
   if (errors.length === 1) return `${head}: ${errors[0] ?? ''}\n`;
   return `${head}: \n${errors.map((error) => `* ${error}`).join('\n')}`;
 }
 
 /**
- * What a request was for, as client-go adds it to its own words: ` (get things.example.com a)`.
- * Follows apimachinery pkg/api/errors/errors.go (NewGenericServerResponse).
+ * Describes a request as client-go appends it to an error: ` (get things.example.com a)`. Follows
+ * apimachinery pkg/api/errors/errors.go (NewGenericServerResponse).
  */
-export function askedOf(method: string, path: string): string {
+export function describeRequest(method: string, path: string): string {
   const [, root, ...rest] = path.split('/');
   const group = root === 'apis' ? rest[0] : '';
   let parts = rest.slice(root === 'apis' ? 2 : 1);
@@ -98,10 +101,10 @@ export function askedOf(method: string, path: string): string {
 }
 
 /**
- * An answer's Status as an error; answers without one get the words of client-go.
- * @param asked what the request was for
+ * Converts a response into an error. Without a Status, it uses client-go's generic message.
+ * @param suffix the result of `describeRequest`.
  */
-export function errorOf({ status: code, body }: ApiResponse, asked = ''): ServerError {
+export function responseError({ status: code, body }: ApiResponse, suffix = ''): ServerError {
   if (typeof body === 'object' && body !== null && 'kind' in body && body['kind'] === 'Status') {
     return new ServerError(body as unknown as Status);
   }
@@ -114,7 +117,7 @@ export function errorOf({ status: code, body }: ApiResponse, asked = ''): Server
     status: 'Failure',
     code,
     reason,
-    message: message + asked,
+    message: message + suffix,
   } as unknown as Status);
 }
 

@@ -1,14 +1,13 @@
-/** Programs that kubectl starts: editors, plugins. They get its own streams and terminal. */
+/** Runs editors and plugins, which share kubectl's streams and terminal. */
 import { type Process, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { argvFor, findProgram } from '../../shell/find-program.ts';
 import { ShellState } from '../../shell/state.ts';
 
 /**
- * Runs a program and waits for it.
- * @returns its exit code, or why it could not be started (`not found`).
+ * Runs a program and waits for it. Returns its exit code, or why it could not start (`not found`).
  */
-export function* runExternal(
+export function* runChildProgram(
   process: Process,
   words: readonly string[],
 ): Coroutine<number | string> {
@@ -23,13 +22,13 @@ export function* runExternal(
     env: process.env,
     parent: process,
     stdin: process.stdin,
-    stdout: borrowed(process, 'print'),
-    stderr: borrowed(process, 'printError'),
+    stdout: parentSink(process, 'print'),
+    stderr: parentSink(process, 'printError'),
     ...(tty === undefined ? {} : { tty }),
   });
   const before = tty?.foreground ?? [];
   if (tty !== undefined) tty.foreground = [...before, child];
-  // Ctrl-C is the child's: this one goes on to say how it ended.
+  // Ctrl-C goes to the child. kubectl keeps running, to report how the child ended.
   process.trap = (signal) => signal === 'SIGINT' && child.isRunning;
   const code = yield* take(child.exit);
   process.trap = undefined;
@@ -37,8 +36,8 @@ export function* runExternal(
   return code ?? 1;
 }
 
-/** The parent's stream, which outlives the child. */
-const borrowed = (process: Process, print: 'print' | 'printError') => ({
+/** Wraps a stream of the parent so that the child does not close it. */
+const parentSink = (process: Process, print: 'print' | 'printError') => ({
   write: (text: string): boolean => {
     process[print](text);
     return process.isRunning;

@@ -1,4 +1,4 @@
-/** Which command words name, and what is said when there is none. Follows spf13/cobra (Find). */
+/** Finds the subcommand that the arguments name. Follows spf13/cobra (Find). */
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
@@ -6,43 +6,45 @@ import { type FlagTable, byLetter, parseFlags, takesValue } from '../../lib/flag
 import { globalFlags } from './help/flags.gen.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
 
-interface Found {
-  /** Undefined: `kubectl` alone. */
+interface FoundCommand {
+  /** Undefined for `kubectl` without a subcommand. */
   readonly command: Command | undefined;
   /** `kubectl rollout status`. */
   readonly path: string;
-  /** The words without those that name the command. */
+  /** The remaining arguments. */
   readonly rest: readonly string[];
 }
 
-/** Finds the command that the words name; flags may stand before and between its names. */
-export function findCommand(words: readonly string[]): Found {
+/** Finds the subcommand. Flags may come before and between its names. */
+export function findCommand(words: readonly string[]): FoundCommand {
   let command: Command | undefined;
   let path = 'kubectl';
   let rest = words;
-  let among = commands;
+  let candidates = commands;
   for (;;) {
     const at = firstWord(rest, command);
     const word = at < 0 ? undefined : rest[at];
-    const next = among.find(({ help }) => help.name === word || help.aliases?.includes(word ?? ''));
+    const next = candidates.find(
+      ({ help }) => help.name === word || help.aliases?.includes(word ?? ''),
+    );
     if (next === undefined) {
-      if (command === undefined) refuse(rest, word);
+      if (command === undefined) checkRootArgs(rest, word);
       return { command, path, rest };
     }
     command = next;
     path = `${path} ${next.help.name}`;
     rest = rest.toSpliced(at, 1);
-    among = next.children ?? [];
+    candidates = next.children ?? [];
   }
 }
 
-/** `kubectl` without a command: help, or a complaint about the word or the flag. */
-function refuse(words: readonly string[], word: string | undefined): void {
+/** For `kubectl` without a subcommand, throws if there is an unknown word or flag. */
+function checkRootArgs(words: readonly string[], word: string | undefined): void {
   if (word !== undefined) throw unknownCommand(word);
   parseFlags(words, globalFlags, 'kubectl');
 }
 
-/** Where the first word stands that is neither a flag nor a flag's value. */
+/** Returns the index of the first argument that is neither a flag nor a flag's value. */
 function firstWord(words: readonly string[], command: Command | undefined): number {
   const table: FlagTable = { ...globalFlags, ...command?.help.flags };
   for (let i = 0; i < words.length; i += 1) {

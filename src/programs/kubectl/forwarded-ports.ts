@@ -1,18 +1,18 @@
 /**
- * Which ports of this machine lead to which ports of a Pod, by what was typed. Follows kubectl
- * pkg/cmd/portforward and client-go tools/portforward.
+ * Parses the port arguments of `kubectl port-forward`. Follows kubectl pkg/cmd/portforward and
+ * client-go tools/portforward.
  */
 import type { Pod, Service } from '../../api/types.gen.ts';
-import { failed } from './errors.ts';
+import { cmdError } from './errors.ts';
 import { parseProblem } from '../../lib/go/strconv.ts';
 
-/** `local` is 0 until a free one is found. */
-export interface Port {
+/** A local port and the Pod's port. `local` is 0 until a free port is chosen. */
+export interface ForwardedPort {
   local: number;
   readonly remote: number;
 }
 
-/** `8080:80` as its two sides. */
+/** Splits `8080:80` into the local and the remote port. */
 function split(word: string): readonly [string, string] {
   const parts = word.split(':');
   return parts.length === 2 ? [parts[0] ?? '', parts[1] ?? ''] : [parts[0] ?? '', parts[0] ?? ''];
@@ -20,8 +20,8 @@ function split(word: string): readonly [string, string] {
 
 const isNumber = (text: string): boolean => /^[+-]?\d+$/.test(text);
 
-/** Ports of a Service as those of its Pod (translateServicePortToTargetPort). */
-export function numbersOfService(
+/** Translates Service ports into the Pod's ports (translateServicePortToTargetPort). */
+export function translateServicePorts(
   words: readonly string[],
   { metadata, spec }: Service,
   pod: Pod,
@@ -31,9 +31,9 @@ export function numbersOfService(
     if (isNumber(text)) return Number(text);
     const found = declared.find(({ name }) => name === text)?.port;
     if (found !== undefined) return found;
-    throw failed(`Service '${metadata.name}' does not have a named port '${text}'`);
+    throw cmdError(`Service '${metadata.name}' does not have a named port '${text}'`);
   };
-  refuseUdp(
+  checkUdpPorts(
     words,
     named,
     declared.map(({ port, protocol }) => ({ port, protocol })),
@@ -43,29 +43,29 @@ export function numbersOfService(
     const number = named(remote);
     const found = declared.find(({ port }) => port === number);
     if (found === undefined) {
-      throw failed(`Service ${metadata.name} does not have a service port ${number}`);
+      throw cmdError(`Service ${metadata.name} does not have a service port ${number}`);
     }
     const { targetPort = 0 } = found;
-    let inside = number;
+    let podPort = number;
     if (spec?.clusterIP !== 'None') {
-      if (typeof targetPort === 'string') inside = containerPort(pod, targetPort);
-      else if (targetPort !== 0) inside = targetPort;
+      if (typeof targetPort === 'string') podPort = containerPort(pod, targetPort);
+      else if (targetPort !== 0) podPort = targetPort;
     }
-    const here = local === remote ? String(number) : local;
-    return here === String(inside) ? here : `${here}:${inside}`;
+    const localPort = local === remote ? String(number) : local;
+    return localPort === String(podPort) ? localPort : `${localPort}:${podPort}`;
   });
 }
 
-/** Named ports of a Pod as numbers (convertPodNamedPortToNumber). */
-export function numbersInPod(words: readonly string[], pod: Pod): readonly string[] {
+/** Converts a Pod's named ports to numbers (convertPodNamedPortToNumber). */
+export function resolvePodPorts(words: readonly string[], pod: Pod): readonly string[] {
   const named = (text: string) => (isNumber(text) ? Number(text) : containerPort(pod, text));
   const declared = (pod.spec?.containers ?? []).flatMap(({ ports = [] }) =>
     ports.map(({ containerPort: port, protocol }) => ({ port, protocol })),
   );
-  if (declared.some(({ protocol }) => protocol === 'UDP')) refuseUdp(words, named, declared);
+  if (declared.some(({ protocol }) => protocol === 'UDP')) checkUdpPorts(words, named, declared);
   return words.map((word) => {
     const [local, remote] = split(word);
-    if (remote === '') throw failed('remote port cannot be empty');
+    if (remote === '') throw cmdError('remote port cannot be empty');
     const number = isNumber(remote) ? remote : String(named(remote));
     return local === remote ? number : `${local}:${number}`;
   });
@@ -76,7 +76,7 @@ function containerPort({ metadata, spec }: Pod, wanted: string): number {
     const found = ports.find(({ name }) => name === wanted);
     if (found !== undefined) return found.containerPort;
   }
-  throw failed(`Pod '${metadata.name}' does not have a named port '${wanted}'`);
+  throw cmdError(`Pod '${metadata.name}' does not have a named port '${wanted}'`);
 }
 
 interface Declared {
@@ -84,7 +84,7 @@ interface Declared {
   readonly protocol?: string | undefined;
 }
 
-function refuseUdp(
+function checkUdpPorts(
   words: readonly string[],
   named: (text: string) => number,
   declared: readonly Declared[],
@@ -97,19 +97,19 @@ function refuseUdp(
     const [, remote] = split(word);
     const number = named(remote);
     if (has(number, true) && !has(number, false)) {
-      throw failed(`UDP protocol is not supported for ${remote}`);
+      throw cmdError(`UDP protocol is not supported for ${remote}`);
     }
   }
 }
 
 /** Follows client-go's parsePorts. */
-export function portOf(word: string): Port {
+export function parseForwardedPort(word: string): ForwardedPort {
   const parts = word.split(':');
-  if (parts.length > 2) throw failed(`invalid port format '${word}'`);
+  if (parts.length > 2) throw cmdError(`invalid port format '${word}'`);
   const [first = ''] = parts;
   const local = number16('local', parts.length === 2 && first === '' ? '0' : first);
   const remote = number16('remote', parts.at(-1) ?? '');
-  if (remote === 0) throw failed('remote port must be > 0');
+  if (remote === 0) throw cmdError('remote port must be > 0');
   return { local, remote };
 }
 
@@ -117,18 +117,18 @@ function number16(side: string, text: string): number {
   const isNumber = /^\d+$/.test(text);
   if (isNumber && Number(text) <= 65_535) return Number(text);
   const problem = parseProblem('ParseUint', text, isNumber ? 'value out of range' : undefined);
-  throw failed(`error parsing ${side} port '${text}': ${problem}`);
+  throw cmdError(`error parsing ${side} port '${text}': ${problem}`);
 }
 
-/** Addresses in their order; `localhost` is two, of which one is enough. */
-export function addressesOf(words: readonly string[]): readonly string[] {
+/** Parses the listen addresses, sorted. `localhost` yields two, of which only one must work. */
+export function parseAddresses(words: readonly string[]): readonly string[] {
   const found = new Set<string>();
   for (const word of words) {
     if (word === 'localhost') {
       found.add('127.0.0.1');
       found.add('::1');
     } else if (/^\d{1,3}(?:\.\d{1,3}){3}$/.test(word) || word.includes(':')) found.add(word);
-    else throw failed(`${word} is not a valid IP`);
+    else throw cmdError(`${word} is not a valid IP`);
   }
   return [...found].sort();
 }

@@ -1,16 +1,16 @@
-/** Objects that kubectl makes of flags, and how it sends them. */
+/** Helpers for commands that build an object from flags and create it. */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { canonicalQuantity, quantityProblem } from '../../api/quantity.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { AnyFlags, Help } from './command.ts';
-import type { Call, Context } from './context.ts';
-import { type Resource, pathOf } from './discovery.ts';
-import { ServerError, bareMessage, failed } from './errors.ts';
+import type { RequestOptions, Context } from './context.ts';
+import { type Resource, resourcePath } from './discovery.ts';
+import { ServerError, bareMessage, cmdError } from './errors.ts';
 import { Reporter, dryRunOf } from './printers/output.ts';
 import { withLastApplied, withoutNulls } from './three-way.ts';
 
-/** A built-in resource, without asking the server. */
-export function builtIn(
+/** Describes a built-in resource without discovery. */
+export function builtInResource(
   apiVersion: string,
   kind: string,
   plural: string,
@@ -31,12 +31,12 @@ export function builtIn(
   };
 }
 
-export const pods = builtIn('v1', 'Pod', 'pods');
-export const services = builtIn('v1', 'Service', 'services');
+export const pods = builtInResource('v1', 'Pod', 'pods');
+export const services = builtInResource('v1', 'Service', 'services');
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** Go's zero metadata: fields in its order, with a creation time that is null. */
+/** Builds metadata as Go marshals it: in Go's field order, with a null creationTimestamp. */
 export const metadata = (
   name: string,
   parts: { namespace?: string; labels?: Labels; annotations?: Labels } = {},
@@ -50,55 +50,58 @@ export const metadata = (
     : { annotations: parts.annotations }),
 });
 
-/** The namespace, if a flag gave it: only then is it written into the object. */
-export const givenNamespace = ({ settings }: Context): { namespace?: string } =>
+/** Returns the namespace only if a flag set it. Otherwise the object has none. */
+export const explicitNamespace = ({ settings }: Context): { namespace?: string } =>
   settings.isNamespaceGiven ? { namespace: settings.namespace } : {};
 
-/** An object with its kind in front. */
-export const objectOf = ({ group, version, kind }: Resource, fields: JsonObject): JsonObject => ({
+/** Builds an object, starting with its kind and apiVersion. */
+export const buildObject = (
+  { group, version, kind }: Resource,
+  fields: JsonObject,
+): JsonObject => ({
   kind,
   apiVersion: group === '' ? version : `${group}/${version}`,
   ...fields,
 });
 
-export interface Creation {
+export interface CreateOptions {
   readonly resource: Resource;
   readonly object: JsonObject;
   readonly help: Help;
   readonly flags: object;
   readonly fieldManager?: string;
   readonly fieldValidation?: string;
-  /** What is said before the server's reason: `failed to create job`. */
+  /** The prefix of a server error: `failed to create job`. */
   readonly failure?: string;
-  /** What is said to be done; `created` unless given. */
+  /** The operation to print. Defaults to `created`. */
   readonly done?: string;
 }
 
-/** Creates the object (unless it is a dry run) and says so. */
-export function* create(context: Context, creation: Creation): Coroutine<JsonObject> {
-  const { resource, help } = creation;
-  const flags = creation.flags as AnyFlags;
+/** Creates the object, unless it is a client dry run, and prints the result. */
+export function* createAndPrint(context: Context, options: CreateOptions): Coroutine<JsonObject> {
+  const { resource, help } = options;
+  const flags = options.flags as AnyFlags;
   const dryRun = dryRunOf(context, String(flags['dry-run'] ?? 'none'));
   const reporter = new Reporter(context, flags, help, { isTyped: dryRun === 'client' });
-  let object = flags['save-config'] === true ? withLastApplied(creation.object) : creation.object;
+  let object = flags['save-config'] === true ? withLastApplied(options.object) : options.object;
   if (dryRun !== 'client') {
-    object = yield* post(context, creation.failure ?? failures[resource.kind], {
+    object = yield* requestWithPrefix(context, options.failure ?? failures[resource.kind], {
       method: 'POST',
-      path: pathOf(resource, context.namespace),
+      path: resourcePath(resource, context.namespace),
       body: withoutNulls(object),
       query: {
         dryRun: dryRun === 'server' ? 'All' : undefined,
-        fieldManager: String(flags['field-manager'] || creation.fieldManager || 'kubectl-create'),
+        fieldManager: String(flags['field-manager'] || options.fieldManager || 'kubectl-create'),
         fieldValidation:
-          creation.fieldValidation ?? (flags['validate'] === undefined ? undefined : 'Strict'),
+          options.fieldValidation ?? (flags['validate'] === undefined ? undefined : 'Strict'),
       },
     });
   }
-  reporter.report(resource, object, creation.done ?? 'created');
+  reporter.report(resource, object, options.done ?? 'created');
   return object;
 }
 
-/** Before the server's reason, where kubectl's `create` commands put words of their own. */
+/** The prefixes that kubectl's `create` commands put before a server error, by kind. */
 const failures: Readonly<Record<string, string>> = {
   Deployment: 'failed to create deployment:',
   Job: 'failed to create job:',
@@ -114,46 +117,46 @@ const failures: Readonly<Record<string, string>> = {
   PriorityClass: 'failed to create priorityclass:',
 };
 
-/** A request; what is wrong with it is told after kubectl's own words. */
-export function* post(
+/** Sends a request, and adds a prefix to any server error. */
+export function* requestWithPrefix(
   context: Context,
   failure: string | undefined,
-  call: Call,
+  call: RequestOptions,
 ): Coroutine<JsonObject> {
   try {
     return yield* context.request(call);
   } catch (error) {
     if (!(error instanceof ServerError) || failure === undefined || failure === '') throw error;
-    throw failed(`${failure} ${bareMessage(error)}`);
+    throw cmdError(`${failure} ${bareMessage(error)}`);
   }
 }
 
-/** `a=b,c=d` as a map. */
+/** Parses `a=b,c=d` into a map. */
 export function readPairs(text: string, invalid: (pair: string) => string): Labels {
   const pairs: Record<string, string> = {};
   for (const pair of text.split(',').filter((one) => one !== '')) {
     const at = pair.indexOf('=');
-    if (at < 1) throw failed(invalid(pair));
+    if (at < 1) throw cmdError(invalid(pair));
     pairs[pair.slice(0, at)] = pair.slice(at + 1);
   }
   return pairs;
 }
 
-/** `cpu=100m,memory=1Gi` as quantities. */
+/** Parses `cpu=100m,memory=1Gi` into quantities. */
 export function readResources(text: string): Labels | undefined {
   if (text === '') return undefined;
   const list: Record<string, string> = {};
   for (const pair of text.split(',')) {
     const [name = '', quantity, ...more] = pair.split('=');
     if (quantity === undefined || more.length > 0) {
-      throw failed(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
+      throw cmdError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
     }
     const problem = quantityProblem(quantity);
-    if (problem !== undefined) throw failed(problem);
+    if (problem !== undefined) throw cmdError(problem);
     list[name] = canonicalQuantity(quantity);
   }
   return list;
 }
 
-/** `80` as a number, `http` as a name. */
+/** Parses an IntOrString: `80` is a number, `http` a name. */
 export const intOrString = (text: string): Json => (/^\d+$/.test(text) ? Number(text) : text);

@@ -11,7 +11,7 @@ it.each([0, 1, 12, 13, 49, 50, 51, 200, 1_000])('sorts %i elements', (length) =>
   }
 });
 
-it('leaves twelve equals as they are, and mixes fourteen', () => {
+it('keeps the order of equal elements in short lists only, as Go does', () => {
   const equals = (length: number) => Array.from({ length }, (_, i) => ({ key: 0, i }));
   const order = (length: number) =>
     goSort(equals(length), (a, b) => a.key < b.key).map(({ i }) => i);

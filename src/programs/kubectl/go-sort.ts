@@ -1,12 +1,12 @@
 /**
- * Sorts as Go's `sort.Sort` does: not stable, so that what is equal comes in the order in which
- * kubectl prints it. Pattern-defeating quicksort (Orson Peters), with Go's constants.
+ * Go's `sort.Sort`: pattern-defeating quicksort (Orson Peters), with Go's constants. It is not
+ * stable, so equal elements come out in the order that the real kubectl prints.
  */
 
-/** Whether the first comes before the second. */
+/** Whether `a` sorts before `b`. */
 export type Less<T> = (a: T, b: T) => boolean;
 
-/** A sorted copy. */
+/** Returns a sorted copy. */
 export function goSort<T>(items: readonly T[], less: Less<T>): readonly T[] {
   const sorter = new Sorter([...items], less);
   sorter.sort(0, items.length, bitLength(items.length));
@@ -19,7 +19,7 @@ type Hint = 'unknown' | 'increasing' | 'decreasing';
 
 const shortSlice = 12;
 const longSlice = 50;
-const mostSwaps = 12;
+const maxSwaps = 12;
 
 class Sorter<T> {
   readonly items: T[];
@@ -39,7 +39,7 @@ class Sorter<T> {
     [items[i], items[j]] = [items[j] as T, items[i] as T];
   }
 
-  /** Sorts from `start` up to `end`; `limit`: how many bad pivots are borne. */
+  /** Sorts from `start` to `end`. `limit` is the number of bad pivots allowed before heapsort. */
   sort(start: number, end: number, limit: number): void {
     let [a, b, left] = [start, end, limit];
     let [isBalanced, isPartitioned] = [true, true];
@@ -103,7 +103,7 @@ class Sorter<T> {
     }
   }
 
-  /** What is smaller than the pivot before it; whether it was so already. */
+  /** Partitions around the pivot. Returns its new index, and whether no swaps were needed. */
   private partition(a: number, b: number, pivot: number): readonly [number, boolean] {
     this.swap(a, pivot);
     let [i, j] = [a + 1, b - 1];
@@ -123,7 +123,7 @@ class Sorter<T> {
     return [j, wasPartitioned];
   }
 
-  /** What equals the pivot before what is greater. */
+  /** Moves the elements equal to the pivot before the greater ones. */
   private partitionEqual(a: number, b: number, pivot: number): number {
     this.swap(a, pivot);
     let [i, j] = [a + 1, b - 1];
@@ -137,7 +137,7 @@ class Sorter<T> {
     }
   }
 
-  /** Sorts what is nearly sorted; false when it gave up. */
+  /** Sorts a nearly sorted range. Returns false if it gives up. */
   private partialInsertionSort(a: number, b: number): boolean {
     let i = a + 1;
     for (let step = 0; step < 5; step += 1) {
@@ -181,7 +181,7 @@ class Sorter<T> {
     }
     return [
       j,
-      swaps.count === 0 ? 'increasing' : swaps.count === mostSwaps ? 'decreasing' : 'unknown',
+      swaps.count === 0 ? 'increasing' : swaps.count === maxSwaps ? 'decreasing' : 'unknown',
     ];
   }
 
@@ -189,7 +189,7 @@ class Sorter<T> {
     return this.median(i - 1, i, i + 1, swaps);
   }
 
-  // oxlint-disable-next-line max-params -- three places, and a count
+  // oxlint-disable-next-line max-params -- three indexes and a counter
   private median(i: number, j: number, k: number, swaps: { count: number }): number {
     let [a, b, c] = [i, j, k];
     const order = (x: number, y: number): readonly [number, number] => {

@@ -1,6 +1,6 @@
 /**
- * What `kubectl run` takes for an image: a name, with or without a tag and a digest.
- * Follows distribution/reference regexp.go.
+ * The image references that `kubectl run` accepts: a name with an optional tag and digest. Follows
+ * distribution/reference regexp.go.
  */
 
 const label = '(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])';

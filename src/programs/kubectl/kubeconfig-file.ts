@@ -1,6 +1,7 @@
 /**
- * Kubeconfig files as client-go writes them: known fields only, entries by name, paths relative to
- * the file; and which file of several a change goes to. Follows client-go tools/clientcmd/config.go.
+ * Writes kubeconfig files as client-go does: known fields only, entries sorted by name, paths
+ * relative to the file. Also chooses the file that a change goes to. Follows client-go
+ * tools/clientcmd/config.go.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
@@ -15,7 +16,7 @@ import { yamlText } from '../../lib/yaml/print.ts';
 
 export type ListName = 'clusters' | 'contexts' | 'users';
 
-/** A field's type; `must`: written though it is empty. */
+/** A field's type. `must` is the value written when the field is empty. */
 interface Field {
   readonly type: 'string' | 'boolean' | 'bytes' | 'path' | 'other';
   readonly must?: Json;
@@ -70,7 +71,7 @@ const execFields: Readonly<Record<string, Field>> = {
   interactiveMode: text,
 };
 
-/** An entry's value with the known fields only, in Go's order, without what is empty. */
+/** Returns an entry with only its known, non-empty fields, in Go's order. */
 export function typedEntry(list: ListName, value: JsonObject): JsonObject {
   const typed = typedFields(entryFields[list], value);
   const { exec } = typed;
@@ -89,7 +90,7 @@ function typedFields(fields: Readonly<Record<string, Field>>, value: JsonObject)
   return typed;
 }
 
-/** Old versions of the exec API ask for a terminal if there is one. */
+/** Defaults `interactiveMode` to IfAvailable for old versions of the exec API. */
 function withMode(exec: JsonObject): JsonObject {
   const isOld = /v1(alpha|beta)1$/.test(String(exec['apiVersion'] ?? ''));
   return isOld && exec['interactiveMode'] === undefined
@@ -99,7 +100,7 @@ function withMode(exec: JsonObject): JsonObject {
 
 const keys = { clusters: 'cluster', users: 'user', contexts: 'context' } as const;
 
-/** A kubeconfig as an object, its fields in Go's order. */
+/** Converts a kubeconfig to an object with its fields in Go's order. */
 export function configObject(config: Kubeconfig): JsonObject {
   const listed = (list: ListName): Json => {
     const entries = config[list].toSorted((a, b) => (a.name < b.name ? -1 : 1));
@@ -117,7 +118,7 @@ export function configObject(config: Kubeconfig): JsonObject {
   };
 }
 
-/** Changes the values of an entry's paths. */
+/** Applies `change` to the path fields of an entry. */
 function mapPaths(list: ListName, value: JsonObject, change: (path: string) => string): JsonObject {
   const changed = Object.entries(entryFields[list])
     .filter(
@@ -130,8 +131,8 @@ function mapPaths(list: ListName, value: JsonObject, change: (path: string) => s
 
 const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/'));
 
-/** The config with paths that count from the root, as it is shown and used. */
-export function withWholePaths(config: Kubeconfig): Kubeconfig {
+/** Returns the config with absolute paths, as it is displayed and used. */
+export function withAbsolutePaths(config: Kubeconfig): Kubeconfig {
   const whole = (list: ListName) =>
     config[list].map((entry): NamedEntry => {
       const folder = folderOf(entry.origin ?? '/');
@@ -145,13 +146,15 @@ export function withWholePaths(config: Kubeconfig): Kubeconfig {
   };
 }
 
-/** Where new things go: the flag's file, or the first of the list that exists, or its last. */
+/**
+ * Returns the file for new entries: the flag's, or the first that exists, or the last in the list.
+ */
 export function defaultFile(process: Process, option: string): string {
   const paths = configPaths(process, option);
   return paths.find((one) => process.files.read(one) !== undefined) ?? paths.at(-1) ?? '';
 }
 
-/** Writes what differs between two states of the merged config, each into its own file. */
+/** Saves the changes to a merged config, each in the file that its entry came from. */
 export function saveConfig(
   process: Process,
   option: string,

@@ -1,6 +1,6 @@
 /**
- * kubeconfig files: where kubectl looks for them, how several merge, what the flags override, and
- * what a Pod without one falls back to. Follows client-go tools/clientcmd.
+ * Loads kubeconfig files: their search path, merging, flag overrides, and the in-cluster fallback.
+ * Follows client-go tools/clientcmd.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
@@ -12,17 +12,17 @@ import {
   type VerifyOptions,
   verifyOptionsFor,
 } from '../../k8s/client/index.ts';
-import { failed } from './errors.ts';
+import { cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { decodeYaml } from './manifest/decode.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
-/** A named entry of a kubeconfig's clusters, contexts or users, as it stands in the file. */
+/** A named entry of a kubeconfig's clusters, contexts or users. */
 export interface NamedEntry {
   readonly name: string;
   readonly value: JsonObject;
-  /** The file it stands in. */
+  /** The file that the entry came from. */
   readonly origin?: string;
 }
 
@@ -34,14 +34,14 @@ export interface Kubeconfig {
   readonly currentContext: string;
 }
 
-/** Whom to talk to, as whom, and in which namespace. */
+/** The server, credentials and namespace that a client uses. */
 export interface ClientSettings {
   /** `https://192.168.56.10:6443`. */
   readonly server: string;
   readonly credential: Credential | undefined;
   readonly trust?: VerifyOptions | undefined;
   readonly namespace: string;
-  /** Whether the namespace came from a flag: then files may not contradict it. */
+  /** Whether a flag set the namespace. If so, manifests must not name another. */
   readonly isNamespaceGiven: boolean;
   readonly impersonate: Readonly<Record<string, string>>;
 }
@@ -65,37 +65,38 @@ export function configPaths(process: Process, flag: string): readonly string[] {
 }
 
 /**
- * The merged kubeconfig; files that do not exist count as empty, unless named by the flag.
- * @param isLenient the flag's file, too, may be missing (`kubectl config` makes it).
+ * Loads the merged kubeconfig. A missing file counts as empty, unless the flag names it.
+ * @param isLenient the flag's file may be missing too (`kubectl config` creates it).
  */
 export function loadConfig(process: Process, flag: string, isLenient = false): Kubeconfig {
   let config = emptyConfig;
   for (const path of configPaths(process, flag)) {
     const text = process.files.read(path);
     if (text === undefined) {
-      if (flag !== '' && !isLenient) throw failed(`stat ${flag}: no such file or directory`);
+      if (flag !== '' && !isLenient) throw cmdError(`stat ${flag}: no such file or directory`);
       continue;
     }
     if (process.files.isUnreadable(path)) {
-      throw failed(`error loading config file "${path}": open ${path}: permission denied`);
+      throw cmdError(`error loading config file "${path}": open ${path}: permission denied`);
     }
     config = merge(config, readConfig(text, path, shownPath(process, flag, path)));
   }
   return config;
 }
 
-/** A path as messages name it: as it was given. */
+/** Returns a path as the user gave it, for messages. */
 export function shownPath(process: Process, flag: string, path: string): string {
   if (flag !== '') return flag;
   const listed = (process.env['KUBECONFIG'] ?? '').split(':');
   return listed.find((one) => one !== '' && normalizePath(one, process.cwd) === path) ?? path;
 }
 
-/** Reads one kubeconfig file; `shown` is what messages call it. */
+/** Parses one kubeconfig file. `shown` is its name in error messages. */
 export function readConfig(text: string, path: string, shown = path): Kubeconfig {
   const { value: data, problem } = decodeYaml(text);
   const why = problem ?? shapeProblem(data);
-  if (why !== undefined) throw failed(`error loading config file ${JSON.stringify(shown)}: ${why}`);
+  if (why !== undefined)
+    throw cmdError(`error loading config file ${JSON.stringify(shown)}: ${why}`);
   if (typeof data !== 'object' || data === null) return emptyConfig;
   const file = data as JsonObject;
   return {
@@ -106,7 +107,7 @@ export function readConfig(text: string, path: string, shown = path): Kubeconfig
   };
 }
 
-/** What client-go's decoder says of a document that is no Config. */
+/** Returns client-go's decoding error if the document is not a Config. */
 function shapeProblem(data: Json | undefined): string | undefined {
   if (data === undefined || data === null) return undefined;
   if (typeof data !== 'object' || Array.isArray(data)) {
@@ -134,7 +135,7 @@ function entries(list: Json | undefined, key: string, origin: string): readonly 
   }));
 }
 
-/** The first file to set a thing wins. */
+/** Merges two configs. The first to set a value wins. */
 const merge = (a: Kubeconfig, b: Kubeconfig): Kubeconfig => ({
   clusters: mergeEntries(a.clusters, b.clusters),
   contexts: mergeEntries(a.contexts, b.contexts),
@@ -155,7 +156,7 @@ const find = (list: readonly NamedEntry[], name: string): JsonObject | undefined
 
 const textOf = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
 
-/** What the files and the flags come to. */
+/** Resolves the client settings from the kubeconfig and the flags. */
 export function clientSettings(process: Process, flags: GlobalFlags): ClientSettings {
   const config = loadConfig(process, flags.kubeconfig);
   const contextName = flags.context === '' ? config.currentContext : flags.context;
@@ -163,7 +164,7 @@ export function clientSettings(process: Process, flags: GlobalFlags): ClientSett
   if (context === undefined && contextName !== '') {
     const isEmpty = config.contexts.length + config.clusters.length + config.users.length === 0;
     throw isEmpty
-      ? failed(`context ${JSON.stringify(contextName)} does not exist`)
+      ? cmdError(`context ${JSON.stringify(contextName)} does not exist`)
       : new CommandError(
           `Error in configuration: context was not found for specified context: ${contextName}`,
         );
@@ -173,18 +174,19 @@ export function clientSettings(process: Process, flags: GlobalFlags): ClientSett
   const cluster = find(config.clusters, clusterName);
   const user = find(config.users, userName);
   if (user === undefined && flags.user !== '') {
-    throw failed(`auth info ${JSON.stringify(userName)} does not exist`);
+    throw cmdError(`auth info ${JSON.stringify(userName)} does not exist`);
   }
   if (cluster === undefined && flags.cluster !== '') {
     const isEmpty = config.clusters.length === 0;
-    throw failed(
+    throw cmdError(
       isEmpty
         ? `cluster ${JSON.stringify(clusterName)} does not exist`
         : `no server found for cluster ${JSON.stringify(clusterName)}`,
     );
   }
   checkFlags(process, flags, { clusterName, userName });
-  const inCluster = cluster === undefined && flags.server === '' ? podSettings(process) : undefined;
+  const inCluster =
+    cluster === undefined && flags.server === '' ? inClusterSettings(process) : undefined;
   const namespace = flags.namespace === '' ? textOf(context?.['namespace']) : flags.namespace;
   const server = serverOf(flags.server || textOf(cluster?.['server']) || inCluster?.server || '');
   return {
@@ -200,7 +202,7 @@ export function clientSettings(process: Process, flags: GlobalFlags): ClientSett
   };
 }
 
-/** What client-go finds wrong with the flags that shape a connection. */
+/** Validates the connection flags as client-go does. */
 function checkFlags(
   process: Process,
   flags: GlobalFlags,
@@ -208,7 +210,7 @@ function checkFlags(
 ): void {
   const timeout = flags['request-timeout'];
   if (!/^\d+$/.test(timeout) && parseGoDuration(timeout) === undefined) {
-    throw failed(
+    throw cmdError(
       'Invalid timeout value. Timeout must be a single integer in seconds, or an integer ' +
         'followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
     );
@@ -216,7 +218,7 @@ function checkFlags(
   const isMissing = (path: string) =>
     path !== '' && process.files.read(normalizePath(path, process.cwd)) === undefined;
   const unread = (what: string, path: string, of: string) =>
-    failed(
+    cmdError(
       `unable to read ${what} ${path} for ${of} due to open ${path}: no such file or directory`,
     );
   const [authority, certificate, key] = [
@@ -228,19 +230,19 @@ function checkFlags(
   if (isMissing(certificate)) throw unread('client-cert', certificate, userName);
   if (isMissing(key)) throw unread('client-key', key, userName);
   if (flags.token !== '' && flags.username !== '') {
-    throw failed(
+    throw cmdError(
       `more than one authentication method found for ${userName}; ` +
         'found [token basicAuth], only one is allowed',
     );
   }
   if (flags.as === '' && (flags['as-group'].length > 0 || flags['as-uid'] !== '')) {
-    throw failed(
+    throw cmdError(
       `requesting uid, groups or user-extra for ${userName} without impersonating a user`,
     );
   }
 }
 
-/** What the server's certificate is held against. */
+/** Returns the CA and the server name used to verify the server's certificate. */
 function trustOf(
   process: Process,
   flags: GlobalFlags,
@@ -263,8 +265,8 @@ function serverOf(text: string): string {
   return /^https?:\/\//.test(text) ? text.replace(/\/$/, '') : `http://${text}`;
 }
 
-/** What a container finds of its service account (client-go rest.InClusterConfig). */
-function podSettings(process: Process) {
+/** Reads the in-cluster settings from the service account (client-go rest.InClusterConfig). */
+function inClusterSettings(process: Process) {
   const host = process.env['KUBERNETES_SERVICE_HOST'];
   const directory = '/var/run/secrets/kubernetes.io/serviceaccount';
   const token = process.files.read(`${directory}/token`);

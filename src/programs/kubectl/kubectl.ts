@@ -1,7 +1,7 @@
 /**
- * kubectl, the Kubernetes client: turns words into requests and answers into text, word for word as
- * kubectl v1.33.1 does. It talks to the API server only; it knows nothing of the simulation.
- * Follows kubernetes/kubectl pkg/cmd/cmd.go and spf13/cobra.
+ * kubectl, the Kubernetes client, with the exact output of kubectl v1.33.1. It talks only to the
+ * API server and has no access to the simulation. Follows kubernetes/kubectl pkg/cmd/cmd.go and
+ * spf13/cobra.
  */
 import { PatchError } from '../../api/patch/patch-error.ts';
 import type { Process, Program } from '../../host/index.ts';
@@ -10,7 +10,7 @@ import type { Command, GlobalFlags } from './command.ts';
 import { commands } from './commands/index.ts';
 import { complete } from './complete.ts';
 import { Context, type FetchUrl } from './context.ts';
-import { failed } from './errors.ts';
+import { cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { parseFlags } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.gen.ts';
@@ -20,7 +20,7 @@ import { helpText, rootHelp, rootUsage } from './usage.ts';
 import { findCommand } from './find-command.ts';
 import { ParseError } from '../../lib/parse-error.ts';
 
-/** kubectl with what it finds at URLs. */
+/** Creates kubectl with a function that fetches manifests from URLs. */
 export const kubectlWith = (fetchUrl: FetchUrl): Program => ({
   name: 'kubectl',
   main: (process) => main(process, fetchUrl),
@@ -30,10 +30,10 @@ export const kubectl: Program = kubectlWith(() => undefined);
 
 function* main(process: Process, fetchUrl: FetchUrl): Coroutine<number> {
   try {
-    return yield* begin(process, process.args.slice(1), fetchUrl);
+    return yield* dispatch(process, process.args.slice(1), fetchUrl);
   } catch (problem) {
-    const isOfInput = problem instanceof PatchError || problem instanceof ParseError;
-    const error = isOfInput ? failed(problem.message) : problem;
+    const isInputError = problem instanceof PatchError || problem instanceof ParseError;
+    const error = isInputError ? cmdError(problem.message) : problem;
     if (!(error instanceof CommandError)) throw error;
     const { message, code, output } = error;
     if (output !== '') process.print(output);
@@ -42,8 +42,12 @@ function* main(process: Process, fetchUrl: FetchUrl): Coroutine<number> {
   }
 }
 
-/** What is no command of its own: questions of completion scripts, plugins, `alpha`. */
-function* begin(process: Process, words: readonly string[], fetchUrl: FetchUrl): Coroutine<number> {
+/** Handles completion requests, `alpha` and plugins, and otherwise runs a subcommand. */
+function* dispatch(
+  process: Process,
+  words: readonly string[],
+  fetchUrl: FetchUrl,
+): Coroutine<number> {
   const [first = ''] = words;
   if (first === '__complete' || first === '__completeNoDesc') {
     return yield* complete(process, words.slice(1), fetchUrl, first === '__completeNoDesc');
@@ -85,7 +89,7 @@ function* run(process: Process, words: readonly string[], fetchUrl: FetchUrl): C
   }
   const context = new Context(process, globalValues(parsed.flags, command), fetchUrl);
   if (parsed.flags.changed.has('record')) process.printError(recordWarning);
-  if (parsed.flags['record'] === true) context.cause = changeCause(path, parsed);
+  if (parsed.flags['record'] === true) context.changeCause = changeCause(path, parsed);
   try {
     yield* command.run(context, parsed, parsed.flags as never);
     context.checkWarnings();
@@ -104,11 +108,11 @@ function* help(process: Process, words: readonly string[], fetchUrl: FetchUrl): 
   return 0;
 }
 
-/** Groups without a subcommand: some call it a mistake, and some say so on standard error. */
-/** Groups that print their help whatever word follows. */
+/** Command groups that print their help whatever arguments follow. */
 const ignoresArguments = new Set(['kubectl certificate']);
 
-const onError = new Set([
+/** Command groups that print their help on standard error when they have no subcommand. */
+const helpOnStderr = new Set([
   'set',
   'create secret',
   'create service',
@@ -117,17 +121,17 @@ const onError = new Set([
   'config',
   'plugin',
 ]);
-const exitsWithError = new Set([...onError, 'rollout']);
+const exitsWithError = new Set([...helpOnStderr, 'rollout']);
 
 function groupHelp(process: Process, command: Command, path: string): number {
   const name = path.replace(/^kubectl /, '');
   const text = helpText(command, path);
-  if (onError.has(name)) process.printError(text);
+  if (helpOnStderr.has(name)) process.printError(text);
   else process.print(text);
   return exitsWithError.has(name) ? 1 : 0;
 }
 
-/** The global flags' values; a command's own flag of the same name hides a global one. */
+/** Returns the global flags' values. A command's own flag hides a global one of the same name. */
 function globalValues(flags: Readonly<Record<string, unknown>>, command: Command): GlobalFlags {
   const values: Record<string, unknown> = {};
   for (const [name, flag] of Object.entries(globalFlags)) {

@@ -1,20 +1,20 @@
 /**
- * A patch as somebody typed it. Follows apimachinery pkg/util/yaml ToJSON: what begins with `{` is
- * JSON and stays as it is. As YAML, `{spec:{replicas:3}}`, of which a shell has eaten the quotes, would
- * be an object with one strange key, and the patch would change nothing and report success.
+ * A patch from the command line. Follows apimachinery pkg/util/yaml ToJSON: text that starts with
+ * `{` is JSON. Parsed as YAML, `{spec:{replicas:3}}` (after a shell has removed its quotes) would
+ * be an object with one odd key, and the patch would succeed without changing anything.
  */
 import { isTooDeep } from '../../lib/depth.ts';
 import { goJsonError } from '../../lib/go/json-syntax.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
-import { failed } from './errors.ts';
+import { cmdError } from './errors.ts';
 import { decodeYaml } from './manifest/decode.ts';
 
 export interface PatchText {
-  /** Of JSON that is none, the text: the server is to judge it. */
+  /** The parsed patch. For invalid JSON it is the text itself, which the server then rejects. */
   readonly value: Json;
-  /** What is wrong with the YAML, in go-yaml's words. */
+  /** go-yaml's error message for invalid YAML. */
   readonly problem?: string;
-  /** What is wrong with the JSON, in the words of Go's encoding/json. */
+  /** The error message of Go's encoding/json for invalid JSON. */
   readonly jsonProblem?: string;
 }
 
@@ -27,25 +27,25 @@ export function readPatch(text: string): PatchText {
     const value = JSON.parse(text) as Json;
     if (!isTooDeep(value)) return { value };
   } catch {
-    // Go says it in other words.
+    // Go's message for the error is computed below.
   }
   return { value: text, jsonProblem: goJsonError(text) };
 }
 
-/** Complains of broken JSON as the libraries do that kubectl merges with on its own machine. */
+/** Throws for invalid JSON, with the message of the library that kubectl uses to patch locally. */
 export function checkLocalPatch({ jsonProblem }: PatchText, type: string): void {
   if (jsonProblem === undefined) return;
-  if (type === 'json') throw failed(jsonProblem);
-  throw failed(type === 'merge' ? 'Invalid JSON Patch' : 'invalid JSON document');
+  if (type === 'json') throw cmdError(jsonProblem);
+  throw cmdError(type === 'merge' ? 'Invalid JSON Patch' : 'invalid JSON document');
 }
 
-/** The object of `--overrides`. */
+/** Parses `--overrides`. */
 export function readOverrides(text: string, type: string): JsonObject {
   const patch = readPatch(text);
   checkLocalPatch(patch, type);
   const { value, problem } = patch;
   if (problem !== undefined || value === null || typeof value !== 'object') {
-    throw failed('Invalid JSON Patch');
+    throw cmdError('Invalid JSON Patch');
   }
   return value as JsonObject;
 }

@@ -5,12 +5,15 @@
 import { type Process, programIn } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { runExternal } from './external.ts';
+import { runChildProgram } from './external.ts';
 
-const pathOf = ({ env }: Process): readonly string[] =>
+const pathDirectories = ({ env }: Process): readonly string[] =>
   (env['PATH'] ?? '').split(':').filter((place) => place.trim() !== '');
 
-/** The plugin with the longest name that the words have; undefined when there is none. */
+/**
+ * Runs the plugin with the longest matching name. Returns its exit code, or undefined if there is
+ * none.
+ */
 export function* runPlugin(
   process: Process,
   words: readonly string[],
@@ -29,7 +32,7 @@ export function* runPlugin(
   for (let count = parts.length; count > 0; count -= 1) {
     const path = lookUp(process, `kubectl-${parts.slice(0, count).join('-')}`);
     if (path === undefined) continue;
-    const code = yield* runExternal(process, [path, ...words.slice(count)]);
+    const code = yield* runChildProgram(process, [path, ...words.slice(count)]);
     return typeof code === 'number' ? code : 126;
   }
   return undefined;
@@ -43,25 +46,28 @@ const isExecutable = (process: Process, path: string): boolean => {
 };
 
 const lookUp = (process: Process, name: string): string | undefined =>
-  pathOf(process)
+  pathDirectories(process)
     .map((place) => `${place}/${name}`)
     .find((path) => isExecutable(process, path));
 
-/** What `kubectl plugin list` finds: the plugins, and what is wrong with some of them. */
+/** The result of `kubectl plugin list`: the plugins, and warnings about them. */
 export interface FoundPlugins {
   readonly paths: readonly string[];
-  /** A line each, for standard error. */
+  /** One message for each unreadable PATH directory. */
   readonly unread: readonly string[];
   readonly warnings: ReadonlyMap<string, string>;
 }
 
-/** Looks through the PATH. @param commands kubectl's own, which no plugin can replace. */
+/**
+ * Searches the PATH for plugins.
+ * @param commands kubectl's own commands, which no plugin can replace.
+ */
 export function findPlugins(process: Process, commands: readonly string[]): FoundPlugins {
   const paths: string[] = [];
   const unread: string[] = [];
   const warnings = new Map<string, string>();
   const seen = new Map<string, string>();
-  for (const place of new Set(pathOf(process))) {
+  for (const place of new Set(pathDirectories(process))) {
     const names = process.files.list(place);
     if (names === undefined) {
       unread.push(

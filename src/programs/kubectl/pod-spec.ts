@@ -1,4 +1,4 @@
-/** Where a kind keeps its Pod spec, and how to change it (polymorphichelpers). */
+/** Finds and updates the Pod spec of each workload kind (polymorphichelpers). */
 import type { JsonObject } from '../../lib/json.ts';
 import type { Container, PodSpec } from '../../api/types.gen.ts';
 
@@ -15,17 +15,17 @@ const templated = new Set([
   'Job',
 ]);
 
-/** The path of the Pod spec within an object; undefined when it has none. */
+/** Returns the path of an object's Pod spec, or undefined if it has none. */
 export function podSpecPath(object: JsonObject): readonly string[] | undefined {
   const kind = String(object['kind']);
   return paths[kind] ?? (templated.has(kind) ? ['spec', 'template', 'spec'] : undefined);
 }
 
-/** A field deep inside an object. */
+/** Returns the nested field at a path. */
 export const fieldAt = (object: JsonObject, path: readonly string[]): unknown =>
   path.reduce<unknown>((at, key) => (at as Record<string, unknown> | undefined)?.[key], object);
 
-/** The object with a field deep inside it replaced; `undefined` removes it. */
+/** Returns the object with a nested field replaced. `undefined` removes the field. */
 export function withField(
   object: JsonObject | undefined,
   [key = '', ...rest]: readonly string[],
@@ -37,7 +37,7 @@ export function withField(
   return below === undefined ? others : { ...others, [key]: below as JsonObject };
 }
 
-/** The object with its Pod spec changed; undefined when it has none. */
+/** Returns the object with its Pod spec changed, or undefined if it has none. */
 export function mapPodSpec(
   object: JsonObject,
   change: (spec: PodSpec) => PodSpec,
@@ -47,7 +47,7 @@ export function mapPodSpec(
   return withField(object, path, change((fieldAt(object, path) ?? {}) as PodSpec));
 }
 
-/** The spec with the containers that `matches` changed, init containers too when asked. */
+/** Returns the spec with `change` applied to the matching containers and init containers. */
 export function mapContainers(
   spec: PodSpec,
   matches: (container: Container) => boolean,

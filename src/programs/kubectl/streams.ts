@@ -4,8 +4,8 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { type Inbox, select } from '../../host/index.ts';
 import { type OpenStream, type ServerMessage, channels } from '../../k8s/client/index.ts';
 import type { Stream } from './connection.ts';
-import type { Call, Context } from './context.ts';
-import { failed, ServerError } from './errors.ts';
+import type { RequestOptions, Context } from './context.ts';
+import { cmdError, ServerError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 
 export interface StreamTarget {
@@ -52,7 +52,7 @@ export function* attachTo(context: Context, target: StreamTarget): Coroutine {
  */
 export function* upgraded(
   context: Context,
-  call: Pick<Call, 'path' | 'query'>,
+  call: Pick<RequestOptions, 'path' | 'query'>,
   protocol: string,
 ): Coroutine<Stream> {
   try {
@@ -137,6 +137,6 @@ function take(ends: StreamEnds, channel: number, text: string): void {
     if ((status.reason as string) === 'NonZeroExitCode' || code !== undefined) {
       throw new CommandError(`command terminated with exit code ${code ?? '1'}`, Number(code ?? 1));
     }
-    throw failed(status.message ?? '');
+    throw cmdError(status.message ?? '');
   }
 }

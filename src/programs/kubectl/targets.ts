@@ -6,9 +6,9 @@ import type { ObjectMeta } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { matches, parseSelector } from '../../api/selectors.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { Call, Context } from './context.ts';
-import { type Resource, pathOf, resourceOfKind } from './discovery.ts';
-import { ConnectionError, ServerError, failed } from './errors.ts';
+import type { RequestOptions, Context } from './context.ts';
+import { type Resource, resourcePath, resourceOfKind } from './discovery.ts';
+import { ConnectionError, ServerError, cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { kustomized } from './commands/kustomize.ts';
 import { type ReadResult, readManifests } from './manifest/read.ts';
@@ -85,10 +85,10 @@ export function* findSources(context: Context, selection: Selection): Coroutine<
   const { filenames = [], kustomize = '', selectAll = false } = selection;
   const hasSelector = (selection.selector ?? '') !== '' || (selection.fieldSelector ?? '') !== '';
   if (selectAll && hasSelector) {
-    throw failed("setting 'all' parameter but found a non empty selector. ");
+    throw cmdError("setting 'all' parameter but found a non empty selector. ");
   }
   if (kustomize !== '' && filenames.length > 0)
-    throw failed('only one of -f or -k can be specified');
+    throw cmdError('only one of -f or -k can be specified');
   if (kustomize !== '')
     return yield* withNested(fromKustomization(context, selection, kustomize), selection);
   if (filenames.length > 0) return yield* fromFiles(context, selection);
@@ -132,17 +132,19 @@ function* fromPairs(
   const { selectAll = false, selector = '', fieldSelector = '' } = selection;
   const hasSelector = selectAll || selector !== '' || fieldSelector !== '';
   if (!args.every((arg) => arg.includes('/'))) {
-    throw failed(mixedForms);
+    throw cmdError(mixedForms);
   }
   const pairs = args.map(pairOf);
   if (hasSelector) {
-    throw failed('selectors and the all flag cannot be used when passing resource/name arguments');
+    throw cmdError(
+      'selectors and the all flag cannot be used when passing resource/name arguments',
+    );
   }
   const isEverywhere = selection.allNamespaces === true;
   const sources: Source[] = [];
   for (const [word, name] of pairs) {
     const resource = yield* context.resource(word);
-    if (isEverywhere && resource.isNamespaced) throw failed(acrossAll);
+    if (isEverywhere && resource.isNamespaced) throw cmdError(acrossAll);
     sources.push({ type: 'name', resource, namespace: namespaceFor(context, resource), name });
   }
   return { sources, isSingle: sources.length === 1, errors: [] };
@@ -152,10 +154,10 @@ function pairOf(arg: string): readonly [string, string] {
   const parts = arg.split('/');
   const [type = '', name = ''] = parts;
   if (parts.length !== 2) {
-    throw failed('arguments in resource/name form may not have more than one slash');
+    throw cmdError('arguments in resource/name form may not have more than one slash');
   }
   if (type === '' || name === '' || type.includes(',')) {
-    throw failed('arguments in resource/name form must have a single resource and name');
+    throw cmdError('arguments in resource/name form must have a single resource and name');
   }
   return [type, name];
 }
@@ -165,10 +167,10 @@ function* fromSelector(
   selection: Selection,
   args: readonly string[],
 ): Coroutine<Sources> {
-  if (args.length > 1) throw failed('name cannot be provided when a selector is specified');
+  if (args.length > 1) throw cmdError('name cannot be provided when a selector is specified');
   const [types] = args;
   if (types === undefined)
-    throw failed('at least one resource must be specified to use a selector');
+    throw cmdError('at least one resource must be specified to use a selector');
   const sources: Source[] = [];
   for (const resource of yield* typesOf(context, types)) {
     sources.push({
@@ -208,17 +210,17 @@ function* fromNames(
   args: readonly string[],
 ): Coroutine<Sources> {
   const [types, ...names] = args;
-  if (types === undefined) throw failed(missingResource);
+  if (types === undefined) throw cmdError(missingResource);
   const resources = yield* typesOf(context, types);
   const [resource] = resources;
-  if (resource === undefined) throw failed(missingResource);
-  if (names.includes('')) throw failed('resource name may not be empty');
+  if (resource === undefined) throw cmdError(missingResource);
+  if (names.includes('')) throw cmdError('resource name may not be empty');
   if (names.length === 0) {
-    throw failed('resource(s) were provided, but no name was specified');
+    throw cmdError('resource(s) were provided, but no name was specified');
   }
-  if (resources.length > 1) throw failed('you must specify only one resource');
+  if (resources.length > 1) throw cmdError('you must specify only one resource');
   if (selection.allNamespaces === true && resource.isNamespaced) {
-    throw failed(acrossAll);
+    throw cmdError(acrossAll);
   }
   const namespace = namespaceFor(context, resource);
   const sources = names.map((name): Source => ({ type: 'name', resource, namespace, name }));
@@ -238,14 +240,14 @@ function* fromKustomization(
   selection: Selection,
   directory: string,
 ): Coroutine<Sources> {
-  if (selection.args.length > 0) throw failed(notBoth);
+  if (selection.args.length > 0) throw cmdError(notBoth);
   const documents = kustomized(context, directory).map((object) => ({ object, source: directory }));
   const isSingle = documents.length === 1;
   return yield* fromDocuments(context, selection, { documents, errors: [], isSingle });
 }
 
 function* fromFiles(context: Context, selection: Selection): Coroutine<Sources> {
-  if (selection.args.length > 0) throw failed(notBoth);
+  if (selection.args.length > 0) throw cmdError(notBoth);
   const read = yield* readManifests(context.process, selection.filenames ?? [], {
     isRecursive: selection.isRecursive ?? false,
     fetchUrl: context.fetchUrl,
@@ -286,13 +288,13 @@ const hasLabels = (object: JsonObject, selector: string): boolean =>
 /** The server's schemas are what kubectl asks for first: without a server it fails here. */
 function* askForSchemas(context: Context, source: string): Coroutine {
   try {
-    yield* context.answer({ path: '/openapi/v3', query: { timeout: '32s' } });
+    yield* context.rawRequest({ path: '/openapi/v3', query: { timeout: '32s' } });
   } catch (error) {
     if (error instanceof ServerError) return;
     if (!(error instanceof ConnectionError) || error.reason !== 'refused') throw error;
     const { server } = context.settings;
     const address = context.connection.host.replace('localhost', '127.0.0.1');
-    throw failed(
+    throw cmdError(
       `error validating ${JSON.stringify(source)}: error validating data: failed to ` +
         `download openapi: Get "${server}/openapi/v2?timeout=32s": dial tcp ${address}: connect: ` +
         'connection refused; if you choose to ignore these errors, turn validation off with ' +
@@ -332,7 +334,7 @@ export function* infoOf(context: Context, object: JsonObject, source: string): C
     resourceOfKind(resources, apiVersion, kind),
   );
   if (resource === undefined) {
-    throw failed(
+    throw cmdError(
       `resource mapping not found for name: ${JSON.stringify(name)} namespace: ` +
         `${JSON.stringify(own)} from ${JSON.stringify(source)}: no matches for kind ` +
         `${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}\nensure CRDs are installed first`,
@@ -341,7 +343,7 @@ export function* infoOf(context: Context, object: JsonObject, source: string): C
   if (!resource.isNamespaced) return { resource, namespace: '', name, object, source };
   const { namespace, isNamespaceGiven } = context.settings;
   if (isNamespaceGiven && own !== '' && own !== namespace) {
-    throw failed(
+    throw cmdError(
       `the namespace from the provided object ${JSON.stringify(own)} does not match ` +
         `the namespace ${JSON.stringify(namespace)}. You must pass '--namespace=${own}' to perform ` +
         'this operation.',
@@ -375,7 +377,7 @@ export function* listPages(
   let token: string | undefined;
   do {
     const page: JsonObject = yield* listPage(context, source, {
-      path: pathOf(source.resource, source.namespace),
+      path: resourcePath(source.resource, source.namespace),
       ...(accept === undefined ? {} : { accept }),
       query: {
         ...(limit === 0 ? {} : { limit: String(limit) }),
@@ -395,7 +397,7 @@ export function* listPages(
 function* listPage(
   context: Context,
   source: Source & { type: 'list' },
-  call: Call,
+  call: RequestOptions,
 ): Coroutine<JsonObject> {
   try {
     return yield* context.request(call);

@@ -14,7 +14,7 @@ import { hasDefinition } from '../../api/schema.ts';
 import { sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
-import { type Resource, pathOf, resourceAndKind } from './discovery.ts';
+import { type Resource, resourcePath, resourceAndKind } from './discovery.ts';
 import { ServerError, bareMessage, isConflict } from './errors.ts';
 import { compactJson } from '../../lib/go/json.ts';
 import { type Info, metadataOf } from './targets.ts';
@@ -96,7 +96,7 @@ export function* applyPatch(
   patch: JsonObject,
   options: ApplyOptions,
 ): Coroutine<JsonObject> {
-  const path = pathOf(info.resource, info.namespace, info.name);
+  const path = resourcePath(info.resource, info.namespace, info.name);
   for (let body = patch, attempt = 1; ; attempt += 1) {
     try {
       return yield* context.request({
@@ -135,7 +135,7 @@ function patchError(error: ServerError, info: Info, patch: JsonObject): ServerEr
 }
 
 function* replaceByForce(context: Context, info: Info, { modified, query }: ApplyOptions) {
-  const path = pathOf(info.resource, info.namespace, info.name);
+  const path = resourcePath(info.resource, info.namespace, info.name);
   yield* context.request({
     method: 'DELETE',
     path,

@@ -1,5 +1,5 @@
 /** The flag `--validate` of commands that write. */
-import { failed } from './errors.ts';
+import { cmdError } from './errors.ts';
 
 /** The ways to say `--validate`. */
 const validations = new Set(['true', 'strict', 'warn', 'ignore', 'false']);
@@ -7,7 +7,7 @@ const validations = new Set(['true', 'strict', 'warn', 'ignore', 'false']);
 /** Refuses a `--validate` that is none. */
 export function checkValidate(validate: string): void {
   if (validations.has(validate.toLowerCase())) return;
-  throw failed(
+  throw cmdError(
     `invalid - validate option ${JSON.stringify(validate)}; must be one of: strict (or true), ` +
       'warn, ignore (or false)',
   );

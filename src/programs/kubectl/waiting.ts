@@ -7,7 +7,7 @@ import { type SelectResult, select } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ServerMessage } from '../../k8s/client/index.ts';
 import type { Context } from './context.ts';
-import { type Resource, pathOf } from './discovery.ts';
+import { type Resource, resourcePath } from './discovery.ts';
 import { ServerError } from './errors.ts';
 import { itemsOf } from './targets.ts';
 
@@ -29,7 +29,7 @@ export function* watchUntil(
   untilMs = Infinity,
 ): Coroutine<boolean> {
   const { resource, namespace, name } = watched;
-  const path = pathOf(resource, namespace);
+  const path = resourcePath(resource, namespace);
   const fieldSelector = `metadata.name=${name}`;
   for (;;) {
     const list = yield* context.request({

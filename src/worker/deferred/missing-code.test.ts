@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { kubectlWith } from '../../programs/kubectl/kubectl.ts';
-import { installKubectl } from '../../programs/kubectl/late.ts';
+import { installKubectl } from '../../programs/kubectl/lazy.ts';
 import { webPage } from '../../internet/web.ts';
 import type { Input } from '../protocol.ts';
 import { meetMissingCode } from './missing-code.ts';

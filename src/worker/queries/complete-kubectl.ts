@@ -4,9 +4,9 @@ import { kinds } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import type { Process } from '../../host/index.ts';
-import { candidates, outputFormats, wantsFile } from '../../programs/kubectl/complete.ts';
+import { completionCandidates, outputFormats, wantsFile } from '../../programs/kubectl/complete.ts';
 import {
-  type Completing,
+  type CompletionPosition,
   type NameSource,
   containersOf,
 } from '../../programs/kubectl/completion-names.ts';
@@ -18,7 +18,7 @@ export function completeKubectl(
   words: readonly string[],
 ): readonly string[] | 'paths' {
   const word = words.at(-1) ?? '';
-  const coroutine = candidates(
+  const coroutine = completionCandidates(
     shell,
     words,
     () => undefined,
@@ -61,7 +61,7 @@ function namesAmong(
     *containers(pod) {
       return containers(pod);
     },
-    more({ path, args, flag }: Completing) {
+    more({ path, args, flag }: CompletionPosition) {
       if (flag === 'container') return containers(args[0]?.replace(/^pods?\//, ''));
       if (flag !== undefined) return flagValues[flag];
       if (!/^(?:explain|wait|set )/.test(path)) return undefined;

@@ -3,7 +3,7 @@ import { incompleteDiscovery } from '../../../k8s/client/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type Resource, groupVersion, resourceName } from '../discovery.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { apiResourcesHelp } from '../help/api-resources.gen.ts';
 import { apiVersionsHelp } from '../help/api-versions.gen.ts';
 import { usageError } from '../pairs.ts';
@@ -13,10 +13,10 @@ export const apiResources = command(apiResourcesHelp, function* (context, { args
   if (args.length > 0)
     throw usageError(`unexpected arguments: [${args.join(' ')}]`, 'api-resources');
   if (!['', 'wide', 'name'].includes(flags.output)) {
-    throw failed(`--output ${flags.output} is not available`);
+    throw cmdError(`--output ${flags.output} is not available`);
   }
   if (!['', 'name', 'kind'].includes(flags['sort-by'])) {
-    throw failed('--sort-by accepts only name or kind');
+    throw cmdError('--sort-by accepts only name or kind');
   }
   const wanted = new Set(flags.verbs);
   const all = (yield* context.discover()).filter(
@@ -45,8 +45,8 @@ export const apiResources = command(apiResourcesHelp, function* (context, { args
 });
 
 /** What is not known is told behind what is. */
-function checkComplete({ stale }: Context): void {
-  if (stale.length > 0) throw failed(incompleteDiscovery(stale));
+function checkComplete({ staleGroupVersions: stale }: Context): void {
+  if (stale.length > 0) throw cmdError(incompleteDiscovery(stale));
 }
 
 function rowOf(resource: Resource, isWide: boolean): string {

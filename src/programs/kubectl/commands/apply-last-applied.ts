@@ -4,14 +4,14 @@
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import { type Command, command } from '../command.ts';
-import { pathOf } from '../discovery.ts';
-import { failed, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
 import { applyHelp } from '../help/apply.gen.ts';
 import { prettyJson } from '../printers/json.ts';
 import { compactJson } from '../../../lib/go/json.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
-import { editObjects } from '../editing.ts';
+import { editObjects } from '../editor.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 import { lastAppliedKey, patchBetween, patchType } from '../three-way.ts';
 import { fieldValidation } from '../validate-flag.ts';
@@ -33,13 +33,13 @@ export const applyViewLastApplied: Command = command(
       },
       { latest: true },
     );
-    throwAll(errors);
+    throwIfErrors(errors);
     for (const { object } of infos) {
       const text = metadataOf(object).annotations?.[lastAppliedKey];
       // kubectl means to complain, and wraps an error that is none.
       if (text === undefined) continue;
       if (!['', 'yaml', 'json'].includes(output)) {
-        throw failed(
+        throw cmdError(
           `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`,
         );
       }
@@ -57,14 +57,14 @@ export const applySetLastApplied: Command = command(
       args,
       filenames: flags.filename,
     });
-    throwAll(errors);
+    throwIfErrors(errors);
     const dryRun = dryRunOf(context, flags['dry-run']);
     const reporter = new Reporter(context, flags, help);
     for (const info of infos) {
       const live = yield* context.get(info.resource, info.namespace, info.name);
       const annotations = metadataOf(live).annotations ?? {};
       if (annotations[lastAppliedKey] === undefined && !flags['create-annotation']) {
-        throw failed(
+        throw cmdError(
           `no last-applied-configuration annotation found on resource: ${info.name}, ` +
             'to create the annotation, run the command with --create-annotation',
         );
@@ -81,7 +81,7 @@ export const applySetLastApplied: Command = command(
           ? after
           : yield* context.request({
               method: 'PATCH',
-              path: pathOf(info.resource, info.namespace, info.name),
+              path: resourcePath(info.resource, info.namespace, info.name),
               body,
               contentType: patchType(info.resource),
               query: { dryRun: dryRun === 'server' ? 'All' : undefined },
@@ -105,13 +105,13 @@ export const applyEditLastApplied: Command = command(
       },
       { latest: true },
     );
-    throwAll(errors);
+    throwIfErrors(errors);
     const applied = infos.flatMap((info): Info[] => {
       const text = metadataOf(info.object).annotations?.[lastAppliedKey];
       return text === undefined ? [] : [{ ...info, object: JSON.parse(text) as JsonObject }];
     });
     if (applied.length === 0) {
-      throw failed(
+      throw cmdError(
         'no last-applied-configuration annotation found on resources, to create the ' +
           'annotation, use command `kubectl apply set-last-applied --create-annotation`',
       );

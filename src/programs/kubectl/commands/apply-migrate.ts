@@ -6,7 +6,7 @@ import type { ManagedFieldsEntry } from '../../../api/object.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
+import { resourcePath } from '../discovery.ts';
 import { type Info, metadataOf } from '../targets.ts';
 import { lastAppliedKey } from '../three-way.ts';
 
@@ -30,7 +30,7 @@ export function* migrate(
   if (upgraded === managedFields) return false;
   yield* context.request({
     method: 'PATCH',
-    path: pathOf(info.resource, info.namespace, info.name),
+    path: resourcePath(info.resource, info.namespace, info.name),
     contentType: 'application/json-patch+json',
     body: [
       { op: 'replace', path: '/metadata/managedFields', value: upgraded as unknown as Json },

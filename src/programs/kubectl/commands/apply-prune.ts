@@ -1,8 +1,14 @@
 /** `kubectl apply --prune`. Follows kubectl pkg/cmd/apply/prune.go and pkg/util/prune. */
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
-import { type Resource, groupVersion, kindName, pathOf, resourceOfKind } from '../discovery.ts';
-import { failed } from '../errors.ts';
+import {
+  type Resource,
+  groupVersion,
+  kindName,
+  resourcePath,
+  resourceOfKind,
+} from '../discovery.ts';
+import { cmdError } from '../errors.ts';
 import { dryRunOf } from '../printers/output.ts';
 import { type Info, listPages, itemsOf, metadataOf } from '../targets.ts';
 import { lastAppliedKey } from '../three-way.ts';
@@ -40,7 +46,7 @@ export function* prunableKinds(
 ): Coroutine<readonly Resource[]> {
   const malformed = allowed.find((kind) => kind.split('/').length !== 3);
   if (malformed !== undefined) {
-    throw failed(
+    throw cmdError(
       `invalid GroupVersionKind format: ${malformed}, please follow <group/version/kind>`,
     );
   }
@@ -54,7 +60,7 @@ export function* prunableKinds(
     const resource = resourceOfKind(resources, version, kind);
     if (resource !== undefined) return [resource];
     if (allowed.length === 0) return [];
-    throw failed(
+    throw cmdError(
       `no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(version)}`,
     );
   });
@@ -86,7 +92,7 @@ export function* prune(
         if (dryRun !== 'client') {
           yield* context.request({
             method: 'DELETE',
-            path: pathOf(resource, namespace, itemName),
+            path: resourcePath(resource, namespace, itemName),
             query: { dryRun: dryRun === 'server' ? 'All' : undefined },
             body: { propagationPolicy: 'Background' },
             because: ['{} {} is in the files no more', groupVersion(resource), itemName],

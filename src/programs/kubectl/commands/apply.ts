@@ -5,8 +5,15 @@ import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { groupVersion, pathOf, resourceAndKind } from '../discovery.ts';
-import { ServerError, bareMessage, failed, isConflict, isNotFound, throwAll } from '../errors.ts';
+import { groupVersion, resourcePath, resourceAndKind } from '../discovery.ts';
+import {
+  ServerError,
+  bareMessage,
+  cmdError,
+  isConflict,
+  isNotFound,
+  throwIfErrors,
+} from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { applyHelp } from '../help/apply.gen.ts';
 import { type DryRun, Reporter, dryRunOf, printerFor } from '../printers/output.ts';
@@ -40,10 +47,10 @@ export const apply = command(
       );
     }
     if (flags.filename.length === 0 && flags.kustomize === '') {
-      throw failed('must specify one of -f and -k');
+      throw cmdError('must specify one of -f and -k');
     }
     if (flags.filename.length > 0 && flags.kustomize !== '') {
-      throw failed('only one of -f or -k can be specified');
+      throw cmdError('only one of -f or -k can be specified');
     }
     const dryRun = dryRunOf(context, flags['dry-run']);
     check(flags, dryRun);
@@ -56,7 +63,7 @@ export const apply = command(
       validates: flags.validate !== 'false' && flags.validate !== 'ignore',
       selector: flags.selector,
     });
-    if (infos.length === 0 && errors.length === 0) throw failed('no objects passed to apply');
+    if (infos.length === 0 && errors.length === 0) throw cmdError('no objects passed to apply');
     const problems: CommandError[] = [...errors];
     const applied: Info[] = [];
     // A format that there is not is found out when all is applied.
@@ -74,7 +81,7 @@ export const apply = command(
         problems.push(error);
       }
     }
-    throwAll(problems);
+    throwIfErrors(problems);
     if (wrong !== undefined) throw wrong;
     if (reporter.showsObject) printApplied(reporter, applied);
     if (flags.prune) yield* prune(context, flags, { applied, prunable });
@@ -96,22 +103,22 @@ function check(flags: ApplyFlags, dryRun: DryRun): void {
   checkValidate(flags.validate);
   const isServerSide = flags['server-side'];
   if (flags['force-conflicts'] && !isServerSide) {
-    throw failed('--force-conflicts only works with --server-side');
+    throw cmdError('--force-conflicts only works with --server-side');
   }
   if (dryRun === 'client' && isServerSide) {
-    throw failed(
+    throw cmdError(
       "--dry-run=client doesn't work with --server-side " +
         '(did you mean --dry-run=server instead?)',
     );
   }
-  if (isServerSide && flags.force) throw failed('--force cannot be used with --server-side');
+  if (isServerSide && flags.force) throw cmdError('--force cannot be used with --server-side');
   if (dryRun === 'server' && flags.force)
-    throw failed('--dry-run=server cannot be used with --force');
+    throw cmdError('--dry-run=server cannot be used with --force');
   if (flags.all && flags.selector !== '') {
-    throw failed('cannot set --all and --selector at the same time');
+    throw cmdError('cannot set --all and --selector at the same time');
   }
   if (flags.prune && !flags.all && flags.selector === '') {
-    throw failed(
+    throw cmdError(
       'all resources selected for prune without explicitly passing --all. To prune all ' +
         'resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
     );
@@ -136,7 +143,7 @@ const objectName = ({ resource, name }: Info): string => `${resource.plural}/${n
 
 function* applyOne(run: Run, info: Info): Coroutine<Info> {
   if (info.name === '' && metadataOf(info.object).generateName) {
-    throw failed(
+    throw cmdError(
       `from ${metadataOf(info.object).generateName ?? ''}: cannot use generate name with apply`,
     );
   }
@@ -144,7 +151,7 @@ function* applyOne(run: Run, info: Info): Coroutine<Info> {
   const { context, dryRun } = run;
   // The client refuses before it asks: a path without a name would be the whole collection's.
   if (info.name === '') {
-    throw failed(
+    throw cmdError(
       `error when retrieving current configuration of:\n${described(info)}\n` +
         `from server for: "${info.source}": resource name may not be empty`,
     );
@@ -245,7 +252,7 @@ function* applyOnServer(run: Run, info: Info): Coroutine<Info> {
   const patch = (body: JsonObject, fieldManager: string) =>
     context.request({
       method: 'PATCH',
-      path: pathOf(info.resource, info.namespace, info.name, flags.subresource),
+      path: resourcePath(info.resource, info.namespace, info.name, flags.subresource),
       contentType: 'application/apply-patch+yaml',
       body,
       query: {
@@ -259,7 +266,7 @@ function* applyOnServer(run: Run, info: Info): Coroutine<Info> {
     object = yield* patch(info.object, manager);
   } catch (error) {
     if (!(error instanceof ServerError) || !isConflict(error)) throw error;
-    throw failed(`${error.status.message ?? ''}\n${conflictAdvice}`);
+    throw cmdError(`${error.status.message ?? ''}\n${conflictAdvice}`);
   }
   const annotation = metadataOf(object).annotations?.[lastAppliedKey];
   if (manager === 'kubectl' && annotation !== undefined && !isMigrated(object)) {

@@ -7,8 +7,8 @@ import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { failed, isNotFound, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import type { CommandError } from '../../../lib/command-error.ts';
 import { authHelp } from '../help/auth.gen.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
@@ -45,10 +45,10 @@ const kinds = new Set(['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding
 
 export const reconcile = command(help, function* (context, _words, flags) {
   if (flags.filename.length === 0 && flags.kustomize === '')
-    throw failed('must specify one of -f and -k');
+    throw cmdError('must specify one of -f and -k');
   const dryRun = dryRunOf(context, flags['dry-run']);
   if (dryRun === 'server')
-    throw failed('--dry-run=server for command reconcile is not supported yet');
+    throw cmdError('--dry-run=server for command reconcile is not supported yet');
   // Objects stand for themselves: a file without a namespace has none.
   const { infos, errors } = yield* fetchAll(context, {
     args: [],
@@ -57,7 +57,7 @@ export const reconcile = command(help, function* (context, _words, flags) {
     isRecursive: flags.recursive,
     kustomize: flags.kustomize,
   });
-  throwAll(errors);
+  throwIfErrors(errors);
   const reporter = new Reporter(context, flags, help);
   const problems: CommandError[] = [];
   for (const info of infos) {
@@ -67,7 +67,7 @@ export const reconcile = command(help, function* (context, _words, flags) {
     const run = { context, flags, isDry: dryRun === 'client' };
     const isUnplaced = !info.resource.kind.startsWith('Cluster') && info.namespace === '';
     if (isUnplaced && !run.isDry) {
-      problems.push(failed('resource name may not be empty'));
+      problems.push(cmdError('resource name may not be empty'));
       continue;
     }
     const result = isBinding ? yield* reconcileBinding(run, info) : yield* reconcileRole(run, info);
@@ -80,7 +80,7 @@ export const reconcile = command(help, function* (context, _words, flags) {
       ),
     );
   }
-  throwAll(problems);
+  throwIfErrors(problems);
 });
 
 function resultText(
@@ -132,7 +132,7 @@ function* send(run: Run, info: Info, object: JsonObject, isNew: boolean): Corout
   const { resource, namespace, name } = info;
   return yield* run.context.request({
     method: isNew ? 'POST' : 'PUT',
-    path: pathOf(resource, namespace, isNew ? undefined : name),
+    path: resourcePath(resource, namespace, isNew ? undefined : name),
     body: object,
   });
 }
@@ -196,7 +196,7 @@ function* reconcileBinding(run: Run, info: Info): Coroutine<Result> {
       const { resource, namespace, name } = info;
       yield* run.context.request({
         method: 'DELETE',
-        path: pathOf(resource, namespace, name),
+        path: resourcePath(resource, namespace, name),
         body: {},
       });
     }

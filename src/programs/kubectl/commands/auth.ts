@@ -4,7 +4,7 @@ import { type FlagsOf, command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type PolicyRule, ruleRows } from '../describe/access.ts';
 import { findResource } from '../discovery.ts';
-import { failed, silently } from '../errors.ts';
+import { cmdError, silentExit } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { authHelp } from '../help/auth.gen.ts';
 import { printerFor } from '../printers/output.ts';
@@ -32,7 +32,7 @@ const canI = command(canIHelp, function* (context, { args }, flags) {
   const spec = isUrl
     ? { nonResourceAttributes: { verb, path: word } }
     : { resourceAttributes: yield* attributesOf(context, { verb, word }, flags) };
-  if (flags['no-headers']) throw failed('--no-headers cannot be set without --list specified');
+  if (flags['no-headers']) throw cmdError('--no-headers cannot be set without --list specified');
   const answer = yield* context.request({
     method: 'POST',
     path: `/apis/${group}/selfsubjectaccessreviews`,
@@ -49,7 +49,7 @@ const canI = command(canIHelp, function* (context, { args }, flags) {
       (evaluationError === '' ? '' : ` - ${evaluationError}`);
     context.print(`${allowed ? 'yes' : `no${why}`}\n`);
   }
-  if (!allowed) throw silently();
+  if (!allowed) throw silentExit();
 });
 
 const resourceVerbs = new Set([
@@ -76,14 +76,14 @@ const virtual = new Set(['users', 'groups', 'userextras.authentication.k8s.io'])
 
 function checkCanI(args: readonly string[], flags: CanIFlags): void {
   if (flags.list) {
-    if (args.length > 0) throw failed('list option must be specified with no arguments');
+    if (args.length > 0) throw cmdError('list option must be specified with no arguments');
     if (flags.quiet || flags['all-namespaces'] || flags.subresource !== '') {
-      throw failed(
+      throw cmdError(
         "list option can't be specified with neither quiet, all-namespaces nor subresource options",
       );
     }
   } else if (args.length === 2 && (args[1] ?? '').startsWith('/') && flags.subresource !== '') {
-    throw failed('--subresource can not be used with NonResourceURL');
+    throw cmdError('--subresource can not be used with NonResourceURL');
   }
 }
 

@@ -4,8 +4,8 @@ import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { failed, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
 import { certificateHelp } from '../help/certificate.gen.ts';
 import { Reporter } from '../printers/output.ts';
 import { type Info, fetchAll } from '../targets.ts';
@@ -19,7 +19,7 @@ interface CertificateFlags {
 
 function* requests(context: Context, args: readonly string[], flags: CertificateFlags) {
   if (args.length === 0 && flags.filename.length === 0) {
-    throw failed('one or more CSRs must be specified as <name> or -f <filename>');
+    throw cmdError('one or more CSRs must be specified as <name> or -f <filename>');
   }
   const { infos, errors } = yield* fetchAll(
     context,
@@ -30,7 +30,7 @@ function* requests(context: Context, args: readonly string[], flags: Certificate
     },
     { latest: true },
   );
-  throwAll(errors);
+  throwIfErrors(errors);
   return infos;
 }
 
@@ -40,7 +40,7 @@ function* decide(context: Context, info: Info, type: 'Approved' | 'Denied'): Cor
   const verb = type === 'Approved' ? 'approve' : 'deny';
   const other = type === 'Approved' ? 'Denied' : 'Approved';
   if (conditions.some((condition) => condition.type === other)) {
-    throw failed(`certificate signing request ${JSON.stringify(info.name)} is already ${other}`);
+    throw cmdError(`certificate signing request ${JSON.stringify(info.name)} is already ${other}`);
   }
   if (conditions.some((condition) => condition.type === type)) return info.object;
   const now = formatTime(context.nowMs);
@@ -54,7 +54,7 @@ function* decide(context: Context, info: Info, type: 'Approved' | 'Denied'): Cor
   };
   return yield* context.request({
     method: 'PUT',
-    path: pathOf(info.resource, '', info.name, 'approval'),
+    path: resourcePath(info.resource, '', info.name, 'approval'),
     body: { ...info.object, status: { ...status, conditions: [...conditions, condition] } },
   });
 }

@@ -82,7 +82,7 @@ function* logsOf(context: Context, { metadata, spec }: Pod): Coroutine<string> {
     text += `==== START ${what}`;
     try {
       const path = `/api/v1/namespaces/${namespace}/pods/${name}/log`;
-      text += String(yield* context.answer({ path, query: { container: container.name } }));
+      text += String(yield* context.rawRequest({ path, query: { container: container.name } }));
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       text += `Request log error: ${bareMessage(error)}\n`;

@@ -3,7 +3,7 @@ import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import type { Json } from '../../../lib/json.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { configHelp } from '../help/config.gen.ts';
 import type { Kubeconfig } from '../kubeconfig.ts';
 import { type ListName, entryFields, saveConfig } from '../kubeconfig-file.ts';
@@ -28,16 +28,16 @@ type Property =
 function propertyOf(path: string): Property {
   const [first = '', ...rest] = path.split('.');
   if (first === 'current-context') {
-    if (rest.length > 0) throw failed(`unable to parse one or more field values of ${path}`);
+    if (rest.length > 0) throw cmdError(`unable to parse one or more field values of ${path}`);
     return { type: 'current' };
   }
   if (first !== 'clusters' && first !== 'users' && first !== 'contexts') {
-    throw failed(`unable to parse ${path} after [] at api.Config`);
+    throw cmdError(`unable to parse ${path} after [] at api.Config`);
   }
   if (rest.length === 0) return { type: 'list', list: first };
   const at = rest.findIndex((word, i) => i > 0 && entryFields[first][word] !== undefined);
   if (at < 0) return { type: 'entry', list: first, name: rest.join('.') };
-  if (at < rest.length - 1) throw failed(`unable to parse one or more field values of ${path}`);
+  if (at < rest.length - 1) throw cmdError(`unable to parse one or more field values of ${path}`);
   return { type: 'field', list: first, name: rest.slice(0, at).join('.'), field: rest[at] ?? '' };
 }
 
@@ -56,7 +56,7 @@ function withField(
   const { list, name, field } = property;
   const old = config[list].find((entry) => entry.name === name);
   if (old === undefined && wanted === undefined) {
-    throw failed(`current map key \`${name}\` is invalid`);
+    throw cmdError(`current map key \`${name}\` is invalid`);
   }
   const { [field]: _, ...rest } = (old?.value ?? {}) as Record<string, Json>;
   const value = wanted === undefined ? rest : { ...rest, [field]: wanted };
@@ -72,15 +72,15 @@ function valueOf(
     case 'boolean': {
       const value = parseBool(text);
       if (value !== undefined) return value;
-      throw failed(parseProblem('ParseBool', text));
+      throw cmdError(parseProblem('ParseBool', text));
     }
     case 'bytes': {
       if (isRaw) return encodeBase64(text);
       if (decodeBase64(text) !== undefined) return text;
-      throw failed('error decoding input value: illegal base64 data at input byte 0');
+      throw cmdError('error decoding input value: illegal base64 data at input byte 0');
     }
     case 'other':
-      throw failed('unrecognized slice type. string');
+      throw cmdError('unrecognized slice type. string');
     default:
       return text;
   }
@@ -92,8 +92,8 @@ export const configSet = command(children.set, function* (context, { args }, fla
   if (path === undefined || text === undefined || args.length > 2) {
     throw helpError(context, children.set, args);
   }
-  if (text === '') throw failed('you cannot use set to unset a property');
-  if (path === '') throw failed('you must specify a property');
+  if (text === '') throw cmdError('you cannot use set to unset a property');
+  if (path === '') throw cmdError('you must specify a property');
   const config = loadLenient(context);
   const property = propertyOf(path);
   if (property.type === 'current') save(context, config, { currentContext: text });
@@ -102,7 +102,7 @@ export const configSet = command(children.set, function* (context, { args }, fla
     save(context, config, withField(config, property, wanted));
   } else {
     const names = config[property.list].map(({ name }) => name).sort();
-    throw failed(`can't set a map to a value: map[${names.join(' ')}]`);
+    throw cmdError(`can't set a map to a value: map[${names.join(' ')}]`);
   }
   context.print(`Property ${JSON.stringify(path)} set.\n`);
 });
@@ -111,7 +111,7 @@ export const configSet = command(children.set, function* (context, { args }, fla
 export const configUnset = command(children.unset, function* (context, { args }) {
   const [path] = args;
   if (path === undefined || args.length > 1) throw helpError(context, children.unset, args);
-  if (path === '') throw failed('you must specify a property');
+  if (path === '') throw cmdError('you must specify a property');
   const config = loadLenient(context);
   const property = propertyOf(path);
   switch (property.type) {

@@ -4,7 +4,7 @@ import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normalizePath } from '../../../host/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { configHelp } from '../help/config.gen.ts';
 import { type ListName, saveConfig } from '../kubeconfig-file.ts';
 import { helpError, loadLenient } from './config-shared.ts';
@@ -61,7 +61,7 @@ function setFile(
 
 function checkFile({ process }: Context, name: string, path: string): void {
   if (path === '' || process.files.stat(normalizePath(path, process.cwd)) !== undefined) return;
-  throw failed(`could not stat ${name} file ${path}: stat ${path}: no such file or directory`);
+  throw cmdError(`could not stat ${name} file ${path}: stat ${path}: no such file or directory`);
 }
 
 // oxlint-disable-next-line require-yield -- files only
@@ -71,12 +71,12 @@ export const setCluster = command(children['set-cluster'], function* (context, {
     throw helpError(context, children['set-cluster'], args);
   const path = flags['certificate-authority'];
   const embeds = flags['embed-certs'];
-  if (name === '') throw failed('you must specify a non-empty cluster name');
+  if (name === '') throw cmdError('you must specify a non-empty cluster name');
   if (flags['insecure-skip-tls-verify'] && path !== '') {
-    throw failed('you cannot specify a certificate authority and insecure mode at the same time');
+    throw cmdError('you cannot specify a certificate authority and insecure mode at the same time');
   }
   if (embeds) {
-    if (path === '') throw failed('you must specify a --certificate-authority to embed');
+    if (path === '') throw cmdError('you must specify a --certificate-authority to embed');
     checkFile(context, 'certificate-authority', path);
   }
   change(context, 'clusters', name, (value) => {
@@ -97,11 +97,11 @@ export const setContext = command(children['set-context'], function* (context, {
   if (args.length > 1) throw helpError(context, children['set-context'], args);
   const [given = ''] = args;
   if (given === '' && !flags.current)
-    throw failed('you must specify a non-empty context name or --current');
+    throw cmdError('you must specify a non-empty context name or --current');
   if (given !== '' && flags.current)
-    throw failed('you cannot specify both a context name and --current');
+    throw cmdError('you cannot specify both a context name and --current');
   const name = flags.current ? loadLenient(context).currentContext : given;
-  if (name === '') throw failed('no current context is set');
+  if (name === '') throw cmdError('no current context is set');
   const isOld = change(context, 'contexts', name, (value) =>
     copy(value, flags, ['cluster', 'user', 'namespace']),
   );
@@ -165,9 +165,9 @@ function readPairs(
 }
 
 function checkCredentials(context: Context, name: string, flags: CredentialFlags): void {
-  if (name === '') throw failed('you must specify a non-empty user name');
+  if (name === '') throw cmdError('you must specify a non-empty user name');
   if (flags.token !== '' && (flags.username !== '' || flags.password !== '')) {
-    throw failed(
+    throw cmdError(
       'you cannot specify more than one authentication method at the same time: ' +
         '--token, --username/--password',
     );
@@ -175,7 +175,7 @@ function checkCredentials(context: Context, name: string, flags: CredentialFlags
   if (flags['embed-certs']) {
     const [certificate, key] = [flags['client-certificate'], flags['client-key']];
     if (certificate === '' && key === '') {
-      throw failed('you must specify a --client-certificate or --client-key to embed');
+      throw cmdError('you must specify a --client-certificate or --client-key to embed');
     }
     checkFile(context, 'client-certificate', certificate);
     checkFile(context, 'client-key', key);
@@ -183,7 +183,7 @@ function checkCredentials(context: Context, name: string, flags: CredentialFlags
   const mode = flags['exec-interactive-mode'];
   const modes = ['IfAvailable', 'Never', 'Always'];
   if (flags.changed.has('exec-interactive-mode') && !modes.includes(mode)) {
-    throw failed(`invalid interactive mode type, can be only ${modes.join(', ')}`);
+    throw cmdError(`invalid interactive mode type, can be only ${modes.join(', ')}`);
   }
 }
 

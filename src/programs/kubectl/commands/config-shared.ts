@@ -1,7 +1,7 @@
 /** What the subcommands of `kubectl config` have in common. */
 import type { Help } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import type { CommandError } from '../../../lib/command-error.ts';
 import { type Kubeconfig, loadConfig, shownPath } from '../kubeconfig.ts';
 import { defaultFile } from '../kubeconfig-file.ts';
@@ -23,5 +23,5 @@ export function helpError(
   message = `Unexpected args: [${args.join(' ')}]`,
 ): CommandError {
   context.print(helpText({ help }, `kubectl config ${help.name}`));
-  return failed(message);
+  return cmdError(message);
 }

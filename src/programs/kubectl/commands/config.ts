@@ -4,7 +4,7 @@ import { normalizePath } from '../../../host/index.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { configHelp } from '../help/config.gen.ts';
 import { type Kubeconfig, type NamedEntry, loadConfig } from '../kubeconfig.ts';
@@ -13,7 +13,7 @@ import {
   configObject,
   entryFields,
   saveConfig,
-  withWholePaths,
+  withAbsolutePaths,
 } from '../kubeconfig-file.ts';
 import { usageError } from '../pairs.ts';
 import { printerFor } from '../printers/output.ts';
@@ -33,7 +33,7 @@ const view = command(children.view, function* (context, { args }, flags) {
     children.view,
     true,
   );
-  let config = withWholePaths(loadLenient(context));
+  let config = withAbsolutePaths(loadLenient(context));
   if (flags.minify) config = minified(config, context);
   if (flags.flatten) config = flattened(config, context);
   else if (!flags.raw) config = mapEntries(config, hide);
@@ -42,9 +42,9 @@ const view = command(children.view, function* (context, { args }, flags) {
 
 function minified(config: Kubeconfig, context: Context): Kubeconfig {
   const name = context.flags.context || config.currentContext;
-  if (name === '') throw failed('current-context must exist in order to minify');
+  if (name === '') throw cmdError('current-context must exist in order to minify');
   const found = config.contexts.find((entry) => entry.name === name);
-  if (found === undefined) throw failed(`cannot locate context ${name}`);
+  if (found === undefined) throw cmdError(`cannot locate context ${name}`);
   return {
     contexts: [found],
     currentContext: name,
@@ -81,7 +81,7 @@ const flattened = (config: Kubeconfig, { process }: Context): Kubeconfig =>
       if (field.type !== 'path' || name === 'tokenFile' || typeof file !== 'string' || file === '')
         continue;
       const text = process.files.read(normalizePath(file, process.cwd));
-      if (text === undefined) throw failed(`open ${file}: no such file or directory`);
+      if (text === undefined) throw cmdError(`open ${file}: no such file or directory`);
       delete result[name];
       result[`${name}-data`] = encodeBase64(text);
     }
@@ -91,14 +91,14 @@ const flattened = (config: Kubeconfig, { process }: Context): Kubeconfig =>
 // oxlint-disable-next-line require-yield -- files only
 const currentContext = command(children['current-context'], function* (context) {
   const { currentContext: name } = loadLenient(context);
-  if (name === '') throw failed('current-context is not set');
+  if (name === '') throw cmdError('current-context is not set');
   context.print(`${name}\n`);
 });
 
 // oxlint-disable-next-line require-yield -- files only
 const getContexts = command(children['get-contexts'], function* (context, { args }, flags) {
   if (flags.output !== '' && flags.output !== 'name') {
-    throw failed(
+    throw cmdError(
       `--output ${flags.output} is not available in kubectl config get-contexts; ` +
         'resetting to default output format',
     );
@@ -148,7 +148,7 @@ const useContext = command(children['use-context'], function* (context, { args }
     throw helpError(context, children['use-context'], args);
   const before = loadLenient(context);
   if (!before.contexts.some((entry) => entry.name === name)) {
-    throw failed(`no context exists with the name: ${JSON.stringify(name)}`);
+    throw cmdError(`no context exists with the name: ${JSON.stringify(name)}`);
   }
   saveConfig(context.process, context.flags.kubeconfig, {
     before,
@@ -167,9 +167,9 @@ const renameContext = command(children['rename-context'], function* (context, { 
   const file = shownDefault(context);
   const found = before.contexts.find(({ name }) => name === from);
   if (found === undefined)
-    throw failed(`cannot rename the context ${JSON.stringify(from)}, it's not in ${file}`);
+    throw cmdError(`cannot rename the context ${JSON.stringify(from)}, it's not in ${file}`);
   if (before.contexts.some(({ name }) => name === to)) {
-    throw failed(
+    throw cmdError(
       `cannot rename the context ${JSON.stringify(from)}, the context ${JSON.stringify(to)} ` +
         `already exists in ${file}`,
     );
@@ -194,7 +194,7 @@ function remove(context: Context, list: ListName, name: string, what: string): v
   const before = loadConfig(process, kubeconfig, true);
   const file = shownDefault(context);
   if (!before[list].some((entry) => entry.name === name)) {
-    throw failed(`cannot delete ${what} ${name}, not in ${file}`);
+    throw cmdError(`cannot delete ${what} ${name}, not in ${file}`);
   }
   if (list === 'contexts' && before.currentContext === name) {
     context.printError(

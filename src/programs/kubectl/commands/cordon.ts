@@ -3,8 +3,8 @@ import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { bareMessage, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { bareMessage, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { cordonHelp } from '../help/cordon.gen.ts';
 import { uncordonHelp } from '../help/uncordon.gen.ts';
@@ -46,7 +46,7 @@ export function* findNodes(
     selector: flags.selector,
     allowsType: args.length === 0,
   });
-  throwAll(errors);
+  throwIfErrors(errors);
   return infos;
 }
 
@@ -83,7 +83,7 @@ function* patchNode(context: Context, info: Info, isCordon: boolean, isDry: bool
   const after = { ...info.object, spec: isCordon ? { ...spec, unschedulable: true } : spec };
   yield* context.request({
     method: 'PATCH',
-    path: pathOf(info.resource, '', info.name),
+    path: resourcePath(info.resource, '', info.name),
     contentType: patchType(info.resource),
     body: patchBetween(info.resource, info.object, after),
     query: { dryRun: isDry ? 'All' : undefined },

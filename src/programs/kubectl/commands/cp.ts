@@ -11,7 +11,7 @@ import { type TarEntry, readTar, writeTar } from '../../../lib/tar-archive.ts';
 import { command } from '../command.ts';
 import { defaultContainer } from '../containers.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { cpHelp } from '../help/cp.gen.ts';
@@ -31,16 +31,16 @@ interface Options {
 }
 
 export const cp = command(cpHelp, function* (context, { args }, flags) {
-  if (args.length !== 2) throw failed('source and destination are required');
+  if (args.length !== 2) throw cmdError('source and destination are required');
   const from = specOf(context, args[0] ?? '');
   const to = specOf(context, args[1] ?? '');
   if (from.pod !== '' && to.pod !== '') {
-    throw failed('one of src or dest must be a local file specification');
+    throw cmdError('one of src or dest must be a local file specification');
   }
-  if (from.path === '' || to.path === '') throw failed('filepath can not be empty');
+  if (from.path === '' || to.path === '') throw cmdError('filepath can not be empty');
   if (from.pod !== '') return yield* copyFrom(context, from, to.path, flags);
   if (to.pod !== '') return yield* copyTo(context, from.path, to, flags);
-  throw failed('one of src or dest must be a remote file specification');
+  throw cmdError('one of src or dest must be a remote file specification');
 });
 
 /** `[[namespace/]pod:]path`. */
@@ -50,7 +50,7 @@ function specOf({ namespace }: Context, word: string): FileSpec {
   const [head, path] = [word.slice(0, colon), unslashed(word.slice(colon + 1))];
   const parts = head.split('/');
   if (colon === 0 || parts.length > 2) {
-    throw failed('filespec must match the canonical format: [[namespace/]pod:]file/path');
+    throw cmdError('filespec must match the canonical format: [[namespace/]pod:]file/path');
   }
   const [first = '', pod] = parts;
   return pod === undefined
@@ -65,7 +65,7 @@ const unslashed = (path: string): string =>
 function* copyTo(context: Context, from: string, to: FileSpec, options: Options): Coroutine {
   const { process } = context;
   if (process.files.entry(normalizePath(from, process.cwd)) === undefined) {
-    throw failed(`${from} doesn't exist in local filesystem`);
+    throw cmdError(`${from} doesn't exist in local filesystem`);
   }
   const isDirectory = yield* succeeds(context, to, options, ['test', '-d', to.path]);
   const path = clean(isDirectory ? `${to.path}/${baseOf(clean(from))}` : to.path);
@@ -129,7 +129,7 @@ function* copyFrom(context: Context, from: FileSpec, to: string, options: Option
     printError: (text) => context.print(text),
   });
   const entries = archive === '' ? [] : readTar(bytesOf(archive));
-  if (entries === undefined) throw failed('unexpected EOF');
+  if (entries === undefined) throw cmdError('unexpected EOF');
   unpack(context, from, to, entries);
 }
 
@@ -139,7 +139,7 @@ function unpack(context: Context, from: FileSpec, to: string, entries: readonly 
   const prefix = withoutShortcuts(clean(from.path.replace(/^[/\\]+/, '')));
   let hasAdvised = false;
   for (const entry of entries) {
-    if (!entry.name.startsWith(prefix)) throw failed('tar contents corrupted');
+    if (!entry.name.startsWith(prefix)) throw cmdError('tar contents corrupted');
     const target = clean(`${to}/${entry.name.slice(prefix.length)}`);
     const path = normalizePath(target, process.cwd);
     if (!isBelow(path, normalizePath(to, process.cwd))) {
@@ -163,16 +163,16 @@ function unpack(context: Context, from: FileSpec, to: string, entries: readonly 
 function save(process: Process, path: string, target: string, entry: TarEntry): void {
   const { files } = process;
   if (entry.type === 'directory') {
-    if (files.makeDirectory(path) !== undefined) throw failed(`mkdir ${target}: not a directory`);
+    if (files.makeDirectory(path) !== undefined) throw cmdError(`mkdir ${target}: not a directory`);
     return;
   }
   if (files.makeDirectory(parentOf(path)) !== undefined) {
-    throw failed(`mkdir ${directoryOf(target)}: not a directory`);
+    throw cmdError(`mkdir ${directoryOf(target)}: not a directory`);
   }
   const problem = files.write(path, entry.text);
   if (problem === undefined) return;
   const why = problem === 'EISDIR' ? 'is a directory' : 'no such file or directory';
-  throw failed(`open ${target}: ${why}`);
+  throw cmdError(`open ${target}: ${why}`);
 }
 
 const isBelow = (path: string, directory: string): boolean =>
@@ -190,7 +190,7 @@ function* run(
   const pod = (yield* context.get(pods, spec.namespace, spec.pod)) as unknown as Pod;
   const { phase } = pod.status ?? {};
   if (phase === 'Succeeded' || phase === 'Failed') {
-    throw failed(`cannot exec into a container in a completed pod; current phase is ${phase}`);
+    throw cmdError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
   }
   const container = options.container || defaultContainer(ends, pod);
   const { namespace = '', name } = pod.metadata;

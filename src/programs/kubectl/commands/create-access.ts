@@ -3,49 +3,56 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { findResource } from '../discovery.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import {
-  builtIn,
-  create,
-  givenNamespace,
+  builtInResource,
+  createAndPrint,
+  explicitNamespace,
   metadata,
-  objectOf,
-  post,
+  buildObject,
+  requestWithPrefix,
   readPairs,
 } from '../generate.ts';
 import { createHelp } from '../help/create.gen.ts';
-import { oneName, requireFlags } from '../pairs.ts';
+import { nameFromArgs, requireFlags } from '../pairs.ts';
 import { printerFor } from '../printers/output.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 const { children } = createHelp;
 const rbac = 'rbac.authorization.k8s.io/v1';
-const serviceAccounts = builtIn('v1', 'ServiceAccount', 'serviceaccounts');
-const roles = builtIn(rbac, 'Role', 'roles');
-const clusterRoles = builtIn(rbac, 'ClusterRole', 'clusterroles', false);
-const roleBindings = builtIn(rbac, 'RoleBinding', 'rolebindings');
-const clusterRoleBindings = builtIn(rbac, 'ClusterRoleBinding', 'clusterrolebindings', false);
+const serviceAccounts = builtInResource('v1', 'ServiceAccount', 'serviceaccounts');
+const roles = builtInResource(rbac, 'Role', 'roles');
+const clusterRoles = builtInResource(rbac, 'ClusterRole', 'clusterroles', false);
+const roleBindings = builtInResource(rbac, 'RoleBinding', 'rolebindings');
+const clusterRoleBindings = builtInResource(
+  rbac,
+  'ClusterRoleBinding',
+  'clusterrolebindings',
+  false,
+);
 
 export const createServiceAccount = command(
   children.serviceaccount,
   function* (context, { args }, flags) {
-    const name = oneName(args, 'create serviceaccount');
-    yield* create(context, {
+    const name = nameFromArgs(args, 'create serviceaccount');
+    yield* createAndPrint(context, {
       resource: serviceAccounts,
       help: children.serviceaccount,
       flags,
-      object: objectOf(serviceAccounts, { metadata: metadata(name, givenNamespace(context)) }),
+      object: buildObject(serviceAccounts, {
+        metadata: metadata(name, explicitNamespace(context)),
+      }),
     });
   },
 );
 
 export const createToken = command(children.token, function* (context, { args }, flags) {
-  const name = oneName(args, 'create token');
+  const name = nameFromArgs(args, 'create token');
   checkToken(flags);
   const seconds = Math.floor((parseGoDuration(flags.duration) ?? 0) / 1000);
   const bound = boundKinds[flags['bound-object-kind']];
-  const answer: JsonObject = yield* post(context, 'failed to create token:', {
+  const answer: JsonObject = yield* requestWithPrefix(context, 'failed to create token:', {
     method: 'POST',
     path: `/api/v1/namespaces/${context.namespace}/serviceaccounts/${name}/token`,
     body: {
@@ -87,9 +94,9 @@ interface TokenFlags {
 
 function checkToken(flags: TokenFlags): void {
   const ms = parseGoDuration(flags.duration) ?? 0;
-  if (ms < 0) throw failed('--duration must be greater than or equal to 0');
-  if (ms % 1000 !== 0) throw failed('--duration cannot be expressed in units less than seconds');
-  if (flags.audience.includes('')) throw failed('--audience must not be an empty string');
+  if (ms < 0) throw cmdError('--duration must be greater than or equal to 0');
+  if (ms % 1000 !== 0) throw cmdError('--duration cannot be expressed in units less than seconds');
+  if (flags.audience.includes('')) throw cmdError('--audience must not be an empty string');
   const [kind, name, uid] = ['kind', 'name', 'uid'].map(
     (part) => flags[`bound-object-${part}` as 'bound-object-kind'],
   );
@@ -99,12 +106,14 @@ function checkToken(flags: TokenFlags): void {
       ['uid', uid],
     ]) {
       if (value !== '')
-        throw failed(`--bound-object-${part} can only be set if --bound-object-kind is provided`);
+        throw cmdError(`--bound-object-${part} can only be set if --bound-object-kind is provided`);
     }
   } else if (boundKinds[kind ?? ''] === undefined) {
-    throw failed(`supported --bound-object-kind values are ${Object.keys(boundKinds).join(', ')}`);
+    throw cmdError(
+      `supported --bound-object-kind values are ${Object.keys(boundKinds).join(', ')}`,
+    );
   } else if (name === '') {
-    throw failed('--bound-object-name is required if --bound-object-kind is provided');
+    throw cmdError('--bound-object-name is required if --bound-object-kind is provided');
   }
 }
 
@@ -163,7 +172,7 @@ function* rulesOf(context: Context, flags: Rules) {
       const special = Object.hasOwn(specialVerbs, verb) ? specialVerbs[verb] : undefined;
       if (special === undefined) return false;
       if (special.includes(group === '' ? plural : `${plural}.${group}`)) return true;
-      throw failed(`can not perform '${verb}' on '${plural}' in group '${group}'`);
+      throw cmdError(`can not perform '${verb}' on '${plural}' in group '${group}'`);
     });
     if (found === undefined && !isSpecial.includes(true)) {
       const place = group === '' ? '' : ` in group ${JSON.stringify(group)}`;
@@ -183,25 +192,25 @@ function* rulesOf(context: Context, flags: Rules) {
 }
 
 export const createRole = command(children.role, function* (context, { args }, flags) {
-  const name = oneName(args, 'create role');
-  if (flags.verb.length === 0) throw failed('at least one verb must be specified');
+  const name = nameFromArgs(args, 'create role');
+  if (flags.verb.length === 0) throw cmdError('at least one verb must be specified');
   warnOfVerbs(context, flags.verb);
-  if (flags.resource.length === 0) throw failed('at least one resource must be specified');
+  if (flags.resource.length === 0) throw cmdError('at least one resource must be specified');
   const rules = yield* rulesOf(context, flags);
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: roles,
     help: children.role,
     flags,
-    object: objectOf(roles, { metadata: metadata(name, givenNamespace(context)), rules }),
+    object: buildObject(roles, { metadata: metadata(name, explicitNamespace(context)), rules }),
   });
 });
 
 export const createClusterRole = command(
   children.clusterrole,
   function* (context, { args }, flags) {
-    const name = oneName(args, 'create clusterrole');
+    const name = nameFromArgs(args, 'create clusterrole');
     if (flags['aggregation-rule'] === '' && flags.verb.length === 0) {
-      throw failed('at least one verb must be specified');
+      throw cmdError('at least one verb must be specified');
     }
     const urls = flags['non-resource-url'];
     if (flags['aggregation-rule'] !== '') {
@@ -209,7 +218,7 @@ export const createClusterRole = command(
         urls.length + flags.verb.length + flags.resource.length + flags['resource-name'].length >
         0
       ) {
-        throw failed(
+        throw cmdError(
           'aggregation rule must be specified without nonResourceURLs, verbs, resources or ' +
             'resourceNames',
         );
@@ -219,11 +228,11 @@ export const createClusterRole = command(
         (pair) =>
           `invalid argument ${JSON.stringify(pair)} for "--aggregation-rule" flag: ${pair} must be formatted as key=value`,
       );
-      yield* create(context, {
+      yield* createAndPrint(context, {
         resource: clusterRoles,
         help: children.clusterrole,
         flags,
-        object: objectOf(clusterRoles, {
+        object: buildObject(clusterRoles, {
           metadata: metadata(name),
           rules: null,
           aggregationRule: { clusterRoleSelectors: [{ matchLabels }] },
@@ -232,7 +241,7 @@ export const createClusterRole = command(
       return;
     }
     if (flags['aggregation-rule'] === '' && flags.resource.length === 0 && urls.length === 0) {
-      throw failed('one of resource or nonResourceURL must be specified');
+      throw cmdError('one of resource or nonResourceURL must be specified');
     }
     if (flags.resource.length > 0) warnOfVerbs(context, flags.verb);
     const rules = flags.resource.length > 0 ? [...(yield* rulesOf(context, flags))] : [];
@@ -240,22 +249,22 @@ export const createClusterRole = command(
       checkUrls(flags.verb, urls);
       rules.push({ verbs: flags.verb, nonResourceURLs: urls });
     }
-    yield* create(context, {
+    yield* createAndPrint(context, {
       resource: clusterRoles,
       help: children.clusterrole,
       flags,
-      object: objectOf(clusterRoles, { metadata: metadata(name), rules }),
+      object: buildObject(clusterRoles, { metadata: metadata(name), rules }),
     });
   },
 );
 
 function checkUrls(verbs: readonly string[], urls: readonly string[]): void {
   const verb = verbs.find((one) => !urlVerbs.has(one));
-  if (verb !== undefined) throw failed(`invalid verb: '${verb}' for nonResourceURL`);
+  if (verb !== undefined) throw cmdError(`invalid verb: '${verb}' for nonResourceURL`);
   for (const url of urls.filter((one) => one !== '*')) {
-    if (!url.startsWith('/')) throw failed('nonResourceURL should start with /');
+    if (!url.startsWith('/')) throw cmdError('nonResourceURL should start with /');
     if (url.slice(0, -1).includes('*')) {
-      throw failed("nonResourceURL only supports wildcard matches when '*' is at the end");
+      throw cmdError("nonResourceURL only supports wildcard matches when '*' is at the end");
     }
   }
 }
@@ -274,7 +283,7 @@ function subjectsOf({ user, group, serviceaccount }: Subjects): readonly JsonObj
     ...serviceaccount.map((text) => {
       const [namespace = '', name = '', ...more] = text.split(':');
       if (namespace === '' || name === '' || more.length > 0) {
-        throw failed('serviceaccount must be <namespace>:<name>');
+        throw cmdError('serviceaccount must be <namespace>:<name>');
       }
       return { kind: 'ServiceAccount', name, namespace };
     }),
@@ -284,19 +293,19 @@ function subjectsOf({ user, group, serviceaccount }: Subjects): readonly JsonObj
 export const createRoleBinding = command(
   children.rolebinding,
   function* (context, { args }, flags) {
-    const name = oneName(args, 'create rolebinding');
+    const name = nameFromArgs(args, 'create rolebinding');
     if ((flags.role === '') === (flags.clusterrole === '')) {
-      throw failed('exactly one of clusterrole or role must be specified');
+      throw cmdError('exactly one of clusterrole or role must be specified');
     }
     const [kind, role] =
       flags.role === '' ? ['ClusterRole', flags.clusterrole] : ['Role', flags.role];
     const subjects = subjectsOf(flags);
-    yield* create(context, {
+    yield* createAndPrint(context, {
       resource: roleBindings,
       help: children.rolebinding,
       flags,
-      object: objectOf(roleBindings, {
-        metadata: metadata(name, givenNamespace(context)),
+      object: buildObject(roleBindings, {
+        metadata: metadata(name, explicitNamespace(context)),
         ...(subjects.length === 0 ? {} : { subjects }),
         roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind, name: role },
       }),
@@ -308,13 +317,13 @@ export const createClusterRoleBinding = command(
   children.clusterrolebinding,
   function* (context, { args }, flags) {
     requireFlags(flags, 'clusterrole');
-    const name = oneName(args, 'create clusterrolebinding');
+    const name = nameFromArgs(args, 'create clusterrolebinding');
     const subjects = subjectsOf(flags);
-    yield* create(context, {
+    yield* createAndPrint(context, {
       resource: clusterRoleBindings,
       help: children.clusterrolebinding,
       flags,
-      object: objectOf(clusterRoleBindings, {
+      object: buildObject(clusterRoleBindings, {
         metadata: metadata(name),
         ...(subjects.length === 0 ? {} : { subjects }),
         roleRef: {

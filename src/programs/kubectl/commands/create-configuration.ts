@@ -5,16 +5,23 @@ import { type Process, normalizePath } from '../../../host/index.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
-import { type Labels, builtIn, create, givenNamespace, metadata, objectOf } from '../generate.ts';
+import { cmdError } from '../errors.ts';
+import {
+  type Labels,
+  builtInResource,
+  createAndPrint,
+  explicitNamespace,
+  metadata,
+  buildObject,
+} from '../generate.ts';
 import { createHelp } from '../help/create.gen.ts';
 import { nameHash } from '../name-hash.ts';
-import { oneName } from '../pairs.ts';
+import { nameFromArgs } from '../pairs.ts';
 import { compactJson } from '../../../lib/go/json.ts';
 
 const { configmap, secret } = createHelp.children;
-const configMaps = builtIn('v1', 'ConfigMap', 'configmaps');
-const secrets = builtIn('v1', 'Secret', 'secrets');
+const configMaps = builtInResource('v1', 'ConfigMap', 'configmaps');
+const secrets = builtInResource('v1', 'Secret', 'secrets');
 
 interface Sources {
   readonly 'from-file': readonly string[];
@@ -23,16 +30,16 @@ interface Sources {
 }
 
 export const createConfigMap = command(configmap, function* (context, { args }, flags) {
-  const name = oneName(args, 'create configmap');
+  const name = nameFromArgs(args, 'create configmap');
   const data = readData(context.process, flags, refusalsOf.configMap(name));
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: configMaps,
     help: configmap,
     flags,
-    object: objectOf(configMaps, {
+    object: buildObject(configMaps, {
       metadata: metadata(
         hashed(name, flags, { data, kind: 'ConfigMap', name }),
-        givenNamespace(context),
+        explicitNamespace(context),
       ),
       ...(Object.keys(data).length === 0 ? {} : { data }),
     }),
@@ -71,19 +78,19 @@ function readData(process: Process, flags: Sources, refusals: Refusals): Labels 
   const data: Record<string, string> = {};
   const add = (key: string, value: string) => {
     const problems = isConfigMapKey(key);
-    if (problems.length > 0) throw failed(refusals.badKey(key, problems));
-    if (Object.hasOwn(data, key)) throw failed(refusals.twice(key));
+    if (problems.length > 0) throw cmdError(refusals.badKey(key, problems));
+    if (Object.hasOwn(data, key)) throw cmdError(refusals.twice(key));
     data[key] = value;
   };
   if (
     flags['from-env-file'].length > 0 &&
     flags['from-file'].length + flags['from-literal'].length > 0
   ) {
-    throw failed('from-env-file cannot be combined with from-file or from-literal');
+    throw cmdError('from-env-file cannot be combined with from-file or from-literal');
   }
   for (const literal of flags['from-literal']) {
     const at = literal.indexOf('=');
-    if (at < 1) throw failed(`invalid literal source ${literal}, expected key=value`);
+    if (at < 1) throw cmdError(`invalid literal source ${literal}, expected key=value`);
     add(literal.slice(0, at), literal.slice(at + 1).replace(/^(['"])(.*)\1$/, '$2'));
   }
   for (const source of flags['from-file']) addFiles(process, source, add);
@@ -98,21 +105,21 @@ function addFiles(
 ): void {
   const [first = '', second, ...more] = source.split('=');
   if (more.length > 0) {
-    throw failed("key names or file paths cannot contain '='");
+    throw cmdError("key names or file paths cannot contain '='");
   }
   if (second !== undefined && first === '')
-    throw failed(`key name for file path ${second} missing`);
-  if (second === '') throw failed(`file path for key name ${first} missing`);
+    throw cmdError(`key name for file path ${second} missing`);
+  if (second === '') throw cmdError(`file path for key name ${first} missing`);
   const path = second ?? first;
   const place = normalizePath(path, process.cwd);
   const entry = process.files.stat(place);
-  if (entry === undefined) throw failed(`error reading ${path}: no such file or directory`);
+  if (entry === undefined) throw cmdError(`error reading ${path}: no such file or directory`);
   if (entry.type === 'file') {
     add(second === undefined ? path.slice(path.lastIndexOf('/') + 1) : first, entry.text);
     return;
   }
   if (second !== undefined) {
-    throw failed('cannot give a key name for a directory path');
+    throw cmdError('cannot give a key name for a directory path');
   }
   for (const child of process.files.list(place) ?? []) {
     const text = process.files.read(`${place}/${child}`);
@@ -126,14 +133,14 @@ function addEnvironment(
   add: (key: string, value: string) => void,
 ): void {
   const text = process.files.read(normalizePath(path, process.cwd));
-  if (text === undefined) throw failed(`error reading ${path}: no such file or directory`);
+  if (text === undefined) throw cmdError(`error reading ${path}: no such file or directory`);
   for (const line of text.split('\n').map((one) => one.trimStart())) {
     if (line === '' || line.startsWith('#')) continue;
     const at = line.indexOf('=');
     const name = at < 0 ? line : line.slice(0, at);
     const problems = isEnvName(name);
     if (problems.length > 0)
-      throw failed(`${JSON.stringify(name)} is not a valid key name: ${problems.join(';')}`);
+      throw cmdError(`${JSON.stringify(name)} is not a valid key name: ${problems.join(';')}`);
     add(name, at < 0 ? (process.env[line] ?? '') : line.slice(at + 1));
   }
 }
@@ -142,16 +149,16 @@ const encoded = (data: Labels): Labels =>
   Object.fromEntries(Object.entries(data).map(([key, value]) => [key, encodeBase64(value)]));
 
 const generic = command(secret.children.generic, function* (context, { args }, flags) {
-  const name = oneName(args, 'create secret generic');
+  const name = nameFromArgs(args, 'create secret generic');
   const data = encoded(readData(context.process, flags, refusalsOf.secret));
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: secrets,
     help: secret.children.generic,
     flags,
-    object: objectOf(secrets, {
+    object: buildObject(secrets, {
       metadata: metadata(
         hashed(name, flags, { data, kind: 'Secret', name, type: flags.type }),
-        givenNamespace(context),
+        explicitNamespace(context),
       ),
       ...(Object.keys(data).length === 0 ? {} : { data }),
       ...(flags.type === '' ? {} : { type: flags.type }),
@@ -160,23 +167,23 @@ const generic = command(secret.children.generic, function* (context, { args }, f
 });
 
 const tls = command(secret.children.tls, function* (context, { args }, flags) {
-  const name = oneName(args, 'create secret tls');
-  if (flags.cert === '' || flags.key === '') throw failed('key and cert must be specified');
+  const name = nameFromArgs(args, 'create secret tls');
+  if (flags.cert === '' || flags.key === '') throw cmdError('key and cert must be specified');
   const read = (path: string): string => {
     const text = context.process.files.read(normalizePath(path, context.process.cwd));
     if (text === undefined)
-      throw failed(`Cannot read file ${path}, open ${path}: no such file or directory`);
+      throw cmdError(`Cannot read file ${path}, open ${path}: no such file or directory`);
     return text;
   };
   const data = encoded({ 'tls.crt': read(flags.cert), 'tls.key': read(flags.key) });
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: secrets,
     help: secret.children.tls,
     flags,
-    object: objectOf(secrets, {
+    object: buildObject(secrets, {
       metadata: metadata(
         hashed(name, flags, { data, kind: 'Secret', name, type: 'kubernetes.io/tls' }),
-        givenNamespace(context),
+        explicitNamespace(context),
       ),
       data,
       type: 'kubernetes.io/tls',
@@ -187,17 +194,17 @@ const tls = command(secret.children.tls, function* (context, { args }, flags) {
 const dockerRegistry = command(
   secret.children['docker-registry'],
   function* (context, { args }, flags) {
-    const name = oneName(args, 'create secret docker-registry');
+    const name = nameFromArgs(args, 'create secret docker-registry');
     const data = { '.dockerconfigjson': encodeBase64(loginOf(context, flags)) };
     const type = 'kubernetes.io/dockerconfigjson';
-    yield* create(context, {
+    yield* createAndPrint(context, {
       resource: secrets,
       help: secret.children['docker-registry'],
       flags,
-      object: objectOf(secrets, {
+      object: buildObject(secrets, {
         metadata: metadata(
           hashed(name, flags, { data, kind: 'Secret', name, type }),
-          givenNamespace(context),
+          explicitNamespace(context),
         ),
         data,
         type,
@@ -219,12 +226,12 @@ function loginOf(context: Context, flags: Login): string {
   if (file !== undefined) {
     const path = file.slice(file.indexOf('=') + 1);
     const text = context.process.files.read(normalizePath(path, context.process.cwd));
-    if (text === undefined) throw failed(`error reading ${path}: no such file or directory`);
+    if (text === undefined) throw cmdError(`error reading ${path}: no such file or directory`);
     return text;
   }
   const [username, password] = [flags['docker-username'], flags['docker-password']];
   if (username === '' || password === '') {
-    throw failed(
+    throw cmdError(
       'either --from-file or the combination of --docker-username, --docker-password and ' +
         '--docker-server is required',
     );

@@ -2,46 +2,51 @@
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { parseToLabelSelector } from '../../../api/selectors.ts';
 import { command } from '../command.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import {
-  builtIn,
-  create,
-  givenNamespace,
+  builtInResource,
+  createAndPrint,
+  explicitNamespace,
   intOrString,
   metadata,
-  objectOf,
+  buildObject,
   readResources,
 } from '../generate.ts';
 import { createHelp } from '../help/create.gen.ts';
-import { oneName } from '../pairs.ts';
+import { nameFromArgs } from '../pairs.ts';
 
 const { children } = createHelp;
-const namespaces = builtIn('v1', 'Namespace', 'namespaces', false);
-const quotas = builtIn('v1', 'ResourceQuota', 'resourcequotas');
-const priorityClasses = builtIn('scheduling.k8s.io/v1', 'PriorityClass', 'priorityclasses', false);
-const budgets = builtIn('policy/v1', 'PodDisruptionBudget', 'poddisruptionbudgets');
-const ingresses = builtIn('networking.k8s.io/v1', 'Ingress', 'ingresses');
+const namespaces = builtInResource('v1', 'Namespace', 'namespaces', false);
+const quotas = builtInResource('v1', 'ResourceQuota', 'resourcequotas');
+const priorityClasses = builtInResource(
+  'scheduling.k8s.io/v1',
+  'PriorityClass',
+  'priorityclasses',
+  false,
+);
+const budgets = builtInResource('policy/v1', 'PodDisruptionBudget', 'poddisruptionbudgets');
+const ingresses = builtInResource('networking.k8s.io/v1', 'Ingress', 'ingresses');
 
 export const createNamespace = command(children.namespace, function* (context, { args }, flags) {
-  const name = oneName(args, 'create namespace');
-  yield* create(context, {
+  const name = nameFromArgs(args, 'create namespace');
+  yield* createAndPrint(context, {
     resource: namespaces,
     help: children.namespace,
     flags,
-    object: objectOf(namespaces, { metadata: metadata(name), spec: {}, status: {} }),
+    object: buildObject(namespaces, { metadata: metadata(name), spec: {}, status: {} }),
   });
 });
 
 export const createQuota = command(children.quota, function* (context, { args }, flags) {
-  const name = oneName(args, 'create quota');
+  const name = nameFromArgs(args, 'create quota');
   const hard = readResources(flags.hard);
   const scopes = flags.scopes === '' ? [] : flags.scopes.split(',');
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: quotas,
     help: children.quota,
     flags,
-    object: objectOf(quotas, {
-      metadata: metadata(name, givenNamespace(context)),
+    object: buildObject(quotas, {
+      metadata: metadata(name, explicitNamespace(context)),
       spec: { ...(hard === undefined ? {} : { hard }), ...(scopes.length === 0 ? {} : { scopes }) },
       status: {},
     }),
@@ -51,12 +56,12 @@ export const createQuota = command(children.quota, function* (context, { args },
 export const createPriorityClass = command(
   children.priorityclass,
   function* (context, { args }, flags) {
-    const name = oneName(args, 'create priorityclass');
-    yield* create(context, {
+    const name = nameFromArgs(args, 'create priorityclass');
+    yield* createAndPrint(context, {
       resource: priorityClasses,
       help: children.priorityclass,
       flags,
-      object: objectOf(priorityClasses, {
+      object: buildObject(priorityClasses, {
         metadata: metadata(name),
         value: flags.value,
         ...(flags['global-default'] ? { globalDefault: true } : {}),
@@ -70,28 +75,28 @@ export const createPriorityClass = command(
 export const createPdb = command(
   children.poddisruptionbudget,
   function* (context, { args }, flags) {
-    const name = oneName(args, 'create poddisruptionbudget');
+    const name = nameFromArgs(args, 'create poddisruptionbudget');
     const [least, most] = [flags['min-available'], flags['max-unavailable']];
-    if (flags.selector === '') throw failed('a selector must be specified');
+    if (flags.selector === '') throw cmdError('a selector must be specified');
     if (least === '' && most === '') {
-      throw failed('one of min-available or max-unavailable must be specified');
+      throw cmdError('one of min-available or max-unavailable must be specified');
     }
     if (least !== '' && most !== '') {
-      throw failed('min-available and max-unavailable cannot be both specified');
+      throw cmdError('min-available and max-unavailable cannot be both specified');
     }
     for (const [flag, value] of [
       ['min-available', least],
       ['max-unavailable', most],
     ]) {
       if (value !== '' && !/^\d+%?$/.test(value ?? ''))
-        throw failed(`invalid format specified for ${flag}`);
+        throw cmdError(`invalid format specified for ${flag}`);
     }
-    yield* create(context, {
+    yield* createAndPrint(context, {
       resource: budgets,
       help: children.poddisruptionbudget,
       flags,
-      object: objectOf(budgets, {
-        metadata: metadata(name, givenNamespace(context)),
+      object: buildObject(budgets, {
+        metadata: metadata(name, explicitNamespace(context)),
         spec: {
           ...(least === '' ? {} : { minAvailable: intOrString(least) }),
           selector: parseToLabelSelector(flags.selector) as JsonObject,
@@ -104,9 +109,9 @@ export const createPdb = command(
 );
 
 export const createIngress = command(children.ingress, function* (context, { args }, flags) {
-  const name = oneName(args, 'create ingress');
+  const name = nameFromArgs(args, 'create ingress');
   if (flags.rule.length === 0 && flags['default-backend'] === '') {
-    throw failed(
+    throw cmdError(
       'not enough information provided: every ingress has to either specify a ' +
         'default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
     );
@@ -117,19 +122,20 @@ export const createIngress = command(children.ingress, function* (context, { arg
   const annotations = Object.fromEntries(
     flags.annotation.map((text) => {
       const at = text.indexOf('=');
-      if (at < 0) throw failed(`annotation ${text} is invalid and should be in format key=[value]`);
+      if (at < 0)
+        throw cmdError(`annotation ${text} is invalid and should be in format key=[value]`);
       return [text.slice(0, at), text.slice(at + 1)];
     }),
   );
   if (flags['default-backend'] !== '' && flags['default-backend'].split(':').length !== 2) {
-    throw failed('default-backend should be in format servicename:serviceport');
+    throw cmdError('default-backend should be in format servicename:serviceport');
   }
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: ingresses,
     help: children.ingress,
     flags,
-    object: objectOf(ingresses, {
-      metadata: metadata(name, { ...givenNamespace(context), annotations }),
+    object: buildObject(ingresses, {
+      metadata: metadata(name, { ...explicitNamespace(context), annotations }),
       spec: {
         ...(flags.class === '' ? {} : { ingressClassName: flags.class }),
         ...(flags['default-backend'] === ''
@@ -169,7 +175,7 @@ function backend(text: string): JsonObject {
 function addRule(rule: string, hosts: Map<string, Json[]>, tls: Map<string, string>): void {
   const parts = /^([\w*.-]*)(\/.*)=([\w-]+:[\w-]+)(?:,tls=?([\w-]+)?)?/.exec(rule);
   if (parts === null) {
-    throw failed(
+    throw cmdError(
       `rule ${rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
     );
   }

@@ -3,10 +3,17 @@ import { isPortName, isPortNumber } from '../../../api/name-rules.ts';
 import type { Json } from '../../../lib/json.ts';
 import { command, commandGroup, type Help } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
-import { create, givenNamespace, intOrString, metadata, objectOf, services } from '../generate.ts';
+import { cmdError } from '../errors.ts';
+import {
+  createAndPrint,
+  explicitNamespace,
+  intOrString,
+  metadata,
+  buildObject,
+  services,
+} from '../generate.ts';
 import { createHelp } from '../help/create.gen.ts';
-import { oneName, requireFlags } from '../pairs.ts';
+import { nameFromArgs, requireFlags } from '../pairs.ts';
 import { parseProblem } from '../../../lib/go/strconv.ts';
 
 const help = createHelp.children.service;
@@ -29,17 +36,17 @@ interface ServiceCommand {
 function* createOne({ context, name, help: texts, flags }: ServiceCommand, parts: ServiceParts) {
   const isHeadless = parts.clusterIP === 'None';
   if (parts.tcp.length === 0 && !isHeadless && parts.type !== 'ExternalName') {
-    throw failed('at least one tcp port specifier must be provided');
+    throw cmdError('at least one tcp port specifier must be provided');
   }
   const ports = parts.tcp.map((spec) => portOf(spec, parts.nodePort ?? 0));
   const labels = { app: name };
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: services,
     help: texts,
     flags,
     failure: `failed to create ${parts.type} service:`,
-    object: objectOf(services, {
-      metadata: metadata(name, { ...givenNamespace(context), labels }),
+    object: buildObject(services, {
+      metadata: metadata(name, { ...explicitNamespace(context), labels }),
       spec: {
         ...(ports.length === 0 ? {} : { ports }),
         selector: labels,
@@ -61,7 +68,7 @@ function portOf(spec: string, nodePort: number): Json {
       ? 'value out of range'
       : undefined;
   if (problem !== undefined) {
-    throw failed(parseProblem('ParseUint', port, problem));
+    throw cmdError(parseProblem('ParseUint', port, problem));
   }
   const problems =
     target === undefined
@@ -69,7 +76,7 @@ function portOf(spec: string, nodePort: number): Json {
       : /^\d+$/.test(target)
         ? isPortNumber(Number(target))
         : isPortName(target);
-  if (problems.length > 0) throw failed(problems.join(','));
+  if (problems.length > 0) throw cmdError(problems.join(','));
   return {
     name: target === undefined ? port : `${port}-${target}`,
     protocol: 'TCP',
@@ -80,7 +87,7 @@ function portOf(spec: string, nodePort: number): Json {
 }
 
 const clusterIp = command(help.children.clusterip, function* (context, { args }, flags) {
-  const name = oneName(args, 'create service clusterip');
+  const name = nameFromArgs(args, 'create service clusterip');
   yield* createOne(
     { context, name, help: help.children.clusterip, flags },
     { type: 'ClusterIP', tcp: flags.tcp, clusterIP: flags.clusterip },
@@ -88,7 +95,7 @@ const clusterIp = command(help.children.clusterip, function* (context, { args },
 });
 
 const nodePort = command(help.children.nodeport, function* (context, { args }, flags) {
-  const name = oneName(args, 'create service nodeport');
+  const name = nameFromArgs(args, 'create service nodeport');
   yield* createOne(
     { context, name, help: help.children.nodeport, flags },
     { type: 'NodePort', tcp: flags.tcp, nodePort: flags['node-port'] },
@@ -96,7 +103,7 @@ const nodePort = command(help.children.nodeport, function* (context, { args }, f
 });
 
 const loadBalancer = command(help.children.loadbalancer, function* (context, { args }, flags) {
-  const name = oneName(args, 'create service loadbalancer');
+  const name = nameFromArgs(args, 'create service loadbalancer');
   yield* createOne(
     { context, name, help: help.children.loadbalancer, flags },
     { type: 'LoadBalancer', tcp: flags.tcp },
@@ -105,7 +112,7 @@ const loadBalancer = command(help.children.loadbalancer, function* (context, { a
 
 const externalName = command(help.children.externalname, function* (context, { args }, flags) {
   requireFlags(flags, 'external-name');
-  const name = oneName(args, 'create service externalname');
+  const name = nameFromArgs(args, 'create service externalname');
   yield* createOne(
     { context, name, help: help.children.externalname, flags },
     { type: 'ExternalName', tcp: flags.tcp, externalName: flags['external-name'] },

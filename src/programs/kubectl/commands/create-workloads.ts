@@ -2,19 +2,25 @@
 import type { JsonObject } from '../../../lib/json.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed, throwAll } from '../errors.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
 import { goPackage } from '../discovery.ts';
-import { builtIn, create, givenNamespace, metadata, objectOf } from '../generate.ts';
+import {
+  builtInResource,
+  createAndPrint,
+  explicitNamespace,
+  metadata,
+  buildObject,
+} from '../generate.ts';
 import { createHelp } from '../help/create.gen.ts';
-import { oneName, requireFlags } from '../pairs.ts';
+import { nameFromArgs, requireFlags } from '../pairs.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { fetchAll, metadataOf } from '../targets.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 const { children } = createHelp;
-const deployments = builtIn('apps/v1', 'Deployment', 'deployments');
-const jobs = builtIn('batch/v1', 'Job', 'jobs');
-const cronJobs = builtIn('batch/v1', 'CronJob', 'cronjobs');
+const deployments = builtInResource('apps/v1', 'Deployment', 'deployments');
+const jobs = builtInResource('batch/v1', 'Job', 'jobs');
+const cronJobs = builtInResource('batch/v1', 'CronJob', 'cronjobs');
 
 /** The name, and the words after `--`. */
 function split({ args, dash }: PositionalArgs, path: string) {
@@ -22,17 +28,17 @@ function split({ args, dash }: PositionalArgs, path: string) {
   const after = dash < 0 ? [] : args.slice(dash);
   // Without dashes the words after the name are the command, too.
   const [name, ...rest] = before;
-  if (name === undefined || (dash >= 0 && rest.length > 0)) oneName(before, path);
+  if (name === undefined || (dash >= 0 && rest.length > 0)) nameFromArgs(before, path);
   return { name: name ?? '', typed: [...rest, ...after] };
 }
 
 export const createDeployment = command(children.deployment, function* (context, words, flags) {
   requireFlags(flags, 'image');
   const { dash, args } = words;
-  const name = oneName(dash < 0 ? args : args.slice(0, dash), 'create deployment');
+  const name = nameFromArgs(dash < 0 ? args : args.slice(0, dash), 'create deployment');
   const typed = dash < 0 ? [] : args.slice(dash);
   if (flags.image.length > 1 && typed.length > 0) {
-    throw failed('cannot specify multiple --image options and command');
+    throw cmdError('cannot specify multiple --image options and command');
   }
   const containers = flags.image.map((image) => ({
     name: containerName(image),
@@ -42,12 +48,12 @@ export const createDeployment = command(children.deployment, function* (context,
     resources: {},
   }));
   const labels = { app: name };
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: deployments,
     help: children.deployment,
     flags,
-    object: objectOf(deployments, {
-      metadata: metadata(name, { ...givenNamespace(context), labels }),
+    object: buildObject(deployments, {
+      metadata: metadata(name, { ...explicitNamespace(context), labels }),
       spec: {
         replicas: flags.replicas,
         selector: { matchLabels: labels },
@@ -73,23 +79,23 @@ function containerName(image: string): string {
 export const createJob = command(children.job, function* (context, words, flags) {
   const { name, typed } = split(words, 'create job');
   if (flags.image === '' && flags.from === '') {
-    throw failed('either --image or --from must be specified');
+    throw cmdError('either --image or --from must be specified');
   }
   if (flags.image !== '' && flags.from !== '') {
-    throw failed('either --image or --from must be specified');
+    throw cmdError('either --image or --from must be specified');
   }
   if (typed.length > 0 && flags.from !== '') {
-    throw failed('cannot specify --from and command');
+    throw cmdError('cannot specify --from and command');
   }
   const object =
     flags.from === ''
-      ? objectOf(jobs, {
-          metadata: metadata(name, givenNamespace(context)),
+      ? buildObject(jobs, {
+          metadata: metadata(name, explicitNamespace(context)),
           spec: { template: template(name, flags.image, { typed, restartPolicy: 'Never' }) },
           status: {},
         })
       : yield* jobFrom(context, name, flags.from);
-  yield* create(context, { resource: jobs, help: children.job, flags, object });
+  yield* createAndPrint(context, { resource: jobs, help: children.job, flags, object });
 });
 
 const template = (
@@ -107,12 +113,12 @@ const template = (
 /** A Job as a CronJob would make it now. */
 function* jobFrom(context: Context, name: string, from: string) {
   const { infos, errors } = yield* fetchAll(context, { args: [from] });
-  throwAll(errors);
+  throwIfErrors(errors);
   const [found] = infos;
-  if (found === undefined || infos.length > 1) throw failed('from must be an existing cronjob');
+  if (found === undefined || infos.length > 1) throw cmdError('from must be an existing cronjob');
   const { resource, object: cronJob, name: source } = found;
   if (resource.kind !== 'CronJob') {
-    throw failed(`unknown object type *${goPackage(resource)}.${resource.kind}`);
+    throw cmdError(`unknown object type *${goPackage(resource)}.${resource.kind}`);
   }
   const jobTemplate = (fieldAt(cronJob, ['spec', 'jobTemplate']) ?? {}) as JsonObject;
   const { labels, annotations = {} } = metadataOf(jobTemplate);
@@ -123,7 +129,7 @@ function* jobFrom(context: Context, name: string, from: string) {
     uid: metadataOf(cronJob).uid,
     controller: true,
   };
-  return objectOf(jobs, {
+  return buildObject(jobs, {
     metadata: {
       ...metadata(name, {
         namespace: context.namespace,
@@ -140,12 +146,12 @@ function* jobFrom(context: Context, name: string, from: string) {
 export const createCronJob = command(children.cronjob, function* (context, words, flags) {
   const { name, typed } = split(words, 'create cronjob');
   requireFlags(flags, 'image', 'schedule');
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: cronJobs,
     help: children.cronjob,
     flags,
-    object: objectOf(cronJobs, {
-      metadata: metadata(name, givenNamespace(context)),
+    object: buildObject(cronJobs, {
+      metadata: metadata(name, explicitNamespace(context)),
       spec: {
         schedule: flags.schedule,
         jobTemplate: {

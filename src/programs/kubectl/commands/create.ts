@@ -1,8 +1,8 @@
 /** `kubectl create`. Follows kubectl pkg/cmd/create/create.go. */
 import { command } from '../command.ts';
-import { ServerError, failed, throwAll } from '../errors.ts';
+import { ServerError, cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { editObjects } from '../editing.ts';
+import { editObjects } from '../editor.ts';
 import { createHelp } from '../help/create.gen.ts';
 import { usageError } from '../pairs.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
@@ -35,7 +35,7 @@ export const create = command(
   function* (context, { args }, flags) {
     if (flags.filename.length === 0 && flags.kustomize === '') {
       if (args.length > 0) throw usageError(`Unexpected args: [${args.join(' ')}]`, 'create');
-      throw failed('must specify one of -f and -k');
+      throw cmdError('must specify one of -f and -k');
     }
     if (args.length > 0) throw usageError(`Unexpected args: [${args.join(' ')}]`, 'create');
     checkValidate(flags.validate);
@@ -52,7 +52,7 @@ export const create = command(
       validates: flags.validate !== 'false' && flags.validate !== 'ignore',
     });
     if (flags.edit) {
-      throwAll(errors);
+      throwIfErrors(errors);
       const validation = fieldValidation(flags.validate);
       for (const info of infos) {
         yield* editObjects({ context, mode: 'create', flags, help: createHelp, validation }, [
@@ -82,8 +82,8 @@ export const create = command(
         );
       }
     }
-    if (infos.length === 0 && problems.length === 0) throw failed('no objects passed to create');
-    throwAll(problems);
+    if (infos.length === 0 && problems.length === 0) throw cmdError('no objects passed to create');
+    throwIfErrors(problems);
   },
   [
     createClusterRole,

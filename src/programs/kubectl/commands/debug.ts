@@ -9,9 +9,9 @@ import { normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { containerOf, type DebugStyle, profileNames, withProfile } from '../debug-profiles.ts';
-import { pathOf } from '../discovery.ts';
-import { bareMessage, failed } from '../errors.ts';
+import { updateContainer, type DebugStyle, profileNames, withProfile } from '../debug-profiles.ts';
+import { resourcePath } from '../discovery.ts';
+import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { debugHelp } from '../help/debug.gen.ts';
@@ -39,7 +39,7 @@ export const debug = command(debugHelp, function* (context, { args, dash }: Posi
   const isSplit = dash >= 0 && args.length > dash;
   const names = isSplit ? args.slice(0, dash) : args;
   const typed = isSplit ? args.slice(dash) : [];
-  if (!profileNames.includes(flags.profile)) throw failed(`unknown profile: ${flags.profile}`);
+  if (!profileNames.includes(flags.profile)) throw cmdError(`unknown profile: ${flags.profile}`);
   const images = new Map(
     flags['set-image'].map((pair) => {
       const at = pair.indexOf('=');
@@ -64,7 +64,7 @@ function customOf(context: Context, path: string): Partial<Container> | undefine
   if (path === '') return undefined;
   const text = context.process.files.read(normalizePath(path, context.process.cwd));
   if (text === undefined) {
-    throw failed(
+    throw cmdError(
       'must pass a container spec json file for custom profile: ' +
         `open ${path}: no such file or directory`,
     );
@@ -73,7 +73,9 @@ function customOf(context: Context, path: string): Partial<Container> | undefine
   if (problem === undefined && value !== null && typeof value === 'object') {
     return value as Partial<Container>;
   }
-  throw failed(`${path} does not contain a valid container spec: ${problem ?? 'it is no object'}`);
+  throw cmdError(
+    `${path} does not contain a valid container spec: ${problem ?? 'it is no object'}`,
+  );
 }
 
 function check(
@@ -83,27 +85,27 @@ function check(
   const { image, container } = flags;
   const copies = flags['copy-to'] !== '';
   if (flags.attach && flags.changed.has('attach') && image === '' && container === '') {
-    throw failed(
+    throw cmdError(
       'you must specify --container or create a new container using --image in order to attach.',
     );
   }
   if (copies && image === '' && images.size === 0 && typed.length === 0) {
-    throw failed('you must specify --image, --set-image or command arguments.');
+    throw cmdError('you must specify --image, --set-image or command arguments.');
   }
   if (copies && typed.length > 0 && container === '' && image === '') {
-    throw failed('you must specify an existing container or a new image when specifying args.');
+    throw cmdError('you must specify an existing container or a new image when specifying args.');
   }
   if (!copies) checkAlone(flags, images);
   checkImages(image, images);
   if (names.length === 0 && flags.filename.length === 0) {
-    throw failed('NAME or filename is required for debug');
+    throw cmdError('NAME or filename is required for debug');
   }
   const policy = flags['image-pull-policy'];
   if (!['Always', 'IfNotPresent', 'Never', ''].includes(policy)) {
-    throw failed(`invalid image pull policy: ${policy}`);
+    throw cmdError(`invalid image pull policy: ${policy}`);
   }
   if (flags.target !== '' && copies) {
-    throw failed('--target is incompatible with --copy-to. Use --share-processes instead.');
+    throw cmdError('--target is incompatible with --copy-to. Use --share-processes instead.');
   }
   if (flags.target !== '' && !flags.quiet) {
     context.print(
@@ -112,10 +114,10 @@ function check(
     );
   }
   if (flags.tty && !flags.stdin)
-    throw failed('-i/--stdin is required for containers with -t/--tty=true');
+    throw cmdError('-i/--stdin is required for containers with -t/--tty=true');
   const fixed = ['name', 'command', 'image', 'lifecycle', 'volumeDevices'] as const;
   if (custom !== undefined && fixed.some((field) => custom[field] !== undefined)) {
-    throw failed(
+    throw cmdError(
       'name, command, image, lifecycle and volume devices are not modifiable via custom profile',
     );
   }
@@ -128,20 +130,20 @@ function check(
 }
 
 function checkAlone(flags: DebugFlags, images: ReadonlyMap<string, string>): void {
-  const only = (name: string) => failed(`--${name} may only be used with --copy-to.`);
+  const only = (name: string) => cmdError(`--${name} may only be used with --copy-to.`);
   if (flags.replace) throw only('replace');
   if (flags['same-node']) throw only('same-node');
   if (images.size > 0) throw only('set-image');
-  if (flags.image === '') throw failed('you must specify --image when not using --copy-to.');
+  if (flags.image === '') throw cmdError('you must specify --image when not using --copy-to.');
 }
 
 function checkImages(image: string, images: ReadonlyMap<string, string>): void {
   if (image !== '' && !isImageName(image)) {
-    throw failed(`invalid image name ${JSON.stringify(image)}: invalid reference format`);
+    throw cmdError(`invalid image name ${JSON.stringify(image)}: invalid reference format`);
   }
   for (const [name, other] of images) {
     if (isImageName(other)) continue;
-    throw failed(
+    throw cmdError(
       `invalid image name ${JSON.stringify(other)} for container ${JSON.stringify(name)}: ` +
         'invalid reference format',
     );
@@ -161,7 +163,7 @@ function* debugOne(debugging: Debugging, { object, resource }: Info): Coroutine 
   else if (resource.kind !== 'Pod') {
     const { group, version, kind } = resource;
     const apiVersion = `${group}${group === '' ? '' : '/'}${version}`;
-    throw failed(
+    throw cmdError(
       `${JSON.stringify(`${apiVersion === version ? `/${version}` : apiVersion}, Kind=${kind}`)} not supported by debug`,
     );
   } else {
@@ -207,7 +209,7 @@ function finished(
   ) => flags[`keep-${name}`];
   const next = withProfile(flags.profile, pod, { container, style, keeps });
   if (custom === undefined) return next;
-  return containerOf(
+  return updateContainer(
     next,
     container,
     (one) =>
@@ -234,7 +236,7 @@ function* addTo(debugging: Debugging, pod: Pod): Coroutine<Made> {
   const { namespace = '' } = pod.metadata;
   const patched = yield* context.request({
     method: 'PATCH',
-    path: pathOf(pods, namespace, pod.metadata.name, 'ephemeralcontainers'),
+    path: resourcePath(pods, namespace, pod.metadata.name, 'ephemeralcontainers'),
     contentType: 'application/strategic-merge-patch+json',
     body: createTwoWayPatch(
       'core.v1.Pod',
@@ -257,13 +259,13 @@ function* copyOf(debugging: Debugging, pod: Pod): Coroutine<Made> {
   warnOfUser(context, copied, container);
   const created = yield* context.request({
     method: 'POST',
-    path: pathOf(pods, namespace),
+    path: resourcePath(pods, namespace),
     body: withoutNulls(copied as unknown as JsonObject),
   });
   if (flags.replace) {
     yield* context.request({
       method: 'DELETE',
-      path: pathOf(pods, namespace, pod.metadata.name),
+      path: resourcePath(pods, namespace, pod.metadata.name),
       body: { gracePeriodSeconds: 0 },
     });
   }
@@ -293,7 +295,7 @@ function changedCopy(debugging: Debugging, pod: Pod): Made {
     rest.initContainers?.find(({ name }) => name === flags.container);
   if (known === undefined && flags.image === '') {
     if (images.size > 0) return { pod: copied, container: '' };
-    throw failed('you must specify image when creating new container');
+    throw cmdError('you must specify image when creating new container');
   }
   const name = known?.name ?? nameFor(debugging, copied);
   const {
@@ -321,7 +323,7 @@ function changedCopy(debugging: Debugging, pod: Pod): Made {
           },
         }
       : copied;
-  const wanted = containerOf(grown as Pod, name, change);
+  const wanted = updateContainer(grown as Pod, name, change);
   return { pod: finished(debugging, wanted, name, 'copy'), container: name };
 }
 
@@ -353,7 +355,7 @@ function* onNode(debugging: Debugging, node: JsonObject): Coroutine<Made> {
   );
   const created = yield* context.request({
     method: 'POST',
-    path: pathOf(pods, context.namespace),
+    path: resourcePath(pods, context.namespace),
     body: withoutNulls(pod as unknown as JsonObject),
   });
   return { pod: created as unknown as Pod, container };

@@ -5,8 +5,8 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { take } from '../../../host/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { kindName, pathOf } from '../discovery.ts';
-import { ServerError, failed, isNotFound, throwAll } from '../errors.ts';
+import { kindName, resourcePath } from '../discovery.ts';
+import { ServerError, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { deleteHelp } from '../help/delete.gen.ts';
 import { type DryRun, dryRunOf } from '../printers/output.ts';
@@ -47,7 +47,7 @@ export const deleteCommand = command(deleteHelp, function* (context, { args }, f
     ignoreNotFound: flags['ignore-not-found'] || isBulk,
   };
   const { deleted, problems } = yield* deleteAll(run, infos);
-  throwAll([...errors, ...problems]);
+  throwIfErrors([...errors, ...problems]);
   if (infos.length === 0) context.print('No resources found\n');
   if (flags.wait && dryRun === 'none') {
     try {
@@ -62,7 +62,7 @@ export const deleteCommand = command(deleteHelp, function* (context, { args }, f
 function gracePeriod(context: Context, flags: DeleteFlags): number {
   let grace = flags['grace-period'];
   if (flags.now) {
-    if (grace !== -1) throw failed('--now and --grace-period cannot be specified together');
+    if (grace !== -1) throw cmdError('--now and --grace-period cannot be specified together');
     grace = 1;
   }
   if (grace === 0 && !flags.force) grace = 1;
@@ -74,17 +74,17 @@ function gracePeriod(context: Context, flags: DeleteFlags): number {
     );
   }
   if (grace > 0 && flags.force) {
-    throw failed('--force and --grace-period greater than 0 cannot be specified together');
+    throw cmdError('--force and --grace-period greater than 0 cannot be specified together');
   }
   return grace;
 }
 
 function check(flags: DeleteFlags): void {
   if (flags.output !== '' && flags.output !== 'name') {
-    throw failed(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
+    throw cmdError(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
   }
   if (!['background', 'orphan', 'foreground', 'true', 'false'].includes(flags.cascade)) {
-    throw failed(
+    throw cmdError(
       `invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`,
     );
   }
@@ -180,7 +180,7 @@ function* deleteOne(
     try {
       const answer = yield* context.request({
         method: 'DELETE',
-        path: pathOf(resource, namespace, name),
+        path: resourcePath(resource, namespace, name),
         query: { dryRun: dryRun === 'server' ? 'All' : undefined },
         body: {
           propagationPolicy: policies[flags.cascade] ?? 'Background',
@@ -218,7 +218,7 @@ function* waitForAll(context: Context, flags: DeleteFlags, deleted: readonly Del
     const isDone = yield* watchUntil(context, info, isGone, untilMs);
     if (!isDone) {
       const { resource, name } = info;
-      throw failed(
+      throw cmdError(
         `timed out waiting for the condition on ${resource.plural}` +
           `${resource.group === '' ? '' : `.${resource.group}`}/${name}`,
       );

@@ -4,14 +4,14 @@ import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { describerFor } from '../describe/index.ts';
 import { DescribeWriter } from '../describe/writer.ts';
-import { failed, isNotFound, throwAll } from '../errors.ts';
+import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { describeHelp } from '../help/describe.gen.ts';
 import { type Info, fetchInfos, findSources } from '../targets.ts';
 
 export const describe = command(describeHelp, function* (context, { args }, flags) {
   if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
-    throw failed(
+    throw cmdError(
       'You must specify the type of resource to describe. ' +
         'Use "kubectl api-resources" for a complete list of supported resources.',
     );
@@ -56,7 +56,7 @@ export const describe = command(describeHelp, function* (context, { args }, flag
         : `No resources found in ${context.namespace} namespace.\n`,
     );
   }
-  throwAll(problems);
+  throwIfErrors(problems);
 });
 
 /** A name that is none may be the beginning of some. */
@@ -67,7 +67,7 @@ function* describeMatching(
 ): Coroutine {
   const found = yield* findSources(context, { args: [type], allowsType: true });
   const { infos, errors } = yield* fetchInfos(context, found);
-  throwAll(errors);
+  throwIfErrors(errors);
   const matching = infos.filter(({ name }) => name.startsWith(prefix));
   if (matching.length === 0) throw problem;
   for (const info of matching) {

@@ -7,8 +7,8 @@ import { formatMicroTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { bareMessage, isNotFound, silently } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { bareMessage, isNotFound, silentExit } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { diffHelp } from '../help/diff.gen.ts';
 import { withoutManagedFields } from '../printers/output.ts';
@@ -53,7 +53,7 @@ export const diff = command(diffHelp, function* (context, { args }, flags) {
       error.code + 1,
     );
   }
-  if (hasDifference) throw silently(1);
+  if (hasDifference) throw silentExit(1);
 });
 
 function* diffOne(context: Context, info: Info, flags: DiffFlags): Coroutine<boolean> {
@@ -94,7 +94,7 @@ function* mergedWith(
   if (flags['server-side']) {
     return yield* context.request({
       method: 'PATCH',
-      path: pathOf(resource, namespace, name),
+      path: resourcePath(resource, namespace, name),
       body: object,
       contentType: 'application/apply-patch+yaml',
       query: { ...query, force: String(flags['force-conflicts']) },
@@ -109,7 +109,7 @@ function* mergedWith(
   if (Object.keys(patch).length === 0) return live;
   return yield* context.request({
     method: 'PATCH',
-    path: pathOf(resource, namespace, name),
+    path: resourcePath(resource, namespace, name),
     query,
     contentType: patchType(resource),
     body: withMetadata(patch, { resourceVersion: metadataOf(live).resourceVersion }),

@@ -6,7 +6,7 @@ import { sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { ServerError, bareMessage, failed, isNotFound, throwAll } from '../errors.ts';
+import { ServerError, bareMessage, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { drainHelp } from '../help/drain.gen.ts';
 import { type DryRun, Reporter, dryRunOf } from '../printers/output.ts';
@@ -19,7 +19,7 @@ type DrainFlags = FlagsOf<(typeof drainHelp)['flags']>;
 export const drain = command(drainHelp, function* (context, { args }, flags) {
   const podSelector = flags['pod-selector'];
   if (podSelector !== '' && !isSelector(podSelector)) {
-    throw failed('--pod-selector=<pod_selector> must be a valid label selector');
+    throw cmdError('--pod-selector=<pod_selector> must be a valid label selector');
   }
   const nodes = yield* findNodes(context, args, flags, 'drain');
   yield* setSchedulable(context, nodes, { flags, isCordon: true });
@@ -45,7 +45,7 @@ export const drain = command(drainHelp, function* (context, { args }, flags) {
     `There are pending nodes to be drained:\n${pending.map((n) => ` ${n}\n`).join('')}`,
   );
   // These texts stand alone: kubectl prints an aggregate of them as it is.
-  throwAll(fatal.map((error) => new CommandError(bareMessage(error))));
+  throwIfErrors(fatal.map((error) => new CommandError(bareMessage(error))));
 });
 
 function isSelector(text: string): boolean {
@@ -127,7 +127,7 @@ function* podsToDelete({ context, flags }: Run, node: string) {
   return {
     pods,
     warnings: lines(warnings).join('; '),
-    errors: lines(problems).map((line) => failed(`cannot delete ${line}`)),
+    errors: lines(problems).map((line) => cmdError(`cannot delete ${line}`)),
   };
 }
 
@@ -223,7 +223,7 @@ function* evictPods(run: Run, pods: readonly Pod[]): Coroutine<readonly CommandE
     if (again.length > 0 && context.process.site.now >= untilMs) {
       errors.push(
         ...again.map(({ metadata }) =>
-          failed(
+          cmdError(
             `error when evicting pods/"${metadata.name}" ` +
               `-n "${metadata.namespace ?? ''}": global timeout reached: ${formatGoDuration(timeoutMs)}`,
           ),
@@ -265,7 +265,7 @@ function* evict(run: Run, pod: Pod): Coroutine<'evicted' | 'gone' | 'again' | Co
       );
       return 'again';
     }
-    return failed(`error when evicting ${what}: ${bareMessage(error)}`);
+    return cmdError(`error when evicting ${what}: ${bareMessage(error)}`);
   }
 }
 
@@ -305,7 +305,7 @@ function* waitForDelete(
     if (still.length === 0) return [];
     if (context.process.site.now >= untilMs) {
       return still.map(({ metadata }) =>
-        failed(
+        cmdError(
           `error when waiting for pod "${metadata.name}" in ` +
             `namespace "${metadata.namespace ?? ''}" to terminate: global timeout reached`,
         ),

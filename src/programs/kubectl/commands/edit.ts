@@ -1,9 +1,9 @@
 /** `kubectl edit`. Follows kubectl pkg/cmd/edit/edit.go. */
 import { command } from '../command.ts';
-import { failed, throwAll } from '../errors.ts';
-import { editObjects } from '../editing.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
+import { editObjects } from '../editor.ts';
 import { editHelp } from '../help/edit.gen.ts';
-import { pathOf } from '../discovery.ts';
+import { resourcePath } from '../discovery.ts';
 import { type Info, fetchAll } from '../targets.ts';
 import { fieldValidation } from '../validate-flag.ts';
 
@@ -19,18 +19,18 @@ export const edit = command(editHelp, function* (context, { args }, flags) {
     },
     { latest: true },
   );
-  throwAll(errors);
+  throwIfErrors(errors);
   const shown: Info[] = [];
   for (const info of infos) {
     const object =
       flags.subresource === ''
         ? info.object
         : yield* context.request({
-            path: pathOf(info.resource, info.namespace, info.name, flags.subresource),
+            path: resourcePath(info.resource, info.namespace, info.name, flags.subresource),
           });
     shown.push({ ...info, object });
   }
-  if (shown.length === 0) throw failed('edit cancelled, no objects found');
+  if (shown.length === 0) throw cmdError('edit cancelled, no objects found');
   yield* editObjects(
     {
       context,

@@ -6,7 +6,7 @@ import { nextEvent } from '../connection.ts';
 import type { Context } from '../context.ts';
 import { ageText, lastSeen } from '../describe/events.ts';
 import { findResource, groupVersion } from '../discovery.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { eventsHelp } from '../help/events.gen.ts';
 import { goSort } from '../go-sort.ts';
@@ -18,7 +18,7 @@ export const events = command(eventsHelp, function* (context, _words, flags) {
   const isAll = flags['all-namespaces'];
   const wanted = flags.types.map((type) => type.toLowerCase());
   if (wanted.some((type) => type !== 'normal' && type !== 'warning')) {
-    throw failed('valid --types are Normal or Warning');
+    throw cmdError('valid --types are Normal or Warning');
   }
   const path = isAll ? '/api/v1/events' : `/api/v1/namespaces/${context.namespace}/events`;
   const fieldSelector = yield* selectorFor(context, flags.for);
@@ -70,7 +70,7 @@ export const events = command(eventsHelp, function* (context, _words, flags) {
 function* selectorFor(context: Context, word: string) {
   if (word === '') return undefined;
   const [type = '', name, ...more] = word.split('/');
-  if (name === undefined || more.length > 0) throw failed('--for must be in resource/name form');
+  if (name === undefined || more.length > 0) throw cmdError('--for must be in resource/name form');
   const resource = yield* context.lookUp((resources) => findResource(resources, type));
   if (resource === undefined) {
     throw new CommandError(`the server doesn't have a resource type ${JSON.stringify(type)}`);

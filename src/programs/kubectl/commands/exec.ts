@@ -1,9 +1,9 @@
 /** `kubectl exec` and `kubectl attach`. Follows kubectl pkg/cmd/exec and pkg/cmd/attach. */
 import type { Pod } from '../../../api/types.gen.ts';
 import { command } from '../command.ts';
-import { defaultContainer, findPod, podOf } from '../containers.ts';
+import { defaultContainer, findPod, podForObject } from '../containers.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { attachIn } from '../attaching.ts';
 import { attachHelp } from '../help/attach.gen.ts';
 import { execHelp } from '../help/exec.gen.ts';
@@ -20,7 +20,7 @@ export const exec = command(execHelp, function* (context, words, flags) {
       : yield* findPod(context, target);
   const { phase } = pod.status ?? {};
   if (phase === 'Succeeded' || phase === 'Failed') {
-    throw failed(`cannot exec into a container in a completed pod; current phase is ${phase}`);
+    throw cmdError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
   }
   const container = containerOf(context, pod, { named: flags.container, isQuiet: flags.quiet });
   const isTty = ttyOf(context, flags.stdin, flags.tty);
@@ -42,14 +42,14 @@ function split({ args, dash }: PositionalArgs, hasFile: boolean) {
   const after = dash < 0 ? [] : args.slice(dash);
   const [target] = before;
   if (target === undefined && !hasFile)
-    throw failed('pod, type/name or --filename must be specified');
+    throw cmdError('pod, type/name or --filename must be specified');
   if (dash < 0 && args.length > 1) {
     throw usageError(
       'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
       'exec',
     );
   }
-  if (after.length === 0) throw failed('you must specify at least one command for the container');
+  if (after.length === 0) throw cmdError('you must specify at least one command for the container');
   return { target, typed: after };
 }
 
@@ -57,8 +57,8 @@ function* podOfFile(context: Context, filenames: readonly string[]) {
   const { infos, errors } = yield* fetchAll(context, { args: [], filenames }, { latest: true });
   const [info] = infos;
   if (errors[0] !== undefined) throw errors[0];
-  if (info === undefined) throw failed('pod, type/name or --filename must be specified');
-  return yield* podOf(context, info.resource, info.object);
+  if (info === undefined) throw cmdError('pod, type/name or --filename must be specified');
+  return yield* podForObject(context, info.resource, info.object);
 }
 
 function containerOf(
@@ -79,15 +79,15 @@ function ttyOf(context: Context, hasStdin: boolean, wantsTty: boolean): boolean 
 
 export const attach = command(attachHelp, function* (context, { args }, flags) {
   const [target] = args;
-  if (target === undefined) throw failed('at least 1 argument is required for attach');
+  if (target === undefined) throw cmdError('at least 1 argument is required for attach');
   if (args.length > 2)
-    throw failed(
+    throw cmdError(
       `expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: ${args.join(' ')}`,
     );
   const pod = yield* findPod(context, args.length === 2 ? args.join('/') : target);
   const { phase } = pod.status ?? {};
   if (phase === 'Succeeded' || phase === 'Failed') {
-    throw failed(`cannot attach a container in a completed pod; current phase is ${phase}`);
+    throw cmdError(`cannot attach a container in a completed pod; current phase is ${phase}`);
   }
   const container = containerOf(context, pod, { named: flags.container, isQuiet: flags.quiet });
   yield* attachIn(context, pod, { ...flags, container });

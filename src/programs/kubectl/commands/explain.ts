@@ -7,7 +7,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type Resource, findResource } from '../discovery.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { explainHelp } from '../help/explain.gen.ts';
 import { compactJson } from '../../../lib/go/json.ts';
@@ -33,18 +33,18 @@ interface Schema {
 export const explain = command(explainHelp, function* (context, { args }, flags) {
   const [word] = args;
   if (word === undefined) {
-    throw failed(
+    throw cmdError(
       'You must specify the type of resource to explain. ' +
         'Use "kubectl api-resources" for a complete list of supported resources.',
     );
   }
-  if (args.length > 1) throw failed('We accept only this format: explain RESOURCE');
+  if (args.length > 1) throw cmdError('We accept only this format: explain RESOURCE');
   if (word.startsWith('.') || word.includes('..') || word.includes('[')) {
-    throw failed('invalid jsonpath syntax, first node must be field node');
+    throw cmdError('invalid jsonpath syntax, first node must be field node');
   }
   const { resource, path } = yield* find(context, word, flags['api-version']);
   if (flags.output !== 'plaintext' && flags.output !== 'plaintext-openapiv2') {
-    throw failed(`unrecognized format: ${flags.output}`);
+    throw cmdError(`unrecognized format: ${flags.output}`);
   }
   const schemas = yield* schemasOf(context, resource);
   const schema = Object.values(schemas).find((one) =>
@@ -57,7 +57,7 @@ export const explain = command(explainHelp, function* (context, { args }, flags)
   );
   const { group, version, kind } = resource;
   if (schema === undefined) {
-    throw failed(
+    throw cmdError(
       `GVK map[group:${group} kind:${kind} version:${version}] not found in OpenAPI schema`,
     );
   }
@@ -66,7 +66,7 @@ export const explain = command(explainHelp, function* (context, { args }, flags)
   context.print(
     `${group === '' ? '' : `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${version}\n\n`,
   );
-  if (text === undefined) throw failed(`field ${JSON.stringify(path.at(-1))} does not exist`);
+  if (text === undefined) throw cmdError(`field ${JSON.stringify(path.at(-1))} does not exist`);
   context.print(`${text}\n`);
 });
 
@@ -85,7 +85,7 @@ function* find(context: Context, word: string, apiVersion: string) {
       (one) => one.group === group && one.version === version && one.kind === base.kind,
     );
     if (wanted === undefined) {
-      throw failed(`couldn't find resource for "${group}/${version}, Resource=${base.plural}"`);
+      throw cmdError(`couldn't find resource for "${group}/${version}, Resource=${base.plural}"`);
     }
     return { resource: wanted, path: fields };
   }
@@ -103,7 +103,7 @@ function* schemasOf(
   const paths = (index['paths'] ?? {}) as Readonly<Record<string, { serverRelativeURL?: string }>>;
   const url = paths[key]?.serverRelativeURL;
   if (url === undefined) {
-    throw failed(`couldn't find resource for "${group === '' ? '' : `${group}/`}${version}"`);
+    throw cmdError(`couldn't find resource for "${group === '' ? '' : `${group}/`}${version}"`);
   }
   const [path = '', query = ''] = url.split('?');
   const pairs = query

@@ -2,14 +2,14 @@
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { type FlagsOf, command } from '../command.ts';
 import { type Context } from '../context.ts';
-import { failed, throwAll } from '../errors.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
 import {
   type Labels,
-  create,
-  givenNamespace,
+  createAndPrint,
+  explicitNamespace,
   intOrString,
   metadata,
-  objectOf,
+  buildObject,
   readPairs,
   services,
 } from '../generate.ts';
@@ -32,10 +32,10 @@ export const expose = command(exposeHelp, function* (context, { args }, flags) {
     },
     { latest: true },
   );
-  throwAll(errors);
+  throwIfErrors(errors);
   for (const info of infos) {
     const object = overridden(serviceFor(context, info, flags), flags);
-    yield* create(context, {
+    yield* createAndPrint(context, {
       resource: services,
       object,
       help: exposeHelp,
@@ -52,26 +52,26 @@ function serviceFor(context: Context, info: Info, flags: ExposeFlags): JsonObjec
   const { resource, object } = info;
   const affinity = flags['session-affinity'];
   if (!exposable.includes(resource.kind)) {
-    throw failed(
+    throw cmdError(
       `cannot expose a ${resource.kind}${resource.group === '' ? '' : `.${resource.group}`}`,
     );
   }
   const name = flags.name || info.name;
   if (name.length > 63 && flags.name === '')
-    throw failed('name must be no more than 63 characters');
+    throw cmdError('name must be no more than 63 characters');
   const selector = selectorOf(info, flags);
   const ports = portsOf(object, flags);
   if (ports.length === 0) {
-    throw failed("couldn't find port via --port flag or introspection");
+    throw cmdError("couldn't find port via --port flag or introspection");
   }
   if (!['', 'None', 'ClientIP'].includes(affinity))
-    throw failed(`unknown session affinity: ${affinity}`);
+    throw cmdError(`unknown session affinity: ${affinity}`);
   const labels =
     flags.labels === ''
       ? metadataOf(object).labels
       : readPairs(flags.labels, (pair) => `unexpected label spec: ${pair}`);
-  const namespace = givenNamespace(context).namespace;
-  return objectOf(services, {
+  const namespace = explicitNamespace(context).namespace;
+  return buildObject(services, {
     metadata: metadata(name, {
       ...(namespace === undefined ? {} : { namespace }),
       ...(labels === undefined ? {} : { labels }),
@@ -94,7 +94,7 @@ function selectorOf({ resource, object }: Info, flags: ExposeFlags): Labels {
     return readPairs(flags.selector, (pair) => `unexpected selector format: ${pair}`);
   }
   const missing = (why: string) =>
-    failed("couldn't retrieve selectors via --selector flag or introspection: " + why);
+    cmdError("couldn't retrieve selectors via --selector flag or introspection: " + why);
   if (resource.kind === 'Pod') {
     const { labels } = metadataOf(object);
     if (labels === undefined) throw missing(`the pod has no labels and cannot be exposed`);
@@ -130,7 +130,7 @@ function portsOf(object: JsonObject, flags: ExposeFlags): readonly JsonObject[] 
       ? found
       : flags.port.split(',').map((text) => {
           if (!/^\d+$/.test(text))
-            throw failed(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
+            throw cmdError(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
           const port = Number(text);
           const known = found.find((one) => one.port === port)?.protocol;
           return { port, protocol: flags.protocol || known || 'TCP' };

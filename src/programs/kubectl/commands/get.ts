@@ -6,8 +6,8 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { type AnyFlags, type FlagsOf, command } from '../command.ts';
 import { nextEvent } from '../connection.ts';
 import type { Context } from '../context.ts';
-import { type Resource, kindName, pathOf } from '../discovery.ts';
-import { ServerError, failed, throwAll } from '../errors.ts';
+import { type Resource, kindName, resourcePath } from '../discovery.ts';
+import { ServerError, cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { getHelp } from '../help/get.gen.ts';
 import { printerFor } from '../printers/output.ts';
@@ -41,15 +41,15 @@ export const get = command(getHelp, function* (context, words, flags) {
   const printer = printerFor(context, flags, getHelp);
   const found = yield* findSources(context, selectionOf(words, flags));
   if (flags.subresource !== '' && found.sources.some(({ type }) => type === 'list')) {
-    throw failed('subresource cannot be used when bulk resources are specified');
+    throw cmdError('subresource cannot be used when bulk resources are specified');
   }
   if (printer === undefined) return yield* printTables(context, found, flags);
   const { infos, errors } = yield* fetchInfos(context, found, {
     latest: true,
     ignoreNotFound: flags['ignore-not-found'],
   });
-  if (found.isSingle && errors.length > 0) throwAll(errors);
-  if (infos.length === 0 && flags['ignore-not-found']) return throwAll(errors);
+  if (found.isSingle && errors.length > 0) throwIfErrors(errors);
+  if (infos.length === 0 && flags['ignore-not-found']) return throwIfErrors(errors);
   const objects = sorted(
     infos.map(({ object }) => object),
     flags,
@@ -57,7 +57,7 @@ export const get = command(getHelp, function* (context, words, flags) {
   const [only] = objects;
   const isAlone = found.isSingle && objects.length === 1 && only !== undefined;
   context.print(printer(isAlone ? only : listOf(objects)));
-  throwAll(errors);
+  throwIfErrors(errors);
 });
 
 function check(context: Context, words: PositionalArgs, flags: GetFlags): void {
@@ -76,22 +76,22 @@ function check(context: Context, words: PositionalArgs, flags: GetFlags): void {
   }
   if (flags.raw !== '') checkRaw(words, flags);
   if (flags['show-labels'] && flags.output !== '' && flags.output !== 'wide') {
-    throw failed(`--show-labels option cannot be used with ${flags.output} printer`);
+    throw cmdError(`--show-labels option cannot be used with ${flags.output} printer`);
   }
   if (flags['output-watch-events'] && !flags.watch && !flags['watch-only']) {
-    throw failed('--output-watch-events option can only be used with --watch or --watch-only');
+    throw cmdError('--output-watch-events option can only be used with --watch or --watch-only');
   }
 }
 
 /** `--raw` goes without everything that shapes a request or its answer. */
 function checkRaw({ args }: PositionalArgs, flags: GetFlags): void {
-  if (args.length > 0) throw failed('arguments may not be passed when --raw is specified');
+  if (args.length > 0) throw cmdError('arguments may not be passed when --raw is specified');
   if (flags.watch || flags['watch-only'] || flags.selector !== '') {
-    throw failed(
+    throw cmdError(
       '--raw may not be specified with other flags that filter the server request or alter the output',
     );
   }
-  if (flags.output !== '') throw failed('--raw and --output are mutually exclusive');
+  if (flags.output !== '') throw cmdError('--raw and --output are mutually exclusive');
 }
 
 const selectionOf = ({ args }: PositionalArgs, flags: GetFlags) => ({
@@ -152,7 +152,7 @@ function* printTables(context: Context, found: Sources, flags: GetFlags): Corout
   context.print(text);
   const isQuiet = flags['ignore-not-found'] || errors.length > 0;
   if (text === '' && !isQuiet) context.printError(nothingFound(context, printables, flags));
-  throwAll(errors);
+  throwIfErrors(errors);
 }
 
 export const resourceOf = (source: Source): Resource =>
@@ -194,7 +194,7 @@ function* single(
 ): Coroutine<JsonObject> {
   const { resource, namespace, name } = source.type === 'file' ? source.info : source;
   return yield* context.request({
-    path: pathOf(resource, namespace, name, subresource),
+    path: resourcePath(resource, namespace, name, subresource),
     ...(accept === undefined ? {} : { accept }),
     ...(extra === undefined ? {} : { query: extra }),
   });
@@ -268,10 +268,11 @@ function* watch(context: Context, words: PositionalArgs, flags: GetFlags): Corou
   const found = yield* findSources(context, selectionOf(words, flags));
   const { sources } = found;
   const resource = sources[0] === undefined ? undefined : resourceOf(sources[0]);
-  if (resource === undefined) throw failed('resource(s) were provided, but no name was specified');
+  if (resource === undefined)
+    throw cmdError('resource(s) were provided, but no name was specified');
   if (sources.length > 1) {
-    throwAll((yield* fetchInfos(context, found, { latest: true })).errors.slice(0, 1));
-    throw failed(
+    throwIfErrors((yield* fetchInfos(context, found, { latest: true })).errors.slice(0, 1));
+    throw cmdError(
       new Set(sources.map(resourceOf)).size > 1
         ? 'you may only specify a single resource type'
         : 'watch is only supported on individual resources and resource collections - ' +
@@ -301,7 +302,7 @@ function* watchSource(context: Context, source: Source, flags: GetFlags): Corout
   const { version, query, bodies } = yield* firstState(context, source, accept);
   if (!flags['watch-only']) for (const body of bodies) show(body, 'ADDED');
   const stream = yield* context.stream({
-    path: pathOf(resource, namespaceOf(source)),
+    path: resourcePath(resource, namespaceOf(source)),
     query: { ...query, resourceVersion: version, watch: 'true' },
     ...(accept === undefined ? {} : { accept }),
   });

@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { normalizePath } from '../../../host/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { kustomizeHelp } from '../help/kustomize.gen.ts';
 import { type Place, build } from '../kustomize/build.ts';
 import { Resource, effectiveNamespace } from '../kustomize/resource.ts';
@@ -11,10 +11,10 @@ import { yamlText } from '../../../lib/yaml/print.ts';
 
 // oxlint-disable-next-line require-yield -- files only
 export const kustomize = command(kustomizeHelp, function* (context, { args }, flags) {
-  if (args.length > 1) throw failed('specify one path to kustomization.yaml');
+  if (args.length > 1) throw cmdError('specify one path to kustomization.yaml');
   const restrictor = flags['load-restrictor'];
   if (!['LoadRestrictionsRootOnly', 'LoadRestrictionsNone', ''].includes(restrictor)) {
-    throw failed(
+    throw cmdError(
       `illegal flag value --load-restrictor ${restrictor}; legal values: ` +
         '[LoadRestrictionsRootOnly LoadRestrictionsNone]',
     );
@@ -31,7 +31,7 @@ export const kustomize = command(kustomizeHelp, function* (context, { args }, fl
     return;
   }
   if (files.write(path, text) !== undefined) {
-    throw failed(`open ${output}: no such file or directory`);
+    throw cmdError(`open ${output}: no such file or directory`);
   }
 });
 

@@ -5,8 +5,8 @@ import { createMergePatch } from '../../../api/patch/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { failed, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { annotateHelp } from '../help/annotate.gen.ts';
 import { labelHelp } from '../help/label.gen.ts';
@@ -70,7 +70,7 @@ function* change(context: Context, args: readonly string[], run: Run): Coroutine
     isLocal: flags.local,
   });
   if (!found.isSingle && flags['resource-version'] !== '') {
-    throw failed('--resource-version may only be used with a single resource');
+    throw cmdError('--resource-version may only be used with a single resource');
   }
   const { infos, errors } = yield* fetchInfos(context, found, { latest: !flags.local });
   const problems: CommandError[] = [...errors];
@@ -85,7 +85,7 @@ function* change(context: Context, args: readonly string[], run: Run): Coroutine
       problems.push(error);
     }
   }
-  throwAll(problems);
+  throwIfErrors(problems);
 }
 
 function check(
@@ -94,29 +94,29 @@ function check(
   { set, remove }: Changes,
 ): void {
   if (flags.list && flags.output !== '') {
-    throw failed('--list and --output may not be specified together');
+    throw cmdError('--list and --output may not be specified together');
   }
   for (const one of ['selector', 'field-selector'] as const) {
     if (flags.all && flags[one] !== '')
-      throw failed(`cannot set --all and --${one} at the same time`);
+      throw cmdError(`cannot set --all and --${one} at the same time`);
   }
   if (flags.local && resources.length > 0) {
-    throw failed(
+    throw cmdError(
       'can only use local files by -f pod.yaml or --filename=pod.json when --local=true is set',
     );
   }
   if (flags.filename.length === 0 && flags.kustomize === '') {
     if (flags.local) {
-      throw failed('one or more files must be specified as -f pod.yaml or --filename=pod.json');
+      throw cmdError('one or more files must be specified as -f pod.yaml or --filename=pod.json');
     }
     if (resources.length === 0) {
-      throw failed(
+      throw cmdError(
         'one or more resources must be specified as <resource> <name> or <resource>/<name>',
       );
     }
   }
   const isEmpty = Object.keys(set).length === 0 && remove.length === 0;
-  if (isEmpty && !flags.list) throw failed(`at least one ${manner.what} update is required`);
+  if (isEmpty && !flags.list) throw cmdError(`at least one ${manner.what} update is required`);
 }
 
 function readLabels(pairs: readonly string[]): Changes {
@@ -128,15 +128,15 @@ function readLabels(pairs: readonly string[]): Changes {
       continue;
     }
     const [key = '', value = '', ...more] = pair.split('=');
-    if (more.length > 0) throw failed(`invalid label spec: ${pair}`);
+    if (more.length > 0) throw cmdError(`invalid label spec: ${pair}`);
     const problems = isLabelValue(value);
     if (problems.length > 0) {
-      throw failed(`invalid label value: ${JSON.stringify(pair)}: ${problems.join(';')}`);
+      throw cmdError(`invalid label value: ${JSON.stringify(pair)}: ${problems.join(';')}`);
     }
     set[key] = value;
   }
   if (remove.some((key) => Object.hasOwn(set, key))) {
-    throw failed('can not both modify and remove a label in the same command');
+    throw cmdError('can not both modify and remove a label in the same command');
   }
   return { set, remove };
 }
@@ -150,7 +150,7 @@ function readAnnotations(pairs: readonly string[]): Changes {
     else remove.push(pair.slice(0, -1));
   }
   if (remove.some((key) => Object.hasOwn(set, key))) {
-    throw failed(
+    throw cmdError(
       'can not both modify and remove the following annotation(s) in the same command: ' +
         remove.filter((key) => Object.hasOwn(set, key)).join(', '),
     );
@@ -181,7 +181,7 @@ function* changeOne(context: Context, info: Info, { set, remove }: Changes, run:
   const before = version === '' ? info.object : withMetadata(info.object, { resourceVersion: '' });
   const object = yield* context.request({
     method: 'PATCH',
-    path: pathOf(info.resource, info.namespace, info.name),
+    path: resourcePath(info.resource, info.namespace, info.name),
     contentType: 'application/merge-patch+json',
     body: createMergePatch(before, after),
     query: {
@@ -198,11 +198,11 @@ function checkOverwrites(
   { what }: Manner,
 ): void {
   if (what === 'label') {
-    throwAll(
+    throwIfErrors(
       Object.keys(set)
         .filter((key) => Object.hasOwn(old, key) && old[key] !== set[key])
         .map((key) =>
-          failed(`'${key}' already has a value (${old[key]}), and --overwrite is false`),
+          cmdError(`'${key}' already has a value (${old[key]}), and --overwrite is false`),
         ),
     );
     return;
@@ -212,7 +212,7 @@ function checkOverwrites(
     .filter((key) => old[key] !== set[key])
     .map((key) => `'${key}' already has a value (${old[key]})`);
   if (declared.length > 0) {
-    throw failed(
+    throw cmdError(
       '--overwrite is false but found the following declared annotation(s): ' + declared.join('; '),
     );
   }

@@ -7,10 +7,10 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import type { ServerMessage } from '../../../k8s/client/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Stream } from '../connection.ts';
-import { defaultContainer, hasContainer, podOf, podsOf } from '../containers.ts';
+import { defaultContainer, hasContainer, podForObject, podsForObject } from '../containers.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName } from '../discovery.ts';
-import { bareMessage, failed, isNotFound } from '../errors.ts';
+import { bareMessage, cmdError, isNotFound } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { logsHelp } from '../help/logs.gen.ts';
@@ -32,7 +32,7 @@ export const logs = command(logsHelp, function* (context, words, flags) {
   const query = queryOf(flags);
   if (flags.follow && sources.length > 1) {
     if (sources.length > flags['max-log-requests']) {
-      throw failed(
+      throw cmdError(
         `you are attempting to follow ${sources.length} log streams, but maximum allowed ` +
           `concurrency is ${flags['max-log-requests']}, use --max-log-requests to increase the limit`,
       );
@@ -65,18 +65,20 @@ function check({ args }: PositionalArgs, flags: LogsFlags) {
   }
   const [, second] = args;
   if (second !== undefined) {
-    if (container !== '') throw failed('only one of -c or an inline [CONTAINER] arg is allowed');
+    if (container !== '') throw cmdError('only one of -c or an inline [CONTAINER] arg is allowed');
     container = second;
   }
   if (flags['all-containers'] && container !== '') {
-    throw failed(`--all-containers=true should not be specified with container name ${container}`);
+    throw cmdError(
+      `--all-containers=true should not be specified with container name ${container}`,
+    );
   }
-  if ((parseGoDuration(flags.since) ?? 0) < 0) throw failed('--since must be greater than 0');
+  if ((parseGoDuration(flags.since) ?? 0) < 0) throw cmdError('--since must be greater than 0');
   checkTime(flags['since-time']);
-  if (flags['limit-bytes'] < 0) throw failed('--limit-bytes must be greater than 0');
-  if (flags.tail < -1) throw failed('--tail must be greater than or equal to -1');
+  if (flags['limit-bytes'] < 0) throw cmdError('--limit-bytes must be greater than 0');
+  if (flags.tail < -1) throw cmdError('--tail must be greater than or equal to -1');
   if (flags['since-time'] !== '' && (parseGoDuration(flags.since) ?? 0) !== 0) {
-    throw failed('at most one of `sinceTime` or `sinceSeconds` may be specified');
+    throw cmdError('at most one of `sinceTime` or `sinceSeconds` may be specified');
   }
   return { args: args.slice(0, 1), container };
 }
@@ -85,7 +87,7 @@ function check({ args }: PositionalArgs, flags: LogsFlags) {
 function checkTime(text: string): void {
   if (text === '' || parseTime(text) !== undefined) return;
   const layout = '2006-01-02T15:04:05Z07:00';
-  throw failed(
+  throw cmdError(
     `parsing time ${JSON.stringify(text)} as ${JSON.stringify(layout)}: ` +
       `cannot parse ${JSON.stringify(text)} as "2006"`,
   );
@@ -126,7 +128,7 @@ function* sourcesOf(
     }
     const container = flags.container || defaultContainer(context, pod);
     if (!hasContainer(pod, container)) {
-      throw failed(`container ${container} is not valid for pod ${pod.metadata.name}`);
+      throw cmdError(`container ${container} is not valid for pod ${pod.metadata.name}`);
     }
     return [{ pod, container }];
   });
@@ -153,9 +155,9 @@ function* findPods(
   const resource = slash < 0 ? pods : yield* context.resource(word.slice(0, slash));
   const object = yield* getNamed(context, resource, word.slice(slash + 1));
   if (resource.kind === 'Pod') return [object as unknown as Pod];
-  const all = yield* podsOf(context, resource, object, 'get the logs from');
+  const all = yield* podsForObject(context, resource, object, 'get the logs from');
   if (flags['all-pods']) return all;
-  const pod = yield* podOf(context, resource, object);
+  const pod = yield* podForObject(context, resource, object);
   if (all.length > 1) {
     context.printError(`Found ${all.length} pods, using ${kindName(pods)}/${pod.metadata.name}\n`);
   }
@@ -168,7 +170,7 @@ function* getNamed(context: Context, resource: Resource, name: string): Coroutin
     return yield* context.get(resource, context.namespace, name);
   } catch (error) {
     if (!(error instanceof CommandError) || !isNotFound(error)) throw error;
-    throw failed(
+    throw cmdError(
       `error from server (NotFound): ${bareMessage(error)} in namespace ` +
         JSON.stringify(context.namespace),
     );

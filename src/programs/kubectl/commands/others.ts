@@ -10,7 +10,7 @@ import { events } from './events.ts';
 import { explain } from './explain.ts';
 import { kustomize } from './kustomize.ts';
 import { patch, replace } from './patch.ts';
-import { small } from './small.ts';
+import { miscCommands } from './misc.ts';
 import { wait } from './wait.ts';
 
 export const others: readonly Command[] = [
@@ -26,5 +26,5 @@ export const others: readonly Command[] = [
   edit,
   debug,
   config,
-  ...small,
+  ...miscCommands,
 ];

@@ -6,8 +6,8 @@ import { normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { ServerError, failed, isNotFound, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { ServerError, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { patchHelp } from '../help/patch.gen.ts';
 import { replaceHelp } from '../help/replace.gen.ts';
@@ -32,15 +32,17 @@ const mediaTypes: Readonly<Record<string, string>> = {
 export const patch = command(patchHelp, function* (context, { args }, flags) {
   const mediaType = mediaTypes[flags.type.toLowerCase()];
   if (flags.patch === '' && flags['patch-file'] === '') {
-    throw failed('must specify --patch or --patch-file containing the contents of the patch');
+    throw cmdError('must specify --patch or --patch-file containing the contents of the patch');
   }
   if (flags.patch !== '' && flags['patch-file'] !== '') {
-    throw failed('cannot specify --patch and --patch-file together');
+    throw cmdError('cannot specify --patch and --patch-file together');
   }
   if (mediaType === undefined) {
-    throw failed(`--type must be one of [json merge strategic], not ${JSON.stringify(flags.type)}`);
+    throw cmdError(
+      `--type must be one of [json merge strategic], not ${JSON.stringify(flags.type)}`,
+    );
   }
-  if (flags.local && args.length > 0) throw failed('cannot specify --local and server resources');
+  if (flags.local && args.length > 0) throw cmdError('cannot specify --local and server resources');
   const typed = patchOf(context, flags);
   const body = typed.value;
   const { infos, errors } = yield* fetchAll(
@@ -68,7 +70,7 @@ export const patch = command(patchHelp, function* (context, { args }, flags) {
             method: 'PATCH',
             body,
             contentType: mediaType,
-            path: pathOf(info.resource, info.namespace, info.name, flags.subresource),
+            path: resourcePath(info.resource, info.namespace, info.name, flags.subresource),
             query: {
               dryRun: dryRun === 'server' ? 'All' : undefined,
               fieldManager: flags['field-manager'],
@@ -93,8 +95,8 @@ export const patch = command(patchHelp, function* (context, { args }, flags) {
       problems.push(isUntaken(error) ? untaken(mediaType, info, error) : error);
     }
   }
-  if (infos.length === 0 && problems.length === 0) throw failed('no objects passed to patch');
-  throwAll(problems);
+  if (infos.length === 0 && problems.length === 0) throw cmdError('no objects passed to patch');
+  throwIfErrors(problems);
 });
 
 const isUntaken = (error: CommandError): boolean =>
@@ -104,7 +106,7 @@ const isUntaken = (error: CommandError): boolean =>
 const untaken = (type: string, { resource }: Info, { message }: CommandError): CommandError => {
   const words = message.replace(/^Error from server \(\w+\): /, '');
   const kind = `${resource.group}/${resource.version}, Kind=${resource.kind}`;
-  return failed(`${type} is not supported by ${kind}: ${words}`);
+  return cmdError(`${type} is not supported by ${kind}: ${words}`);
 };
 
 const isSame = (a: JsonObject, b: JsonObject): boolean =>
@@ -120,11 +122,11 @@ function patchOf(context: Context, flags: PatchFlags): PatchText {
       ? flags.patch
       : context.process.files.read(normalizePath(file, context.process.cwd));
   if (text === undefined) {
-    throw failed(`unable to read patch file: open ${file}: no such file or directory`);
+    throw cmdError(`unable to read patch file: open ${file}: no such file or directory`);
   }
   const patch = readPatch(text);
   if (patch.problem !== undefined) {
-    throw failed(`unable to parse ${JSON.stringify(flags.patch)}: ${patch.problem}`);
+    throw cmdError(`unable to parse ${JSON.stringify(flags.patch)}: ${patch.problem}`);
   }
   return patch;
 }
@@ -165,19 +167,19 @@ export const replace = command(replaceHelp, function* (context, { args }, flags)
       );
     }
   }
-  throwAll(problems);
+  throwIfErrors(problems);
 });
 
 function checkReplace(flags: ReplaceFlags): void {
   if (flags['grace-period'] >= 0 && !flags.force)
-    throw failed('--grace-period must have --force specified');
+    throw cmdError('--grace-period must have --force specified');
   if ((parseGoDuration(flags.timeout) ?? 0) !== 0 && !flags.force) {
-    throw failed('--timeout must have --force specified');
+    throw cmdError('--timeout must have --force specified');
   }
   if (flags.force && flags['dry-run'] !== 'none')
-    throw failed('--dry-run can not be used when --force is set');
+    throw cmdError('--dry-run can not be used when --force is set');
   if (flags.filename.length === 0 && flags.kustomize === '')
-    throw failed('must specify one of -f and -k');
+    throw cmdError('must specify one of -f and -k');
   checkValidate(flags.validate);
 }
 
@@ -185,7 +187,7 @@ function* replaceOne(context: Context, info: Info, flags: ReplaceFlags): Corouti
   const dryRun = dryRunOf(context, flags['dry-run']);
   const object = flags['save-config'] ? withLastApplied(info.object) : info.object;
   if (dryRun === 'client') return object;
-  const path = pathOf(info.resource, info.namespace, info.name, flags.subresource);
+  const path = resourcePath(info.resource, info.namespace, info.name, flags.subresource);
   const query = {
     dryRun: dryRun === 'server' ? 'All' : undefined,
     fieldManager: flags['field-manager'],

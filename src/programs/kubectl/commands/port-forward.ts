@@ -10,15 +10,15 @@ import { ResponseReader, textOfPayload } from '../../../host/net/http-text.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { OpenStream, ServerMessage } from '../../../k8s/client/index.ts';
 import { command } from '../command.ts';
-import { podOf } from '../containers.ts';
+import { podForObject } from '../containers.ts';
 import type { Context } from '../context.ts';
-import { ServerError, failed } from '../errors.ts';
+import { ServerError, cmdError } from '../errors.ts';
 import {
-  type Port,
-  addressesOf,
-  numbersInPod,
-  numbersOfService,
-  portOf,
+  type ForwardedPort,
+  parseAddresses,
+  resolvePodPorts,
+  translateServicePorts,
+  parseForwardedPort,
 } from '../forwarded-ports.ts';
 import { pods } from '../generate.ts';
 import { portForwardHelp } from '../help/port-forward.gen.ts';
@@ -32,15 +32,17 @@ export const portForward = command(portForwardHelp, function* (context, { args }
   }
   const { pod, service } = yield* targetOf(context, target);
   const texts =
-    service === undefined ? numbersInPod(words, pod) : numbersOfService(words, service, pod);
+    service === undefined
+      ? resolvePodPorts(words, pod)
+      : translateServicePorts(words, service, pod);
   const { namespace = '', name } = pod.metadata;
   const current = (yield* context.get(pods, namespace, name)) as unknown as Pod;
   const { phase = '' } = current.status ?? {};
   if (phase !== 'Running') {
-    throw failed(`unable to forward port because pod is not running. Current status=${phase}`);
+    throw cmdError(`unable to forward port because pod is not running. Current status=${phase}`);
   }
-  const addresses = addressesOf(flags.address);
-  const ports = texts.map(portOf);
+  const addresses = parseAddresses(flags.address);
+  const ports = texts.map(parseForwardedPort);
   const stream = yield* opened(context, namespace, name);
   yield* new Forwarder(context, stream, ports, addresses).run();
 });
@@ -52,7 +54,7 @@ function* targetOf(
   const slash = word.indexOf('/');
   const resource = slash < 0 ? pods : yield* context.resource(word.slice(0, slash));
   const object: JsonObject = yield* context.get(resource, context.namespace, word.slice(slash + 1));
-  const pod = yield* podOf(context, resource, object);
+  const pod = yield* podForObject(context, resource, object);
   const isService = resource.kind === 'Service' && resource.group === '';
   return { pod, service: isService ? (object as unknown as Service) : undefined };
 }
@@ -72,9 +74,9 @@ function* opened(context: Context, namespace: string, name: string): Coroutine<O
       plain === undefined
         ? message
         : `unable to upgrade connection: ${plain.replaceAll('\\"', '"')}`;
-    throw failed(`error upgrading connection: ${told}`);
+    throw cmdError(`error upgrading connection: ${told}`);
   }
-  throw failed('error upgrading connection: unable to upgrade connection: EOF');
+  throw cmdError('error upgrading connection: unable to upgrade connection: EOF');
 }
 
 /** Ephemeral ports of Linux: net.ipv4.ip_local_port_range. */
@@ -83,7 +85,7 @@ const ephemeral = { first: 32_768, count: 28_232 };
 class Forwarder {
   private readonly context: Context;
   private readonly stream: OpenStream;
-  private readonly ports: readonly Port[];
+  private readonly ports: readonly ForwardedPort[];
   private readonly addresses: readonly string[];
   private readonly pairs = new Map<number, { connection: Connection; reader: ResponseReader }>();
   private lastPair = -1;
@@ -92,7 +94,7 @@ class Forwarder {
   constructor(
     context: Context,
     stream: OpenStream,
-    ports: readonly Port[],
+    ports: readonly ForwardedPort[],
     addresses: readonly string[],
   ) {
     this.context = context;
@@ -119,7 +121,7 @@ class Forwarder {
       if (message.type === 'data' && !this.take(message.channel, message.text, message.isEnd))
         break;
     }
-    throw failed('lost connection to pod');
+    throw cmdError('lost connection to pod');
   }
 
   private listen(): void {
@@ -136,11 +138,11 @@ class Forwarder {
     }
     if (isListening) return;
     const wanted = this.ports.map(({ local, remote }) => `{${local} ${remote}}`).join(' ');
-    throw failed(`unable to listen on any of the requested ports: [${wanted}]`);
+    throw cmdError(`unable to listen on any of the requested ports: [${wanted}]`);
   }
 
   /** Nothing, or why not. */
-  private listenOn(port: Port): readonly string[] {
+  private listenOn(port: ForwardedPort): readonly string[] {
     const problems: string[] = [];
     const isFree = port.local === 0;
     for (const address of this.addresses) {
@@ -161,7 +163,7 @@ class Forwarder {
     return problems;
   }
 
-  private bind(port: Port, address: string, isFree: boolean): boolean {
+  private bind(port: ForwardedPort, address: string, isFree: boolean): boolean {
     const { process } = this.context;
     const accept = (connection: Connection) => this.accept(connection, port);
     const options = address === '0.0.0.0' ? {} : { ip: address };
@@ -179,7 +181,7 @@ class Forwarder {
     return false;
   }
 
-  private accept(connection: Connection, { local, remote }: Port): ConnectionHandler {
+  private accept(connection: Connection, { local, remote }: ForwardedPort): ConnectionHandler {
     this.context.print(`Handling connection for ${local}\n`);
     const id = (this.lastPair += 1);
     this.pairs.set(id, { connection, reader: new ResponseReader() });

@@ -17,7 +17,7 @@ import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { command } from '../command.ts';
 import type { Stream } from '../connection.ts';
 import type { Context } from '../context.ts';
-import { ConnectionError, failed } from '../errors.ts';
+import { ConnectionError, cmdError } from '../errors.ts';
 import { proxyHelp } from '../help/proxy.gen.ts';
 
 interface Arrival {
@@ -49,9 +49,9 @@ interface Rules {
 export const proxy = command(proxyHelp, function* (context, _words, flags) {
   if (flags['unix-socket'] !== '') {
     if (flags.port !== 8001) {
-      throw failed('cannot set --unix-socket and --port at the same time');
+      throw cmdError('cannot set --unix-socket and --port at the same time');
     }
-    throw failed(`listen unix ${flags['unix-socket']}: bind: operation not supported`);
+    throw cmdError(`listen unix ${flags['unix-socket']}: bind: operation not supported`);
   }
   const slashed = (prefix: string) => (prefix.endsWith('/') ? prefix : `${prefix}/`);
   if (flags['disable-filter']) {
@@ -106,7 +106,7 @@ function listen(
     if (listener !== undefined) return port;
     if (wanted !== 0) break;
   }
-  throw failed(`listen tcp ${address}:${wanted}: bind: address already in use`);
+  throw cmdError(`listen tcp ${address}:${wanted}: bind: address already in use`);
 }
 
 function* serve(context: Context, rules: Rules, arrivals: Inbox<Arrival>): Coroutine {
@@ -177,7 +177,7 @@ function* passedOn(context: Context, request: HttpRequest, path: string): Corout
       ...(type === undefined ? {} : { 'content-type': type }),
     },
     ...(request.body === '' ? {} : { body: bodyOf(request.body, type ?? '') }),
-    because: ['{}', context.typed],
+    because: ['{}', context.commandLine],
   });
 }
 

@@ -5,7 +5,7 @@ import { normalizePath } from '../../../host/index.ts';
 import type { Method } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { readAll } from '../manifest/read.ts';
 
 /** Asks, and prints the answer as the server wrote it. */
@@ -25,7 +25,7 @@ export function* rawRequest(
       return [decodeURIComponent(key), decodeURIComponent(value)] as const;
     });
   const sent = yield* bodyOf(context, filename);
-  const answer = yield* context.answer({
+  const answer = yield* context.rawRequest({
     isRaw: true,
     method,
     path,
@@ -52,7 +52,7 @@ function* bodyOf({ process }: Context, filename: string): Coroutine<string> {
   if (filename === '') return '';
   if (filename === '-') return yield* readAll(process);
   const text = process.files.read(normalizePath(filename, process.cwd));
-  if (text === undefined) throw failed(`open ${filename}: no such file or directory`);
+  if (text === undefined) throw cmdError(`open ${filename}: no such file or directory`);
   return text;
 }
 
@@ -68,7 +68,7 @@ function parsed(text: string): Json {
 /** Go's url.ParseRequestURI. */
 function checkPath(path: string): void {
   if (path.startsWith('/') || /^[a-z][a-z0-9+.-]*:/i.test(path)) return;
-  throw failed(
+  throw cmdError(
     `--raw must be a valid URL path: parse ${JSON.stringify(path)}: invalid URI for request`,
   );
 }
@@ -85,10 +85,10 @@ export function checkRawFlags(
 ): void {
   const { filename, recursive, selector = '', output = '' } = flags;
   if (most === 'single' ? filename.length !== 1 : filename.length > 1) {
-    throw failed('--raw can only use a single local file or stdin');
+    throw cmdError('--raw can only use a single local file or stdin');
   }
-  if (/^https?:\/\//.test(filename[0] ?? '')) throw failed('--raw cannot read from a url');
-  if (recursive) throw failed('--raw and --recursive are mutually exclusive');
-  if (selector !== '') throw failed('--raw and --selector (-l) are mutually exclusive');
-  if (output !== '') throw failed('--raw and --output are mutually exclusive');
+  if (/^https?:\/\//.test(filename[0] ?? '')) throw cmdError('--raw cannot read from a url');
+  if (recursive) throw cmdError('--raw and --recursive are mutually exclusive');
+  if (selector !== '') throw cmdError('--raw and --selector (-l) are mutually exclusive');
+  if (output !== '') throw cmdError('--raw and --output are mutually exclusive');
 }

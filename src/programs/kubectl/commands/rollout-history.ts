@@ -10,7 +10,7 @@ import { writePodTemplate } from '../describe/pod-template.ts';
 import { selectorText } from '../describe/workloads.ts';
 import { DescribeWriter } from '../describe/writer.ts';
 import { kindName } from '../discovery.ts';
-import { failed, throwAll } from '../errors.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { printerFor } from '../printers/output.ts';
@@ -30,7 +30,7 @@ export interface Revision {
 }
 
 export const rolloutHistory = command(help, function* (context, { args }, flags) {
-  if (flags.revision < 0) throw failed(`revision must be a positive integer: ${flags.revision}`);
+  if (flags.revision < 0) throw cmdError(`revision must be a positive integer: ${flags.revision}`);
   const { infos, errors } = yield* rolledOut(context, args, flags);
   const printer = printerFor(context, flags, help);
   for (const info of infos) {
@@ -39,7 +39,7 @@ export const rolloutHistory = command(help, function* (context, { args }, flags)
       ({ number }) => flags.revision === 0 || number === flags.revision,
     );
     if (flags.revision > 0 && wanted.length === 0) {
-      throw failed('unable to find the specified revision');
+      throw cmdError('unable to find the specified revision');
     }
     if (printer !== undefined) for (const { object } of wanted) context.print(printer(object));
     else {
@@ -48,7 +48,7 @@ export const rolloutHistory = command(help, function* (context, { args }, flags)
       context.print(`${kindName(info.resource)}/${info.name} ${title}\n${text}\n`);
     }
   }
-  throwAll(errors);
+  throwIfErrors(errors);
 });
 
 /** The revisions of a Deployment, DaemonSet or StatefulSet, oldest first. */
@@ -56,7 +56,7 @@ export function* revisionsOf(context: Context, info: Info): Coroutine<readonly R
   const { kind, group } = info.resource;
   if (kind === 'Deployment') return yield* ofDeployment(context, info);
   if (kind === 'DaemonSet' || kind === 'StatefulSet') return yield* ofRevisions(context, info);
-  throw failed(
+  throw cmdError(
     `no history viewer has been implemented for "${kind}${group === '' ? '' : `.${group}`}"`,
   );
 }

@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../lib/json.ts';
 import type { DaemonSet, Deployment, StatefulSet } from '../../../api/types.gen.ts';
 import { command } from '../command.ts';
-import { failed, throwAll } from '../errors.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { watchUntil } from '../waiting.ts';
 import { rolledOut } from './rollout-targets.ts';
@@ -20,10 +20,10 @@ const waiting = (text: string): Progress => ({ text: `${text}\n`, isDone: false 
 const done = (text: string): Progress => ({ text: `${text}\n`, isDone: true });
 
 export const rolloutStatus = command(help, function* (context, { args }, flags) {
-  if (flags.revision < 0) throw failed(`revision must be a positive integer: ${flags.revision}`);
+  if (flags.revision < 0) throw cmdError(`revision must be a positive integer: ${flags.revision}`);
   const { infos, errors } = yield* rolledOut(context, args, flags);
   if (infos.length === 0) {
-    throwAll(errors);
+    throwIfErrors(errors);
     context.printError(`No resources found in ${context.namespace} namespace.\n`);
     return;
   }
@@ -31,23 +31,23 @@ export const rolloutStatus = command(help, function* (context, { args }, flags) 
     const { kind, group } = info.resource;
     const view = viewers[kind];
     if (view === undefined) {
-      throw failed(
+      throw cmdError(
         `no status viewer has been implemented for ${kind}${group === '' ? '' : `.${group}`}`,
       );
     }
     const timeoutMs = parseGoDuration(flags.timeout) ?? 0;
     const untilMs = timeoutMs === 0 ? Infinity : context.process.site.now + timeoutMs;
     const isOver = (object: JsonObject | undefined): boolean => {
-      if (object === undefined) throw failed('object has been deleted');
+      if (object === undefined) throw cmdError('object has been deleted');
       const progress = view(object, flags.revision);
       context.print(progress.text);
       return progress.isDone || !flags.watch;
     };
     if (!(yield* watchUntil(context, info, isOver, untilMs))) {
-      throw failed('timed out waiting for the condition');
+      throw cmdError('timed out waiting for the condition');
     }
   }
-  throwAll(errors);
+  throwIfErrors(errors);
 });
 
 type Viewer = (object: JsonObject, revision: number) => Progress;
@@ -56,7 +56,7 @@ const deploymentProgress: Viewer = (object, revision) => {
   const { metadata, spec, status = {} } = object as unknown as Deployment;
   const actual = Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
   if (revision > 0 && revision !== actual) {
-    throw failed(
+    throw cmdError(
       `desired revision (${revision}) is different from the running revision (${actual})`,
     );
   }
@@ -66,7 +66,7 @@ const deploymentProgress: Viewer = (object, revision) => {
   const name = JSON.stringify(metadata.name);
   const progressing = status.conditions?.find(({ type }) => type === 'Progressing');
   if (progressing?.reason === 'ProgressDeadlineExceeded') {
-    throw failed(`deployment ${name} exceeded its progress deadline`);
+    throw cmdError(`deployment ${name} exceeded its progress deadline`);
   }
   const head = `Waiting for deployment ${name} rollout to finish:`;
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0 } = status;
@@ -86,7 +86,7 @@ const deploymentProgress: Viewer = (object, revision) => {
 };
 
 const onlyRolling = () =>
-  failed('rollout status is only available for RollingUpdate strategy type');
+  cmdError('rollout status is only available for RollingUpdate strategy type');
 
 const daemonSetProgress: Viewer = (object) => {
   const { metadata, spec, status } = object as unknown as DaemonSet;

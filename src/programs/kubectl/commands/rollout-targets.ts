@@ -1,7 +1,7 @@
 /** The objects that the subcommands of `kubectl rollout` are about. */
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { type Fetched, fetchAll } from '../targets.ts';
 
 /** Flags that all subcommands have. */
@@ -20,7 +20,7 @@ export function* rolledOut(
   flags: Omit<CommonFlags, 'field-manager'>,
 ): Coroutine<Fetched> {
   if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
-    throw failed('required resource not specified');
+    throw cmdError('required resource not specified');
   }
   return yield* fetchAll(
     context,

@@ -4,8 +4,8 @@ import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { ServerError, bareMessage, failed, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { ServerError, bareMessage, cmdError, throwIfErrors } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { type DryRun, Reporter, dryRunOf } from '../printers/output.ts';
@@ -18,7 +18,7 @@ const help = rolloutHelp.children.undo;
 
 export const rolloutUndo = command(help, function* (context, { args }, flags) {
   const { infos, errors } = yield* rolledOut(context, args, flags);
-  throwAll(errors);
+  throwIfErrors(errors);
   const dryRun = dryRunOf(context, flags['dry-run']);
   const reporter = new Reporter(context, flags, help);
   for (const info of infos) {
@@ -43,7 +43,7 @@ function* undo(
 ): Coroutine<string> {
   const { kind, group } = info.resource;
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(kind)) {
-    throw failed(
+    throw cmdError(
       `no rollbacker has been implemented for "${kind}${group === '' ? '' : `.${group}`}"`,
     );
   }
@@ -54,7 +54,7 @@ function* undo(
     return kind === 'Deployment' ? text : `will roll back to ${text}`;
   }
   if (fieldAt(info.object, ['spec', 'paused']) === true) {
-    throw failed(
+    throw cmdError(
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' " +
         'and try again',
     );
@@ -68,7 +68,7 @@ function* undo(
   try {
     yield* context.request({
       method: 'PATCH',
-      path: pathOf(info.resource, info.namespace, info.name),
+      path: resourcePath(info.resource, info.namespace, info.name),
       query: { dryRun: dryRun === 'server' ? 'All' : undefined },
       ...(kind === 'Deployment'
         ? { contentType: 'application/json-patch+json', body: jsonPatch(info, target, template) }
@@ -79,7 +79,7 @@ function* undo(
     });
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    throw failed(`failed restoring revision ${toRevision}: ${bareMessage(error)}`);
+    throw cmdError(`failed restoring revision ${toRevision}: ${bareMessage(error)}`);
   }
   return 'rolled back';
 }
@@ -100,12 +100,12 @@ function targetOf(info: Info, revisions: readonly Revision[], toRevision: number
   if (toRevision !== 0) {
     const found = revisions.find(({ number }) => number === toRevision);
     if (found === undefined)
-      throw failed(`unable to find specified revision ${toRevision} in history`);
+      throw cmdError(`unable to find specified revision ${toRevision} in history`);
     return found;
   }
   const previous = revisions.at(-2);
   if (previous !== undefined) return previous;
-  throw failed(
+  throw cmdError(
     info.resource.kind === 'Deployment'
       ? `no rollout history found for deployment ${JSON.stringify(info.name)}`
       : 'no last revision to roll back to',

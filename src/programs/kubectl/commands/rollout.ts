@@ -4,8 +4,8 @@ import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf, resourceName } from '../discovery.ts';
-import { ServerError, bareMessage, failed, throwAll } from '../errors.ts';
+import { resourcePath, resourceName } from '../discovery.ts';
+import { ServerError, bareMessage, cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { fieldAt, withField } from '../pod-spec.ts';
@@ -85,7 +85,7 @@ function* act(
       : action.unsupported;
     if (typeof outcome === 'string') {
       problems.push(
-        failed(`${resourceName(info.resource)} ${JSON.stringify(info.name)} ${outcome}`),
+        cmdError(`${resourceName(info.resource)} ${JSON.stringify(info.name)} ${outcome}`),
       );
       continue;
     }
@@ -94,10 +94,10 @@ function* act(
       reporter.report(info.resource, object, isChanged ? action.done : action.already);
     } catch (error) {
       if (!(error instanceof ServerError)) throw error;
-      problems.push(failed(`failed to patch: ${bareMessage(error)}`));
+      problems.push(cmdError(`failed to patch: ${bareMessage(error)}`));
     }
   }
-  throwAll(problems);
+  throwIfErrors(problems);
 }
 
 function* send(context: Context, info: Info, after: JsonObject, fieldManager: string) {
@@ -106,7 +106,7 @@ function* send(context: Context, info: Info, after: JsonObject, fieldManager: st
   if (Object.keys(body).length === 0) return { object: info.object, isChanged: false };
   const object = yield* context.request({
     method: 'PATCH',
-    path: pathOf(info.resource, info.namespace, info.name),
+    path: resourcePath(info.resource, info.namespace, info.name),
     body,
     contentType: patchType(info.resource),
     query: { fieldManager },

@@ -5,18 +5,18 @@ import type { Pod } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { bareMessage, failed, silently } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { bareMessage, cmdError, silentExit } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { readOverrides } from '../patch-text.ts';
 import { runHelp } from '../help/run.gen.ts';
 import { isImageName } from '../image-name.ts';
 import {
   type Labels,
-  create,
-  givenNamespace,
+  createAndPrint,
+  explicitNamespace,
   metadata,
-  objectOf,
+  buildObject,
   pods,
   readPairs,
   services,
@@ -50,7 +50,7 @@ export const run = command(runHelp, function* (context, words, flags) {
     yield* runAttached(context, { name, pod, flags });
     return;
   }
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: pods,
     object: pod,
     help: runHelp,
@@ -85,9 +85,9 @@ function checked({ args, dash }: PositionalArgs, flags: RunFlags, isDry: boolean
       'run',
     );
   }
-  if (flags.image === '') throw failed('--image is required');
+  if (flags.image === '') throw cmdError('--image is required');
   if (!isImageName(flags.image)) {
-    throw failed(`Invalid image name ${JSON.stringify(flags.image)}: invalid reference format`);
+    throw cmdError(`Invalid image name ${JSON.stringify(flags.image)}: invalid reference format`);
   }
   return name;
 }
@@ -109,7 +109,7 @@ function podOf(
   );
   const env = flags.env.map((pair) => {
     const at = pair.indexOf('=');
-    if (at < 1) throw failed(`invalid env: ${pair}`);
+    if (at < 1) throw cmdError(`invalid env: ${pair}`);
     return { name: pair.slice(0, at), value: pair.slice(at + 1) };
   });
   const container = {
@@ -125,8 +125,8 @@ function podOf(
     ...(flags.stdin ? { stdin: true, stdinOnce: !flags['leave-stdin-open'] } : {}),
     ...(flags.tty ? { tty: true } : {}),
   };
-  return objectOf(pods, {
-    metadata: metadata(name, { ...givenNamespace(context), labels, annotations }),
+  return buildObject(pods, {
+    metadata: metadata(name, { ...explicitNamespace(context), labels, annotations }),
     spec: {
       containers: [container],
       restartPolicy: flags.restart || 'Always',
@@ -138,14 +138,14 @@ function podOf(
 
 function portOf(text: string): number {
   if (/^\d+$/.test(text)) return Number(text);
-  throw failed(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
+  throw cmdError(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 
 function overridden(context: Context, pod: JsonObject, flags: RunFlags): JsonObject {
   if (flags.overrides === '') return pod;
   const type = flags['override-type'];
   if (!['strategic', 'merge', 'json'].includes(type))
-    throw failed(`invalid override type: ${type}`);
+    throw cmdError(`invalid override type: ${type}`);
   const patch = readOverrides(flags.overrides, type);
   const merged =
     flags['override-type'] === 'strategic'
@@ -162,13 +162,13 @@ function* exposePod(context: Context, name: string, flags: RunFlags): Coroutine 
     flags.labels === ''
       ? { run: name }
       : readPairs(flags.labels, (pair) => `unexpected label spec: ${pair}`);
-  yield* create(context, {
+  yield* createAndPrint(context, {
     resource: services,
     help: runHelp,
     flags,
     fieldManager: 'kubectl-run',
-    object: objectOf(services, {
-      metadata: metadata(name, givenNamespace(context)),
+    object: buildObject(services, {
+      metadata: metadata(name, explicitNamespace(context)),
       spec: { ports: [{ protocol: 'TCP', port, targetPort: port }], selector: labels },
       status: { loadBalancer: {} },
     }),
@@ -203,12 +203,12 @@ function* runAttached(context: Context, { name, pod, flags }: Attached): Corouti
   const { namespace } = context;
   yield* context.request({
     method: 'POST',
-    path: pathOf(pods, namespace),
+    path: resourcePath(pods, namespace),
     body: pod,
     query: { fieldManager: 'kubectl-run' },
   });
   const isStarted = (object: JsonObject | undefined): boolean => {
-    if (object === undefined) throw failed(`pods ${JSON.stringify(name)} not found`);
+    if (object === undefined) throw cmdError(`pods ${JSON.stringify(name)} not found`);
     const { status } = object as unknown as Pod;
     if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return true;
     return (
@@ -221,7 +221,7 @@ function* runAttached(context: Context, { name, pod, flags }: Attached): Corouti
     context.process.site.now + (parseGoDuration(flags['pod-running-timeout']) ?? 60_000);
   try {
     if (!(yield* watchUntil(context, watched, isStarted, untilMs))) {
-      throw failed('timed out waiting for the condition');
+      throw cmdError('timed out waiting for the condition');
     }
     const found = (yield* context.get(pods, namespace, name)) as unknown as Pod;
     const isOver = found.status?.phase === 'Succeeded' || found.status?.phase === 'Failed';
@@ -236,7 +236,7 @@ function* runAttached(context: Context, { name, pod, flags }: Attached): Corouti
     if (flags.rm) {
       yield* context.request({
         method: 'DELETE',
-        path: pathOf(pods, namespace, name),
+        path: resourcePath(pods, namespace, name),
         body: { propagationPolicy: 'Background' },
       });
       if (!flags.quiet) context.print(`pod "${name}" deleted\n`);
@@ -250,7 +250,7 @@ function* exitCodeOf(
 ): Coroutine<number> {
   let code = 0;
   yield* watchUntil(context, { resource: pods, namespace, name }, (object) => {
-    if (object === undefined) throw silently();
+    if (object === undefined) throw silentExit();
     const { status } = object as unknown as Pod;
     const ended = status?.containerStatuses?.find((one) => one.name === name)?.state?.terminated;
     if (ended !== undefined) code = ended.exitCode;

@@ -4,8 +4,8 @@ import { sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { pathOf } from '../discovery.ts';
-import { bareMessage, failed, isConflict, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { bareMessage, cmdError, isConflict, throwIfErrors } from '../errors.ts';
 import { scaleHelp } from '../help/scale.gen.ts';
 import { requireFlags } from '../pairs.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
@@ -17,12 +17,12 @@ type ScaleFlags = FlagsOf<(typeof scaleHelp)['flags']>;
 export const scale = command(scaleHelp, function* (context, { args }, flags) {
   requireFlags(flags, 'replicas');
   if (flags.replicas < 0) {
-    throw failed(
+    throw cmdError(
       'The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
     );
   }
   if (flags['current-replicas'] < -1) {
-    throw failed('The --current-replicas must specify an integer of -1 or greater');
+    throw cmdError('The --current-replicas must specify an integer of -1 or greater');
   }
   const reporter = new Reporter(context, flags, scaleHelp);
   const dryRun = dryRunOf(context, flags['dry-run']);
@@ -35,24 +35,24 @@ export const scale = command(scaleHelp, function* (context, { args }, flags) {
     allowsType: flags.all,
   });
   if (flags['resource-version'] !== '' && infos.length > 1) {
-    throw failed('cannot use --resource-version with multiple resources');
+    throw cmdError('cannot use --resource-version with multiple resources');
   }
   if (infos.length === 0) {
     const why = errors.map(bareMessage).join(', ');
-    throw failed(`no objects passed to scale${why === '' ? '' : ` ${why}`}`);
+    throw cmdError(`no objects passed to scale${why === '' ? '' : ` ${why}`}`);
   }
   for (const info of infos) {
     if (dryRun !== 'client') yield* scaleOne(context, info, flags, dryRun === 'server');
     reporter.report(info.resource, info.object, 'scaled');
   }
-  throwAll(errors);
+  throwIfErrors(errors);
 });
 
 const retryMs = 1000;
 const retriesMax = 300;
 
 function* scaleOne(context: Context, info: Info, flags: ScaleFlags, isDry: boolean): Coroutine {
-  const path = pathOf(info.resource, info.namespace, info.name, 'scale');
+  const path = resourcePath(info.resource, info.namespace, info.name, 'scale');
   const query = isDry ? { dryRun: 'All' } : {};
   for (let attempt = 1; ; attempt += 1) {
     try {
@@ -66,7 +66,7 @@ function* scaleOne(context: Context, info: Info, flags: ScaleFlags, isDry: boole
   const timeoutMs = parseGoDuration(flags.timeout) ?? 0;
   if (timeoutMs <= 0 || isDry) return;
   if (!(yield* waitForReplicas(context, path, flags.replicas, timeoutMs))) {
-    throw failed(`timed out waiting for ${JSON.stringify(info.name)} to be synced`);
+    throw cmdError(`timed out waiting for ${JSON.stringify(info.name)} to be synced`);
   }
 }
 
@@ -92,11 +92,11 @@ function* scaleOnce(
   const found = yield* context.request({ path });
   const { replicas: actual = 0 } = (found['spec'] ?? {}) as { replicas?: number };
   if (current !== -1 && actual !== current) {
-    throw failed(`Expected replicas to be ${current}, was ${actual}`);
+    throw cmdError(`Expected replicas to be ${current}, was ${actual}`);
   }
   const actualVersion = metadataOf(found).resourceVersion;
   if (version !== '' && actualVersion !== version) {
-    throw failed(`Expected resource version to be ${version}, was ${actualVersion}`);
+    throw cmdError(`Expected resource version to be ${version}, was ${actualVersion}`);
   }
   yield* context.request({ method: 'PUT', path, query, body: { ...found, spec: { replicas } } });
 }

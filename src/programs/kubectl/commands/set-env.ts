@@ -6,19 +6,25 @@ import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed, isNotFound, throwAll } from '../errors.ts';
+import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { setHelp } from '../help/set.gen.ts';
 import { splitPairs } from '../pairs.ts';
 import { fieldAt, mapContainers, mapPodSpec, podSpecPath } from '../pod-spec.ts';
 import { type Info, fetchAll } from '../targets.ts';
-import { isNamed, needResources, noPodTemplate, pairOrResource, setOn } from './set-change.ts';
+import {
+  matchesContainer,
+  requireResources,
+  noPodTemplateError,
+  rejectMixedForms,
+  runSet,
+} from './set-shared.ts';
 
 const help = setHelp.children.env;
 
 export const setEnv = command(help, function* (context, { args }, flags) {
   const { resources, pairs } = splitPairs(args, 'environment variable');
-  needResources(resources, flags);
-  pairOrResource(resources);
+  requireResources(resources, flags);
+  rejectMixedForms(resources);
   const { set, remove } = readEnv([...flags.env, ...pairs]);
   const sources = flags.from === '' ? [] : yield* envFrom(context, flags.from, flags);
   if (flags.list || flags.resolve) {
@@ -41,10 +47,10 @@ export const setEnv = command(help, function* (context, { args }, flags) {
         change,
       });
     }
-    return throwAll(errors);
+    return throwIfErrors(errors);
   }
   const added = [...sources, ...set];
-  yield* setOn(context, {
+  yield* runSet(context, {
     help,
     resources,
     flags,
@@ -55,16 +61,20 @@ export const setEnv = command(help, function* (context, { args }, flags) {
       const after = mapPodSpec(object, (spec) =>
         mapContainers(
           spec,
-          ({ name }) => isNamed(name, flags.containers),
+          ({ name }) => matchesContainer(name, flags.containers),
           (container) => {
             count += 1;
-            const env = changed(container.env ?? [], { added, remove, overwrite: flags.overwrite });
+            const env = applyEnvChange(container.env ?? [], {
+              added,
+              remove,
+              overwrite: flags.overwrite,
+            });
             const { env: _, ...rest } = container;
             return env.length === 0 ? rest : { ...container, env };
           },
         ),
       );
-      if (after === undefined) throw noPodTemplate(object, info);
+      if (after === undefined) throw noPodTemplateError(object, info);
       if (count === 0) {
         context.printError(
           `Warning: ${String(object['kind'])}/${nameOf(object)} does not have any ` +
@@ -87,14 +97,14 @@ function readEnv(pairs: readonly string[]) {
       const name = pair.slice(0, at);
       const problems = isEnvName(name);
       if (problems.length > 0) {
-        throw failed(`${JSON.stringify(name)} is not a valid key name: ${problems.join(';')}`);
+        throw cmdError(`${JSON.stringify(name)} is not a valid key name: ${problems.join(';')}`);
       }
       set.push({ name, value: pair.slice(at + 1) });
     } else if (pair.endsWith('-')) remove.push(pair.slice(0, -1));
-    else throw failed(`environment variables must be of the form key=value`);
+    else throw cmdError(`environment variables must be of the form key=value`);
   }
   if (set.some(({ name }) => remove.includes(name))) {
-    throw failed(
+    throw cmdError(
       'can not both modify and remove the same environment variable in the same command',
     );
   }
@@ -107,7 +117,7 @@ interface EnvChange {
   readonly overwrite: boolean;
 }
 
-function changed(
+function applyEnvChange(
   env: readonly EnvVar[],
   { added, remove, overwrite }: EnvChange,
 ): readonly EnvVar[] {
@@ -118,7 +128,7 @@ function changed(
     if (old === undefined) result.push(one);
     else if (overwrite) result[index] = one;
     else
-      throw failed(
+      throw cmdError(
         `'${one.name}' already has a value (${old.value ?? ''}), and --overwrite is false`,
       );
   }
@@ -134,10 +144,10 @@ interface FromFlags {
 /** `--from=configmap/x`: one variable for each of its keys. */
 function* envFrom(context: Context, from: string, { prefix, keys }: FromFlags) {
   const { infos, errors } = yield* fetchAll(context, { args: [from] });
-  throwAll(errors);
+  throwIfErrors(errors);
   return infos.flatMap(({ object, resource, name }): EnvVar[] => {
     if (resource.kind !== 'Secret' && resource.kind !== 'ConfigMap') {
-      throw failed(`unsupported resource specified in --from`);
+      throw cmdError(`unsupported resource specified in --from`);
     }
     const data = Object.keys((object['data'] ?? {}) as JsonObject).sort();
     return data
@@ -155,18 +165,18 @@ function* envFrom(context: Context, from: string, { prefix, keys }: FromFlags) {
   });
 }
 
-interface Listing {
+interface ListEnvOptions {
   readonly pattern: string;
-  /** `--resolve`: what references lead to. */
+  /** `--resolve`: whether to show the values of references. */
   readonly isResolved: boolean;
-  /** What would be changed is listed as if it were. */
+  /** Pending changes, which are listed as if applied. */
   readonly change: EnvChange;
 }
 
 function* listEnv(
   context: Context,
   { object, resource, name, namespace }: Info,
-  { pattern, isResolved, change }: Listing,
+  { pattern, isResolved, change }: ListEnvOptions,
 ): Coroutine {
   const path = podSpecPath(object);
   if (path === undefined) return;
@@ -175,10 +185,10 @@ function* listEnv(
       name: string;
       env?: readonly EnvVar[];
     }[];
-    for (const container of containers.filter((one) => isNamed(one.name, pattern))) {
+    for (const container of containers.filter((one) => matchesContainer(one.name, pattern))) {
       context.print(`# ${resource.kind} ${name}, container ${container.name}\n`);
-      for (const variable of changed(container.env ?? [], change)) {
-        const value = isResolved ? yield* resolved(context, namespace, variable) : undefined;
+      for (const variable of applyEnvChange(container.env ?? [], change)) {
+        const value = isResolved ? yield* resolveEnvVar(context, namespace, variable) : undefined;
         context.print(
           value === undefined ? `${envText(variable)}\n` : `${variable.name}=${value}\n`,
         );
@@ -187,8 +197,8 @@ function* listEnv(
   }
 }
 
-/** What a reference to a ConfigMap or a Secret leads to. */
-function* resolved(
+/** Fetches the value that a ConfigMap or Secret reference points to. */
+function* resolveEnvVar(
   context: Context,
   namespace: string,
   { valueFrom }: EnvVar,

@@ -2,7 +2,7 @@
 import { parseToLabelSelector } from '../../../api/selectors.ts';
 import type { Container } from '../../../api/types.gen.ts';
 import { command, commandGroup } from '../command.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { readResources } from '../generate.ts';
 import { setHelp } from '../help/set.gen.ts';
 import { splitPairs } from '../pairs.ts';
@@ -10,18 +10,18 @@ import { mapContainers, mapPodSpec, withField } from '../pod-spec.ts';
 import { missingResource } from '../targets.ts';
 import { setEnv } from './set-env.ts';
 import { setSubject } from './set-subject.ts';
-import { setOn, noPodTemplate, pairOrResource, isNamed } from './set-change.ts';
+import { runSet, noPodTemplateError, rejectMixedForms, matchesContainer } from './set-shared.ts';
 
 const { children } = setHelp;
 
 const image = command(children.image, function* (context, { args }, flags) {
   const { resources, pairs } = splitPairs(args, 'image');
   if (pairs.length === 0 && resources.length > 0) {
-    pairOrResource(resources);
-    throw failed('at least one image update is required');
+    rejectMixedForms(resources);
+    throw cmdError('at least one image update is required');
   }
   const images = pairs.map((pair) => pair.split('=') as [string, string]);
-  yield* setOn(context, {
+  yield* runSet(context, {
     help: children.image,
     resources,
     flags,
@@ -43,10 +43,10 @@ const image = command(children.image, function* (context, { args }, flags) {
           spec,
         ),
       );
-      if (after === undefined) throw noPodTemplate(object, info);
+      if (after === undefined) throw noPodTemplateError(object, info);
       const missing = images.filter(([name]) => !found.has(name));
       if (missing.length > 0) {
-        throw failed(
+        throw cmdError(
           missing
             .map(([name]) => `unable to find container named ${JSON.stringify(name)}`)
             .join('\nerror: '),
@@ -59,14 +59,14 @@ const image = command(children.image, function* (context, { args }, flags) {
 
 const resources = command(children.resources, function* (context, { args }, flags) {
   const [limits, requests] = [readResources(flags.limits), readResources(flags.requests)];
-  if (args.length === 0 && flags.filename.length === 0) throw failed(missingResource);
+  if (args.length === 0 && flags.filename.length === 0) throw cmdError(missingResource);
   if (limits === undefined && requests === undefined) {
-    throw failed(
+    throw cmdError(
       'you must specify an update to requests or limits (in the form of --requests/--limits)',
     );
   }
-  const matches = ({ name }: Container) => isNamed(name, flags.containers);
-  yield* setOn(context, {
+  const matches = ({ name }: Container) => matchesContainer(name, flags.containers);
+  yield* runSet(context, {
     help: children.resources,
     resources: args,
     flags,
@@ -80,8 +80,8 @@ const resources = command(children.resources, function* (context, { args }, flag
           return { ...container, resources: withAmounts(container, limits, requests) };
         }),
       );
-      if (after === undefined) throw noPodTemplate(object, info);
-      if (count === 0) throw failed(`unable to find container named ${flags.containers}`);
+      if (after === undefined) throw noPodTemplateError(object, info);
+      if (count === 0) throw cmdError(`unable to find container named ${flags.containers}`);
       return after;
     },
   });
@@ -107,9 +107,9 @@ function withAmounts(
 }
 
 const selector = command(children.selector, function* (context, { args }, flags) {
-  if (args.length === 0) throw failed('one selector is required');
+  if (args.length === 0) throw cmdError('one selector is required');
   const wanted = parseToLabelSelector(args.at(-1) ?? '');
-  yield* setOn(context, {
+  yield* runSet(context, {
     help: children.selector,
     resources: args.slice(0, -1),
     flags,
@@ -117,7 +117,7 @@ const selector = command(children.selector, function* (context, { args }, flags)
     what: 'selector update',
     change: (object) => {
       if (object['kind'] !== 'Service')
-        throw failed('setting a selector is only supported for Services');
+        throw cmdError('setting a selector is only supported for Services');
       return withField(object, ['spec', 'selector'], wanted.matchLabels ?? {});
     },
   });
@@ -125,8 +125,8 @@ const selector = command(children.selector, function* (context, { args }, flags)
 
 const serviceAccount = command(children.serviceaccount, function* (context, { args }, flags) {
   const name = args.at(-1);
-  if (name === undefined) throw failed('serviceaccount is required');
-  yield* setOn(context, {
+  if (name === undefined) throw cmdError('serviceaccount is required');
+  yield* runSet(context, {
     help: children.serviceaccount,
     resources: args.slice(0, -1),
     flags,
@@ -134,7 +134,7 @@ const serviceAccount = command(children.serviceaccount, function* (context, { ar
     what: 'ServiceAccountName',
     change: (object, info) => {
       const after = mapPodSpec(object, (spec) => ({ ...spec, serviceAccountName: name }));
-      if (after === undefined) throw noPodTemplate(object, info);
+      if (after === undefined) throw noPodTemplateError(object, info);
       return after;
     },
   });

@@ -3,8 +3,8 @@ import { isLabelValue, isQualifiedName } from '../../../api/name-rules.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Node, Taint } from '../../../api/types.gen.ts';
 import { type FlagsOf, command } from '../command.ts';
-import { pathOf } from '../discovery.ts';
-import { failed, throwAll } from '../errors.ts';
+import { resourcePath } from '../discovery.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { taintHelp } from '../help/taint.gen.ts';
 
@@ -23,7 +23,7 @@ export const taint = command(taintHelp, function* (context, { args }, flags) {
   const [type = '', ...names] = resources;
   const resource = yield* context.resource(type);
   if (resource.kind !== 'Node') {
-    throw failed(`invalid resource type ${type}, only node types are supported`);
+    throw cmdError(`invalid resource type ${type}, only node types are supported`);
   }
   check(flags, names, { add, remove });
   const { infos, errors } = yield* fetchAll(
@@ -37,12 +37,12 @@ export const taint = command(taintHelp, function* (context, { args }, flags) {
   );
   const problems: CommandError[] = [...errors];
   const dryRun = dryRunOf(context, flags['dry-run']);
-  // Its printer is made before the dry run is known: it never says so.
+  // kubectl creates this printer before it reads --dry-run, so the output never mentions a dry run.
   const reporter = new Reporter(context, { ...flags, 'dry-run': 'none' }, taintHelp);
   for (const info of infos) {
     try {
       const node = info.object as unknown as Node;
-      const { taints, done } = changed(node, { add, remove }, flags.overwrite);
+      const { taints, done } = applyTaints(node, { add, remove }, flags.overwrite);
       const { taints: _, ...spec } = (info.object['spec'] ?? {}) as JsonObject;
       const after = {
         ...info.object,
@@ -53,7 +53,7 @@ export const taint = command(taintHelp, function* (context, { args }, flags) {
           ? after
           : yield* context.request({
               method: 'PATCH',
-              path: pathOf(resource, '', info.name),
+              path: resourcePath(resource, '', info.name),
               contentType: patchType(resource),
               body: patchBetween(resource, info.object, after),
               query: {
@@ -68,7 +68,7 @@ export const taint = command(taintHelp, function* (context, { args }, flags) {
       problems.push(error);
     }
   }
-  throwAll(problems);
+  throwIfErrors(problems);
 });
 
 function split(args: readonly string[]) {
@@ -78,10 +78,10 @@ function split(args: readonly string[]) {
   const specs = first < 0 ? [] : args.slice(first);
   const stray = specs.find((word) => !isTaint(word));
   if (stray !== undefined)
-    throw failed(`all resources must be specified before taint changes: ${stray}`);
+    throw cmdError(`all resources must be specified before taint changes: ${stray}`);
   if (resources.length === 0)
-    throw failed('one or more resources must be specified as <resource> <name>');
-  if (specs.length === 0) throw failed('at least one taint update is required');
+    throw cmdError('one or more resources must be specified as <resource> <name>');
+  if (specs.length === 0) throw cmdError('at least one taint update is required');
   return { resources, specs };
 }
 
@@ -137,27 +137,27 @@ function check(flags: TaintFlags, names: readonly string[], { add, remove }: Cha
       .map(({ key, effect }) => `${key}=${effect}`),
   );
   if (both.length > 0) {
-    throw failed(
+    throw cmdError(
       'can not both modify and remove the following taint(s) in the same command: ' +
         both.join(', '),
     );
   }
   if (flags.all && flags.selector !== '') {
-    throw failed("setting 'all' parameter with a non empty selector is prohibited");
+    throw cmdError("setting 'all' parameter with a non empty selector is prohibited");
   }
   if (!flags.all && flags.selector === '' && names.length === 0) {
-    throw failed("at least one resource name must be specified since 'all' parameter is not set");
+    throw cmdError("at least one resource name must be specified since 'all' parameter is not set");
   }
 }
 
-function changed({ metadata, spec }: Node, { add, remove }: Changes, overwrite: boolean) {
+function applyTaints({ metadata, spec }: Node, { add, remove }: Changes, overwrite: boolean) {
   const old = spec?.taints ?? [];
   const isSame = (a: Taint, b: Taint) => a.key === b.key && a.effect === b.effect;
   const existing = add
     .filter((one) => old.some((other) => isSame(one, other)))
     .map(({ key }) => key);
   if (!overwrite && existing.length > 0) {
-    throw failed(
+    throw cmdError(
       `node ${metadata.name} already has ${existing.join(',')} taint(s) with same ` +
         'effect(s) and --overwrite is false',
     );
@@ -171,10 +171,10 @@ function changed({ metadata, spec }: Node, { add, remove }: Changes, overwrite: 
       (other) => other.key !== one.key || (one.effect !== '' && other.effect !== one.effect),
     );
     isRemoved = rest.length !== taints.length;
-    if (!isRemoved) missing.push(failed(`taint ${JSON.stringify(taintText(one))} not found`));
+    if (!isRemoved) missing.push(cmdError(`taint ${JSON.stringify(taintText(one))} not found`));
     taints = rest;
   }
-  throwAll(missing);
+  throwIfErrors(missing);
   const done = (isAdded && isRemoved) || overwrite ? 'modified' : isAdded ? 'tainted' : 'untainted';
   return { taints, done };
 }

@@ -1,6 +1,6 @@
 /**
- * `kubectl top node` and `kubectl top pod`: what metrics-server says, if there is one. Follows
- * kubectl pkg/cmd/top and pkg/metricsutil (metrics_printer.go).
+ * `kubectl top node` and `kubectl top pod`, which read from metrics-server. Follows kubectl
+ * pkg/cmd/top and pkg/metricsutil (metrics_printer.go).
  */
 import { amountOf } from '../../../api/kinds/pod/facts.ts';
 import type { JsonObject } from '../../../lib/json.ts';
@@ -9,14 +9,14 @@ import { parseTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { topHelp } from '../help/top.gen.ts';
 import { usageError } from '../pairs.ts';
 import { tableTabs, TabWriter } from '../../../lib/go/tab-writer.ts';
 
 const root = '/apis/metrics.k8s.io/v1beta1';
 /** Upstream's metricsCreationDelay. */
-const patienceMs = 120_000;
+const metricsCreationDelayMs = 120_000;
 
 type Amounts = Readonly<Record<string, string>>;
 
@@ -49,10 +49,10 @@ interface TopFlags {
 function check(args: readonly string[], flags: TopFlags, name: string, selectors: string): void {
   if (args.length > 1) throw usageError(`${name} [NAME | -l label]`, `top ${name}`);
   if (!['', 'cpu', 'memory'].includes(flags['sort-by'])) {
-    throw failed('--sort-by accepts only cpu or memory');
+    throw cmdError('--sort-by accepts only cpu or memory');
   }
   if (args.length > 0 && (flags.selector !== '' || (flags['field-selector'] ?? '') !== '')) {
-    throw failed(`only one of NAME or ${selectors} can be provided`);
+    throw cmdError(`only one of NAME or ${selectors} can be provided`);
   }
 }
 
@@ -66,7 +66,7 @@ function* fetchMetrics(
     groups?: readonly { name: string }[];
   };
   if (!groups.some((group) => group.name === 'metrics.k8s.io')) {
-    throw failed('Metrics API not available');
+    throw cmdError('Metrics API not available');
   }
   if (name !== undefined) {
     return [(yield* context.request({ path: `${path}/${name}` })) as unknown as Metrics];
@@ -76,7 +76,7 @@ function* fetchMetrics(
   return (list as unknown as { items?: readonly Metrics[] }).items ?? [];
 }
 
-/** By name; or by what is asked for, the greatest first. */
+/** Sorts by name, or by descending CPU or memory. */
 function sorted(lines: readonly Line[], by: string): readonly Line[] {
   if (by === 'cpu') return lines.toSorted((a, b) => b.cpu - a.cpu);
   if (by === 'memory') return lines.toSorted((a, b) => b.memory - a.memory);
@@ -87,12 +87,12 @@ const topNode = command(topHelp.children.node, function* (context, { args }, fla
   check(args, flags, 'node', '--selector');
   const [name] = args;
   const metrics = yield* fetchMetrics(context, `${root}/nodes`, name, flags.selector);
-  if (metrics.length === 0) throw failed('metrics not available yet');
+  if (metrics.length === 0) throw cmdError('metrics not available yet');
   const query = flags.selector === '' ? {} : { labelSelector: flags.selector };
-  const answer = yield* context.request(
+  const response = yield* context.request(
     name === undefined ? { path: '/api/v1/nodes', query } : { path: `/api/v1/nodes/${name}` },
   );
-  const nodes = (answer['items'] ?? [answer]) as readonly JsonObject[];
+  const nodes = (response['items'] ?? [response]) as readonly JsonObject[];
   const available = new Map(
     nodes.map((node) => {
       const { metadata, status } = node as unknown as {
@@ -129,8 +129,8 @@ const topNode = command(topHelp.children.node, function* (context, { args }, fla
 const topPod = command(topHelp.children.pod, function* (context, { args }, flags) {
   check(args, flags, 'pod', 'selector');
   const [name] = args;
-  const isEverywhere = flags['all-namespaces'];
-  const scope = isEverywhere ? '' : `/namespaces/${context.namespace}`;
+  const isAllNamespaces = flags['all-namespaces'];
+  const scope = isAllNamespaces ? '' : `/namespaces/${context.namespace}`;
   let metrics = yield* fetchMetrics(context, `${root}${scope}/pods`, name, flags.selector);
   const query = {
     ...(flags.selector === '' ? {} : { labelSelector: flags.selector }),
@@ -147,9 +147,9 @@ const topPod = command(topHelp.children.pod, function* (context, { args }, flags
     );
   }
   if (metrics.length === 0) {
-    refuse(context, itemsOf(yield* context.request({ path, query })));
+    verifyEmptyMetrics(context, itemsOf(yield* context.request({ path, query })));
     context.printError(
-      isEverywhere
+      isAllNamespaces
         ? 'No resources found\n'
         : `No resources found in ${context.namespace} namespace.\n`,
     );
@@ -169,18 +169,18 @@ interface PodLike {
 const itemsOf = (list: JsonObject): readonly PodLike[] =>
   (list as unknown as { items?: readonly PodLike[] }).items ?? [];
 
-/** There are Pods, but nothing is known of them. */
-function refuse(context: Context, pods: readonly PodLike[]): void {
+/** Throws if there are Pods but no metrics for them. */
+function verifyEmptyMetrics(context: Context, pods: readonly PodLike[]): void {
   if (pods.length === 0) return;
   for (const { metadata } of pods) {
     const ageMs = context.nowMs - (parseTime(metadata.creationTimestamp) ?? 0);
-    if (ageMs <= patienceMs) continue;
-    throw failed(
+    if (ageMs <= metricsCreationDelayMs) continue;
+    throw cmdError(
       `Metrics not available for pod ${metadata.namespace}/${metadata.name}, ` +
         `age: ${goDuration(ageMs)}`,
     );
   }
-  throw failed('metrics not available yet');
+  throw cmdError('metrics not available yet');
 }
 
 /** `2m3.5s`, as Go prints durations. */
@@ -200,10 +200,10 @@ interface PodTableFlags {
 }
 
 function podTable(metrics: readonly Metrics[], flags: PodTableFlags): string {
-  const { 'all-namespaces': isEverywhere, containers: isDetailed } = flags;
+  const { 'all-namespaces': isAllNamespaces, containers: isDetailed } = flags;
   const writer = new TabWriter(tableTabs);
   const columns = [
-    ...(isEverywhere ? ['NAMESPACE'] : []),
+    ...(isAllNamespaces ? ['NAMESPACE'] : []),
     ...(isDetailed ? ['POD'] : []),
     'NAME',
     'CPU(cores)',
@@ -212,7 +212,7 @@ function podTable(metrics: readonly Metrics[], flags: PodTableFlags): string {
   if (!flags['no-headers']) writer.write(`${columns.join('\t')}\t\n`);
   const whole: Line[] = [];
   for (const { metadata, containers = [] } of metrics) {
-    const first = isEverywhere ? [metadata.namespace ?? '', metadata.name] : [metadata.name];
+    const first = isAllNamespaces ? [metadata.namespace ?? '', metadata.name] : [metadata.name];
     if (!isDetailed)
       whole.push(
         lineOf(

@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../lib/json.ts';
 import { buildOf } from '../../../k8s/client/index.ts';
 import { command } from '../command.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { versionHelp } from '../help/version.gen.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 
@@ -20,14 +20,14 @@ const newest = {
 const kustomize = 'v5.6.0';
 
 export const version = command(versionHelp, function* (context, { args }, flags) {
-  if (args.length > 0) throw failed(`extra arguments: [${args.join(' ')}]`);
+  if (args.length > 0) throw cmdError(`extra arguments: [${args.join(' ')}]`);
   if (!['', 'json', 'yaml'].includes(flags.output)) {
-    throw failed("--output must be 'yaml' or 'json'");
+    throw cmdError("--output must be 'yaml' or 'json'");
   }
   const client = buildOf(context.process, newest);
-  const isTold = flags.output !== '';
-  const tell = (server: JsonObject | undefined) => {
-    if (!isTold) {
+  const isStructured = flags.output !== '';
+  const printVersions = (server: JsonObject | undefined) => {
+    if (!isStructured) {
       context.print(`Client Version: ${client.gitVersion}\nKustomize Version: ${kustomize}\n`);
       if (server !== undefined) context.print(`Server Version: ${String(server['gitVersion'])}\n`);
       return;
@@ -41,15 +41,15 @@ export const version = command(versionHelp, function* (context, { args }, flags)
       flags.output === 'json' ? `${JSON.stringify(all, null, 2)}\n` : `${yamlText(all)}\n`,
     );
   };
-  if (flags.client) return tell(undefined);
+  if (flags.client) return printVersions(undefined);
   let server: JsonObject | undefined;
   try {
     server = yield* context.request({ path: '/version', query: { timeout: '32s' } });
   } catch (error) {
-    tell(undefined);
+    printVersions(undefined);
     throw error;
   }
-  tell(server);
+  printVersions(server);
   const skew = Number.parseInt(String(server['minor']), 10) - 33;
   if (Math.abs(skew) > 1) {
     context.printError(

@@ -5,12 +5,12 @@ import { sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { failed, isNotFound, throwAll } from '../errors.ts';
+import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { waitHelp } from '../help/wait.gen.ts';
 import { fieldAt } from '../pod-spec.ts';
-import { pathFinder, relaxedPath } from '../printers/json-path.ts';
-import { PathError } from '../printers/json-path-parse.ts';
+import { compileJsonPath, relaxedJsonPath } from '../printers/json-path.ts';
+import { JsonPathError } from '../printers/json-path-parse.ts';
 import { Reporter } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
 import { watchUntil } from '../waiting.ts';
@@ -33,8 +33,8 @@ export const wait = command(waitHelp, function* (context, { args }, flags) {
     latest: true,
     ignoreNotFound: isForDelete,
   });
-  throwAll(errors);
-  if (infos.length === 0 && !isForDelete) throw failed('no matching resources found');
+  throwIfErrors(errors);
+  if (infos.length === 0 && !isForDelete) throw cmdError('no matching resources found');
   const reporter = new Reporter(context, flags, waitHelp);
   const problems: CommandError[] = [];
   for (const info of infos) {
@@ -46,7 +46,7 @@ export const wait = command(waitHelp, function* (context, { args }, flags) {
       problems.push(error);
     }
   }
-  throwAll(problems);
+  throwIfErrors(problems);
 });
 
 const selectionOf = (args: readonly string[], flags: WaitFlags) => ({
@@ -72,7 +72,7 @@ function conditionOf(text: string): Condition {
       object !== undefined && hasCondition(object, name, value.join('=') || 'true');
   }
   if (text.startsWith('jsonpath=')) return pathCondition(text.slice('jsonpath='.length));
-  throw failed(`unrecognized condition: ${JSON.stringify(text)}`);
+  throw cmdError(`unrecognized condition: ${JSON.stringify(text)}`);
 }
 
 function hasCondition(object: JsonObject, name: string, value: string): boolean {
@@ -97,33 +97,33 @@ function pathCondition(input: string): Condition {
     .split('=')
     .map((part) => part.replaceAll('\0', '=='));
   const [path = '', raw] = parts;
-  if (path === '') throw failed('jsonpath expression cannot be empty');
+  if (path === '') throw cmdError('jsonpath expression cannot be empty');
   if (parts.length > 2) {
-    throw failed(
+    throw cmdError(
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or " +
         "--for=jsonpath='{.status.readyReplicas}'",
     );
   }
   const value = raw?.replace(/^['"]+|['"]+$/g, '');
   if (value === '') {
-    throw failed(
+    throw cmdError(
       'jsonpath wait has to have a value after equal sign, like ' +
         "--for=jsonpath='{.status.readyReplicas}'=3",
     );
   }
-  let find: ReturnType<typeof pathFinder>;
+  let find: ReturnType<typeof compileJsonPath>;
   try {
-    find = pathFinder(relaxedPath(path.replace(/^'|'$/g, '')), true);
+    find = compileJsonPath(relaxedJsonPath(path.replace(/^'|'$/g, '')), true);
   } catch (error) {
-    throw error instanceof PathError ? failed(error.message) : error;
+    throw error instanceof JsonPathError ? cmdError(error.message) : error;
   }
   return (object) => {
     const [list = []] = object === undefined ? [] : find(object);
-    if (list.length > 1) throw failed('given jsonpath expression matches more than one value');
+    if (list.length > 1) throw cmdError('given jsonpath expression matches more than one value');
     const [found] = list;
     if (found === undefined) return false;
     if (found !== null && typeof found === 'object' && value !== undefined) {
-      throw failed('jsonpath leads to a nested object or list which is not supported');
+      throw cmdError('jsonpath leads to a nested object or list which is not supported');
     }
     return value === undefined || goPlain(found) === value;
   };
@@ -145,7 +145,7 @@ function* waitForOne(
   const { uid } = metadataOf(object);
   if (timeoutMs === 0) {
     if (isMet(isForDelete ? object : object)) return;
-    throw failed(`condition not met for ${resource.plural}/${name}`);
+    throw cmdError(`condition not met for ${resource.plural}/${name}`);
   }
   const isDone = yield* watchUntil(
     context,
@@ -157,7 +157,7 @@ function* waitForOne(
     },
     untilMs,
   );
-  if (!isDone) throw failed(`timed out waiting for the condition on ${resource.plural}/${name}`);
+  if (!isDone) throw cmdError(`timed out waiting for the condition on ${resource.plural}/${name}`);
 }
 
 function* waitForCreation(
@@ -169,7 +169,7 @@ function* waitForCreation(
     const other = errors.find((error) => !isNotFound(error));
     if (other !== undefined) throw other;
     if (infos.length > 0 && errors.length === 0) return;
-    if (context.process.site.now >= untilMs) throw failed('timed out waiting for the condition');
+    if (context.process.site.now >= untilMs) throw cmdError('timed out waiting for the condition');
     yield* sleep(500);
   }
 }

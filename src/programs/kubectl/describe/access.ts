@@ -11,19 +11,19 @@ import type { DescribeWriter } from './writer.ts';
 /** A rule of a Role. */
 export type PolicyRule = NonNullable<Role['rules']>[number];
 
-/** One line of the table: one resource (or URL), at most one name, and every verb for it. */
+/** One row of the table: one resource or URL, at most one name, and all verbs for it. */
 interface Line {
   readonly group: string;
-  /** Undefined: a rule about a URL. */
+  /** Undefined for a rule about a URL. */
   readonly resource: string | undefined;
   readonly names: readonly string[];
   readonly urls: readonly string[];
   readonly verbs: readonly string[];
 }
 
-/** Rules as the rows of a table: resources, URLs, names, verbs. */
+/** Formats rules as table rows: resources, URLs, names, verbs. */
 export const ruleRows = (rules: readonly PolicyRule[]): readonly string[] =>
-  byText(compact(rules.flatMap(brokenDown)), sortKey).map(
+  byText(compact(rules.flatMap(breakdownRule)), sortKey).map(
     (line) =>
       `${resourceText(line)}\t${list(line.urls)}\t${list(line.names)}\t${list(line.verbs)}\n`,
   );
@@ -53,7 +53,7 @@ export const describeRoleBinding: Describer = function* (w, { object }) {
   }
 };
 
-/** Even a Role's description does not say its namespace. */
+/** Writes the name, labels and annotations. kubectl omits the namespace even for a Role. */
 function writeNamed(w: DescribeWriter, { name, labels, annotations }: ObjectMeta): void {
   w.field(0, 'Name', name);
   writeLabels(w, 'Labels', labels);
@@ -62,8 +62,8 @@ function writeNamed(w: DescribeWriter, { name, labels, annotations }: ObjectMeta
 
 const list = (items: readonly string[]): string => `[${items.join(' ')}]`;
 
-/** A rule as rules of one resource, one name and one verb each. */
-function brokenDown(rule: PolicyRule): readonly Line[] {
+/** Splits a rule into rules with one resource, one name and one verb each. */
+function breakdownRule(rule: PolicyRule): readonly Line[] {
   const { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [], verbs } = rule;
   const names: readonly (readonly string[])[] =
     resourceNames.length === 0 ? [[]] : resourceNames.map((name) => [name]);
@@ -86,7 +86,7 @@ function brokenDown(rule: PolicyRule): readonly Line[] {
   return [...ofResources, ...ofUrls];
 }
 
-/** Joins the verbs of equal resources; URLs stay as they are, one line a verb. */
+/** Merges the verbs of equal resources. URL rules keep one row per verb. */
 function compact(lines: readonly Line[]): readonly Line[] {
   const simple = new Map<string, Line>();
   const others: Line[] = [];
@@ -103,7 +103,7 @@ function compact(lines: readonly Line[]): readonly Line[] {
   return [...others, ...simple.values()];
 }
 
-/** Lines stand in the order of their rules' Go texts. */
+/** Rows are sorted by the Go string of their rule. */
 const sortKey = ({ group, resource, names, urls, verbs }: Line): string =>
   `&PolicyRule{Verbs:${list(verbs)},APIGroups:${resource === undefined ? '[]' : `[${group}]`},` +
   `Resources:[${resource ?? ''}],ResourceNames:${list(names)},NonResourceURLs:${list(urls)},}`;

@@ -9,7 +9,7 @@ import { decodeBase64 } from '../../../lib/base64.ts';
 import { humanDuration } from '../../../api/duration.ts';
 import { formatLabels } from '../../../api/selectors.ts';
 import { subjectOfRequest } from '../../../k8s/client/index.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { type Describer, eventsOf } from './describer.ts';
 import { writeEvents } from './events.ts';
 import { writeAnnotations, writeLabels } from './metadata.ts';
@@ -78,7 +78,7 @@ export const describeCertificateRequest: Describer = function* (w, subject) {
   const { metadata, spec, status } = subject.object as unknown as CertificateSigningRequest;
   const parsed = subjectOfRequest(decodeBase64(spec.request) ?? '');
   if (parsed === undefined) {
-    throw failed('Error parsing CSR: PEM block type must be CERTIFICATE REQUEST');
+    throw cmdError('Error parsing CSR: PEM block type must be CERTIFICATE REQUEST');
   }
   const events = yield* eventsOf(subject);
   w.field(0, 'Name', metadata.name);

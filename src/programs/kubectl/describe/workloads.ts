@@ -1,4 +1,4 @@
-/** `describe` of what keeps Pods: ReplicaSet, ReplicationController, DaemonSet, StatefulSet. */
+/** `describe` for ReplicaSet, ReplicationController, DaemonSet and StatefulSet. */
 import { formatLabelSelector, formatLabels } from '../../../api/selectors.ts';
 import type {
   DaemonSet,
@@ -13,7 +13,7 @@ import { controllerText, writeAnnotations, writeLabels } from './metadata.ts';
 import { writePodTemplate } from './pod-template.ts';
 import { type DescribeWriter, orNone, rfc1123 } from './writer.ts';
 
-/** A label selector as list requests and `Selector:` lines have it: `app=web,tier=front`. */
+/** Formats a label selector for list requests and `Selector:` lines: `app=web,tier=front`. */
 export const selectorText = (selector: unknown): string => formatLabelSelector(selector as never);
 
 export const describeReplicaSet: Describer = function* (w, subject) {

@@ -1,10 +1,10 @@
-/** What `kubectl describe` writes into: levels of indentation, columns at tabs. */
+/** The writer of `kubectl describe`, with indentation levels and tab-aligned columns. */
 import { humanDuration } from '../../../api/duration.ts';
 import { civilTime, parseTime, monthNames } from '../../../kernel/calendar.ts';
 import { TabWriter, describeTabs } from '../../../lib/go/tab-writer.ts';
 
 export class DescribeWriter {
-  /** Simulated now, in milliseconds since 1970: ages are relative to it. */
+  /** The simulated time in ms since 1970, for computing ages. */
   readonly nowMs: number;
   private readonly tabs: TabWriter | undefined;
   private text = '';
@@ -20,12 +20,12 @@ export class DescribeWriter {
     else this.tabs.write('  '.repeat(level) + text);
   }
 
-  /** `Title:<tab>value`, and the end of the line. */
+  /** Writes the line `Title:<tab>value`. */
   field(level: number, title: string, value: string | number | boolean | undefined): void {
     this.write(level, `${title}:\t${value ?? ''}\n`);
   }
 
-  /** Ends the columns so far. */
+  /** Aligns the columns written so far. */
   flush(): void {
     if (this.tabs !== undefined) this.text += this.tabs.flush();
   }
@@ -35,13 +35,13 @@ export class DescribeWriter {
     return this.text;
   }
 
-  /** How long ago, as humans say it. */
+  /** Formats the time since a timestamp, like `5m`. */
   since(time: string | null | undefined): string {
     return sinceText(this.nowMs, time);
   }
 }
 
-/** How long ago a moment was, as humans say it. */
+/** Formats the time since a timestamp, like `5m`. */
 export function sinceText(nowMs: number, time: string | null | undefined): string {
   const at = parseTime(time ?? '');
   return at === undefined ? '<unknown>' : humanDuration(nowMs - at);
@@ -59,7 +59,7 @@ export function rfc1123(time: string | null | undefined): string {
   return `${date} ${two(hour)}:${two(minute)}:${two(second)} +0000`;
 }
 
-/** Go's `%v` of a boolean in titles: `True`. */
+/** Formats a boolean as `True` or `False`. */
 export const trueFalse = (value: boolean | undefined): string =>
   value === true ? 'True' : 'False';
 

@@ -7,7 +7,7 @@
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Files } from '../../../host/index.ts';
 import type { FetchUrl } from '../context.ts';
-import { bareMessage, failed } from '../errors.ts';
+import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
@@ -29,7 +29,7 @@ import { jsonPatches, mergePatches, onePatch } from './patch.ts';
 import { generatedBy, isInline, runPlugins, validate } from './plugins.ts';
 import { replaceFields } from './replace.ts';
 import { Resource } from './resource.ts';
-import { Resources } from './resources.ts';
+import { ResMap } from './resources.ts';
 import { sortResources } from './sort.ts';
 import {
   addHashes,
@@ -40,7 +40,7 @@ import {
   setNamespace,
   setReplicas,
 } from './transform.ts';
-import { claimVar, resolveVars } from './vars.ts';
+import { bindVar, resolveVars } from './vars.ts';
 
 /** Where a build takes place. */
 export interface Place {
@@ -99,12 +99,12 @@ function finished(resource: Resource, metadata: readonly string[]): JsonObject {
 
 /** What has come together so far. */
 interface Sum {
-  resources: Resources;
+  resources: ResMap;
   tables: Tables;
   vars: readonly Var[];
 }
 
-const empty = (): Sum => ({ resources: new Resources(), tables: defaultTables, vars: [] });
+const empty = (): Sum => ({ resources: new ResMap(), tables: defaultTables, vars: [] });
 
 /** One kustomization on the way. */
 interface Target {
@@ -125,19 +125,22 @@ function readFile(loader: Loader, { warn }: Place): Kustomization {
   const found = fileNames.flatMap((name) => loader.find(name) ?? []);
   const [text] = found;
   if (text === undefined) {
-    throw failed(
+    throw cmdError(
       "unable to find one of 'kustomization.yaml', 'kustomization.yml' or " +
         `'Kustomization' in directory '${loader.root}'`,
     );
   }
-  if (found.length > 1) throw failed(`Found multiple kustomization files under: ${loader.root}\n`);
+  if (found.length > 1)
+    throw cmdError(`Found multiple kustomization files under: ${loader.root}\n`);
   const kustomization = readKustomization(text);
   for (const line of deprecationWarnings(kustomization)) warn(line);
   const { kind: _, apiVersion: __, ...content } = kustomization;
-  if (Object.keys(content).length === 0) throw failed('kustomization.yaml is empty');
+  if (Object.keys(content).length === 0) throw cmdError('kustomization.yaml is empty');
   const problems = headProblems(kustomization);
   if (problems.length > 0) {
-    throw failed(`Failed to read kustomization file under ${loader.root}:\n${problems.join('\n')}`);
+    throw cmdError(
+      `Failed to read kustomization file under ${loader.root}:\n${problems.join('\n')}`,
+    );
   }
   const { resources = [], bases = [], images = [], imageTags = [] } = kustomization;
   return {
@@ -154,7 +157,7 @@ function prefixed<T>(prefix: string | ((message: string) => string), work: () =>
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     const message = bareMessage(error);
-    throw failed(typeof prefix === 'string' ? `${prefix}: ${message}` : prefix(message));
+    throw cmdError(typeof prefix === 'string' ? `${prefix}: ${message}` : prefix(message));
   }
 }
 
@@ -180,7 +183,7 @@ function accumulate(target: Target, sum: Sum): Sum {
   const work = { resources: whole.resources, loader, tables: whole.tables };
   runPlugins(plugins(target, 'transformers'), work);
   validate(plugins(target, 'validators'), work);
-  for (const one of kustomization.vars ?? []) claimVar(whole.resources, one);
+  for (const one of kustomization.vars ?? []) bindVar(whole.resources, one);
   whole.vars = [...whole.vars, ...(kustomization.vars ?? [])];
   return whole;
 }
@@ -200,12 +203,12 @@ function addResource(target: Target, path: string, sum: Sum): void {
     loader = target.loader.below(path);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    throw message.includes(malformed) ? fileError : failed(both(bareMessage(error)));
+    throw message.includes(malformed) ? fileError : cmdError(both(bareMessage(error)));
   }
   prefixed(both, () => {
     const below = open(target, loader, path);
     if (below.kustomization.kind === 'Component') {
-      throw failed(`expected kind != 'Component' for path '${loader.root}'`);
+      throw cmdError(`expected kind != 'Component' for path '${loader.root}'`);
     }
     const found = prefixed(`recursed accumulation of path '${loader.root}'`, () =>
       accumulate(below, empty()),
@@ -252,12 +255,12 @@ function addFile({ loader, path: at, noted }: Target, path: string, { resources 
   const list = objects.map((object) => new Resource(object));
   const origin = noted ? `path: ${joined(at, path)}\n` : undefined;
   for (const resource of list) resource.origin = origin;
-  const own = new Resources(list);
+  const own = new ResMap(list);
   const before = [...resources.list];
   const problem = failure(() => resources.addAll(own.list));
   if (problem === undefined) return;
   resources.list = before;
-  throw failed(`merging resources from '${path}': ${bareMessage(problem)}`);
+  throw cmdError(`merging resources from '${path}': ${bareMessage(problem)}`);
 }
 
 /** Says in which file the YAML is broken. */
@@ -274,7 +277,7 @@ function addComponent(target: Target, path: string, sum: Sum): Sum {
     const below = open(target, loader, path);
     const { kind = 'Kustomization' } = below.kustomization;
     if (kind !== 'Component') {
-      throw failed(`expected kind 'Component' for path '${loader.root}' but got '${kind}'`);
+      throw cmdError(`expected kind 'Component' for path '${loader.root}' but got '${kind}'`);
     }
     return prefixed(`recursed accumulation of path '${loader.root}'`, () => accumulate(below, sum));
   });
@@ -307,7 +310,7 @@ function runGenerators(target: Target, { resources, tables }: Sum): void {
 }
 
 /** The objects that configure plugins: in files, directories, or between the lines. */
-function plugins(target: Target, field: 'generators' | 'transformers' | 'validators'): Resources {
+function plugins(target: Target, field: 'generators' | 'transformers' | 'validators'): ResMap {
   const sum = empty();
   const entries = target.kustomization[field] ?? [];
   for (const entry of entries.filter(isInline)) {
@@ -323,7 +326,7 @@ function refuseCharts(kustomization: Kustomization): void {
     ...(kustomization.helmChartInflationGenerator ?? []),
   ];
   if (chart !== undefined) {
-    throw failed(
+    throw cmdError(
       'trouble configuring builtin HelmChartInflationGenerator with config: `\n' +
         `${yamlText(chart as Json)}\`: must specify --enable-helm`,
     );

@@ -4,7 +4,7 @@
  * Follows kustomize api/internal/accumulator/loadconfigfromcrds.go.
  */
 import type { JsonObject } from '../../../lib/json.ts';
-import { bareMessage, failed } from '../errors.ts';
+import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import type { FieldSpec } from './field-spec.ts';
@@ -44,7 +44,7 @@ function loaded(path: string, paths: readonly string[], loader: Loader): string 
     return loader.load(path);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    throw failed(`loading CRDs [${paths.join(' ')}]: ${bareMessage(error)}`);
+    throw cmdError(`loading CRDs [${paths.join(' ')}]: ${bareMessage(error)}`);
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { type Scalar, readYaml, scalarOf, YamlError } from '../../../lib/yaml/index.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 
 /** Said of files that are no YAML; they are not tried as directories. */
 export const malformed = 'MalformedYAMLError';
@@ -15,7 +15,7 @@ export function readObjects(text: string): readonly JsonObject[] {
     const value = readScalars(part);
     if (value === null) return [];
     if (typeof value !== 'object' || isList(value)) {
-      throw failed('missing Resource metadata');
+      throw cmdError('missing Resource metadata');
     }
     return Object.keys(value).length === 0 ? [] : taken(value);
   });
@@ -27,7 +27,7 @@ export function readScalars(text: string): Json {
     return readYaml(text, { scalarOf: newerScalarOf });
   } catch (problem) {
     if (!(problem instanceof YamlError)) throw problem;
-    throw failed(`${malformed}: ${problem.message}`);
+    throw cmdError(`${malformed}: ${problem.message}`);
   }
 }
 
@@ -44,11 +44,11 @@ function taken(object: JsonObject): readonly JsonObject[] {
   const goName =
     `{{${String(apiVersion)} ${String(kind ?? '')}} {{${String(metadata['name'] ?? '')} ` +
     `${String(metadata['namespace'] ?? '')}} map[] map[]}}`;
-  if (typeof kind !== 'string' || kind === '') throw failed(`missing kind in object ${goName}`);
+  if (typeof kind !== 'string' || kind === '') throw cmdError(`missing kind in object ${goName}`);
   if (kind.endsWith('List')) {
     if (items === undefined) return [object];
     return isList(items) ? items.flatMap((item) => taken(item as JsonObject)) : [];
   }
-  if (!metadata['name']) throw failed(`missing metadata.name in object ${goName}`);
+  if (!metadata['name']) throw cmdError(`missing metadata.name in object ${goName}`);
   return [object];
 }

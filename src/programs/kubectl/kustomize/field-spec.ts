@@ -3,7 +3,7 @@
  * goes through lists by itself. Follows kustomize api/filters/fieldspec/fieldspec.go.
  */
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { type Gvk, type Resource, idText, isSelected } from './resource.ts';
 
 export interface FieldSpec extends Partial<Gvk> {
@@ -37,7 +37,9 @@ export function changeField(
   } catch (error) {
     if (!(error instanceof WrongNode)) throw error;
     const { path } = spec;
-    throw failed(`considering field '${path}' of object ${idText(resource.id)}: ${error.message}`);
+    throw cmdError(
+      `considering field '${path}' of object ${idText(resource.id)}: ${error.message}`,
+    );
   }
 }
 

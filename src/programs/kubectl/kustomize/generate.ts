@@ -5,7 +5,7 @@
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { isConfigMapKey } from '../../../api/name-rules.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { bareMessage, failed } from '../errors.ts';
+import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import type { Generator, GeneratorOptions } from './kustomization.ts';
 import type { Loader } from './loader.ts';
@@ -22,7 +22,7 @@ export function generate(
   common: GeneratorOptions | undefined,
   loader: Loader,
 ): Resource {
-  if (args.name === undefined || args.name === '') throw failed('a configmap must have a name');
+  if (args.name === undefined || args.name === '') throw cmdError('a configmap must have a name');
   const options = withDefaults(args.options, common);
   const data = dataOf(args.name, pairsOf(args, loader));
   const { namespace, behavior, type } = args;
@@ -74,10 +74,10 @@ function dataOf(name: string, pairs: readonly Pair[]): Texts {
   for (const [key, value] of pairs) {
     const problems = isConfigMapKey(key);
     if (problems.length > 0) {
-      throw failed(`${JSON.stringify(key)} is not a valid key name: ${problems.join(',')}`);
+      throw cmdError(`${JSON.stringify(key)} is not a valid key name: ${problems.join(',')}`);
     }
     if (data[key] !== undefined)
-      throw failed(`configmap ${name} illegally repeats the key \`${key}\``);
+      throw cmdError(`configmap ${name} illegally repeats the key \`${key}\``);
     data[key] = value;
   }
   return data;
@@ -104,7 +104,7 @@ function within<T>(what: string, read: () => T): T {
     return read();
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    throw failed(`loading KV pairs: ${what}: ${bareMessage(error)}`);
+    throw cmdError(`loading KV pairs: ${what}: ${bareMessage(error)}`);
   }
 }
 
@@ -120,7 +120,7 @@ function fromLine(line: string): readonly Pair[] {
 
 function fromLiteral(source: string): Pair {
   const at = source.indexOf('=');
-  if (at < 1) throw failed(`invalid literal source ${source}, expected key=value`);
+  if (at < 1) throw cmdError(`invalid literal source ${source}, expected key=value`);
   return [source.slice(0, at), source.slice(at + 1).replace(/^(['"])(.*)\1$/s, '$2')];
 }
 
@@ -129,11 +129,11 @@ function fromFile(source: string): Pair {
   const [key = '', path] = parts;
   const quoted = JSON.stringify(source);
   if (path === undefined) return [source.slice(source.lastIndexOf('/') + 1), source];
-  if (parts.length > 2) throw failed(`source ${quoted} key name or file path contains '='`);
+  if (parts.length > 2) throw cmdError(`source ${quoted} key name or file path contains '='`);
   if (key === '')
-    throw failed(`missing key name for file path ${JSON.stringify(path)} in source ${quoted}`);
+    throw cmdError(`missing key name for file path ${JSON.stringify(path)} in source ${quoted}`);
   if (path === '')
-    throw failed(`missing file path for key name ${JSON.stringify(key)} in source ${quoted}`);
+    throw cmdError(`missing file path for key name ${JSON.stringify(key)} in source ${quoted}`);
   return [key, path];
 }
 

@@ -3,7 +3,7 @@
  * Follows kustomize api/types/kustomization.go.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import type { FieldSpec } from './field-spec.ts';
 import type { Gvk } from './resource.ts';
@@ -279,7 +279,7 @@ const kustomizationShape: Struct = {
 /** Reads a kustomization file. Throws what Go's decoder says first. */
 export function readKustomization(text: string): Kustomization {
   const { value, problem } = decodeYaml(text);
-  if (problem !== undefined) throw failed(`invalid Kustomization: ${problem}`);
+  if (problem !== undefined) throw cmdError(`invalid Kustomization: ${problem}`);
   const found = checked(value ?? {}, kustomizationShape, { struct: 'Kustomization', path: [] });
   return found as Kustomization;
 }
@@ -322,7 +322,7 @@ function checkedStruct(value: JsonObject, { go, fields }: Struct, { path }: Wher
     );
     const shape = name === undefined ? undefined : fields[name];
     if (name === undefined || shape === undefined) {
-      throw failed(`invalid Kustomization: json: unknown field ${JSON.stringify(key)}`);
+      throw cmdError(`invalid Kustomization: json: unknown field ${JSON.stringify(key)}`);
     }
     const below = checked(value[key] ?? null, shape, { struct: go, path: [...path, name] });
     if (below !== null) result[name] = below;
@@ -333,7 +333,7 @@ function checkedStruct(value: JsonObject, { go, fields }: Struct, { path }: Wher
 function unfit(value: Json, shape: Shape, { struct, path }: Where) {
   const found = isList(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
   const field = path.length === 0 ? '' : `Go struct field ${struct}.${path.join('.')}`;
-  return failed(
+  return cmdError(
     `invalid Kustomization: json: cannot unmarshal ${found} into ` +
       `${field === '' ? 'Go value' : field} of type ${goType(shape)}`,
   );

@@ -4,7 +4,7 @@
  */
 import { type Files, normalizePath } from '../../../host/index.ts';
 import type { FetchUrl } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 
 /** An error that ends the search for other meanings of a path. */
 export const httpError = 'HTTP Error';
@@ -50,14 +50,14 @@ export class Loader {
 
   /** At a directory that a kustomization names. */
   below(path: string): Loader {
-    if (path === '') throw failed('new root cannot be empty');
+    if (path === '') throw cmdError('new root cannot be empty');
     if (isRepository(path)) throw notCloned();
-    if (path.startsWith('/')) throw failed(`new root '${path}' cannot be absolute`);
+    if (path.startsWith('/')) throw cmdError(`new root '${path}' cannot be absolute`);
     const at = normalizePath(path, this.root);
     const root = directory(this.files, at, at);
     const visited = this.visited.find((one) => isIn(one, root));
     if (visited !== undefined) {
-      throw failed(`cycle detected: candidate root '${root}' contains visited root '${visited}'`);
+      throw cmdError(`cycle detected: candidate root '${root}' contains visited root '${visited}'`);
     }
     return new Loader(root, this.files, this.fetchUrl, this.isFree, this);
   }
@@ -66,16 +66,16 @@ export class Loader {
   load(path: string): string {
     if (/^https?:\/\//.test(path)) {
       const text = this.fetchUrl(path);
-      if (text === undefined) throw failed(`${httpError}: status code 404 (Not Found)`);
+      if (text === undefined) throw cmdError(`${httpError}: status code 404 (Not Found)`);
       return text;
     }
     const at = normalizePath(path, this.root);
     const entry = this.files.stat(at);
-    if (entry === undefined) throw failed(missing(this.files, at, at));
-    if (entry.type !== 'file') throw failed(`'${at}' must resolve to a file`);
+    if (entry === undefined) throw cmdError(missing(this.files, at, at));
+    if (entry.type !== 'file') throw cmdError(`'${at}' must resolve to a file`);
     const folder = at.slice(0, at.lastIndexOf('/')) || '/';
     if (!this.isFree && !isIn(folder, this.root)) {
-      throw failed(`security; file '${at}' is not in or below '${this.root}'`);
+      throw cmdError(`security; file '${at}' is not in or below '${this.root}'`);
     }
     return entry.text;
   }
@@ -96,15 +96,15 @@ const isRepository = (path: string): boolean =>
 
 /** There is no git here, as on most machines of a cluster. */
 const notCloned = () =>
-  failed(`no 'git' program on path: exec: "git": executable file not found in $PATH`);
+  cmdError(`no 'git' program on path: exec: "git": executable file not found in $PATH`);
 
 function directory(files: Files, shown: string, at: string): string {
   const entry = files.stat(at);
   if (entry === undefined) {
-    throw failed(`must build at directory: not a valid directory: ${missing(files, shown, at)}`);
+    throw cmdError(`must build at directory: not a valid directory: ${missing(files, shown, at)}`);
   }
   if (entry.type !== 'directory') {
-    throw failed(`must build at directory: '${shown}': file is not directory`);
+    throw cmdError(`must build at directory: '${shown}': file is not directory`);
   }
   return at;
 }

@@ -5,7 +5,7 @@
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { type Schema, childOf } from '../../../api/schema.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 
 type List = readonly Json[];
@@ -21,7 +21,7 @@ export function mergeInto(
   if (patch === null) return undefined;
   const isNew = value === undefined || value === null;
   if (!isNew && shapeOf(value) !== shapeOf(patch)) {
-    throw failed(
+    throw cmdError(
       `wrong node kind: expected ${shapeOf(value)} but got ${shapeOf(patch)}: ` +
         `node contents:\n${yamlText(patch)}`,
     );
@@ -55,7 +55,7 @@ function mergeMap(
 
 function check(directive: Json | undefined): void {
   if (directive === undefined || directive === 'replace' || directive === 'merge') return;
-  throw failed(`unknown patch strategy '${String(directive)}'`);
+  throw cmdError(`unknown patch strategy '${String(directive)}'`);
 }
 
 function mergeList(

@@ -4,7 +4,7 @@
  * Follows kustomize api/filters/nameref/nameref.go.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { changeField } from './field-spec.ts';
 import type { NameReference } from './field-tables.ts';
@@ -16,10 +16,10 @@ import {
   isSameNamespace,
   isSelected,
 } from './resource.ts';
-import type { Resources } from './resources.ts';
+import type { ResMap } from './resources.ts';
 
 /** Corrects all references. */
-export function fixReferences({ list }: Resources, tables: readonly NameReference[]): void {
+export function fixReferences({ list }: ResMap, tables: readonly NameReference[]): void {
   for (const referrer of list) {
     const candidates = visibleFrom(referrer, list);
     for (const { fieldSpecs, ...target } of tables) {
@@ -68,7 +68,7 @@ function correct(value: Json, search: Search): Json {
 /** A reference that has a namespace beside the name. */
 function correctPair(value: JsonObject, search: Search): Json {
   const { name, namespace } = value;
-  if (typeof name !== 'string') throw failed("path config error; no 'name' field in node");
+  if (typeof name !== 'string') throw cmdError("path config error; no 'name' field in node");
   let { candidates } = search;
   if (typeof namespace === 'string') {
     const was = candidates.filter(({ originalId }) => effectiveNamespace(originalId) === namespace);
@@ -113,7 +113,7 @@ function meant(
     (one) => one.name === first?.name && (!withNamespace || one.namespace === first.namespace),
   );
   if (isOne) return first;
-  throw failed(
+  throw cmdError(
     `updating name reference in '${path}' field of '${idText(referrerId)}': ` +
       `found multiple possible referrals: ${found.map(({ id }) => idText(id)).join(', ')}\n\n` +
       `**** Too many possible referral targets to referrer:\n${yamlText(referrer.object)}\n` +

@@ -4,7 +4,7 @@
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import type { Definition, Schema } from '../../../api/schema.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import type { Loader } from './loader.ts';
 import type { Gvk } from './resource.ts';
@@ -22,7 +22,7 @@ export function schemasOf(
   const { path, version } = openapi ?? {};
   if (path !== undefined && path !== '') return read(loader.load(path));
   if (version !== undefined && version !== '' && version !== builtInVersion) {
-    throw failed('the specified OpenAPI version is not built in');
+    throw cmdError('the specified OpenAPI version is not built in');
   }
   return undefined;
 }

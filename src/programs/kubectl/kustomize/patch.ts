@@ -5,7 +5,7 @@
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { PatchError, jsonPatch } from '../../../api/patch/index.ts';
 import { hasDefinition, schemaOf } from '../../../api/schema.ts';
-import { bareMessage, failed } from '../errors.ts';
+import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { readObjects, readScalars } from './documents.ts';
@@ -13,11 +13,11 @@ import type { Kustomization, Patch, Selector } from './kustomization.ts';
 import type { Loader } from './loader.ts';
 import { mergeInto } from './merge.ts';
 import { Resource, idText } from './resource.ts';
-import type { Resources } from './resources.ts';
+import type { ResMap } from './resources.ts';
 
 /** `patchesStrategicMerge`: texts, or files. */
 export function mergePatches(
-  resources: Resources,
+  resources: ResMap,
   { patchesStrategicMerge = [] }: Kustomization,
   loader: Loader,
 ): void {
@@ -31,14 +31,14 @@ export function mergePatches(
   });
   for (const object of patches) {
     const patch = new Resource(object);
-    apply(resources.one(patch.id), patch, resources);
+    apply(resources.getById(patch.id), patch, resources);
     resources.dropEmpty();
   }
 }
 
 /** `patchesJson6902`. */
 export function jsonPatches(
-  resources: Resources,
+  resources: ResMap,
   { patchesJson6902 = [] }: Kustomization,
   loader: Loader,
 ): void {
@@ -50,7 +50,7 @@ export function jsonPatches(
 }
 
 /** One entry of `patches`, of either kind. */
-export function onePatch(resources: Resources, entry: Patch, loader: Loader): void {
+export function onePatch(resources: ResMap, entry: Patch, loader: Loader): void {
   const { text, source } = read(entry, loader);
   const { objects, operations } = understood(text, source);
   if (objects === undefined) return operateAll(resources, operations ?? null, { entry, source });
@@ -67,7 +67,7 @@ export function onePatch(resources: Resources, entry: Patch, loader: Loader): vo
   }
   const [patch] = patches;
   if (patches.length > 1) {
-    throw failed(
+    throw cmdError(
       'Multiple Strategic-Merge Patches in one `patches` entry is not allowed to set ' +
         `\`patches.target\` field: ${source}`,
     );
@@ -76,12 +76,12 @@ export function onePatch(resources: Resources, entry: Patch, loader: Loader): vo
   for (const resource of resources.select(target)) apply(resource, patch, resources);
 }
 
-function match(resources: Resources, patch: Resource): Resource {
+function match(resources: ResMap, patch: Resource): Resource {
   try {
-    return resources.one(patch.id);
+    return resources.getById(patch.id);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    throw failed(
+    throw cmdError(
       `no resource matches strategic merge patch ${JSON.stringify(idText(patch.id))}: ` +
         bareMessage(error),
     );
@@ -117,7 +117,7 @@ function read(entry: Patch, loader: Loader): Read {
   }
 
   function misconfigured(config: Patch, why: string): CommandError {
-    return failed(
+    return cmdError(
       'trouble configuring builtin PatchTransformer with config: `\n' +
         `${yamlText(config as Json)}\`: ${why}`,
     );
@@ -140,7 +140,7 @@ function understood(
   if (objects !== undefined) return { objects };
   const operations = /^\s*\[|^\s*-/.test(text) ? readOrNothing(text) : undefined;
   if (isList(operations)) return { operations };
-  throw failed(
+  throw cmdError(
     'trouble configuring builtin PatchTransformer with config: `\n' +
       `${yamlText(configOf(source))}\`: unable to parse SM or JSON patch from ${source}`,
   );
@@ -161,14 +161,14 @@ function configOf(source: string): JsonObject {
 }
 
 function operateAll(
-  resources: Resources,
+  resources: ResMap,
   operations: Json,
   { entry, source }: { entry: Patch; source: string },
 ): void {
   const { target } = entry as { target?: Selector };
-  if (target === undefined) throw failed(`must specify a target for JSON patch ${source}`);
+  if (target === undefined) throw cmdError(`must specify a target for JSON patch ${source}`);
   for (const resource of resources.select(target)) {
-    resource.remember();
+    resource.storePreviousId();
     operate(resource, operations);
   }
 }
@@ -184,15 +184,15 @@ function operate(resource: Resource, operations: Json): void {
     resource.object = jsonPatch(resource.object, lenient) as JsonObject;
   } catch (error) {
     if (!(error instanceof PatchError)) throw error;
-    throw failed(error.message);
+    throw cmdError(error.message);
   }
 }
 
 /** Merges a patch into an object, whose name, kind and namespace stay unless they may change. */
-function apply(resource: Resource, patch: Resource, { schemas }: Resources): void {
+function apply(resource: Resource, patch: Resource, { schemas }: ResMap): void {
   const { name, namespace, kind, object } = resource;
   const { group, version } = resource.gvk;
-  if (patch.allowsNameChange || patch.allowsKindChange) resource.remember();
+  if (patch.allowsNameChange || patch.allowsKindChange) resource.storePreviousId();
   const definition = `${group === '' ? 'core' : group.split('.')[0]}.${version}.${kind}`;
   const builtIn = schemas === undefined && hasDefinition(definition);
   const schema = builtIn ? schemaOf(definition) : schemas?.(resource.gvk);

@@ -4,7 +4,7 @@
  * that are programs. Follows kustomize api/internal/plugins/loader, api/internal/builtins.
  */
 import type { Json } from '../../../lib/json.ts';
-import { bareMessage, failed } from '../errors.ts';
+import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import type { FieldSpec } from './field-spec.ts';
@@ -15,7 +15,7 @@ import type { Loader } from './loader.ts';
 import { mergePatches, onePatch } from './patch.ts';
 import { replaceFields } from './replace.ts';
 import { type Resource, gvkText, idText } from './resource.ts';
-import { Resources } from './resources.ts';
+import { ResMap } from './resources.ts';
 import { sortResources } from './sort.ts';
 import {
   addHashes,
@@ -50,7 +50,7 @@ interface Config extends Generator, Omit<Patch, 'options'> {
 
 /** What a plugin works on. */
 export interface Work {
-  readonly resources: Resources;
+  readonly resources: ResMap;
   readonly loader: Loader;
   readonly tables: Tables;
 }
@@ -79,7 +79,7 @@ function namespaced(
   if (namespace === '') return;
   const wanted =
     unsetOnly === true
-      ? new Resources(resources.list.filter((one) => one.namespace === ''))
+      ? new ResMap(resources.list.filter((one) => one.namespace === ''))
       : resources;
   setNamespace(wanted, namespace, fieldSpecs ?? tables.namespace);
 }
@@ -140,17 +140,17 @@ const generated = { ConfigMapGenerator: 'ConfigMap', SecretGenerator: 'Secret' }
 const isGenerator = (kind: string): kind is keyof typeof generated => kind in generated;
 
 /** Runs the plugins of `transformers`. */
-export function runPlugins(configs: Resources, work: Work): void {
+export function runPlugins(configs: ResMap, work: Work): void {
   for (const config of configs.list) {
     const transform = known(config);
-    if (transform === undefined) throw failed(`plugin ${idText(config.id)} not a transformer`);
+    if (transform === undefined) throw cmdError(`plugin ${idText(config.id)} not a transformer`);
     configured(config, () => transform(work, config.object as unknown as Config));
   }
 }
 
 /** What the plugins of `generators` make, one after the other. */
 export function* generatedBy(
-  configs: Resources,
+  configs: ResMap,
   loader: Loader,
   tables: Tables,
 ): IterableIterator<Resource> {
@@ -165,21 +165,22 @@ export function* generatedBy(
       };
       yield generate(generated[config.kind], args, undefined, loader);
     } else if (transform !== undefined) {
-      const work = { resources: new Resources(), loader, tables };
+      const work = { resources: new ResMap(), loader, tables };
       configured(config, () => transform(work, config.object as unknown as Config));
-      throw failed(`plugin ${idText(config.id)} not a generator`);
+      throw cmdError(`plugin ${idText(config.id)} not a generator`);
     }
   }
 }
 
 /** Runs the plugins of `validators`, which may complain but must not change anything. */
-export function validate(configs: Resources, work: Work): void {
+export function validate(configs: ResMap, work: Work): void {
   const { resources } = work;
   const before = resources.list.map((one) => ({ id: one.id, object: one.object }));
   runPlugins(configs, work);
   for (const { id, object } of before) {
     const after = resources.list.find((one) => idText(one.id) === idText(id));
-    const complain = (why: string) => failed(`validator shouldn't modify the resource map: ${why}`);
+    const complain = (why: string) =>
+      cmdError(`validator shouldn't modify the resource map: ${why}`);
     if (after === undefined) throw complain(`id in self missing from other; id: ${idText(id)}`);
     const [old, now] = [object, after.object].map((one) => compactJson(one));
     if (old !== now) throw complain(`nodes unequal: \n -- ${old},\n -- ${now}\n`);
@@ -190,11 +191,11 @@ export function validate(configs: Resources, work: Work): void {
 function known(config: Resource): Transform | undefined {
   const { group, version } = config.gvk;
   if (group !== '' || version !== 'builtin') {
-    throw failed(`external plugins disabled; unable to load external plugin '${config.kind}'`);
+    throw cmdError(`external plugins disabled; unable to load external plugin '${config.kind}'`);
   }
   const transform = transforms[config.kind];
   if (transform === undefined && !isGenerator(config.kind)) {
-    throw failed(`unable to load builtin ${gvkText(config.gvk)}`);
+    throw cmdError(`unable to load builtin ${gvkText(config.gvk)}`);
   }
   return transform;
 }
@@ -207,7 +208,7 @@ function configured(config: Resource, work: () => void): void {
     if (!(error instanceof Misconfigured)) throw error;
     const why = bareMessage(error);
     const text = why.endsWith('\n') ? yamlText(config.object as Json) : '';
-    throw failed(`plugin ${idText(config.id)} fails configuration: ${why}${text}`);
+    throw cmdError(`plugin ${idText(config.id)} fails configuration: ${why}${text}`);
   }
 }
 

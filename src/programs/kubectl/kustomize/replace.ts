@@ -5,28 +5,28 @@
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { matches, parseSelector } from '../../../api/selectors.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { bareMessage, failed } from '../errors.ts';
+import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { newerScalarOf, readScalars } from './documents.ts';
 import type { FieldOptions, Kustomization, Replacement, Selector } from './kustomization.ts';
 import type { Loader } from './loader.ts';
-import { type Id, type Resource, effectiveNamespace, idText, isSelected } from './resource.ts';
-import type { Resources } from './resources.ts';
+import { type ResId, type Resource, effectiveNamespace, idText, isSelected } from './resource.ts';
+import type { ResMap } from './resources.ts';
 
 /** Does them all. */
 export function replaceFields(
-  { list }: Resources,
+  { list }: ResMap,
   { replacements = [] }: Kustomization,
   loader: Loader,
 ): void {
   for (const one of replacements.flatMap((entry) => loaded(entry, loader))) {
     const { source, targets } = one;
     if (source === undefined || targets === undefined) {
-      throw failed('replacements must specify a source and at least one target');
+      throw cmdError('replacements must specify a source and at least one target');
     }
     const value = sourceValue(list, source);
     for (const target of targets) {
-      if (target.select === undefined) throw failed('target must specify resources to select');
+      if (target.select === undefined) throw cmdError('target must specify resources to select');
       for (const resource of list) {
         if (!isTarget(resource, target.select, target.reject ?? [])) continue;
         for (const path of target.fieldPaths ?? ['metadata.name']) {
@@ -41,13 +41,13 @@ function loaded(entry: Replacement, loader: Loader): readonly Replacement[] {
   const { path = '', source, targets = [] } = entry;
   if (path === '') return [entry];
   if (source !== undefined || targets.length > 0) {
-    throw failed('cannot specify both path and inline replacement');
+    throw cmdError('cannot specify both path and inline replacement');
   }
   const value = readScalars(loader.load(path));
   return (isList(value) ? value : [value]) as unknown as readonly Replacement[];
 }
 
-const isWanted = (id: Id, { name, namespace, ...gvk }: Selector): boolean =>
+const isWanted = (id: ResId, { name, namespace, ...gvk }: Selector): boolean =>
   (!name || name === id.name) &&
   isSelected(id, gvk) &&
   (!namespace || effectiveNamespace({ ...id, namespace }) === effectiveNamespace(id));
@@ -75,19 +75,19 @@ function sourceValue(list: readonly Resource[], source: NonNullable<Replacement[
   const { group = '', version = '', kind = '', name = '', namespace = '', options = {} } = source;
   const shown = idText({ group, version, kind, name, namespace });
   const [resource] = found;
-  if (resource === undefined) throw failed(`nothing selected by ${shown}`);
-  if (found.length > 1) throw failed(`multiple matches for selector ${shown}`);
+  if (resource === undefined) throw cmdError(`nothing selected by ${shown}`);
+  if (found.length > 1) throw cmdError(`multiple matches for selector ${shown}`);
   const path = source.fieldPath || 'metadata.name';
   const value = lookUp(resource.object, splitFieldPath(path));
   if (value === undefined || value === null) {
-    throw failed(`fieldPath \`${path}\` is missing for replacement source ${shown}`);
+    throw cmdError(`fieldPath \`${path}\` is missing for replacement source ${shown}`);
   }
   if (!options.delimiter) return value;
   if (typeof value === 'object')
-    throw failed('delimiter option can only be used with scalar nodes');
+    throw cmdError('delimiter option can only be used with scalar nodes');
   const part = String(value).split(options.delimiter)[options.index ?? 0];
   if (part !== undefined) return part;
-  throw failed(`options.index ${options.index ?? 0} is out of bounds for value ${String(value)}`);
+  throw cmdError(`options.index ${options.index ?? 0} is out of bounds for value ${String(value)}`);
 }
 
 function lookUp(value: Json | undefined, path: readonly string[]): Json | undefined {
@@ -123,9 +123,9 @@ function setField(resource: Resource, path: string, value: Json, options: FieldO
     after = along(resource.object, splitFieldPath(path), walk);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    throw failed(`${problem}: ${bareMessage(error)}`);
+    throw cmdError(`${problem}: ${bareMessage(error)}`);
   }
-  if (walk.count === 0) throw failed(problem);
+  if (walk.count === 0) throw cmdError(problem);
   resource.object = after as JsonObject;
 }
 
@@ -158,7 +158,7 @@ function atIndex(
   const list = isList(node) ? node : [];
   const at = Number(head);
   if (at > list.length || (at === list.length && !walk.isMade)) {
-    throw failed(`index ${at} specified but only ${list.length} elements found`);
+    throw cmdError(`index ${at} specified but only ${list.length} elements found`);
   }
   const copy = [...list];
   copy[at] = along(list[at], rest, walk);
@@ -189,7 +189,7 @@ function written(old: Json | undefined, { value, options }: Walk): Json {
   const isScalar = old === undefined || old === null || typeof old !== 'object';
   let next = value;
   if (options.delimiter) {
-    if (!isScalar) throw failed('delimiter option can only be used with scalar nodes');
+    if (!isScalar) throw cmdError('delimiter option can only be used with scalar nodes');
     const parts = String(old ?? '').split(options.delimiter);
     const index = options.index ?? 0;
     if (index < 0) parts.unshift(String(value));

@@ -1,6 +1,6 @@
 /**
- * An object on its way through a build: what it is now, and what it was called before (references
- * to it still use the old names). Follows kustomize api/resource/resource.go, kyaml/resid.
+ * An object in a kustomize build, with its previous names, which references may still use. Follows
+ * kustomize api/resource/resource.go and kyaml/resid.
  */
 import { kinds } from '../../../api/kinds/index.ts';
 import { apiVersionOf } from '../../../api/kind.ts';
@@ -13,8 +13,8 @@ export interface Gvk {
   readonly kind: string;
 }
 
-/** Who an object is, or was. */
-export interface Id extends Gvk {
+/** The current or a previous identity of an object. */
+export interface ResId extends Gvk {
   readonly name: string;
   /** As written; `''` is the default namespace, for namespaced kinds. */
   readonly namespace: string;
@@ -30,7 +30,7 @@ const clusterScoped = new Set(
 
 export class Resource {
   object: JsonObject;
-  /** The oldest first. */
+  /** The previous identities, oldest first. */
   previous: readonly {
     readonly name: string;
     readonly namespace: string;
@@ -38,14 +38,14 @@ export class Resource {
   }[] = [];
   prefixes: readonly string[] = [];
   suffixes: readonly string[] = [];
-  /** Of generated objects: what to do with one that is there already. */
+  /** For a generated object: how it combines with an existing one. */
   behavior: Behavior = 'create';
   needsHash = false;
   allowsNameChange = false;
   allowsKindChange = false;
   /** The vars that take their value from it. */
   vars: readonly string[] = [];
-  /** Where it comes from, with `buildMetadata: [originAnnotations]`. */
+  /** The object's origin, for `buildMetadata: [originAnnotations]`. */
   origin: string | undefined;
 
   constructor(object: JsonObject) {
@@ -85,27 +85,27 @@ export class Resource {
     return mapOf(this.metadata['annotations']) as Readonly<Record<string, string>>;
   }
 
-  get id(): Id {
+  get id(): ResId {
     const isClusterScoped = clusterScoped.has(`${textOf(this.object['apiVersion'])}/${this.kind}`);
     return { ...this.gvk, name: this.name, namespace: this.namespace, isClusterScoped };
   }
 
-  get previousIds(): readonly Id[] {
+  get previousIds(): readonly ResId[] {
     const { group, version } = this.gvk;
     return this.previous.map((one) => ({ group, version, ...one, isClusterScoped: false }));
   }
 
-  /** Who it was in the beginning. */
-  get originalId(): Id {
+  /** The identity before any transformation. */
+  get originalId(): ResId {
     return this.previousIds[0] ?? this.id;
   }
 
-  get allIds(): readonly Id[] {
+  get allIds(): readonly ResId[] {
     return [...this.previousIds, this.id];
   }
 
-  /** Notes who it is, before that changes. */
-  remember(): void {
+  /** Records the current identity, before it changes. */
+  storePreviousId(): void {
     const { id } = this;
     this.previous = [
       ...this.previous,
@@ -122,7 +122,7 @@ export class Resource {
     this.object = { ...this.object, metadata };
   }
 
-  /** Takes over what makes `old` who it is: names, labels, annotations, history. */
+  /** Takes over the name, namespace, labels, annotations and previous identities of `old`. */
   inherit(old: Resource): void {
     const { metadata } = old;
     const merge = (key: string, ours: JsonObject) => {
@@ -141,8 +141,8 @@ export class Resource {
     this.origin = origin ?? this.origin;
   }
 
-  /** As errors show it, with its history. */
-  get inWords(): string {
+  /** The object as JSON for error messages, with its previous identities. */
+  get errorJson(): string {
     const notes =
       this.previous.length === 0
         ? {}
@@ -156,7 +156,7 @@ export class Resource {
     const { apiVersion, kind, ...rest } = this.object;
     const { annotations: _, ...metadata } = this.metadata;
     return JSON.stringify(
-      sorted({
+      sortKeysDeep({
         apiVersion: apiVersion ?? null,
         kind: kind ?? null,
         ...rest,
@@ -166,15 +166,15 @@ export class Resource {
   }
 }
 
-/** The value with every map's keys in order. */
-export function sorted(value: Json): Json {
-  if (Array.isArray(value)) return (value as readonly Json[]).map(sorted);
+/** Returns the value with the keys of every map sorted. */
+export function sortKeysDeep(value: Json): Json {
+  if (Array.isArray(value)) return (value as readonly Json[]).map(sortKeysDeep);
   if (value === null || typeof value !== 'object') return value;
   const map = value as JsonObject;
   return Object.fromEntries(
     Object.keys(map)
       .sort()
-      .map((key) => [key, sorted(map[key] ?? null)]),
+      .map((key) => [key, sortKeysDeep(map[key] ?? null)]),
   );
 }
 
@@ -182,22 +182,22 @@ const textOf = (value: Json | undefined): string => (typeof value === 'string' ?
 const mapOf = (value: Json | undefined): JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
 
-/** The namespace that an id stands for. */
-export function effectiveNamespace({ namespace, isClusterScoped }: Id): string {
+/** Returns an id's namespace, with defaults applied. */
+export function effectiveNamespace({ namespace, isClusterScoped }: ResId): string {
   if (isClusterScoped) return noNamespace;
   return namespace === '' ? 'default' : namespace;
 }
 
-export const isSameNamespace = (a: Id, b: Id): boolean =>
+export const isSameNamespace = (a: ResId, b: ResId): boolean =>
   effectiveNamespace(a) === effectiveNamespace(b);
 
-export const isSameId = (a: Id, b: Id): boolean =>
+export const isSameId = (a: ResId, b: ResId): boolean =>
   isSameNamespace(a, b) && a.name === b.name && isSameGvk(a, b);
 
 export const isSameGvk = (a: Gvk, b: Gvk): boolean =>
   a.group === b.group && a.version === b.version && a.kind === b.kind;
 
-/** Whether a selector's fields, where it has any, are those of `gvk`. */
+/** Whether `gvk` matches all non-empty fields of a selector. */
 export const isSelected = (gvk: Gvk, selector: Partial<Gvk>): boolean =>
   (['group', 'version', 'kind'] as const).every(
     (key) => !selector[key] || selector[key] === gvk[key],
@@ -210,10 +210,10 @@ export const gvkText = ({ group, version, kind }: Gvk): string =>
   `${part(kind, 'noKind')}.${part(version, 'noVer')}.${part(group, 'noGrp')}`;
 
 /** `Deployment.v1.apps/web.default`. */
-export const idText = (id: Omit<Id, 'isClusterScoped'>): string =>
+export const idText = (id: Omit<ResId, 'isClusterScoped'>): string =>
   `${gvkText(id)}/${part(id.name, 'noName')}.${part(id.namespace, 'noNs')}`;
 
-/** As Go's `%#v` shows it. */
-export const goId = ({ group, version, kind, name, namespace, isClusterScoped }: Id): string =>
+/** Formats an id as Go's `%#v` does. */
+export const goId = ({ group, version, kind, name, namespace, isClusterScoped }: ResId): string =>
   `resid.ResId{Gvk:resid.Gvk{Group:"${group}", Version:"${version}", Kind:"${kind}", ` +
   `isClusterScoped:${isClusterScoped}}, Name:"${name}", Namespace:"${namespace}"}`;

@@ -1,14 +1,14 @@
 /** The objects of a build, in order. Follows kustomize api/resmap/reswrangler.go. */
 import { matches, parseSelector } from '../../../api/selectors.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import type { Schemas } from './openapi.ts';
 import type { Selector } from './kustomization.ts';
-import { type Id, Resource, effectiveNamespace, goId, idText, isSameId } from './resource.ts';
+import { type ResId, Resource, effectiveNamespace, goId, idText, isSameId } from './resource.ts';
 
-export class Resources {
+export class ResMap {
   list: Resource[];
-  /** Of custom resources, in place of the built-in ones. */
+  /** The schemas of custom resources, used instead of the built-in ones. */
   schemas: Schemas | undefined;
 
   constructor(list: readonly Resource[] = []) {
@@ -19,7 +19,7 @@ export class Resources {
   add(resource: Resource): void {
     const { id } = resource;
     if (this.list.some((one) => isSameId(one.id, id))) {
-      throw failed(`may not add resource with an already registered id: ${idText(id)}`);
+      throw cmdError(`may not add resource with an already registered id: ${idText(id)}`);
     }
     this.list.push(resource);
   }
@@ -28,24 +28,24 @@ export class Resources {
     for (const resource of list) this.add(resource);
   }
 
-  /** Takes in a generated object: a new one, or one that replaces or adds to another. */
+  /** Adds a generated object, or replaces or merges it with an existing one. */
   absorb(resource: Resource): void {
     const { id, behavior } = resource;
     const found = this.byAnyId((one) => isSameId(one, id));
     const [old] = found;
     if (found.length > 1) {
-      throw failed(
-        `found multiple objects [${found.map(({ inWords }) => inWords).join(' ')}] ` +
+      throw cmdError(
+        `found multiple objects [${found.map(({ errorJson: inWords }) => inWords).join(' ')}] ` +
           `that could accept merge of ${idText(id)}`,
       );
     }
     if (old === undefined) {
       if (behavior !== 'create')
-        throw failed(`id ${goId(id)} does not exist; cannot merge or replace`);
+        throw cmdError(`id ${goId(id)} does not exist; cannot merge or replace`);
       return this.add(resource);
     }
     if (behavior === 'create')
-      throw failed(`id ${goId(id)} exists; behavior must be merge or replace`);
+      throw cmdError(`id ${goId(id)} exists; behavior must be merge or replace`);
     resource.inherit(old);
     if (behavior === 'merge') {
       for (const key of ['data', 'binaryData']) {
@@ -56,22 +56,22 @@ export class Resources {
     this.list[this.list.indexOf(old)] = resource;
   }
 
-  byAnyId(isWanted: (id: Id) => boolean): readonly Resource[] {
+  byAnyId(isWanted: (id: ResId) => boolean): readonly Resource[] {
     return this.list.filter((resource) => resource.allIds.some(isWanted));
   }
 
-  /** The one object that has, or had, this id. */
-  one(id: Id): Resource {
+  /** Returns the only object that has or had this id. Throws if there is not exactly one. */
+  getById(id: ResId): Resource {
     const found = this.byAnyId((one) => isSameId(one, id));
     const [resource] = found;
     if (resource !== undefined && found.length === 1) return resource;
-    throw failed(
+    throw cmdError(
       `${found.length > 1 ? 'multiple' : 'no'} matches for Id ${idText(id)}; ` +
         `failed to find unique target for patch ${idText(id)}`,
     );
   }
 
-  /** The objects that a patch's `target` means: names are regular expressions. */
+  /** Returns the objects that a patch's `target` selects. Names are regular expressions. */
   select(selector: Selector): readonly Resource[] {
     const fits = (pattern: string | undefined, texts: readonly string[]): boolean => {
       if (pattern === undefined || pattern === '') return true;
@@ -94,7 +94,7 @@ export class Resources {
     });
   }
 
-  /** Forgets the objects that patches have deleted. */
+  /** Removes the objects that patches have deleted. */
   dropEmpty(): void {
     this.list = this.list.filter(({ object }) => Object.keys(object).length > 0);
   }

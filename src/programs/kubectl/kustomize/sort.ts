@@ -2,7 +2,7 @@
  * The order of the output: kinds that others need come first, unless `sortOptions` says `fifo`.
  * Follows kustomize api/internal/builtins/SortOrderTransformer.go.
  */
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import type { Kustomization } from './kustomization.ts';
 import { type Resource, gvkText, isSameGvk } from './resource.ts';
 
@@ -32,18 +32,18 @@ const first = [
 ];
 const last = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'];
 
-/** Sorts, or leaves the order as it is. */
+/** Sorts the resources according to `sortOptions`. */
 export function sortResources(
   list: readonly Resource[],
   options: Kustomization['sortOptions'] = { order: 'legacy' },
 ): readonly Resource[] {
   const { order = '', legacySortOptions } = options;
   if (order !== 'legacy' && order !== 'fifo') {
-    throw failed("the field 'sortOptions.order' must be one of [fifo, legacy]");
+    throw cmdError("the field 'sortOptions.order' must be one of [fifo, legacy]");
   }
   if (order === 'fifo') {
     if (legacySortOptions === undefined) return list;
-    throw failed(
+    throw cmdError(
       "the field 'sortOptions.legacySortOptions' is set but the selected sort order is " +
         "'fifo', not 'legacy'",
     );
@@ -52,13 +52,13 @@ export function sortResources(
     orderFirst: first,
     orderLast: last,
   };
-  const place = (kind: string): number => {
+  const rank = (kind: string): number => {
     const early = orderFirst.indexOf(kind);
     return early >= 0 ? early - orderFirst.length : orderLast.indexOf(kind) + 1;
   };
   const compare = (a: Resource, b: Resource): number => {
     if (!isSameGvk(a.gvk, b.gvk)) {
-      return place(a.kind) - place(b.kind) || byText(kindKey(a), kindKey(b));
+      return rank(a.kind) - rank(b.kind) || byText(kindKey(a), kindKey(b));
     }
     return byText(nameKey(a), nameKey(b));
   };

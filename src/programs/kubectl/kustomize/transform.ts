@@ -1,25 +1,25 @@
 /**
- * What a kustomization does to all of its objects: namespace, prefix and suffix, labels,
- * annotations, replicas, images, hashes. Follows kustomize api/internal/builtins, api/filters.
+ * The built-in transformers: namespace, prefix and suffix, labels, annotations, replicas, images
+ * and hashes. Follows kustomize api/internal/builtins and api/filters.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { nameHash } from '../name-hash.ts';
 import { type FieldSpec, changeField } from './field-spec.ts';
 import type { Tables } from './field-tables.ts';
 import { hashedText } from './generate.ts';
 import type { ImageChange, Kustomization, LabelRule } from './kustomization.ts';
 import { type Resource, gvkText, isSameId, isSelected } from './resource.ts';
-import type { Resources } from './resources.ts';
+import type { ResMap } from './resources.ts';
 
 /** Puts everything into a namespace. */
 export function setNamespace(
-  resources: Resources,
+  resources: ResMap,
   namespace: string,
   specs: readonly FieldSpec[],
 ): void {
   for (const resource of resources.list) {
-    resource.remember();
+    resource.storePreviousId();
     if (!resource.id.isClusterScoped) resource.setMetadata({ namespace });
     if (/^(?:Cluster)?RoleBinding$/.test(resource.kind)) moveSubjects(resource, namespace);
     for (const spec of specs) {
@@ -28,15 +28,15 @@ export function setNamespace(
     }
     const same = resources.list.filter(({ id }) => isSameId(id, resource.id));
     if (same.length !== 1) {
-      throw failed(
+      throw cmdError(
         'namespace transformation produces ID conflict: ' +
-          `[${same.map(({ inWords }) => inWords).join(' ')}]`,
+          `[${same.map(({ errorJson: inWords }) => inWords).join(' ')}]`,
       );
     }
   }
 }
 
-/** The account that every namespace has follows; others are followed by reference. */
+/** Moves the subjects named `default` to the namespace. Name references update the others. */
 function moveSubjects(resource: Resource, namespace: string): void {
   const { subjects } = resource.object;
   if (!isList(subjects)) return;
@@ -48,27 +48,27 @@ function moveSubjects(resource: Resource, namespace: string): void {
   resource.object = { ...resource.object, subjects: moved };
 }
 
-const unnamed = [
+const unrenamedKinds = [
   { kind: 'CustomResourceDefinition' },
   { kind: 'APIService', group: 'apiregistration.k8s.io' },
   { kind: 'Namespace' },
 ];
 
-/** Puts a text before or behind the names. */
+/** Adds a prefix or suffix to the names. */
 export function addToNames(
-  resources: Resources,
+  resources: ResMap,
   text: string,
   end: 'prefixes' | 'suffixes',
   specs: readonly FieldSpec[],
 ): void {
   for (const resource of resources.list) {
     const id = resource.originalId;
-    if (unnamed.some((one) => isSelected(id, one))) continue;
+    if (unrenamedKinds.some((one) => isSelected(id, one))) continue;
     for (const spec of specs) {
       if (!isSelected(id, spec)) continue;
       if (spec.path === 'metadata/name') {
         resource[end] = [...resource[end], text];
-        resource.remember();
+        resource.storePreviousId();
       }
       const joined = (old: Json | undefined): string =>
         end === 'prefixes' ? `${text}${String(old ?? '')}` : `${String(old ?? '')}${text}`;
@@ -84,9 +84,9 @@ const withPairs =
     return { ...(old as JsonObject | undefined), ...pairs };
   };
 
-/** Labels or annotations, wherever the specifications say. */
+/** Sets labels or annotations at the paths of the field specs. */
 export function setPairs(
-  resources: Resources,
+  resources: ResMap,
   pairs: Readonly<Record<string, string>>,
   specs: readonly FieldSpec[],
 ): void {
@@ -98,7 +98,7 @@ export function setPairs(
 
 /** `labels` and `commonLabels`. */
 export function setLabels(
-  resources: Resources,
+  resources: ResMap,
   { labels = [], commonLabels = {} }: Kustomization,
   tables: Tables,
 ): void {
@@ -114,7 +114,7 @@ function labelSpecs(rule: LabelRule, tables: Tables): readonly FieldSpec[] {
 }
 
 export function setAnnotations(
-  resources: Resources,
+  resources: ResMap,
   { commonAnnotations = {} }: Kustomization,
   tables: Tables,
 ): void {
@@ -123,7 +123,7 @@ export function setAnnotations(
 
 /** One entry of `replicas`. */
 export function setReplicas(
-  resources: Resources,
+  resources: ResMap,
   { name = '', count = 0 }: { name?: string; count?: number },
   specs: readonly FieldSpec[],
 ): void {
@@ -138,7 +138,7 @@ export function setReplicas(
   const known = specs.map(({ kind = '', version = '', group = '' }) =>
     gvkText({ kind, version, group }),
   );
-  throw failed(
+  throw cmdError(
     `resource with name ${name} does not match a config with the following GVK ` +
       `[${known.join(' ')}]`,
   );
@@ -148,9 +148,9 @@ const imagePaths: readonly FieldSpec[] = ['spec/', 'spec/template/spec/'].flatMa
   ['containers', 'initContainers'].map((list) => ({ path: `${place}${list}[]/image` })),
 );
 
-/** One entry of `images`: in every list of containers, and again where Pods have theirs. */
+/** Applies one entry of `images`: to every container list, then again at the Pod spec paths. */
 export function setImages(
-  resources: Resources,
+  resources: ResMap,
   change: ImageChange,
   specs: readonly FieldSpec[],
 ): void {
@@ -198,12 +198,12 @@ function imageOf(
   return (newName || base) + (tag === '' ? '' : `:${tag}`) + (hash === '' ? '' : `@${hash}`);
 }
 
-/** Ends the names of generated objects with the hash of what is in them. */
-export function addHashes({ list }: Resources): void {
+/** Appends the hash of their content to the names of generated objects. */
+export function addHashes({ list }: ResMap): void {
   for (const resource of list) {
     if (!resource.needsHash) continue;
     const name = `${resource.name}-${nameHash(hashedText(resource))}`;
-    resource.remember();
+    resource.storePreviousId();
     resource.setMetadata({ name });
   }
 }

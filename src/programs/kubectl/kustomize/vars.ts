@@ -1,30 +1,30 @@
 /** `vars`: `$(NAME)` in commands and the like. Follows kustomize api/filters/refvar, api/types/var.go. */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { type FieldSpec, changeField } from './field-spec.ts';
 import type { Var } from './kustomization.ts';
 import { splitFieldPath } from './replace.ts';
-import { type Id, type Resource, gvkText, isSameGvk, isSameId } from './resource.ts';
-import type { Resources } from './resources.ts';
+import { type ResId, type Resource, gvkText, isSameGvk, isSameId } from './resource.ts';
+import type { ResMap } from './resources.ts';
 
-/** Notes which object a var takes its value from: names change later. */
-export function claimVar(resources: Resources, one: Var): void {
+/** Binds a var to its source object now, because names change later. */
+export function bindVar(resources: ResMap, one: Var): void {
   const { name } = one;
   const id = idOf(one);
-  const isMeant = (other: Id): boolean =>
+  const matches = (other: ResId): boolean =>
     id.namespace === '' ? other.name === id.name && isSameGvk(other, id) : isSameId(other, id);
-  const found = resources.byAnyId(isMeant);
+  const found = resources.byAnyId(matches);
   if (found.length > 1) {
-    throw failed(
+    throw cmdError(
       `found ${found.length} resId matches for var ${goVar(one)} (unable to disambiguate)`,
     );
   }
   for (const resource of found) resource.vars = [...resource.vars, name];
 }
 
-/** Puts the values in. Returns the vars that were not used. */
+/** Substitutes the vars. Returns the names of the unused ones. */
 export function resolveVars(
-  { list }: Resources,
+  { list }: ResMap,
   vars: readonly Var[],
   specs: readonly FieldSpec[],
 ): readonly string[] {
@@ -51,7 +51,7 @@ export function resolveVars(
   return vars.map(({ name }) => name).filter((name) => !used.has(name));
 }
 
-/** The value itself, or those of its items or fields. */
+/** Expands a string, or the strings directly inside a list or map. */
 function expandIn(value: Json, expand: (text: string) => Json): Json {
   const one = (item: Json): Json => (typeof item === 'string' ? expand(item) : item);
   if (isList(value)) return value.map(one);
@@ -63,7 +63,7 @@ function valueOf(one: Var, list: readonly Resource[]): Json {
   const { name, fieldref } = one;
   const source = list.find(({ vars }) => vars.includes(name));
   if (source === undefined) {
-    throw failed(`var '${goVar(one)}' cannot be mapped to a field in the set of known resources`);
+    throw cmdError(`var '${goVar(one)}' cannot be mapped to a field in the set of known resources`);
   }
   const path = splitFieldPath(
     (fieldref?.fieldPath ?? 'metadata.name').replace(/\[(\d+)\]/g, '.$1'),
@@ -73,17 +73,17 @@ function valueOf(one: Var, list: readonly Resource[]): Json {
     source.object,
   );
   if (value !== undefined) return value;
-  throw failed(`field specified in var '${goVar(one)}' not found in corresponding resource`);
+  throw cmdError(`field specified in var '${goVar(one)}' not found in corresponding resource`);
 }
 
-function idOf({ objref }: Var): Id {
+function idOf({ objref }: Var): ResId {
   const [version = objref.version ?? '', group = objref.group ?? ''] =
     objref.apiVersion?.split('/').reverse() ?? [];
   const { kind = '', name = '', namespace = '' } = objref;
   return { group, version, kind, name, namespace, isClusterScoped: false };
 }
 
-/** As Go's `%v` shows it. */
+/** Formats a var as Go's `%v` does. */
 function goVar(one: Var): string {
   return `{${one.name} ${gvkText(idOf(one))} {${one.fieldref?.fieldPath ?? 'metadata.name'}}}`;
 }

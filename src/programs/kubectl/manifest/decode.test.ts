@@ -6,12 +6,12 @@ const read = (text: string) => {
   return { names: objects.map(({ metadata }) => (metadata as { name: string }).name), error };
 };
 
-it('documents stand between lines of three dashes, which may have a comment', () => {
+it('splits documents at lines of three dashes, which may have a comment', () => {
   const text = '---\n# nothing\n--- # one\r\nkind: A\r\nmetadata: {name: a}\n---\n---\n';
   expect(read(`${text}kind: B\nmetadata:\n  name: b\n...\n`)).toEqual({ names: ['a', 'b'] });
 });
 
-it('a separator with an object behind it is refused, with the document that it ends', () => {
+it('rejects a separator followed by content, and drops the document before it', () => {
   const head = 'kind: A\nmetadata: {name: a}\n---\nkind: B\nmetadata: {name: b}\n';
   const { names, error } = read(`${head}--- {kind: C}\n`);
   expect(names).toEqual(['a']);

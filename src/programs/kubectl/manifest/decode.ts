@@ -1,58 +1,58 @@
-/** The objects of a manifest as kubectl takes them, and its words for those that are none. */
+/** Decodes a manifest into objects, with kubectl's error messages. */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { readYaml, YamlError, type YamlOptions } from '../../../lib/yaml/index.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { compactJson } from '../../../lib/go/json.ts';
-import { documentsOf } from './documents.ts';
+import { splitDocuments } from './documents.ts';
 
-export interface Decoded {
-  /** The objects before the first problem; the items of lists stand for themselves. */
+export interface DecodeResult {
+  /** The objects before the first error. Lists are flattened into their items. */
   readonly objects: readonly JsonObject[];
   readonly error: CommandError | undefined;
 }
 
 /**
- * Reads every document of a text, up to the first problem.
- * @param validates whether the head is checked first, as before a write with `--validate`.
+ * Decodes the documents of a text, up to the first error.
+ * @param validates whether to check apiVersion and kind first, as `--validate` does.
  */
-export function decodeDocuments(text: string, source: string, validates = false): Decoded {
+export function decodeDocuments(text: string, source: string, validates = false): DecodeResult {
   const objects: JsonObject[] = [];
   try {
-    for (const document of documentsOf(text)) {
+    for (const document of splitDocuments(text)) {
       objects.push(...objectsIn(document, source, validates));
     }
     return { objects, error: undefined };
   } catch (problem) {
     if (problem instanceof CommandError) return { objects, error: problem };
     if (!(problem instanceof YamlError)) throw problem;
-    return { objects, error: failed(`error parsing ${source}: ${problem.message}`) };
+    return { objects, error: cmdError(`error parsing ${source}: ${problem.message}`) };
   }
 }
 
 function objectsIn(text: string, source: string, validates: boolean): readonly JsonObject[] {
   const { value, problem } = decodeYaml(text, { keepsDigits: true });
   if (problem !== undefined) {
-    throw failed(`error parsing ${source}: error converting YAML to JSON: ${problem}`);
+    throw cmdError(`error parsing ${source}: error converting YAML to JSON: ${problem}`);
   }
   if (value === null || value === undefined) return [];
-  const head = validates ? headProblem(value) : undefined;
+  const head = validates ? typeMetaProblem(value) : undefined;
   if (head !== undefined) {
-    throw failed(
+    throw cmdError(
       `error validating ${JSON.stringify(source)}: error validating ` +
         `data: ${head}; if you choose to ignore these errors, turn validation off with --validate=false`,
     );
   }
   const shape = shapeProblem(value) ?? metadataProblem(value as JsonObject);
-  if (shape !== undefined) throw failed(`unable to decode ${JSON.stringify(source)}: ${shape}`);
-  return flattened(value as JsonObject);
+  if (shape !== undefined) throw cmdError(`unable to decode ${JSON.stringify(source)}: ${shape}`);
+  return flattenList(value as JsonObject);
 }
 
-/** A `List`'s items, at any depth; else the object itself. */
-export function flattened(object: JsonObject): readonly JsonObject[] {
+/** Returns the items of a `List`, recursively, or else the object itself. */
+export function flattenList(object: JsonObject): readonly JsonObject[] {
   const items = object['items'];
   if (!isList(items) || !String(object['kind']).endsWith('List')) return [object];
-  return (items.filter((item) => item !== null) as JsonObject[]).flatMap(flattened);
+  return (items.filter((item) => item !== null) as JsonObject[]).flatMap(flattenList);
 }
 
 function shapeProblem(value: Json): string | undefined {
@@ -67,8 +67,10 @@ function shapeProblem(value: Json): string | undefined {
   return unmarshal(goTypeOf(value));
 }
 
-/** What kubectl checks of an object before it asks the server (pkg/validation/schema.go). */
-export function headProblem(value: Json): string | undefined {
+/**
+ * Checks apiVersion and kind on the client (pkg/validation/schema.go). Returns the error, if any.
+ */
+export function typeMetaProblem(value: Json): string | undefined {
   if (value === null || typeof value !== 'object' || isList(value)) return undefined;
   const problems = ['apiVersion', 'kind'].flatMap((key) => {
     const text = value[key];
@@ -80,7 +82,7 @@ export function headProblem(value: Json): string | undefined {
 
 const textFields = ['name', 'generateName', 'namespace', 'uid', 'resourceVersion'];
 
-/** Names that are no texts (`name: n` is a boolean) are refused by the client itself. */
+/** Returns an error for metadata of the wrong type, such as `name: n`, which is a boolean. */
 function metadataProblem({ metadata }: JsonObject): string | undefined {
   const refuse = (value: Json, field: string, type: string) =>
     `json: cannot unmarshal ${goTypeOf(value)} into Go struct field ${field} of type ${type}`;
@@ -110,7 +112,7 @@ function goTypeOf(value: Json): string {
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** One value out of YAML (or JSON), or what go-yaml says is wrong. */
+/** Parses one YAML or JSON value, or returns go-yaml's error message. */
 export function decodeYaml(
   text: string,
   reading?: YamlOptions,

@@ -1,11 +1,13 @@
-/** Where one document of a stream ends. Follows apimachinery pkg/util/yaml/decoder.go (YAMLReader). */
+/**
+ * Splits a YAML stream into documents. Follows apimachinery pkg/util/yaml/decoder.go (YAMLReader).
+ */
 import { YamlError } from '../../../lib/yaml/index.ts';
 
 /**
  * The documents of a text, one by one. Throws a `YamlError` at a separator that is none: then those
  * before it have been read, but for the one that it would have ended.
  */
-export function* documentsOf(text: string): Generator<string, void> {
+export function* splitDocuments(text: string): Generator<string, void> {
   let document = '';
   const lines = text.split('\n');
   if (lines.at(-1) === '') lines.pop();

@@ -8,7 +8,7 @@ import { type Process, normalizePath, take } from '../../../host/index.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { FetchUrl } from '../context.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { decodeDocuments } from './decode.ts';
 import { patternToRegExp } from '../../../shell/pattern.ts';
@@ -16,7 +16,7 @@ import { patternToRegExp } from '../../../shell/pattern.ts';
 /** One object of a manifest. */
 export interface Document {
   readonly object: JsonObject;
-  /** What errors call the place it came from: the file's name as typed, or `STDIN`. */
+  /** The source in error messages: the file name as typed, or `STDIN`. */
   readonly source: string;
 }
 
@@ -32,11 +32,11 @@ const extensions = ['.json', '.yaml', '.yml'];
 interface ReadOptions {
   readonly isRecursive: boolean;
   readonly fetchUrl: FetchUrl;
-  /** Whether objects' heads are checked, as before a write with `--validate`. */
+  /** Whether to check apiVersion and kind, as `--validate` does. */
   readonly validates: boolean;
 }
 
-/** Reads what `-f` and `-R` name. */
+/** Reads the manifests that `-f` and `-R` name. */
 export function* readManifests(
   process: Process,
   names: readonly string[],
@@ -48,7 +48,7 @@ export function* readManifests(
   let hasDirectory = false;
   for (const name of names) {
     if (name === '-') {
-      collect(marked(yield* readAll(process)), 'STDIN', into);
+      collect(decodeText(yield* readAll(process)), 'STDIN', into);
       continue;
     }
     const isDirectory = process.files.stat(normalizePath(name, process.cwd))?.type === 'directory';
@@ -62,7 +62,7 @@ export function* readManifests(
   return { documents, errors, isSingle };
 }
 
-/** Everything on standard input. */
+/** Reads all of standard input. */
 export function* readAll(process: Process): Coroutine<string> {
   let text = '';
   for (;;) {
@@ -72,7 +72,7 @@ export function* readAll(process: Process): Coroutine<string> {
   }
 }
 
-interface Found {
+interface ManifestFile {
   readonly text: string;
   readonly source: string;
 }
@@ -81,44 +81,44 @@ function filesOf(
   process: Process,
   name: string,
   { isRecursive, fetchUrl }: ReadOptions,
-): readonly Found[] {
+): readonly ManifestFile[] {
   if (/^https?:\/\//.test(name)) {
     const text = fetchUrl(name);
     if (text !== undefined) return [{ text, source: name }];
-    throw unread(process, name);
+    throw urlError(process, name);
   }
   const path = normalizePath(name, process.cwd);
   const entry = process.files.stat(path);
-  if (entry?.type === 'file') return [{ text: marked(entry.text), source: name }];
+  if (entry?.type === 'file') return [{ text: decodeText(entry.text), source: name }];
   if (entry?.type === 'directory') {
     const found = inDirectory(process, name, isRecursive);
     if (found.length > 0) return found;
-    throw failed(
+    throw cmdError(
       `error reading [${name}]: recognized file extensions are [${extensions.join(' ')}]`,
     );
   }
-  const matches = globbed(process, name);
+  const matches = expandGlob(process, name);
   if (matches.length > 0) return matches;
-  throw failed(`the path ${JSON.stringify(name)} does not exist`);
+  throw cmdError(`the path ${JSON.stringify(name)} does not exist`);
 }
 
 /**
- * A file in UTF-16 says so by its first two bytes; of UTF-8, a byte that is none becomes a question
- * mark. As golang.org/x/text has it (unicode.BOMOverride), for standard input, too.
+ * Decodes UTF-16 if there is a byte order mark, and otherwise replaces invalid UTF-8 with U+FFFD.
+ * Follows golang.org/x/text (unicode.BOMOverride).
  */
-function marked(text: string): string {
+function decodeText(text: string): string {
   if (text.startsWith('\udcff\udcfe')) return utf16(bytesOf(text), 0).slice(1);
   if (text.startsWith('\udcfe\udcff')) return utf16(bytesOf(text), 1).slice(1);
   return text.replaceAll(/(?<![\ud800-\udbff])[\udc80-\udcff]/g, '\ufffd');
 }
 
-/** Hosts that are known to be there, though not every page of theirs is. */
+/** Hosts that exist in the simulation, although not all of their pages do. */
 const hosts = /^(?:www\.)?(?:k8s\.io|kubernetes\.io|github\.com|raw\.githubusercontent\.com)$/;
 
-function unread(process: Process, url: string): CommandError {
+function urlError(process: Process, url: string): CommandError {
   const host = /^https?:\/\/([^/:?#]*)/.exec(url)?.[1] ?? '';
   if (hosts.test(host)) {
-    return failed(
+    return cmdError(
       `unable to read URL "${url}", server reported 404 Not Found, status code=404 ` +
         "(the web is simulated: it has most of the documentation's examples and a few add-ons)",
     );
@@ -130,19 +130,23 @@ function unread(process: Process, url: string): CommandError {
   );
 }
 
-function inDirectory(process: Process, name: string, isRecursive: boolean): readonly Found[] {
+function inDirectory(
+  process: Process,
+  name: string,
+  isRecursive: boolean,
+): readonly ManifestFile[] {
   const path = normalizePath(name, process.cwd);
-  return (process.files.list(path) ?? []).flatMap((child): readonly Found[] => {
+  return (process.files.list(path) ?? []).flatMap((child): readonly ManifestFile[] => {
     const source = `${name.replace(/\/$/, '')}/${child}`;
     const entry = process.files.stat(`${path}/${child}`);
     if (entry?.type === 'directory') return isRecursive ? inDirectory(process, source, true) : [];
     if (entry?.type !== 'file' || !extensions.some((end) => child.endsWith(end))) return [];
-    return [{ text: marked(entry.text), source }];
+    return [{ text: decodeText(entry.text), source }];
   });
 }
 
-/** kubectl itself understands `'*.json'` when the shell left it alone. */
-function globbed(process: Process, name: string): readonly Found[] {
+/** Expands a glob such as `'*.json'` that the shell did not expand, as kubectl does. */
+function expandGlob(process: Process, name: string): readonly ManifestFile[] {
   const slash = name.lastIndexOf('/');
   const pattern = name.slice(slash + 1);
   if (!/[*?[]/.test(pattern)) return [];
@@ -152,7 +156,7 @@ function globbed(process: Process, name: string): readonly Found[] {
     .filter((child) => regex.test(child))
     .flatMap((child) => {
       const text = process.files.read(normalizePath(directory + child, process.cwd));
-      return text === undefined ? [] : [{ text: marked(text), source: directory + child }];
+      return text === undefined ? [] : [{ text: decodeText(text), source: directory + child }];
     });
 }
 

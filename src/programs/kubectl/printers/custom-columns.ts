@@ -1,16 +1,16 @@
 /** `-o custom-columns=NAME:.metadata.name,…`. Follows kubectl pkg/cmd/get/customcolumn.go. */
 import { type JsonObject, isList } from '../../../lib/json.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { type PathFinder, pathFinder, relaxedPath } from './json-path.ts';
-import { PathError } from './json-path-parse.ts';
+import { type PathFinder, compileJsonPath, relaxedJsonPath } from './json-path.ts';
+import { JsonPathError } from './json-path-parse.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { goPlain } from '../../../lib/go/text.ts';
 
 interface CustomColumn {
   readonly header: string;
   readonly find: PathFinder;
-  /** What is wrong with the path. */
+  /** The parse error of the path, if any. */
   readonly problem?: string;
 }
 
@@ -33,24 +33,24 @@ export function customColumns(spec: string, noHeaders: boolean): (object: JsonOb
 function readColumn(part: string): CustomColumn {
   const colon = part.indexOf(':');
   if (colon < 0) {
-    throw failed(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`);
+    throw cmdError(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`);
   }
   const header = part.slice(0, colon);
   const path = relaxed(part.slice(colon + 1));
   try {
-    return { header, find: pathFinder(path, true) };
+    return { header, find: compileJsonPath(path, true) };
   } catch (error) {
-    if (!(error instanceof PathError)) throw error;
-    // It is read when the first object is printed: after the headers.
+    if (!(error instanceof JsonPathError)) throw error;
+    // kubectl parses the path only when it prints the first object, after the headers.
     return { header, problem: error.message, find: () => [] };
   }
 }
 
 function relaxed(path: string): string {
   try {
-    return relaxedPath(path);
+    return relaxedJsonPath(path);
   } catch (error) {
-    throw error instanceof PathError ? failed(error.message) : error;
+    throw error instanceof JsonPathError ? cmdError(error.message) : error;
   }
 }
 
@@ -59,7 +59,7 @@ function cell({ find }: CustomColumn, object: JsonObject): string {
   try {
     lists = find(object);
   } catch (error) {
-    throw error instanceof PathError ? failed(error.message) : error;
+    throw error instanceof JsonPathError ? cmdError(error.message) : error;
   }
   const texts = lists.flatMap((values) => values.map((value) => goPlain(value as never)));
   return texts.length === 0 || lists[0]?.length === 0

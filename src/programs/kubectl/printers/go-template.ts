@@ -1,6 +1,6 @@
 /** `-o go-template=…`: Go's text/template on decoded JSON. Follows cli-runtime printers/template.go. */
 import type { Json } from '../../../lib/json.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { compactJson } from '../../../lib/go/json.ts';
 import { TemplateRunner } from '../../../lib/go/template-runner.ts';
@@ -13,7 +13,7 @@ export function goTemplate(template: string, allowMissingKeys: boolean): (data: 
     parsed = parseTemplate(template);
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
-    throw failed(`error parsing template ${template}, template: output:1: ${error.message}`);
+    throw cmdError(`error parsing template ${template}, template: output:1: ${error.message}`);
   }
   return (data) => {
     try {

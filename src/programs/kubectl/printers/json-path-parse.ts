@@ -1,6 +1,6 @@
-/** kubectl's JSONPath templates as trees. Follows client-go util/jsonpath/parser.go. */
+/** The parser for kubectl's JSONPath templates. Follows client-go util/jsonpath/parser.go. */
 
-/** What a template consists of. */
+/** A node of a parsed template. */
 export type PathNode =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'list'; readonly nodes: readonly PathNode[] }
@@ -22,21 +22,21 @@ export interface Bounds {
   readonly from: number | undefined;
   readonly to: number | undefined;
   readonly step: number | undefined;
-  /** `to` was not written: one item is meant. */
+  /** Whether this is a single index rather than a slice. */
   readonly isSingle: boolean;
 }
 
-/** What is wrong with a template. */
-export class PathError extends Error {}
+/** An error in parsing or evaluating a JSONPath template. */
+export class JsonPathError extends Error {}
 
 /** Parses `text {action} text`. */
-export function parsePath(text: string): readonly PathNode[] {
+export function parseJsonPath(text: string): readonly PathNode[] {
   return new PathParser(text).template();
 }
 
-/** Parses what stands inside braces. */
+/** Parses the text between braces. */
 const parseAction = (text: string): PathNode => {
-  const [node] = parsePath(`{${text}}`);
+  const [node] = parseJsonPath(`{${text}}`);
   return node ?? { type: 'list', nodes: [] };
 };
 
@@ -82,7 +82,7 @@ class PathParser {
         return nodes;
       }
       const char = this.peek();
-      if (char === '' || char === '\n' || char === '\r') throw new PathError('unclosed action');
+      if (char === '' || char === '\n' || char === '\r') throw new JsonPathError('unclosed action');
       if (this.has('[?(')) nodes.push(this.filter());
       else if (this.has('..')) nodes.push(...this.recursive(nodes));
       else if (char === ' ' || char === '@' || char === '$') this.at += 1;
@@ -91,7 +91,7 @@ class PathParser {
       else if (char === '.') nodes.push(this.field());
       else if (/[+\-0-9]/.test(char)) nodes.push(this.number());
       else if (isLetterOrDigit(char)) nodes.push(this.identifier());
-      else throw new PathError(`unrecognized character in action: ${runeText(char)}`);
+      else throw new JsonPathError(`unrecognized character in action: ${runeText(char)}`);
     }
   }
 
@@ -114,7 +114,7 @@ class PathParser {
 
   private recursive(before: readonly PathNode[]): readonly PathNode[] {
     if (before.at(-1)?.type === 'recursive')
-      throw new PathError('invalid multiple recursive descent');
+      throw new JsonPathError('invalid multiple recursive descent');
     this.at += 2;
     const node: PathNode = { type: 'recursive' };
     return isLetterOrDigit(this.peek()) ? [node, fieldOf(this.word())] : [node];
@@ -124,7 +124,7 @@ class PathParser {
     const text = /^[+-]?[0-9.]*/.exec(this.input.slice(this.at))?.[0] ?? '';
     this.at += text.length;
     const value = Number(text);
-    if (text === '' || Number.isNaN(value)) throw new PathError(`cannot parse number ${text}`);
+    if (text === '' || Number.isNaN(value)) throw new JsonPathError(`cannot parse number ${text}`);
     return { type: 'value', value };
   }
 
@@ -134,7 +134,7 @@ class PathParser {
     this.at += 1;
     for (;;) {
       const char = this.peek();
-      if (char === '' || char === '\n') throw new PathError('unterminated quoted string');
+      if (char === '' || char === '\n') throw new JsonPathError('unterminated quoted string');
       this.at += 1;
       if (char === quote && this.input[this.at - 2] !== '\\') break;
     }
@@ -144,7 +144,7 @@ class PathParser {
   private array(): readonly PathNode[] {
     const end = this.input.indexOf(']', this.at);
     const line = this.input.indexOf('\n', this.at);
-    if (end < 0 || (line >= 0 && line < end)) throw new PathError('unterminated array');
+    if (end < 0 || (line >= 0 && line < end)) throw new JsonPathError('unterminated array');
     const text = this.input.slice(this.at + 1, end);
     this.at = end + 1;
     return arrayNodes(text === '*' ? ':' : text);
@@ -156,13 +156,13 @@ class PathParser {
     let quote = '';
     for (;;) {
       const char = this.peek();
-      if (char === '' || char === '\n') throw new PathError('unterminated filter');
+      if (char === '' || char === '\n') throw new JsonPathError('unterminated filter');
       this.at += 1;
       if (quote === '' && (char === '"' || char === "'")) quote = char;
       else if (char === quote && this.input[this.at - 2] !== '\\') quote = '';
       else if (char === ')' && quote === '') break;
     }
-    if (this.peek() !== ']') throw new PathError('unclosed array expect ]');
+    if (this.peek() !== ']') throw new JsonPathError('unclosed array expect ]');
     const text = this.input.slice(start, this.at - 1);
     this.at += 1;
     const parts = /^([^!<>=]+)([!<>=]+)(.+?)$/.exec(text);
@@ -198,7 +198,7 @@ function arrayNodes(text: string): readonly PathNode[] {
     return node.type === 'list' ? node.nodes : [node];
   }
   const slice = /^(-?[\d]*)(:-?[\d]*)?(:-?[\d]*)?$/.exec(text);
-  if (slice === null) throw new PathError(`invalid array index ${text}`);
+  if (slice === null) throw new JsonPathError(`invalid array index ${text}`);
   const [, from = '', to, step] = slice;
   const read = (part: string | undefined) =>
     part === undefined || part === '' || part === ':' ? undefined : Number(part.replace(':', ''));
@@ -233,7 +233,8 @@ function unquoted(text: string): string {
       const code = hex ?? unicode;
       if (code !== undefined) return String.fromCharCode(parseInt(code, 16));
       const known = simpleEscapes[char ?? ''];
-      if (known === undefined) throw new PathError(`unquote string ${text} error invalid syntax`);
+      if (known === undefined)
+        throw new JsonPathError(`unquote string ${text} error invalid syntax`);
       return known;
     },
   );

@@ -1,25 +1,25 @@
 /** Runs kubectl's JSONPath templates on data. Follows client-go util/jsonpath/jsonpath.go. */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { pushAll } from '../../../kernel/lists.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { prettyJson } from './json.ts';
 import { compactJson, keysOf } from '../../../lib/go/json.ts';
-import { type Bounds, type PathNode, PathError, parsePath } from './json-path-parse.ts';
+import { type Bounds, type PathNode, JsonPathError, parseJsonPath } from './json-path-parse.ts';
 import { goPlain, goSyntax } from '../../../lib/go/text.ts';
 
-/** Finds what a template's actions mean: one list of values for each piece of output. */
+/** Evaluates a template. Returns one list of values for each piece of output. */
 export type PathFinder = (data: Json) => readonly (readonly Json[])[];
 
-/** Parses once, finds often. Throws `PathError`. */
-export function pathFinder(template: string, allowMissingKeys: boolean): PathFinder {
-  const nodes = parsePath(template);
+/** Compiles a template. Throws a JsonPathError. */
+export function compileJsonPath(template: string, allowMissingKeys: boolean): PathFinder {
+  const nodes = parseJsonPath(template);
   return (data) => new PathWalker(allowMissingKeys).template(nodes, data);
 }
 
 /** `-o jsonpath=…`. */
 export const jsonPath = (template: string, allowMissingKeys: boolean): ((data: Json) => string) =>
-  guarded(template, allowMissingKeys, (results) =>
+  jsonPathPrinter(template, allowMissingKeys, (results) =>
     results.map((values) => values.map(printed).join(' ')).join(''),
   );
 
@@ -28,27 +28,27 @@ export const jsonPathAsJson = (
   template: string,
   allowMissingKeys: boolean,
 ): ((data: Json) => string) =>
-  guarded(template, allowMissingKeys, (results) =>
+  jsonPathPrinter(template, allowMissingKeys, (results) =>
     results.map((values) => `${prettyJson(values)}\n`).join(''),
   );
 
-function guarded(
+function jsonPathPrinter(
   template: string,
   allowMissingKeys: boolean,
   print: (results: readonly (readonly Json[])[]) => string,
 ): (data: Json) => string {
   let find: PathFinder;
   try {
-    find = pathFinder(template, allowMissingKeys);
+    find = compileJsonPath(template, allowMissingKeys);
   } catch (error) {
-    if (!(error instanceof PathError)) throw error;
-    throw failed(`error parsing jsonpath ${template}, ${error.message}`);
+    if (!(error instanceof JsonPathError)) throw error;
+    throw cmdError(`error parsing jsonpath ${template}, ${error.message}`);
   }
   return (data) => {
     try {
       return print(find(data));
     } catch (error) {
-      if (!(error instanceof PathError)) throw error;
+      if (!(error instanceof JsonPathError)) throw error;
       throw new CommandError(
         `error: error executing jsonpath ${JSON.stringify(template)}: ` +
           `Error executing template: ${error.message}. Printing more information for debugging the ` +
@@ -59,7 +59,7 @@ function guarded(
   };
 }
 
-/** Structures as JSON, the rest as Go prints it. */
+/** Formats objects and arrays as JSON, and other values as Go prints them. */
 const printed = (value: Json): string =>
   value !== null && typeof value === 'object'
     ? compactJson(value)
@@ -82,7 +82,7 @@ class PathWalker {
     for (let i = 0; i < nodes.length; i += 1) {
       const node = nodes[i] as PathNode;
       if (isIdentifier(node, 'end') && depth === 0)
-        throw new PathError('not in range, nothing to end');
+        throw new JsonPathError('not in range, nothing to end');
       const results = this.walk([data], node);
       if (!isIdentifier(node, 'range')) {
         found.push(results);
@@ -119,7 +119,7 @@ class PathWalker {
       case 'identifier':
         if (node.name === 'range') return input;
         if (node.name === 'end') return [];
-        throw new PathError(`unrecognized identifier ${node.name}`);
+        throw new JsonPathError(`unrecognized identifier ${node.name}`);
     }
   }
 
@@ -130,14 +130,15 @@ class PathWalker {
       const child = value[name];
       return child === undefined ? [] : [child];
     });
-    if (found.length === 0 && !this.allowMissingKeys) throw new PathError(`${name} is not found`);
+    if (found.length === 0 && !this.allowMissingKeys)
+      throw new JsonPathError(`${name} is not found`);
     return found;
   }
 
   private filtered(input: readonly Json[], node: PathNode & { type: 'filter' }): readonly Json[] {
     return input.flatMap((list) => {
       if (!isList(list)) {
-        throw new PathError(`${goPlain(list)} is not array or slice and cannot be filtered`);
+        throw new JsonPathError(`${goPlain(list)} is not array or slice and cannot be filtered`);
       }
       return list.filter((item) => this.passes(item, node));
     });
@@ -150,7 +151,7 @@ class PathWalker {
     const rights = this.walk([item], right);
     if (rights.length === 0) return false;
     if (lefts.length > 1 || rights.length > 1) {
-      throw new PathError('can only compare one element at a time');
+      throw new JsonPathError('can only compare one element at a time');
     }
     return compares(lefts[0] ?? null, rights[0] ?? null, operator);
   }
@@ -170,7 +171,7 @@ function endOf(nodes: readonly PathNode[], from: number): number {
   return nodes.length;
 }
 
-/** Go walks maps in no order; ours is that of the keys. */
+/** Returns a value's children. Go iterates over maps in random order; here keys are sorted. */
 function childrenOf(value: Json): readonly Json[] {
   if (typeof value === 'string') return [...value];
   if (value === null || typeof value !== 'object') return [];
@@ -186,7 +187,7 @@ function recurse(input: readonly Json[]): readonly Json[] {
 
 function sliced(value: Json, bounds: Bounds): readonly Json[] {
   if (value === null) return [];
-  if (!isList(value)) throw new PathError(`${goTypeName(value)} is not array or slice`);
+  if (!isList(value)) throw new JsonPathError(`${goTypeName(value)} is not array or slice`);
   const { length } = value;
   let from = bounds.from ?? 0;
   if (from < 0) from += length;
@@ -194,14 +195,15 @@ function sliced(value: Json, bounds: Bounds): readonly Json[] {
   if (to < 0 || (to === 0 && bounds.isSingle)) to += length;
   if (from === to) return [];
   if (from >= length || from < 0) {
-    throw new PathError(`array index out of bounds: index ${from}, length ${length}`);
+    throw new JsonPathError(`array index out of bounds: index ${from}, length ${length}`);
   }
   if (to > length || to < 0) {
-    throw new PathError(`array index out of bounds: index ${to - 1}, length ${length}`);
+    throw new JsonPathError(`array index out of bounds: index ${to - 1}, length ${length}`);
   }
-  if (from > to) throw new PathError(`starting index ${from} is greater than ending index ${to}`);
+  if (from > to)
+    throw new JsonPathError(`starting index ${from} is greater than ending index ${to}`);
   const { step = 1 } = bounds;
-  if (step <= 0) throw new PathError('step must be > 0');
+  if (step <= 0) throw new JsonPathError('step must be > 0');
   return value.slice(from, to).filter((_, i) => i % step === 0);
 }
 
@@ -214,7 +216,7 @@ function goTypeName(value: Json): string {
 
 function compares(left: Json, right: Json, operator: string): boolean {
   if (typeof left !== typeof right || left === null || typeof left === 'object') {
-    throw new PathError('incompatible types for comparison');
+    throw new JsonPathError('incompatible types for comparison');
   }
   const other = right as typeof left;
   switch (operator) {
@@ -231,16 +233,16 @@ function compares(left: Json, right: Json, operator: string): boolean {
     case '>=':
       return left >= other;
     default:
-      throw new PathError(`unrecognized filter operator ${operator}`);
+      throw new JsonPathError(`unrecognized filter operator ${operator}`);
   }
 }
 
-/** `metadata.name`, `.metadata.name` or `{.metadata.name}` as a template. */
-export function relaxedPath(path: string): string {
+/** Turns `metadata.name`, `.metadata.name` or `{.metadata.name}` into a template. */
+export function relaxedJsonPath(path: string): string {
   if (path === '') return path;
   const parts = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(path);
   if (parts === null) {
-    throw failed(
+    throw cmdError(
       "unexpected path string, expected a 'name1.name2' or '.name1.name2' or " +
         "'{name1.name2}' or '{.name1.name2}'",
     );

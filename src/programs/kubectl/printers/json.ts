@@ -1,12 +1,12 @@
-/** JSON as Go writes it: keys in order, `<`, `>` and `&` escaped, four spaces of indent. */
+/** JSON as Go writes it: sorted keys, `<`, `>` and `&` escaped, and an indent of four spaces. */
 import { compactJson, goJsonString, keysOf } from '../../../lib/go/json.ts';
 import { digitsAt } from '../../../lib/long-integers.ts';
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 
-/** Over many lines, keys in order. */
+/** Formats indented JSON with sorted keys. */
 export const prettyJson = (value: Json): string => indented(value, '', keysOf);
 
-/** Over many lines, fields as the object has them: how Go writes its own types. */
+/** Formats indented JSON in the object's own field order, as Go marshals a struct. */
 export const typedJson = (value: Json): string =>
   indented(value, '', (object) => Object.keys(object).filter((key) => object[key] !== undefined));
 

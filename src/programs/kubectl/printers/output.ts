@@ -7,7 +7,7 @@ import { normalizePath } from '../../../host/index.ts';
 import type { AnyFlags, Help } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName } from '../discovery.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import type { CommandError } from '../../../lib/command-error.ts';
 import { metadataOf } from '../targets.ts';
 import { customColumns } from './custom-columns.ts';
@@ -63,7 +63,7 @@ export function printerFor(
 
 /** What is said of a format that a command does not know. */
 export const wrongFormat = (format: string, { flags }: Help): CommandError =>
-  failed(
+  cmdError(
     `unable to match a printer suitable for the output format ${JSON.stringify(format)}, ` +
       `allowed formats are: ${allowedFormats(flags['output']).join(',')}`,
   );
@@ -120,11 +120,11 @@ function printerOf(
 function required(argument: string, format: string): string {
   if (argument !== '') return argument;
   if (format.startsWith('custom-columns')) {
-    throw failed('custom-columns format specified but no custom columns given');
+    throw cmdError('custom-columns format specified but no custom columns given');
   }
   if (format.startsWith('jsonpath'))
-    throw failed('template format specified but no template given');
-  throw failed('template format specified but no template given');
+    throw cmdError('template format specified but no template given');
+  throw cmdError('template format specified but no template given');
 }
 
 // oxlint-disable-next-line max-params -- what the message calls it
@@ -132,7 +132,7 @@ function fileText(context: Context, argument: string, format: string, what = '--
   const path = required(argument, format);
   const text = context.process.files.read(normalizePath(path, context.process.cwd));
   if (text === undefined) {
-    throw failed(`error reading ${what} ${path}, open ${path}: no such file or directory\n`);
+    throw cmdError(`error reading ${what} ${path}, open ${path}: no such file or directory\n`);
   }
   return text;
 }
@@ -144,7 +144,7 @@ function columnsOfFile(text: string): string {
     .split('\n')
     .map((line) => line.trim().split(/\s+/));
   if (headers.length !== paths.length) {
-    throw failed(
+    throw cmdError(
       `number of headers (${headers.length}) and field specifications (${paths.length}) don't match`,
     );
   }
@@ -230,7 +230,7 @@ export function dryRunOf(context: Context, value: string): DryRun {
       );
       return 'none';
     default:
-      throw failed(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
+      throw cmdError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
   }
 }
 

@@ -1,18 +1,18 @@
 /** `--sort-by`. Follows kubectl pkg/cmd/get/sorter.go. */
 import { parseQuantity, quantityProblem, compareQuantities } from '../../../api/quantity.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { failed } from '../errors.ts';
+import { cmdError } from '../errors.ts';
 import { goSort } from '../go-sort.ts';
-import { pathFinder, relaxedPath } from './json-path.ts';
-import { PathError } from './json-path-parse.ts';
+import { compileJsonPath, relaxedJsonPath } from './json-path.ts';
+import { JsonPathError } from './json-path-parse.ts';
 
 /** The objects in the order of the field that the path leads to. */
 export function sortObjects(objects: readonly JsonObject[], path: string): readonly JsonObject[] {
   const keyed = objects.map((object) => ({ object, key: keyOf(object, path) }));
   const isKnown = keyed.length === 0 || keyed.some(({ key }) => key !== undefined);
   if (!isKnown) {
-    throw failed(
-      `couldn't find any field with path ${JSON.stringify(relaxedPath(path))} in the list of objects`,
+    throw cmdError(
+      `couldn't find any field with path ${JSON.stringify(relaxedJsonPath(path))} in the list of objects`,
     );
   }
   return goSort(keyed, (a, b) => isLess(a.key, b.key)).map(({ object }) => object);
@@ -20,9 +20,9 @@ export function sortObjects(objects: readonly JsonObject[], path: string): reado
 
 function keyOf(object: JsonObject, path: string): Json | undefined {
   try {
-    return pathFinder(relaxedPath(path), true)(object)[0]?.[0] ?? undefined;
+    return compileJsonPath(relaxedJsonPath(path), true)(object)[0]?.[0] ?? undefined;
   } catch (error) {
-    throw error instanceof PathError ? failed(error.message) : error;
+    throw error instanceof JsonPathError ? cmdError(error.message) : error;
   }
 }
 

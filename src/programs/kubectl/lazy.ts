@@ -1,7 +1,6 @@
 /**
- * kubectl as it lies on every disk. What it does is large: whoever wants worlds without it can have
- * them, and installs it here before the first command. All worlds of a thread share it, as they share
- * all code.
+ * The kubectl stub that every disk has. The real program is large, so it is loaded separately and
+ * installed here before the first command. All worlds in a thread share it.
  */
 import type { Program } from '../../host/index.ts';
 

@@ -1,18 +1,18 @@
-/** What all subcommands of `kubectl set` do: fetch objects, change them, send the patches. */
+/** The logic shared by the `kubectl set` subcommands: fetch objects, change them, send patches. */
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import type { Help } from '../command.ts';
 import type { Context } from '../context.ts';
-import { kindName, pathOf } from '../discovery.ts';
-import { ServerError, bareMessage, failed, failedAlways, throwAll } from '../errors.ts';
+import { kindName, resourcePath } from '../discovery.ts';
+import { ServerError, bareMessage, cmdError, prefixedError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { fieldAt, podSpecPath, withField } from '../pod-spec.ts';
 import { Reporter, dryRunOf } from '../printers/output.ts';
 import { type Info, fetchInfos, findSources, mixedForms } from '../targets.ts';
 import { patchBetween, patchType } from '../three-way.ts';
 
-/** Flags that all of them have. */
+/** The flags that all `set` subcommands have. */
 export interface SetFlags {
   readonly filename: readonly string[];
   readonly recursive: boolean;
@@ -24,25 +24,25 @@ export interface SetFlags {
   readonly 'field-manager': string;
 }
 
-/** One `set` command's doing. */
-export interface Change {
+/** The definition of one `set` operation. */
+export interface SetOperation {
   readonly help: Help;
   readonly resources: readonly string[];
   readonly flags: SetFlags;
-  /** What is said of a changed object: `image updated`. */
+  /** The operation printed for a changed object: `image updated`. */
   readonly done: string;
-  /** What is said to have failed: `image update to pod template`. */
+  /** The subject of an error message: `image update to pod template`. */
   readonly what: string;
-  /** The object as wanted; throws what is wrong with it. */
+  /** Returns the changed object, or throws if the change does not apply. */
   readonly change: (object: JsonObject, info: Info) => JsonObject;
 }
 
 /** Fetches the objects, changes each, sends the patches. */
-export function* setOn(context: Context, change: Change): Coroutine {
+export function* runSet(context: Context, change: SetOperation): Coroutine {
   const { flags, resources, help } = change;
   const dryRun = dryRunOf(context, flags['dry-run']);
   if (flags.local && dryRun === 'server') {
-    throw failed('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
+    throw cmdError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
   }
   const found = yield* findSources(context, {
     args: resources,
@@ -59,7 +59,7 @@ export function* setOn(context: Context, change: Change): Coroutine {
   const problems: CommandError[] = [...errors];
   for (const info of infos) {
     try {
-      const object = flags.local ? typed(info.object) : info.object;
+      const object = flags.local ? withZeroValues(info.object) : info.object;
       const after = change.change(object, info);
       const patch = patchBetween(info.resource, object, after);
       if (Object.keys(patch).length === 0) continue;
@@ -67,9 +67,9 @@ export function* setOn(context: Context, change: Change): Coroutine {
         reporter.report(info.resource, after, change.done);
         continue;
       }
-      const answer = yield* context.request({
+      const response = yield* context.request({
         method: 'PATCH',
-        path: pathOf(info.resource, info.namespace, info.name),
+        path: resourcePath(info.resource, info.namespace, info.name),
         body: patch,
         contentType: patchType(info.resource),
         query: {
@@ -77,19 +77,19 @@ export function* setOn(context: Context, change: Change): Coroutine {
           fieldManager: flags['field-manager'],
         },
       });
-      reporter.report(info.resource, answer, change.done);
+      reporter.report(info.resource, response, change.done);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       if (error instanceof ServerError) {
-        problems.push(failed(`failed to patch ${change.what}: ${bareMessage(error)}`));
+        problems.push(cmdError(`failed to patch ${change.what}: ${bareMessage(error)}`));
       } else problems.push(error);
     }
   }
-  throwAll(problems);
+  throwIfErrors(problems);
 }
 
-/** A file's object as Go's types have it: with the zero values that they always write. */
-function typed(object: JsonObject): JsonObject {
+/** Adds the zero values that Go's typed structs always write to an object from a file. */
+function withZeroValues(object: JsonObject): JsonObject {
   const path = podSpecPath(object);
   let result = withField(object, ['metadata', 'creationTimestamp'], null);
   if (path !== undefined) {
@@ -118,33 +118,33 @@ function typed(object: JsonObject): JsonObject {
   return { ...result, status: object['status'] ?? {} };
 }
 
-/** What is said of an object that makes no Pods. */
-export const noPodTemplate = (object: JsonObject, { resource, name }: Info): CommandError =>
-  failedAlways(
+/** Creates the error for an object without a Pod template. */
+export const noPodTemplateError = (object: JsonObject, { resource, name }: Info): CommandError =>
+  prefixedError(
     `${resource.verbs.length === 0 ? kindName(resource) : resource.plural}/${name} the object is not a pod or does not have a pod template: ` +
       `*v1.${String(object['kind'])}`,
   );
 
-/** `deploy/web A`: a word that is neither a pair nor a resource of that form. */
-export function pairOrResource(resources: readonly string[]): void {
+/** Rejects `deploy/web A`, where `A` is neither a pair nor in resource/name form. */
+export function rejectMixedForms(resources: readonly string[]): void {
   const [first = '', ...rest] = resources;
-  if (first.includes('/') && rest.length > 0) throw failed(mixedForms);
+  if (first.includes('/') && rest.length > 0) throw cmdError(mixedForms);
 }
 
-/** Refuses to go on without resources or pairs. */
-export function needResources(
+/** Throws if neither resources nor files are given. */
+export function requireResources(
   resources: readonly string[],
   { filename, kustomize }: SetFlags,
 ): void {
   if (resources.length === 0 && filename.length === 0 && !kustomize) {
-    throw failed(
+    throw cmdError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );
   }
 }
 
-/** Whether a container's name is meant by a pattern: `*`, a name, or names with stars. */
-export const isNamed = (name: string, pattern: string): boolean =>
+/** Whether a container name matches a pattern with `*` wildcards. */
+export const matchesContainer = (name: string, pattern: string): boolean =>
   linearRegExp(`^${pattern.replace(/[.+^${}()|[\]\\]/g, '\\$&').replaceAll('*', '.*')}$`).test(
     name,
   );

@@ -1,6 +1,6 @@
 /**
- * Editing objects as text: shown in an editor, checked, written back; shown again with what was
- * wrong. Follows kubectl pkg/cmd/util/editor/editoptions.go and editor.go.
+ * Edits objects in an editor, validates them and writes them back. On errors the editor reopens.
+ * Follows kubectl pkg/cmd/util/editor/editoptions.go and editor.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { type Json, type JsonObject, isList } from '../../lib/json.ts';
@@ -8,11 +8,11 @@ import type { Process } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Help } from './command.ts';
 import type { Context } from './context.ts';
-import { pathOf } from './discovery.ts';
-import { ServerError, bareMessage, failed, isNotFound, silently } from './errors.ts';
+import { resourcePath } from './discovery.ts';
+import { ServerError, bareMessage, cmdError, isNotFound, silentExit } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { runExternal } from './external.ts';
-import { decodeDocuments, decodeYaml, headProblem } from './manifest/decode.ts';
+import { runChildProgram } from './external.ts';
+import { decodeDocuments, decodeYaml, typeMetaProblem } from './manifest/decode.ts';
 import { prettyJson } from './printers/json.ts';
 import { compactJson } from '../../lib/go/json.ts';
 import { Reporter } from './printers/output.ts';
@@ -21,7 +21,7 @@ import { type Info, infoOf, metadataOf, withMetadata } from './targets.ts';
 import { lastAppliedKey, patchBetween, patchType, withLastApplied } from './three-way.ts';
 import { goSyntax } from '../../lib/go/text.ts';
 
-/** What becomes of the edited objects: patched, created, or kept as what was last applied. */
+/** Whether edited objects are patched, created, or stored as the last applied configuration. */
 export type EditMode = 'normal' | 'create' | 'apply';
 
 export interface EditFlags {
@@ -33,8 +33,8 @@ export interface EditFlags {
   readonly subresource?: string;
 }
 
-/** One `kubectl edit`. */
-export interface Editing {
+/** The options of one `kubectl edit`. */
+export interface EditOptions {
   readonly context: Context;
   readonly mode: EditMode;
   readonly flags: EditFlags;
@@ -43,50 +43,50 @@ export interface Editing {
   readonly validation: string;
 }
 
-/** Why a file is shown again. */
-interface Reason {
+/** A reason for reopening the editor. */
+interface EditReason {
   readonly head: string;
   readonly causes: readonly string[];
 }
 
-/** What went wrong with the objects of one round. */
-interface Round {
-  readonly reasons: Reason[];
-  isGone: boolean;
+/** The failures of one round of editing. */
+interface EditResults {
+  readonly reasons: EditReason[];
+  hasNotFound: boolean;
   isRetryable: boolean;
 }
 
-/** Shows the objects until they are written, or given up. */
-export function* editObjects(editing: Editing, infos: readonly Info[]): Coroutine {
-  const { context, flags, mode } = editing;
+/** Opens the editor repeatedly until the objects are saved or the user cancels. */
+export function* editObjects(options: EditOptions, infos: readonly Info[]): Coroutine {
+  const { context, flags, mode } = options;
   const { process } = context;
   const first = infos[0] as Info;
   const originals = infos.map((info) => ({ ...info, object: withoutManaged(info.object) }));
   const shown = print(
-    editing,
+    options,
     originals.map(({ object }) => object),
   );
-  let reasons: readonly Reason[] = [];
+  let reasons: readonly EditReason[] = [];
   let text = '';
   let path = '';
-  for (let isAgain = false; ; isAgain = true) {
+  for (let isRetry = false; ; isRetry = true) {
     const head = flags.output === 'json' ? '' : header(reasons, mode);
-    const before = head + (isAgain ? withoutComments(text) : shown);
+    const before = head + (isRetry ? withoutComments(text) : shown);
     const buffer = flags['windows-line-endings'] ? before.replaceAll('\n', '\r\n') : before;
     const last = { text, path };
-    path = temporary(process, flags.output === 'json' ? '.json' : '.yaml');
+    path = tempFilePath(process, flags.output === 'json' ? '.json' : '.yaml');
     process.files.write(path, buffer);
     try {
-      yield* launch(process, path);
+      yield* launchEditor(process, path);
     } catch (error) {
-      throw preserved(context, error, last.path);
+      throw preservedFile(context, error, last.path);
     }
     text = process.files.read(path) ?? '';
-    if (isAgain && isSame(last.text, text)) {
-      throw preserved(context, failed('Edit cancelled, no valid changes were saved.'), path);
+    if (isRetry && isSame(last.text, text)) {
+      throw preservedFile(context, cmdError('Edit cancelled, no valid changes were saved.'), path);
     }
-    if (isAgain) process.files.remove(last.path);
-    const problem = problemOf(text);
+    if (isRetry) process.files.remove(last.path);
+    const problem = validateEdited(text);
     if (problem !== undefined) {
       reasons = [
         invalid(context, first, [
@@ -104,25 +104,25 @@ export function* editObjects(editing: Editing, infos: readonly Info[]): Coroutin
       reasons = [{ head: `The edited file had a syntax error: ${bareMessage(error)}`, causes: [] }];
       continue;
     }
-    const round: Round = { reasons: [], isGone: false, isRetryable: false };
+    const results: EditResults = { reasons: [], hasNotFound: false, isRetryable: false };
     try {
-      yield* write(editing, originals, objects, round);
+      yield* write(options, originals, objects, results);
     } catch (problem_) {
-      throw preserved(context, problem_, path);
+      throw preservedFile(context, problem_, path);
     }
-    if (round.isRetryable) {
+    if (results.isRetryable) {
       context.printError(`You can run \`kubectl replace -f ${path}\` to try this update again.\n`);
-      throw silently();
+      throw silentExit();
     }
-    if (round.isGone) {
+    if (results.hasNotFound) {
       context.printError(`The edits you made on deleted resources have been saved to "${path}"\n`);
-      throw silently();
+      throw silentExit();
     }
-    if (round.reasons.length === 0) {
+    if (results.reasons.length === 0) {
       process.files.remove(path);
       return;
     }
-    ({ reasons } = round);
+    ({ reasons } = results);
   }
 }
 
@@ -131,9 +131,9 @@ const withoutManaged = (object: JsonObject): JsonObject => {
   return object['metadata'] === undefined ? object : { ...object, metadata };
 };
 
-function print({ flags: { output } }: Editing, objects: readonly JsonObject[]): string {
+function print({ flags: { output } }: EditOptions, objects: readonly JsonObject[]): string {
   if (!['', 'yaml', 'json'].includes(output)) {
-    throw failed(
+    throw cmdError(
       `unable to match a printer suitable for the output format ${JSON.stringify(output)}, ` +
         'allowed formats are: json,yaml',
     );
@@ -146,7 +146,7 @@ function print({ flags: { output } }: Editing, objects: readonly JsonObject[]): 
   return output === 'json' ? `${prettyJson(object)}\n` : yamlText(object);
 }
 
-function header(reasons: readonly Reason[], mode: EditMode): string {
+function header(reasons: readonly EditReason[], mode: EditMode): string {
   const head =
     mode === 'apply'
       ? "# Please edit the 'last-applied-configuration' annotations below.\n" +
@@ -164,7 +164,6 @@ function header(reasons: readonly Reason[], mode: EditMode): string {
   return head + shown.join('');
 }
 
-/** Without its comment lines. */
 function withoutComments(text: string): string {
   return text
     .split('\n')
@@ -172,7 +171,7 @@ function withoutComments(text: string): string {
     .join('\n');
 }
 
-/** Whether two files say the same, comments left aside. */
+/** Whether two files have the same content, ignoring comments. */
 function isSame(a: string, b: string): boolean {
   const [x, y] = [decodeYaml(a), decodeYaml(b)];
   if (x.problem !== undefined || y.problem !== undefined) {
@@ -181,38 +180,38 @@ function isSame(a: string, b: string): boolean {
   return isDeepEqual(x.value ?? null, y.value ?? null);
 }
 
-/** What is wrong with a file as kubectl sees it without a server. */
-function problemOf(text: string): string | undefined {
+/** Validates a file on the client. Returns an error message, if any. */
+function validateEdited(text: string): string | undefined {
   const { value, problem } = decodeYaml(withoutComments(text));
   if (problem !== undefined) return problem;
   if (value === null || value === undefined) return 'invalid object to validate';
   const items = (value as JsonObject)['items'];
   const objects =
     String((value as JsonObject)['kind']).endsWith('List') && isList(items) ? items : [value];
-  const problems = objects.flatMap((object) => headProblem(object) ?? []);
+  const problems = objects.flatMap((object) => typeMetaProblem(object) ?? []);
   return problems.length > 1 ? `[${problems.join(', ')}]` : problems[0];
 }
 
-function temporary(process: Process, extension: string): string {
+function tempFilePath(process: Process, extension: string): string {
   process.files.makeDirectory('/tmp');
   return `/tmp/kubectl-edit-${process.site.random.next()}${extension}`;
 }
 
-/** Runs KUBE_EDITOR, EDITOR or vi; one with quotes in it goes through a shell. */
-function* launch(process: Process, path: string): Coroutine {
+/** Runs KUBE_EDITOR, EDITOR or vi. An editor command with quotes runs through a shell. */
+function* launchEditor(process: Process, path: string): Coroutine {
   const { env } = process;
   const editor = env['KUBE_EDITOR'] || env['EDITOR'] || 'vi';
   const isQuoted = editor.includes(' ') && /["'\\]/.test(editor);
   const words = isQuoted ? [env['SHELL'] || '/bin/bash', '-c'] : editor.split(' ');
   const full = isQuoted ? [...words, `${editor} ${path}`] : [...words, path];
-  const code = yield* runExternal(process, full);
+  const code = yield* runChildProgram(process, full);
   if (code === 0) return;
-  if (code === 'not found') throw failed(`unable to launch the editor ${JSON.stringify(editor)}`);
+  if (code === 'not found') throw cmdError(`unable to launch the editor ${JSON.stringify(editor)}`);
   const shown = isQuoted ? [...words, editor].join(' ') : editor;
-  throw failed(`there was a problem with the editor ${JSON.stringify(shown)}`);
+  throw cmdError(`there was a problem with the editor ${JSON.stringify(shown)}`);
 }
 
-function preserved(context: Context, error: unknown, path: string): unknown {
+function preservedFile(context: Context, error: unknown, path: string): unknown {
   if (!(error instanceof CommandError)) return error;
   if (path !== '' && context.process.files.stat(path) !== undefined) {
     context.printError(`A copy of your changes has been stored to "${path}"\n`);
@@ -223,25 +222,25 @@ function preserved(context: Context, error: unknown, path: string): unknown {
 const shownName = ({ resource: { plural, group }, name }: Info): string =>
   `${plural}${group === '' ? '' : `.${group}`} ${JSON.stringify(name)}`;
 
-function invalid(context: Context, info: Info, causes: readonly string[]): Reason {
+function invalid(context: Context, info: Info, causes: readonly string[]): EditReason {
   context.printError(`error: ${shownName(info)} is invalid\n`);
   return { head: `${shownName(info)} was not valid`, causes };
 }
 
-// oxlint-disable-next-line max-params -- a round of editing
+// oxlint-disable-next-line max-params -- the state of one round of editing
 function* write(
-  editing: Editing,
+  options: EditOptions,
   originals: readonly Info[],
   objects: readonly JsonObject[],
-  round: Round,
+  results: EditResults,
 ): Coroutine {
-  const { context, flags } = editing;
+  const { context, flags } = options;
   const updates: Info[] = [];
   for (const object of objects) {
     const info = yield* infoOf(context, object, 'edited-file');
     const own = metadataOf(info.object).namespace;
     if (info.resource.isNamespaced && own !== context.namespace) {
-      throw failed(
+      throw cmdError(
         `the namespace from the provided object ${JSON.stringify(own)} does not match ` +
           `the namespace ${JSON.stringify(context.namespace)}. You must pass '--namespace=${own ?? ''}' ` +
           'to perform this operation.',
@@ -251,66 +250,67 @@ function* write(
       flags['save-config'] === true ? { ...info, object: withLastApplied(info.object) } : info,
     );
   }
-  const reporter = new Reporter(context, flags, editing.help);
-  for (const info of updates) yield* writeOne(editing, originals, info, { reporter, round });
+  const reporter = new Reporter(context, flags, options.help);
+  for (const info of updates)
+    yield* writeOne(options, originals, info, { reporter, round: results });
 }
 
 interface Report {
   readonly reporter: Reporter;
-  readonly round: Round;
+  readonly round: EditResults;
 }
 
-// oxlint-disable-next-line max-params -- a round of editing
+// oxlint-disable-next-line max-params -- the state of one round of editing
 function* writeOne(
-  editing: Editing,
+  options: EditOptions,
   originals: readonly Info[],
   info: Info,
-  { reporter, round }: Report,
+  { reporter, round: results }: Report,
 ): Coroutine {
-  const { context, mode } = editing;
+  const { context, mode } = options;
   if (mode === 'create') {
-    const created = yield* context.create(info, info.object, queryOf(editing));
+    const created = yield* context.create(info, info.object, queryOf(options));
     return reporter.report(info.resource, created, 'created');
   }
   const original = originals.find(
     ({ object }) => metadataOf(object).uid === metadataOf(info.object).uid,
   );
   if (original === undefined) {
-    throw failed(
+    throw cmdError(
       `no original object found for &unstructured.Unstructured{Object:${goSyntax(info.object)}}`,
     );
   }
   if (isDeepEqual(original.object, info.object)) {
     return reporter.report(info.resource, info.object, 'skipped');
   }
-  const body = mode === 'apply' ? annotationPatch(info.object) : patchOf(editing, original, info);
+  const body = mode === 'apply' ? annotationPatch(info.object) : patchOf(options, original, info);
   try {
     const patched = yield* context.request({
       method: 'PATCH',
-      path: pathOf(info.resource, info.namespace, info.name, editing.flags.subresource),
+      path: resourcePath(info.resource, info.namespace, info.name, options.flags.subresource),
       body,
-      query: queryOf(editing),
+      query: queryOf(options),
       contentType: mode === 'apply' ? 'application/merge-patch+json' : patchType(info.resource),
     });
     reporter.report(info.resource, mode === 'apply' ? info.object : patched, 'edited');
   } catch (error) {
     if (!(error instanceof ServerError) || mode === 'apply') throw error;
-    note(context, error, info, round);
+    recordError(context, error, info, results);
   }
 }
 
-const queryOf = ({ flags, validation }: Editing) => ({
+const queryOf = ({ flags, validation }: EditOptions) => ({
   fieldManager: flags['field-manager'],
   fieldValidation: validation,
 });
 
-function patchOf({ context, flags }: Editing, original: Info, info: Info): JsonObject {
+function patchOf({ context, flags }: EditOptions, original: Info, info: Info): JsonObject {
   const [a, b] = [original.object, info.object];
   const isOther =
     a['apiVersion'] !== b['apiVersion'] ||
     a['kind'] !== b['kind'] ||
     metadataOf(a).name !== metadataOf(b).name;
-  if (isOther) throw failed('At least one of apiVersion, kind and name was changed');
+  if (isOther) throw cmdError('At least one of apiVersion, kind and name was changed');
   const patch = patchBetween(info.resource, a, b);
   if (flags['output-patch'] === true) context.print(`Patch: ${compactJson(patch)}\n`);
   return patch;
@@ -319,17 +319,17 @@ function patchOf({ context, flags }: Editing, original: Info, info: Info): JsonO
 const annotationPatch = (object: JsonObject): JsonObject =>
   withMetadata({}, { annotations: { [lastAppliedKey]: `${compactJson(object)}\n` } });
 
-function note(context: Context, error: ServerError, info: Info, round: Round): void {
+function recordError(context: Context, error: ServerError, info: Info, results: EditResults): void {
   if (error.status.reason === 'Invalid') {
     const causes = (error.status.details?.causes ?? []).map(
       ({ field = '', message = '' }) => `${field}: ${message}`,
     );
-    round.reasons.push(invalid(context, info, causes));
+    results.reasons.push(invalid(context, info, causes));
   } else if (isNotFound(error)) {
-    round.isGone = true;
+    results.hasNotFound = true;
     context.printError(`error: ${shownName(info)} could not be found on the server\n`);
   } else {
-    round.isRetryable = true;
+    results.isRetryable = true;
     context.printError(`error: ${shownName(info)} could not be patched: ${bareMessage(error)}\n`);
   }
 }

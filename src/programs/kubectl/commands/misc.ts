@@ -1,9 +1,15 @@
-/** Commands of a few lines: options, autoscale. */
+/** `kubectl options` and `kubectl autoscale`, and the list of miscellaneous commands. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { type Command, command } from '../command.ts';
 import { clusterInfo } from './cluster-info.ts';
-import { failed, throwAll } from '../errors.ts';
-import { builtIn, create, givenNamespace, metadata, objectOf } from '../generate.ts';
+import { cmdError, throwIfErrors } from '../errors.ts';
+import {
+  builtInResource,
+  createAndPrint,
+  explicitNamespace,
+  metadata,
+  buildObject,
+} from '../generate.ts';
 import { autoscaleHelp } from '../help/autoscale.gen.ts';
 import { completion } from './completion.ts';
 import { optionsHelp } from '../help/options.gen.ts';
@@ -19,7 +25,7 @@ const options = command(optionsHelp, function* (context) {
   context.print(`${optionsText(homeOf(context.process))}\n`);
 });
 
-const autoscalers = builtIn(
+const autoscalers = builtInResource(
   'autoscaling/v2',
   'HorizontalPodAutoscaler',
   'horizontalpodautoscalers',
@@ -28,9 +34,9 @@ const autoscalers = builtIn(
 const autoscale = command(autoscaleHelp, function* (context, { args }, flags) {
   requireFlags(flags, 'max');
   if (flags.max < 1)
-    throw failed(`--max=MAXPODS is required and must be at least 1, max: ${flags.max}`);
+    throw cmdError(`--max=MAXPODS is required and must be at least 1, max: ${flags.max}`);
   if (flags.max < flags.min) {
-    throw failed(
+    throw cmdError(
       `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${flags.max}, min: ${flags.min}`,
     );
   }
@@ -39,7 +45,7 @@ const autoscale = command(autoscaleHelp, function* (context, { args }, flags) {
     filenames: flags.filename,
     isRecursive: flags.recursive,
   });
-  throwAll(errors);
+  throwIfErrors(errors);
   for (const { resource, name } of infos) {
     if (!resource.subresources.includes('scale')) {
       const { group, version, plural, kind } = resource;
@@ -47,7 +53,7 @@ const autoscale = command(autoscaleHelp, function* (context, { args }, flags) {
         ? ''
         : ': could not find scale subresource for ' +
           `${group}/${version}, Resource=${plural} in discovery information`;
-      throw failed(`cannot autoscale a ${kind}${why}`);
+      throw cmdError(`cannot autoscale a ${kind}${why}`);
     }
     const apiVersion =
       resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
@@ -63,14 +69,14 @@ const autoscale = command(autoscaleHelp, function* (context, { args }, flags) {
               },
             },
           ];
-    yield* create(context, {
+    yield* createAndPrint(context, {
       resource: autoscalers,
       help: autoscaleHelp,
       flags,
       fieldManager: 'kubectl-autoscale',
       done: 'autoscaled',
-      object: objectOf(autoscalers, {
-        metadata: metadata(flags.name || name, givenNamespace(context)),
+      object: buildObject(autoscalers, {
+        metadata: metadata(flags.name || name, explicitNamespace(context)),
         spec: {
           scaleTargetRef: { kind: resource.kind, name, apiVersion },
           ...(flags.min > 0 ? { minReplicas: flags.min } : {}),
@@ -83,4 +89,11 @@ const autoscale = command(autoscaleHelp, function* (context, { args }, flags) {
   }
 });
 
-export const small: readonly Command[] = [autoscale, clusterInfo, top, completion, plugin, options];
+export const miscCommands: readonly Command[] = [
+  autoscale,
+  clusterInfo,
+  top,
+  completion,
+  plugin,
+  options,
+];
