@@ -9,7 +9,7 @@ import { network as fabric, type TestNetwork } from '../src/host/net/testing.ts'
 import { coredns } from '../src/k8s/coredns/index.ts';
 import { flanneld, installConf } from '../src/k8s/flannel/index.ts';
 import { kubeProxy } from '../src/k8s/kube-proxy/index.ts';
-import { ToyServer } from '../src/k8s/client/testing.ts';
+import { FakeApiServer } from '../src/k8s/client/testing.ts';
 import { networkCommands as commands } from '../src/shell/commands/net/index.ts';
 
 const corefile = `.:53 {
@@ -44,13 +44,13 @@ const cniConf = `{"name": "cbr0", "cniVersion": "0.3.1", "plugins": [
 
 class Cluster {
   readonly net: TestNetwork = fabric(3);
-  readonly api: ToyServer;
+  readonly api: FakeApiServer;
   readonly cnis = this.net.stacks.map((stack) => new Cni(stack));
   readonly daemons = new Map<string, Process>();
 
   constructor() {
     const [head] = this.net.machines as [Machine];
-    this.api = new ToyServer(() => head.site.clock, head.site.random);
+    this.api = new FakeApiServer(() => head.site.clock, head.site.random);
     const { api } = this;
     head.spawn({
       args: ['kube-apiserver'],

@@ -85,7 +85,7 @@ class IngressNginx {
   private readonly recorder: EventRecorder;
   private readonly status: IngressStatusWriter;
   private server: Process | undefined;
-  private running = { text: '', frame: '' };
+  private running = { text: '', withoutEndpoints: '' };
   private syncedAt = -betweenSyncsMs;
   private isWaiting = false;
 
@@ -187,7 +187,7 @@ class IngressNginx {
     this.syncedAt = process.site.now;
     const next = renderNginxConfig(this.cluster);
     if (next.text === this.running.text) return;
-    const isNew = next.withoutEndpoints !== this.running.frame;
+    const isNew = next.withoutEndpoints !== this.running.withoutEndpoints;
     if (isNew)
       klog(
         process,

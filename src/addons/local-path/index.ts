@@ -21,7 +21,7 @@ import {
   type ReconcileResult,
   parseFlags,
   nothingToDo,
-  type View,
+  type ReconcileView,
   waitsForConsumer,
 } from '../../k8s/client/index.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
@@ -70,7 +70,7 @@ const provisioner = (directory: string) =>
       key.includes('/') ? provision(view, key, directory) : remove(view, key),
   });
 
-function provision(view: View, key: string, directory: string): ReconcileResult {
+function provision(view: ReconcileView, key: string, directory: string): ReconcileResult {
   const claim = view.get('PersistentVolumeClaim', key);
   if (
     claim === undefined ||
@@ -186,7 +186,7 @@ function volumeFor(
   };
 }
 
-function remove(view: View, name: string): ReconcileResult {
+function remove(view: ReconcileView, name: string): ReconcileResult {
   const volume = view.get('PersistentVolume', name);
   if (volume?.metadata.annotations?.[provisionedByAnnotation] !== driver) return nothingToDo;
   if (volume.status?.phase !== 'Released' || volume.metadata.deletionTimestamp !== undefined) {

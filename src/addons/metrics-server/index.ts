@@ -23,7 +23,7 @@ import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import type { ClientMessage, Credential } from '../../k8s/client/wire.ts';
 import { serveMetricsApi } from './api.ts';
 import { MetricsStorage } from './samples.ts';
-import { refusePlain } from '../../k8s/client/tls-port.ts';
+import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
 
 const kubeletPort = 10_250;
 const defaultPort = 10_250;
@@ -127,7 +127,7 @@ class MetricsServer {
   }
 
   private serve(message: ClientMessage, connection: Connection): void {
-    if (refusePlain(message, connection) || message.type !== 'request') return;
+    if (rejectPlainHttp(message, connection) || message.type !== 'request') return;
     const { id, request } = message;
     const pods = this.informers.of('Pod').store;
     const nodes = this.informers.of('Node').store;

@@ -165,11 +165,11 @@ const dial = (context: RequestContext) =>
       if ('text' in result) responses.push(result.text);
       else errors.push(result.error);
     }
-    const told = {
+    const output = {
       ...(errors.length === 0 ? {} : { errors }),
       ...(responses.length === 0 ? {} : { responses }),
     };
-    return text(JSON.stringify(told));
+    return text(JSON.stringify(output));
   };
 
 const shell = (context: RequestContext) =>

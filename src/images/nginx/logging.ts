@@ -8,9 +8,9 @@ import { defaultAccessLog, writeLog } from './log-files.ts';
 const combined =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
 
-export function logAccess(r: NginxRequest, response: HttpResponse): void {
-  const { process, server, scope } = r;
-  setResponseVariables(r, response, byteLength(response.body));
+export function logAccess(context: NginxRequest, response: HttpResponse): void {
+  const { process, server, scope } = context;
+  setResponseVariables(context, response, byteLength(response.body));
   const logs = findDirectives(scope, 'access_log');
   const wanted = logs.length === 0 ? [[defaultAccessLog]] : logs.map(({ args }) => args);
   for (const [path = '', format = 'combined'] of wanted) {
@@ -18,13 +18,13 @@ export function logAccess(r: NginxRequest, response: HttpResponse): void {
     const formats = findDirectives(server.scope.outer, 'log_format');
     const words = formats.find(({ args }) => args[0] === format)?.args.slice(1);
     const text = (words ?? [combined]).filter((word) => !word.startsWith('escape=')).join('');
-    const line = `${expandNginxVariables(r, withDashes(r, text))}\n`;
-    writeLog(process, expandNginxVariables(r, path), line);
+    const line = `${expandNginxVariables(context, withDashes(context, text))}\n`;
+    writeLog(process, expandNginxVariables(context, path), line);
   }
 }
 
 /** Replaces empty variables with a dash, as logs do. */
-const withDashes = (r: NginxRequest, text: string): string =>
+const withDashes = (context: NginxRequest, text: string): string =>
   text.replaceAll(/\$\{?(\w+)\}?/g, (whole) =>
-    expandNginxVariables(r, whole) === '' ? '-' : whole,
+    expandNginxVariables(context, whole) === '' ? '-' : whole,
   );

@@ -18,13 +18,13 @@ const titles: Readonly<Record<number, string>> = { 302: 'Found', 401: 'Authoriza
 
 /** Builds a response with the headers that nginx adds, in nginx's order. */
 export function buildResponse(
-  visit: NginxRequest,
+  context: NginxRequest,
   status: number,
   body: string,
   type: string,
   more: Readonly<Record<string, string>> = {},
 ): HttpResponse {
-  const { process, request, version } = visit;
+  const { process, request, version } = context;
   const { reason } = httpResponse(status, '');
   const { 'Last-Modified': modified, Location, ...rest } = more;
   const hasNoBody = status === 204 || status === 304;
@@ -33,14 +33,14 @@ export function buildResponse(
     status,
     reason: phrases[status] ?? reason,
     headers: {
-      Server: showsVersion(visit) ? `nginx/${version}` : 'nginx',
+      Server: showsVersion(context) ? `nginx/${version}` : 'nginx',
       Date: httpTime(process.site.clock),
       ...(hasNoBody ? {} : { 'Content-Type': type, 'Content-Length': String(byteLength(body)) }),
       ...(modified === undefined ? {} : { 'Last-Modified': modified }),
       ...(Location === undefined ? {} : { Location }),
       Connection: 'keep-alive',
       ...rest,
-      ...addedHeaders(visit, status),
+      ...addedHeaders(context, status),
     },
     body: request.method === 'HEAD' || hasNoBody ? '' : body,
   };
@@ -52,10 +52,12 @@ const showsVersion = ({ scope }: NginxRequest): boolean =>
 const successes = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308]);
 
 /** Returns the `add_header` headers. Error responses get only those marked `always`. */
-export function addedHeaders(visit: NginxRequest, status: number): Record<string, string> {
-  const added = findDirectives(visit.scope, 'add_header')
+export function addedHeaders(context: NginxRequest, status: number): Record<string, string> {
+  const added = findDirectives(context.scope, 'add_header')
     .filter(({ args }) => successes.has(status) || args[2] === 'always')
-    .map(({ args: [name = '', value = ''] }) => [name, expandNginxVariables(visit, value)] as const)
+    .map(
+      ({ args: [name = '', value = ''] }) => [name, expandNginxVariables(context, value)] as const,
+    )
     .filter(([, value]) => value !== '');
   return Object.fromEntries(added);
 }
@@ -65,12 +67,12 @@ export const httpToHttpsError = 'The plain HTTP request was sent to HTTPS port';
 
 /** Returns nginx's default page for a status. */
 export function defaultStatusPage(
-  visit: NginxRequest,
+  context: NginxRequest,
   status: number,
   more: Readonly<Record<string, string>> = {},
   note?: string,
 ): HttpResponse {
-  const { version } = visit;
+  const { version } = context;
   const { reason } = httpResponse(status, '');
   const title = `${status} ${titles[status] ?? phrases[status] ?? reason}`;
   // Before 1.15 the page sets a background colour.
@@ -81,10 +83,10 @@ export function defaultStatusPage(
     body,
     `<center><h1>${title}</h1></center>`,
     ...(note === undefined ? [] : [`<center>${note}</center>`]),
-    `<hr><center>${showsVersion(visit) ? `nginx/${version}` : 'nginx'}</center>`,
+    `<hr><center>${showsVersion(context) ? `nginx/${version}` : 'nginx'}</center>`,
     '</body>',
     '</html>',
     '',
   ].join('\r\n');
-  return buildResponse(visit, status, text, 'text/html', more);
+  return buildResponse(context, status, text, 'text/html', more);
 }

@@ -50,39 +50,43 @@ export function upstreamHostsOf({
 
 /** Proxies a request to the upstream's servers in turn, until one responds. */
 export function proxyPass(
-  visit: NginxRequest,
+  context: NginxRequest,
   to: string,
   { upstreams }: NginxConfig,
   peers: ProxyRuntime,
   done: (response: HttpResponse) => void,
 ): void {
-  const [, authority = '', path] = target.exec(expandNginxVariables(visit, to)) ?? [];
+  const [, authority = '', path] = target.exec(expandNginxVariables(context, to)) ?? [];
   const servers = upstreams.get(authority)?.servers ?? [parseHostPort(authority)];
-  const request = requestFor(visit, authority, path);
+  const request = requestFor(context, authority, path);
   const first = peers.nextIndex(authority);
   const attempt = (round: number, status: number): void => {
-    if (round >= servers.length) return done(defaultStatusPage(visit, status));
+    if (round >= servers.length) return done(defaultStatusPage(context, status));
     const { host, port } = servers[(first + round) % servers.length] as {
       host: string;
       port: number;
     };
     const ip = peers.addressOf(host);
     if (ip === undefined) {
-      logRequestError(visit, `no resolver defined to resolve ${host}`);
+      logRequestError(context, `no resolver defined to resolve ${host}`);
       return attempt(round + 1, 502);
     }
-    visit.upstream = `http://${ip}:${port}${request.path}`;
-    sendUpstream(visit, { ip, port }, request, peers, (response, failure) =>
+    context.upstream = `http://${ip}:${port}${request.path}`;
+    sendUpstream(context, { ip, port }, request, peers, (response, failure) =>
       response === undefined
         ? attempt(round + 1, failure)
-        : done(toClientResponse(visit, response)),
+        : done(toClientResponse(context, response)),
     );
   };
   attempt(0, 502);
 }
 
-function requestFor(visit: NginxRequest, authority: string, path: string | undefined): HttpRequest {
-  const { request, uri, args, prefix, scope } = visit;
+function requestFor(
+  context: NginxRequest,
+  authority: string,
+  path: string | undefined,
+): HttpRequest {
+  const { request, uri, args, prefix, scope } = context;
   const query = args === '' ? '' : `?${args}`;
   const headers: Record<string, string> = {
     ...request.headers,
@@ -92,7 +96,7 @@ function requestFor(visit: NginxRequest, authority: string, path: string | undef
   for (const {
     args: [name = '', value = ''],
   } of findDirectives(scope, 'proxy_set_header')) {
-    const text = expandNginxVariables(visit, value.replaceAll('$proxy_host', authority));
+    const text = expandNginxVariables(context, value.replaceAll('$proxy_host', authority));
     if (text === '') delete headers[name.toLowerCase()];
     else headers[name.toLowerCase()] = text;
   }
@@ -101,9 +105,9 @@ function requestFor(visit: NginxRequest, authority: string, path: string | undef
   return { ...request, headers, path: rest + query };
 }
 
-const milliseconds = (visit: NginxRequest, name: string): number => {
+const milliseconds = (context: NginxRequest, name: string): number => {
   const [, count = '60', unit = 's'] =
-    /^(\d+)(ms|s|m)?$/.exec(directiveArgs(visit.scope, name)?.[0] ?? '60s') ?? [];
+    /^(\d+)(ms|s|m)?$/.exec(directiveArgs(context.scope, name)?.[0] ?? '60s') ?? [];
   return Number(count) * ({ ms: 1, s: 1000, m: 60_000 }[unit] ?? 1000);
 };
 
@@ -117,20 +121,20 @@ const failures: Readonly<Partial<Record<CloseReason, string>>> = {
 };
 
 function sendUpstream(
-  visit: NginxRequest,
+  context: NginxRequest,
   remote: Endpoint,
   request: HttpRequest,
   peers: ProxyRuntime,
   done: (response: HttpResponse | undefined, status: number) => void,
 ): void {
-  const { process } = visit;
+  const { process } = context;
   let isOver = false;
   const startedAt = process.site.now;
   const end = (response: HttpResponse | undefined, problem = '', status = 502) => {
     if (isOver) return;
     isOver = true;
     stop();
-    if (response === undefined) logRequestError(visit, problem);
+    if (response === undefined) logRequestError(context, problem);
     done(response, status);
   };
   const connection: Connection = process.net.connect(
@@ -141,9 +145,9 @@ function sendUpstream(
       received: (payload, open) => {
         open.close();
         if (isHttpResponse(payload)) {
-          visit.variables.set('upstream_status', String(payload.status));
-          visit.variables.set('upstream_response_length', String(byteLength(payload.body)));
-          visit.variables.set(
+          context.variables.set('upstream_status', String(payload.status));
+          context.variables.set('upstream_response_length', String(byteLength(payload.body)));
+          context.variables.set(
             'upstream_response_time',
             ((process.site.now - startedAt) / 1000).toFixed(3),
           );
@@ -156,9 +160,9 @@ function sendUpstream(
       },
       closed: (reason) => end(undefined, failures[reason], reason === 'timeout' ? 504 : 502),
     },
-    { timeoutMs: milliseconds(visit, 'proxy_connect_timeout') },
+    { timeoutMs: milliseconds(context, 'proxy_connect_timeout') },
   );
-  const stop = peers.setTimer(milliseconds(visit, 'proxy_read_timeout'), () => {
+  const stop = peers.setTimer(milliseconds(context, 'proxy_read_timeout'), () => {
     connection.close();
     end(
       undefined,
@@ -169,9 +173,9 @@ function sendUpstream(
 }
 
 /** Returns the upstream's response with nginx's own headers replacing the upstream's. */
-function toClientResponse(visit: NginxRequest, response: HttpResponse): HttpResponse {
+function toClientResponse(context: NginxRequest, response: HttpResponse): HttpResponse {
   const own = buildResponse(
-    visit,
+    context,
     response.status,
     response.body,
     response.headers['Content-Type'] ?? 'text/plain',
@@ -184,6 +188,6 @@ function toClientResponse(visit: NginxRequest, response: HttpResponse): HttpResp
   return {
     ...own,
     reason: response.reason,
-    headers: { ...own.headers, ...rest, ...addedHeaders(visit, response.status) },
+    headers: { ...own.headers, ...rest, ...addedHeaders(context, response.status) },
   };
 }

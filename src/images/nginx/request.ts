@@ -40,12 +40,12 @@ export interface NginxRequest {
 }
 
 /** Writes an error about a request to the error log. */
-export function logRequestError(visit: NginxRequest, text: string): void {
-  const { process, request, connection, server, number, upstream } = visit;
+export function logRequestError(context: NginxRequest, text: string): void {
+  const { process, request, connection, server, number, upstream } = context;
   const to = upstream === '' ? '' : `upstream: "${upstream}", `;
   writeLog(
     process,
-    errorLogOf(visit, visit.scope),
+    errorLogOf(context, context.scope),
     `${slashTime(process.site.clock)} [error] 29#29: *${number} ${text}, client: ${connection.remote.ip}, ` +
       `server: ${server.names[0] ?? ''}, request: "${request.method} ${request.path} HTTP/1.1", ` +
       `${to}host: "${request.headers['host'] ?? ''}"\n`,
@@ -56,7 +56,7 @@ export function logRequestError(visit: NginxRequest, text: string): void {
 export const hostOf = ({ request, server }: NginxRequest): string =>
   (request.headers['host'] ?? server.names[0] ?? '').replace(/:\d+$/, '').toLowerCase();
 
-const builtInVariables: Readonly<Record<string, (visit: NginxRequest) => string>> = {
+const builtInVariables: Readonly<Record<string, (context: NginxRequest) => string>> = {
   host: hostOf,
   http_host: ({ request }) => request.headers['host'] ?? '',
   uri: ({ uri }) => uri,
@@ -109,29 +109,29 @@ const builtInVariables: Readonly<Record<string, (visit: NginxRequest) => string>
 };
 
 /** Returns the value of a variable, or undefined if it is unknown. */
-export function variableValue(visit: NginxRequest, name: string): string | undefined {
-  const set = visit.variables.get(name);
+export function variableValue(context: NginxRequest, name: string): string | undefined {
+  const set = context.variables.get(name);
   if (set !== undefined) return set;
   if (name.startsWith('http_') && builtInVariables[name] === undefined) {
-    return visit.request.headers[name.slice(5).replaceAll('_', '-')] ?? '';
+    return context.request.headers[name.slice(5).replaceAll('_', '-')] ?? '';
   }
-  if (name.startsWith('arg_')) return argument(visit.args, name.slice(4));
-  return builtInVariables[name]?.(visit) ?? mapped(visit, name);
+  if (name.startsWith('arg_')) return argument(context.args, name.slice(4));
+  return builtInVariables[name]?.(context) ?? mapped(context, name);
 }
 
 /** `map $source $name { value result; }` */
-function mapped(visit: NginxRequest, name: string): string | undefined {
-  const maps = blocksOf(visit.server.scope.outer?.directives ?? [], 'map');
+function mapped(context: NginxRequest, name: string): string | undefined {
+  const maps = blocksOf(context.server.scope.outer?.directives ?? [], 'map');
   const map = maps.find(({ args }) => args[1] === `$${name}`);
   if (map === undefined) return undefined;
-  const value = expandNginxVariables(visit, map.args[0] ?? '');
+  const value = expandNginxVariables(context, map.args[0] ?? '');
   const row = map.block?.find(({ name: key }) =>
     key.startsWith('~')
       ? linearRegExp(key.replace(/^~\*?/, ''), key[1] === '*' ? 'i' : '').test(value)
       : key !== 'default' && key.toLowerCase() === value.toLowerCase(),
   );
   const found = row ?? map.block?.find(({ name: key }) => key === 'default');
-  return expandNginxVariables(visit, found?.args[0] ?? '');
+  return expandNginxVariables(context, found?.args[0] ?? '');
 }
 
 function argument(args: string, name: string): string {
@@ -140,19 +140,19 @@ function argument(args: string, name: string): string {
 }
 
 /** Replaces the variables in a text with their values. */
-export const expandNginxVariables = (visit: NginxRequest, text: string): string =>
+export const expandNginxVariables = (context: NginxRequest, text: string): string =>
   text.replaceAll(
     /\$(?:\{(\w+)\}|(\w+))/g,
-    (_, braced?: string, bare?: string) => variableValue(visit, braced ?? bare ?? '') ?? '',
+    (_, braced?: string, bare?: string) => variableValue(context, braced ?? bare ?? '') ?? '',
   );
 
 /** Sets the variables that depend on the response, for the access log. */
 export function setResponseVariables(
-  visit: NginxRequest,
+  context: NginxRequest,
   response: HttpResponse,
   bytes: number,
 ): void {
-  visit.variables.set('status', String(response.status));
-  visit.variables.set('body_bytes_sent', String(bytes));
-  visit.variables.set('bytes_sent', String(bytes + 238));
+  context.variables.set('status', String(response.status));
+  context.variables.set('body_bytes_sent', String(bytes));
+  context.variables.set('bytes_sent', String(bytes + 238));
 }

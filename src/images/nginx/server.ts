@@ -65,9 +65,9 @@ export class NginxListener {
     const tls = fromTlsRequest(payload);
     const request = tls?.request ?? (isHttpRequest(payload) ? payload : undefined);
     if (request === undefined) return;
-    const visit = this.createRequest(request, connection, port, number);
+    const context = this.createRequest(request, connection, port, number);
     const send = (response: HttpResponse) => {
-      logAccess(visit, response);
+      logAccess(context, response);
       connection.send(
         tls === undefined || !port.isTls ? response : toTlsResponse(tls.id, response),
         `${response.status} ${response.reason}`,
@@ -75,20 +75,20 @@ export class NginxListener {
     };
     // Reject plain HTTP on a TLS port, and TLS on a plain port.
     if (port.isTls && tls === undefined)
-      return send(defaultStatusPage(visit, 400, {}, httpToHttpsError));
-    if (!port.isTls && tls !== undefined) return send(defaultStatusPage(visit, 400));
-    this.handleRequest(visit, send);
+      return send(defaultStatusPage(context, 400, {}, httpToHttpsError));
+    if (!port.isTls && tls !== undefined) return send(defaultStatusPage(context, 400));
+    this.handleRequest(context, send);
   }
 
-  private handleRequest(visit: NginxRequest, send: (response: HttpResponse) => void): void {
-    const reply = processRequest(visit);
-    if (reply === undefined) return visit.connection.close();
+  private handleRequest(context: NginxRequest, send: (response: HttpResponse) => void): void {
+    const reply = processRequest(context);
+    if (reply === undefined) return context.connection.close();
     if (reply.type === 'http-response') return send(reply);
-    proxyPass(visit, reply.to, this.configuration, this.peers, (response) => {
+    proxyPass(context, reply.to, this.configuration, this.peers, (response) => {
       const page =
         response.headers['Server'] === undefined || response.status < 500
           ? response
-          : errorPage(visit, response);
+          : errorPage(context, response);
       if (page?.type === 'http-response') send(page);
     });
   }

@@ -80,26 +80,26 @@ class ConfigParser {
     const args: string[] = [];
     for (;;) {
       const token = this.take();
-      const place = this.locationOf(token);
+      const location = this.locationOf(token);
       if (token.kind === 'word') args.push(token.text);
       else if (token.kind === ';') {
-        if (first.text === 'include') return this.include(args[0] ?? '', place);
-        return [{ name: first.text, args, location: place }];
+        if (first.text === 'include') return this.include(args[0] ?? '', location);
+        return [{ name: first.text, args, location: location }];
       } else if (token.kind === '{') {
         const block = this.block(true);
         return block instanceof NginxConfigError
           ? block
-          : [{ name: first.text, args, block, location: place }];
+          : [{ name: first.text, args, block, location: location }];
       } else if (token.kind === '}') return this.error('unexpected "}"', token);
       else return this.error('unexpected end of file, expecting ";" or "}"', token);
     }
   }
 
-  private include(name: string, place: string): readonly Directive[] | NginxConfigError {
+  private include(name: string, location: string): readonly Directive[] | NginxConfigError {
     const path = absolute(name);
     const found: Directive[] = [];
     for (const one of /[*?[]/.test(path) ? this.matching(path) : [path]) {
-      const directives = readConfiguration(this.files, one, place);
+      const directives = readConfiguration(this.files, one, location);
       if (directives instanceof NginxConfigError) return directives;
       found.push(...directives);
     }

@@ -15,8 +15,8 @@ import type {
 } from '../../host/index.ts';
 import { type Site, assert } from '../../kernel/index.ts';
 import { klog } from '../client/klog.ts';
-import { commandFailed, ending, isFlags, startFlags } from '../client/start-up.ts';
-import { type ClientMessage, noteOf } from '../client/wire.ts';
+import { commandFailed, exitingDaemon, isFlags, parseStartupFlags } from '../client/start-up.ts';
+import { type ClientMessage, describeApiMessage } from '../client/wire.ts';
 import { AuditLog, readPolicy } from './audit.ts';
 import { type Encryption, readEncryption } from './encryption.ts';
 import { AddressRepair } from './address-repair.ts';
@@ -37,7 +37,7 @@ import { Registry, type Resource } from './resource.ts';
 import { ServiceAddresses } from './service-addresses.ts';
 import { EntryReader } from './stored.ts';
 import { failedHandshake } from './tls.ts';
-import { refusePlain } from '../client/tls-port.ts';
+import { rejectPlainHttp } from '../client/tls-port.ts';
 
 /**
  * The `kube-apiserver` program, serving these kinds.
@@ -49,7 +49,7 @@ export const kubeApiserver = (
 ): Program => ({
   name: 'kube-apiserver',
   start: (process) => {
-    const flags = startFlags(process, apiserverFlags, false);
+    const flags = parseStartupFlags(process, apiserverFlags, false);
     if (!isFlags(flags)) return flags;
     const problem = startProblem(flags, process.files);
     if (problem !== undefined) return commandFailed(process, problem);
@@ -63,7 +63,7 @@ export const kubeApiserver = (
     const untold = etcdFileProblem(flags, process.files);
     if (untold === undefined) return new ApiServer(process, options, audit, descriptions);
     noStorage(process, untold);
-    return ending(process, 255);
+    return exitingDaemon(process, 255);
   },
 });
 
@@ -271,7 +271,7 @@ class ClientConnection implements ConnectionHandler, RequestConnection {
   }
 
   received(payload: unknown): void {
-    if (refusePlain(payload, this.connection)) return;
+    if (rejectPlainHttp(payload, this.connection)) return;
     const message = payload as ClientMessage;
     if (message.type === 'request') {
       assert(!this.open.has(message.id), 'a connection numbers its requests:', message.id);
@@ -301,7 +301,7 @@ class ClientConnection implements ConnectionHandler, RequestConnection {
   }
 
   send(message: Parameters<RequestConnection['send']>[0]): void {
-    if (this.connection.isOpen) this.connection.send(message, noteOf(message));
+    if (this.connection.isOpen) this.connection.send(message, describeApiMessage(message));
   }
 
   done(active: ActiveRequest): void {

@@ -4,7 +4,7 @@
  * Simplified: `--runtime-config` is checked for its form, and turns no API on or off.
  */
 import type { Files } from '../../host/index.ts';
-import { missingFile } from '../client/start-up.ts';
+import { missingFileError } from '../client/start-up.ts';
 import { pluginNames } from './admission/index.ts';
 import { decodeCertificate, isKeyOf } from '../../lib/x509/certificate.ts';
 
@@ -45,11 +45,11 @@ const together = (problems: readonly string[]): string | undefined =>
 
 /** Why it does not start with these flags; undefined when it does. */
 export const startProblem = (flags: Flags, disk: Files): string | undefined =>
-  together(invalid(flags)) ?? missingFile(disk, flags, files) ?? keyProblem(flags, disk);
+  together(invalid(flags)) ?? missingFileError(disk, flags, files) ?? keyProblem(flags, disk);
 
 /** Why it cannot even call etcd. */
 export const etcdFileProblem = (flags: Flags, disk: Files): string | undefined =>
-  missingFile(disk, flags, etcdFiles);
+  missingFileError(disk, flags, etcdFiles);
 
 function keyProblem(flags: Flags, disk: Files): string | undefined {
   const [own = '', path = ''] = ['tls-cert-file', 'tls-private-key-file'].map((name) =>

@@ -5,7 +5,7 @@
  */
 import type { Json } from '../../lib/json.ts';
 import { decodeBase64Url } from '../../lib/base64.ts';
-import { isSigned } from '../client/service-account-token.ts';
+import { hasValidSignature } from '../client/service-account-token.ts';
 import { readBootstrapToken } from './bootstrap-tokens.ts';
 import type { Server, User } from './request-context.ts';
 
@@ -82,7 +82,7 @@ function verify({ registry }: Server, token: string): Verified | undefined {
   }
   const kept = memory.get(token);
   if (kept !== undefined) return kept;
-  if (!isSigned(token)) return undefined;
+  if (!hasValidSignature(token)) return undefined;
   const payload = decodeBase64Url(token.split('.')[1] ?? '') ?? 'null';
   const claims = claimsOf(JSON.parse(payload) as Json as unknown as Claims | OldClaims);
   const found = { claims, user: userOf(claims) };

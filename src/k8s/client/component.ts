@@ -9,7 +9,7 @@ import { klog } from './klog.ts';
 import { LeaderElection } from './leader-election.ts';
 import { releaseOf } from './release.ts';
 import type { ClientMessage } from './wire.ts';
-import { refusePlain } from './tls-port.ts';
+import { rejectPlainHttp } from './tls-port.ts';
 
 /** Parses `--name=value`, `--name value` and `--name` (which means `true`). The last value wins. */
 export function parseFlags(args: readonly string[]): ReadonlyMap<string, string> {
@@ -60,7 +60,7 @@ export const healthResponse = (path: string): { status: number; body: string } =
 export function serveHealth(process: Process, port: number, ip?: string): boolean {
   const received = (payload: unknown, connection: Connection): void => {
     const message = payload as ClientMessage;
-    if (refusePlain(payload, connection) || message.type !== 'request') return;
+    if (rejectPlainHttp(payload, connection) || message.type !== 'request') return;
     const response = healthResponse(message.request.path);
     connection.send({ type: 'response', id: message.id, response }, String(response.status));
   };

@@ -8,7 +8,7 @@ import type { EventDraft } from './event-recorder.ts';
 import type { Reason } from './reason.ts';
 import type { KindName, ObjectsByKind, Resource } from './resources.ts';
 import type { IndexFunction } from './store.ts';
-import type { View } from './view.ts';
+import type { ReconcileView } from './view.ts';
 
 /** Why a write failed: the response's Status, or a network error. */
 export interface WriteFailure {
@@ -61,7 +61,7 @@ export interface ReconcileResult {
 export const nothingToDo: ReconcileResult = Object.freeze({ writes: [] });
 
 /** Maps a changed object to the keys to reconcile. Called for both the new and the old object. */
-export type KeysOf<T> = (object: T, view: View) => readonly string[];
+export type KeysOf<T> = (object: T, view: ReconcileView) => readonly string[];
 
 export interface Controller {
   /** `replicaset-controller`: also the component of its events. */
@@ -74,7 +74,7 @@ export interface Controller {
   readonly indexes?: {
     readonly [K in KindName]?: Readonly<Record<string, IndexFunction<ObjectsByKind[K]>>>;
   };
-  readonly reconcile: (view: View, key: string) => ReconcileResult;
+  readonly reconcile: (view: ReconcileView, key: string) => ReconcileResult;
 }
 
 export const defineController = (controller: Controller): Controller => controller;

@@ -5,7 +5,7 @@
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { ApiClient } from './api-client.ts';
-import { Reflector, type ReflectorTarget, type Selection } from './reflector.ts';
+import { Reflector, type ReflectorTarget, type ListSelection } from './reflector.ts';
 import { type KindName, type ObjectsByKind, type Resource, resources } from './resources.ts';
 import { Store } from './store.ts';
 
@@ -26,11 +26,11 @@ export class Informer<T extends ApiObject> implements ReflectorTarget {
   readonly resource: Resource;
   private readonly handlers: InformerHandler<T>[] = [];
   private readonly client: ApiClient;
-  private readonly selection: Selection;
+  private readonly selection: ListSelection;
   private reflector: Reflector | undefined;
   private isSynced = false;
 
-  constructor(client: ApiClient, resource: Resource, selection: Selection = {}) {
+  constructor(client: ApiClient, resource: Resource, selection: ListSelection = {}) {
     this.client = client;
     this.resource = resource;
     this.selection = selection;
@@ -117,7 +117,7 @@ export class InformerFactory {
   }
 
   /** Returns the shared informer for a selection of objects, such as `spec.nodeName=worker-1`. */
-  select(resource: Resource, selection: Selection = {}): Informer<ApiObject> {
+  select(resource: Resource, selection: ListSelection = {}): Informer<ApiObject> {
     const { namespace = '', labelSelector = '', fieldSelector = '' } = selection;
     const id = [resource.group, resource.plural, namespace, labelSelector, fieldSelector].join('|');
     let informer = this.informers.get(id) as unknown as Informer<ApiObject> | undefined;

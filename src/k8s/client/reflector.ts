@@ -1,6 +1,6 @@
 /**
- * Keeps a copy of one kind's objects: performs what the reflector's chart asks (list, watch) and
- * hands what comes to its target. Upstream: client-go/tools/cache/reflector.go.
+ * Keeps a copy of one kind's objects: performs the effects of the reflector's statechart (list,
+ * watch) and passes the results to its target. Upstream: client-go/tools/cache/reflector.go.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
@@ -13,16 +13,16 @@ import { reflectorChart, type reflectorMachine } from './reflector-chart.ts';
 import { collectionPath, type Resource } from './resources.ts';
 import type { ApiResponse, WatchEvent } from './wire.ts';
 
-/** Which objects: those of a kind, in a namespace or in all, that selectors select. */
-export interface Selection {
+/** Limits a list and watch to a namespace and to selectors. */
+export interface ListSelection {
   readonly namespace?: string | undefined;
   readonly labelSelector?: string | undefined;
   readonly fieldSelector?: string | undefined;
 }
 
-/** Who keeps what a reflector brings. */
+/** The store that receives a reflector's objects. */
 export interface ReflectorTarget {
-  /** A list: exactly these exist. */
+  /** Replaces all objects with the result of a list. */
   replace(objects: readonly ApiObject[]): void;
   /** One change, never a BOOKMARK nor an ERROR. */
   apply(type: 'ADDED' | 'MODIFIED' | 'DELETED', object: ApiObject): void;
@@ -41,7 +41,7 @@ const shortWatchMs = 1_000;
 export class Reflector implements StreamHandlers {
   private readonly client: ApiClient;
   private readonly resource: Resource;
-  private readonly selection: Selection;
+  private readonly selection: ListSelection;
   private readonly target: ReflectorTarget;
   private readonly backoff: Backoff;
   private readonly actor: Actor<typeof reflectorMachine>;
@@ -49,14 +49,14 @@ export class Reflector implements StreamHandlers {
   private listId = 0;
   private isStopped = false;
   private watchedSince = 0;
-  private hasHeard = false;
-  /** Where the watch goes on from; '' asks for the newest, '0' for what the server has at hand. */
+  private hasEvents = false;
+  /** The version to resume from. '' requests the newest, and '0' any that the server has cached. */
   resourceVersion = '0';
 
   constructor(
     client: ApiClient,
     resource: Resource,
-    selection: Selection,
+    selection: ListSelection,
     target: ReflectorTarget,
   ) {
     this.client = client;
@@ -72,7 +72,7 @@ export class Reflector implements StreamHandlers {
     process.onExit(() => this.stop());
   }
 
-  /** Where it stands: the chart's state. */
+  /** The current state of the statechart. */
   get state(): string {
     return this.actor.value;
   }
@@ -87,8 +87,8 @@ export class Reflector implements StreamHandlers {
 
   event(event: WatchEvent): void {
     const object = event.object as unknown as ApiObject;
-    if (event.type === 'ERROR') return this.broken(event.object);
-    this.hasHeard = true;
+    if (event.type === 'ERROR') return this.onErrorEvent(event.object);
+    this.hasEvents = true;
     this.resourceVersion = object.metadata.resourceVersion;
     if (event.type !== 'BOOKMARK') this.target.apply(event.type, object);
   }
@@ -96,13 +96,13 @@ export class Reflector implements StreamHandlers {
   ended(response: ApiResponse | undefined): void {
     this.stream = undefined;
     if (this.isStopped) return;
-    if (response === undefined) return this.endedInOrder();
+    if (response === undefined) return this.onWatchClosed();
     const reason = networkFailureOf(response)?.reason;
-    // A connection that ends in order is an end of the watch like any other; see watch() upstream.
-    if (reason === 'closed') return this.endedInOrder();
+    // A cleanly closed connection is a normal end of the watch; see watch() upstream.
+    if (reason === 'closed') return this.onWatchClosed();
     if (response.status === 410) this.resourceVersion = '';
-    const canGoOn = reason === 'refused' || response.status === 429;
-    this.actor.send({ type: canGoOn ? 'refused' : 'expired', delayMs: this.delay() });
+    const canResume = reason === 'refused' || response.status === 429;
+    this.actor.send({ type: canResume ? 'refused' : 'expired', delayMs: this.delay() });
   }
 
   private list(): void {
@@ -112,11 +112,11 @@ export class Reflector implements StreamHandlers {
         path: this.path,
         query: this.query({ resourceVersion: this.resourceVersion }),
       },
-      (response) => this.listed(response),
+      (response) => this.onListResponse(response),
     );
   }
 
-  private listed(response: ApiResponse): void {
+  private onListResponse(response: ApiResponse): void {
     if (this.isStopped) return;
     if (!isOk(response)) {
       if (response.status === 410 || response.status === 504) this.resourceVersion = '';
@@ -125,12 +125,12 @@ export class Reflector implements StreamHandlers {
     }
     const body = response.body as unknown as ListBody;
     this.resourceVersion = body.metadata?.resourceVersion ?? '0';
-    this.target.replace((body.items ?? []).map((item) => this.complete(item, body.apiVersion)));
+    this.target.replace((body.items ?? []).map((item) => this.withTypeMeta(item, body.apiVersion)));
     this.actor.send({ type: 'listed' });
   }
 
-  /** Items of a list come without kind and apiVersion, as Go's typed lists have them. */
-  private complete(item: ApiObject, apiVersion = 'v1'): ApiObject {
+  /** Adds kind and apiVersion, which the items of Go's typed lists do not have. */
+  private withTypeMeta(item: ApiObject, apiVersion = 'v1'): ApiObject {
     if (item.kind !== undefined) return item;
     return Object.freeze({ ...item, apiVersion, kind: this.resource.kind });
   }
@@ -144,19 +144,19 @@ export class Reflector implements StreamHandlers {
       watch: 'true',
     });
     this.watchedSince = this.client.process.site.now;
-    this.hasHeard = false;
+    this.hasEvents = false;
     this.stream = this.client.stream({ method: 'GET', path: this.path, query }, this);
   }
 
-  /** A watch that ends at once, without an event, is as good as broken (VeryShortWatchError). */
-  private endedInOrder(): void {
+  /** Treats a watch that ends at once without any event as an error (VeryShortWatchError). */
+  private onWatchClosed(): void {
     const { now } = this.client.process.site;
-    const isTooShort = now - this.watchedSince < shortWatchMs && !this.hasHeard;
+    const isTooShort = now - this.watchedSince < shortWatchMs && !this.hasEvents;
     if (isTooShort) this.actor.send({ type: 'expired', delayMs: this.delay() });
     else this.actor.send({ type: 'ended' });
   }
 
-  private broken(status: JsonObject): void {
+  private onErrorEvent(status: JsonObject): void {
     this.stream?.cancel();
     this.stream = undefined;
     if (status['code'] === 410) this.resourceVersion = '';

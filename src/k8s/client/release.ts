@@ -1,17 +1,17 @@
-/** The patch releases of Kubernetes that there are here. They differ in their names only. */
+/** The simulated patch releases of Kubernetes. They differ only in their version strings. */
 import type { Process } from '../../host/index.ts';
 
-/** The newest one: what a program is unless its package or its image says otherwise. */
+/** The newest release, which programs report unless their package or image sets another. */
 export const kubernetesVersion = 'v1.33.1';
 
 /** Oldest first. */
 export const kubernetesReleases: readonly string[] = ['v1.33.0', kubernetesVersion];
 
-/** Of the program that runs. */
+/** Returns the release of a running program. */
 export const releaseOf = ({ program }: Process): string => program.release ?? kubernetesVersion;
 
-/** What a program tells of its build, given what the newest one tells. */
-export const buildOf = <Build extends object>(process: Process, newest: Build): Build =>
+/** Returns a program's build information, given that of the newest release. */
+export const buildInfoOf = <Build extends object>(process: Process, newest: Build): Build =>
   releaseOf(process) === kubernetesVersion
     ? newest
     : {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { kinds } from '../../api/kinds/index.ts';
 import { collectionPath, objectPath, resources } from './resources.ts';
 
-it.each(Object.entries(resources))('%s is as its kind says', (name, resource) => {
+it.each(Object.entries(resources))('%s matches the definition of its kind', (name, resource) => {
   const kind = kinds.find(
     (each) =>
       each.kind === name && each.group === resource.group && each.version === resource.version,
@@ -16,4 +16,4 @@ it.each([
   [collectionPath(resources.Node, 'ignored'), '/api/v1/nodes'],
   [objectPath(resources.Pod, 'x/a', 'binding'), '/api/v1/namespaces/x/pods/a/binding'],
   [objectPath(resources.Namespace, 'x'), '/api/v1/namespaces/x'],
-])('%s', (path, expected) => expect(path).toBe(expected));
+])('builds the path %s', (path, expected) => expect(path).toBe(expected));

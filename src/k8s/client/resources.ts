@@ -1,7 +1,7 @@
 /**
- * What a client must know of a kind to ask for it: its place in the API's paths, and its type.
- * The real client-go has generated clientsets (client-go/kubernetes/typed); here one table serves
- * all kinds. `resources.test.ts` holds it against the kinds' own literals.
+ * The API path and the type of each kind that clients use. client-go has generated clientsets
+ * (client-go/kubernetes/typed); here one table serves all kinds. `resources.test.ts` checks it
+ * against the kinds' own definitions.
  */
 import type { Kind } from '../../api/kind.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -40,7 +40,7 @@ import type {
   StorageClass,
 } from '../../api/types.gen.ts';
 
-/** The part of a kind's literal that makes paths. */
+/** The fields of a kind's definition that determine its paths. */
 export type Resource = Pick<Kind, 'group' | 'version' | 'kind' | 'plural' | 'namespaced'>;
 
 /** Types of the kinds that programs of the cluster work with. */
@@ -141,7 +141,7 @@ export const resources: { readonly [K in KindName]: Resource } = {
 };
 
 /** `apps/v1`, or `v1`. */
-export const versionOf = ({ group, version }: Resource): string =>
+export const groupVersionOf = ({ group, version }: Resource): string =>
   group === '' ? version : `${group}/${version}`;
 
 const roots = new Map<Resource, string>();
@@ -171,7 +171,7 @@ export function objectPath(resource: Resource, key: string, subresource?: string
   return subresource === undefined ? path : `${path}/${subresource}`;
 }
 
-/** The two halves of a cache key. */
+/** Splits a cache key into namespace and name. */
 export function splitKey(key: string): {
   readonly namespace: string | undefined;
   readonly name: string;

@@ -1,7 +1,7 @@
 /**
- * Tokens of ServiceAccounts, as the key of /etc/kubernetes/pki/sa.key signs them: the API server and
- * the controller manager have it. The shape is the real one's (pkg/serviceaccount/jwt.go), but what
- * stands for the signature is a hash: nobody in the simulation can forge what it cannot read.
+ * Signs and verifies ServiceAccount tokens, as the API server and the controller manager do with
+ * /etc/kubernetes/pki/sa.key. The format is the real one (pkg/serviceaccount/jwt.go), but the
+ * signature is only a hash, which simulated programs have no means to compute.
  */
 import { encodeBase64Url } from '../../lib/base64.ts';
 import { fnv32a } from '../../api/names.ts';
@@ -9,19 +9,19 @@ import type { JsonObject } from '../../lib/json.ts';
 
 const header = encodeBase64Url(JSON.stringify({ alg: 'RS256', kid: 'kubarium-sa-key' }));
 
-/** A token that says `claims`. */
+/** Returns a signed token with these claims. */
 export function signToken(claims: JsonObject): string {
   const payload = encodeBase64Url(JSON.stringify(claims));
   return `${header}.${payload}.${signature(payload)}`;
 }
 
-/** Whether `signToken` made it. */
-export function isSigned(token: string): boolean {
+/** Whether the token has a valid signature. */
+export function hasValidSignature(token: string): boolean {
   const [head, payload = '', sign] = token.split('.');
   return head === header && sign === signature(payload);
 }
 
-/** One pass over the text, and eight words mixed out of what that comes to. */
+/** Hashes the text once and expands the hash into eight words. */
 function signature(payload: string): string {
   let word = fnv32a(`${header}.${payload}`);
   let text = '';

@@ -1,6 +1,6 @@
 /**
- * How a component of the control plane begins, or does not: it reads its command line, looks for the
- * files that it names, and says in its log why it cannot go on. Upstream: component-base/cli/run.go.
+ * The start-up of a control plane component: parses its command line, checks the files that it
+ * names, and logs why it cannot start. Upstream: component-base/cli/run.go.
  */
 import { goQuote } from '../../lib/go/text.ts';
 import type { Daemon, Files, Process } from '../../host/index.ts';
@@ -9,23 +9,24 @@ import { klog } from './klog.ts';
 import { releaseOf } from './release.ts';
 import { gatesProblem } from './feature-gates.ts';
 
-/** Its last words are said: it ends with this code. */
-export function ending(process: Process, code = 1): Daemon {
+/** Returns a daemon that only exits with this code. */
+export function exitingDaemon(process: Process, code = 1): Daemon {
   process.after(0, {});
   return { receive: () => process.end(code) };
 }
 
-/** A component that cannot run, in klog's form. */
+/** Logs klog's "command failed" line and returns a daemon that exits. */
 export function commandFailed(process: Process, problem: string): Daemon {
   klog(process, 'E', 'run.go:72', `"command failed" err=${goQuote(problem)}`);
-  return ending(process);
+  return exitingDaemon(process);
 }
 
 /**
- * The flags that a component was started with; or, when it cannot be with these, how it ends.
- * @param showsUsage whether it tells all its flags before it says what is wrong with one.
+ * Returns a component's flags or, if they are invalid, a daemon that exits.
+ *
+ * @param showsUsage whether to print the usage before the error.
  */
-export function startFlags(
+export function parseStartupFlags(
   process: Process,
   list: FlagList,
   showsUsage: boolean,
@@ -38,19 +39,19 @@ export function startFlags(
     if (problem !== undefined) return commandFailed(process, problem);
     if (flags.get('version') === undefined) return flags;
     process.print(`Kubernetes ${releaseOf(process)}\n`);
-    return ending(process, 0);
+    return exitingDaemon(process, 0);
   }
   const word = /^unknown command (.*)$/s.exec(flags)?.[1];
   if (word !== undefined) {
     process.printError(`Error: "${name}" does not take any arguments, got [${goQuote(word)}]\n`);
-    return ending(process);
+    return exitingDaemon(process);
   }
   if (showsUsage) process.printError(usage(name, list));
   process.printError(`Error: ${flags}\n`);
-  return ending(process);
+  return exitingDaemon(process);
 }
 
-/** All flags of a program; the real one has a sentence on each. */
+/** Lists all flags of a program. The real usage also describes each one. */
 function usage(program: string, { usual, all }: FlagList): string {
   const lines = `${usual}\n${all()}`.split('\n').flatMap((line) => {
     const [type = '', ...names] = line.split(' ');
@@ -68,19 +69,20 @@ export const isFlags = (
 ): start is ReadonlyMap<string, string> => start instanceof Map;
 
 /**
- * What is said of the first file that is named and not there; undefined when all are.
- * @param flagNames each perhaps with what is said before it: `audit-policy-file: loading …: `.
+ * Returns the error for the first file that a flag names but that does not exist.
+ *
+ * @param flagNames each with an optional error prefix: `audit-policy-file: loading …: `.
  */
-export function missingFile(
+export function missingFileError(
   files: Files,
   flags: ReadonlyMap<string, string>,
   flagNames: readonly string[],
 ): string | undefined {
   for (const line of flagNames) {
-    const [name = '', ...said] = line.split(': ');
+    const [name = '', ...prefixes] = line.split(': ');
     for (const path of (flags.get(name) ?? '').split(',')) {
       if (path === '' || files.read(path) !== undefined) continue;
-      const before = said.length === 0 ? '' : `${said.join(': ').replaceAll('%s', path)}: `;
+      const before = prefixes.length === 0 ? '' : `${prefixes.join(': ').replaceAll('%s', path)}: `;
       const isFolder = files.stat(path)?.type === 'directory';
       if (isFolder) return `${before}read ${path}: is a directory`;
       const verb = name.endsWith('kubeconfig') ? 'stat' : 'open';

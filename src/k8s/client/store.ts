@@ -4,10 +4,10 @@
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 
-/** The values under which an object is found. */
+/** Returns the index values of an object. */
 export type IndexFunction<T> = (object: T) => readonly string[];
 
-/** What can be read of a cache. */
+/** The read-only interface of a cache. */
 export interface Lister<T extends ApiObject> {
   readonly size: number;
   get(key: string): T | undefined;
@@ -15,7 +15,7 @@ export interface Lister<T extends ApiObject> {
   list(): readonly T[];
   inNamespace(namespace: string): readonly T[];
   ownedBy(uid: string): readonly T[];
-  /** What an index (`onNode`, or one added with `addIndex`) holds under a value. */
+  /** Returns the objects with this value in an index (`onNode`, or one added with `addIndex`). */
   byIndex(index: string, value: string): readonly T[];
 }
 
@@ -61,16 +61,16 @@ export class Store<T extends ApiObject> implements Lister<T> {
     return found === undefined ? none : [...found.values()];
   }
 
-  /** Indexes what is there and what will come. */
+  /** Adds an index over the current and future objects. */
   addIndex(name: string, valuesOf: IndexFunction<T>): void {
     if (this.functions.has(name)) return;
     this.functions.set(name, valuesOf);
     const index: Index<T> = new Map();
     this.indexes.set(name, index);
-    for (const [key, object] of this.objects) enter(index, valuesOf(object), key, object);
+    for (const [key, object] of this.objects) addToIndex(index, valuesOf(object), key, object);
   }
 
-  /** Puts an object; returns the one that it replaces. */
+  /** Adds or replaces an object. Returns the replaced one. */
   put(object: T): T | undefined {
     const key = keyOf(object);
     const old = this.objects.get(key);
@@ -80,28 +80,28 @@ export class Store<T extends ApiObject> implements Lister<T> {
       const after = valuesOf(object);
       if (old !== undefined) {
         for (const value of valuesOf(old)) {
-          if (!after.includes(value)) leave(index, value, key);
+          if (!after.includes(value)) removeFromIndex(index, value, key);
         }
       }
-      enter(index, after, key, object);
+      addToIndex(index, after, key, object);
     }
     return old;
   }
 
-  /** Takes an object out; returns it. */
+  /** Removes an object and returns it. */
   remove(key: string): T | undefined {
     const old = this.objects.get(key);
     if (old === undefined) return undefined;
     this.objects.delete(key);
     for (const [name, index] of this.indexes) {
       const valuesOf = this.functions.get(name) as IndexFunction<T>;
-      for (const value of valuesOf(old)) leave(index, value, key);
+      for (const value of valuesOf(old)) removeFromIndex(index, value, key);
     }
     return old;
   }
 }
 
-function enter<T>(index: Index<T>, values: readonly string[], key: string, object: T): void {
+function addToIndex<T>(index: Index<T>, values: readonly string[], key: string, object: T): void {
   for (const value of values) {
     const objects = index.get(value);
     if (objects === undefined) index.set(value, new Map([[key, object]]));
@@ -109,7 +109,7 @@ function enter<T>(index: Index<T>, values: readonly string[], key: string, objec
   }
 }
 
-function leave<T>(index: Index<T>, value: string, key: string): void {
+function removeFromIndex<T>(index: Index<T>, value: string, key: string): void {
   const objects = index.get(value);
   objects?.delete(key);
   if (objects?.size === 0) index.delete(value);

@@ -1,6 +1,6 @@
 /**
- * For tests: a machine with a network of one wire and, at its other end, the least server that
- * stores objects, lists and watches them. It validates nothing and defaults nothing.
+ * A test rig: one machine connected to a minimal API server that stores, lists and watches objects,
+ * without validation or defaults.
  */
 import { storedVerbs } from '../../api/kinds/strategy.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -18,7 +18,7 @@ import { freeze } from '../../api/freeze.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { randomSuffix } from '../../api/names.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
-import { resources, versionOf } from './resources.ts';
+import { resources, groupVersionOf } from './resources.ts';
 import type { ApiRequest, ApiResponse, ClientMessage, ServerMessage } from './wire.ts';
 
 const epoch = 1_735_819_200_000;
@@ -26,12 +26,12 @@ const latencyMs = 0.5;
 export const server = { ip: '10.0.0.1', port: 6443 };
 
 interface Watcher {
-  readonly connection: ToyConnection;
+  readonly connection: FakeConnection;
   readonly id: number;
   readonly request: ApiRequest;
 }
 
-/** A world of one machine and one toy server. */
+/** A simulation of one machine and one fake API server. */
 export class Rig {
   readonly trace: TraceEntry[] = [];
   readonly shard = new Shard(
@@ -40,7 +40,7 @@ export class Rig {
     (entry) => this.trace.push(entry),
   );
   readonly site = this.shard.site('machine');
-  readonly server = new ToyServer(() => this.site.clock, this.site.random);
+  readonly server = new FakeApiServer(() => this.site.clock, this.site.random);
   readonly machine: Machine;
   private readonly address: number;
 
@@ -55,12 +55,12 @@ export class Rig {
       diskBytes: 2 ** 34,
       disk: {},
     });
-    this.machine.net = new ToyNet(this);
+    this.machine.net = new FakeNetwork(this);
     this.machine.isOn = true;
     this.address = this.site.register(this);
   }
 
-  /** Puts a kubeconfig for a component where its flag will look. Returns the path. */
+  /** Writes a kubeconfig for a component and returns its path. */
   kubeconfig(user: string): string {
     this.machine.files.makeDirectory('/etc/kubernetes');
     const path = `/etc/kubernetes/${user}.conf`;
@@ -99,7 +99,7 @@ export class Rig {
   }
 }
 
-class ToyConnection implements Connection {
+class FakeConnection implements Connection {
   readonly local = { ip: '10.0.0.1', port: 40_000 };
   readonly remote = server;
   isOpen = false;
@@ -129,7 +129,7 @@ class ToyConnection implements Connection {
   }
 }
 
-class ToyNet implements NetNamespace {
+class FakeNetwork implements NetNamespace {
   readonly name = 'host';
   readonly ip = '10.0.0.1';
   private readonly rig: Rig;
@@ -139,7 +139,7 @@ class ToyNet implements NetNamespace {
   }
 
   connect(_owner: Process, _remote: unknown, handler: ConnectionHandler): Connection {
-    const connection = new ToyConnection(this.rig, handler);
+    const connection = new FakeConnection(this.rig, handler);
     this.rig.later(latencyMs, () => {
       if (!this.rig.server.isUp) return handler.closed?.('refused', connection);
       connection.isOpen = true;
@@ -155,13 +155,13 @@ class ToyNet implements NetNamespace {
   echo(): void {}
 }
 
-/** Answers instead of the server; undefined lets it answer itself. */
+/** Returns a response to send instead of the server's, or undefined to let the server respond. */
 export type Intercept = (request: ApiRequest) => ApiResponse | undefined;
 
-export class ToyServer {
+export class FakeApiServer {
   readonly objects = new Map<string, ApiObject>();
   readonly requests: ApiRequest[] = [];
-  readonly connections = new Set<ToyConnection>();
+  readonly connections = new Set<FakeConnection>();
   readonly watchers = new Set<Watcher>();
   intercept: Intercept | undefined;
   isUp = true;
@@ -185,14 +185,14 @@ export class ToyServer {
     this.connections.clear();
   }
 
-  forget(connection: ToyConnection): void {
+  forget(connection: FakeConnection): void {
     this.connections.delete(connection);
     for (const watcher of this.watchers) {
       if (watcher.connection === connection) this.watchers.delete(watcher);
     }
   }
 
-  /** Puts an object as if somebody had written it. */
+  /** Stores an object as if a client had written it. */
   put(path: string, object: object): ApiObject {
     const old = this.objects.get(path);
     this.revision += 1;
@@ -207,7 +207,7 @@ export class ToyServer {
       },
     }) as unknown as ApiObject;
     this.objects.set(path, next);
-    this.tell(path, old === undefined ? 'ADDED' : 'MODIFIED', next);
+    this.notifyWatchers(path, old === undefined ? 'ADDED' : 'MODIFIED', next);
     return next;
   }
 
@@ -216,7 +216,7 @@ export class ToyServer {
     if (old === undefined) return;
     this.objects.delete(path);
     this.revision += 1;
-    this.tell(path, 'DELETED', {
+    this.notifyWatchers(path, 'DELETED', {
       ...old,
       metadata: { ...old.metadata, resourceVersion: String(this.revision) },
     });
@@ -228,14 +228,14 @@ export class ToyServer {
       .map(([, object]) => object);
   }
 
-  /** `verb path` of all writes so far, bodies left out; clears the list. */
+  /** Returns and clears the `verb path` of all writes so far. */
   writes(): string[] {
     const writes = this.requests.filter(({ method }) => method !== 'GET');
     this.requests.length = 0;
     return writes.map(({ method, path }) => `${method} ${path}`);
   }
 
-  take(message: ClientMessage, connection: ToyConnection): void {
+  take(message: ClientMessage, connection: FakeConnection): void {
     if (message.type === 'cancel') {
       for (const watcher of this.watchers)
         if (watcher.id === message.id) this.watchers.delete(watcher);
@@ -249,7 +249,7 @@ export class ToyServer {
     connection.answer({ type: 'response', id, response });
   }
 
-  private watch(connection: ToyConnection, id: number, request: ApiRequest): void {
+  private watch(connection: FakeConnection, id: number, request: ApiRequest): void {
     const refused = this.intercept?.(request);
     if (refused !== undefined)
       return connection.answer({ type: 'response', id, response: refused });
@@ -258,7 +258,11 @@ export class ToyServer {
     this.watchers.add({ connection, id, request });
   }
 
-  private tell(path: string, type: 'ADDED' | 'MODIFIED' | 'DELETED', object: ApiObject): void {
+  private notifyWatchers(
+    path: string,
+    type: 'ADDED' | 'MODIFIED' | 'DELETED',
+    object: ApiObject,
+  ): void {
     for (const { connection, id, request } of this.watchers) {
       if (!isUnder(path, request.path)) continue;
       const event = { type, object: object as unknown as JsonObject };
@@ -296,7 +300,7 @@ export class ToyServer {
   }
 
   private discovery(path: string): object | undefined {
-    const versions = new Set(Object.values(resources).map(versionOf));
+    const versions = new Set(Object.values(resources).map(groupVersionOf));
     if (path === '/apis') {
       const groups = [...versions].filter((version) => version.includes('/'));
       return { groups: groups.map((groupVersion) => ({ preferredVersion: { groupVersion } })) };
@@ -304,7 +308,7 @@ export class ToyServer {
     const groupVersion = path.replace(/^\/apis?\//, '');
     if (!versions.has(groupVersion)) return undefined;
     const served = Object.values(resources).filter(
-      (resource) => versionOf(resource) === groupVersion,
+      (resource) => groupVersionOf(resource) === groupVersion,
     );
     return {
       groupVersion,

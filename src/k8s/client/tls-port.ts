@@ -1,6 +1,6 @@
 /**
- * HTTP at a port with TLS, which is spoken in the messages of the API's clients. Whoever speaks plain
- * HTTP there, or TLS at a plain port, is not understood.
+ * HTTPS, which is simulated with the API client's messages. Plain HTTP on a TLS port fails, and so
+ * does TLS on a plain port.
  */
 import type { Json } from '../../lib/json.ts';
 import type { Connection } from '../../host/index.ts';
@@ -12,11 +12,11 @@ import {
 } from '../../host/net/http.ts';
 import type { ClientMessage, Method, ServerMessage } from './wire.ts';
 
-/** What Go's clients say of an answer without TLS. */
-export const plainAnswer = 'http: server gave HTTP response to HTTPS client';
+/** The error of a Go client that gets a plain HTTP response to an HTTPS request. */
+export const plainHttpResponseError = 'http: server gave HTTP response to HTTPS client';
 
-/** Answers a plain request as Go's servers do; false for all else, which is left alone. */
-export function refusePlain(payload: unknown, connection: Connection): boolean {
+/** Rejects a plain HTTP request as Go's servers do. Returns false for any other payload. */
+export function rejectPlainHttp(payload: unknown, connection: Connection): boolean {
   if (!isHttpRequest(payload)) return false;
   const refusal = httpResponse(400, 'Client sent an HTTP request to an HTTPS server.\n');
   connection.send(refusal, '400 Bad Request');
@@ -24,7 +24,7 @@ export function refusePlain(payload: unknown, connection: Connection): boolean {
   return true;
 }
 
-/** A request under TLS, of a client that believes any server. */
+/** Converts a request to HTTPS, for a client that does not verify the server. */
 export function overTls({
   method,
   path: target,
@@ -62,7 +62,7 @@ function decoded(text: string): string {
   }
 }
 
-/** An answer that came under TLS; undefined for any other. */
+/** Converts an HTTPS response. Returns undefined for any other payload. */
 export function fromTls(
   payload: unknown,
   text: (body: Json) => string = JSON.stringify,

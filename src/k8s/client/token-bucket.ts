@@ -1,6 +1,6 @@
 /**
- * The client's own brake: so many requests a second, and a burst to start with.
- * Follows client-go util/flowcontrol/throttle.go (golang.org/x/time/rate).
+ * The client-side rate limiter: requests per second, with a burst. Upstream: client-go
+ * util/flowcontrol/throttle.go (golang.org/x/time/rate).
  */
 export class TokenBucket {
   private readonly perMs: number;

@@ -1,10 +1,10 @@
-/** What a reconciler sees of the cluster: the caches of its process, and the time. */
+/** A reconciler's view of the cluster: the caches of its process, and the current time. */
 import type { ApiObject } from '../../api/object.ts';
 import type { InformerFactory } from './informer.ts';
 import type { KindName, ObjectsByKind } from './resources.ts';
 import { type IndexFunction, type Lister, Store } from './store.ts';
 
-export interface View {
+export interface ReconcileView {
   /** Simulated milliseconds since 1970-01-01 UTC. */
   readonly nowMs: number;
   /** A kind's cache. */
@@ -14,7 +14,7 @@ export interface View {
   ownedBy<K extends KindName>(owner: ApiObject, kind: K): readonly ObjectsByKind[K][];
 }
 
-abstract class BaseView implements View {
+abstract class BaseView implements ReconcileView {
   abstract readonly nowMs: number;
   abstract of<K extends KindName>(kind: K): Lister<ObjectsByKind[K]>;
 

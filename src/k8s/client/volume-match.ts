@@ -1,6 +1,6 @@
 /**
- * Which volume does for a claim: the binder and the scheduler ask the same.
- * Upstream: component-helpers storage/volume (pv_helpers.go, helpers.go).
+ * Matches PersistentVolumes to claims, for both the volume binder and the scheduler. Upstream:
+ * component-helpers storage/volume (pv_helpers.go, helpers.go).
  */
 import { quantityValue } from '../../api/quantity.ts';
 import type {
@@ -16,15 +16,15 @@ import { storageClassOf } from '../../api/storage.ts';
 export const boundByController = 'pv.kubernetes.io/bound-by-controller';
 export const bindCompleted = 'pv.kubernetes.io/bind-completed';
 
-/** Binding waits until a Pod that uses the claim is placed. */
+/** Whether binding waits until a Pod that uses the claim is scheduled. */
 export const waitsForConsumer = (storageClass: StorageClass | undefined): boolean =>
   storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
 
 const sizeOf = (list: Readonly<Record<string, string>> | undefined): number =>
   quantityValue(list?.['storage'] ?? '0');
 
-/** The volume is reserved for this claim, by name or for good. */
-export function isMeantFor(
+/** Whether the volume is bound to this claim, or pre-bound to it by name. */
+export function isVolumeBoundToClaim(
   { spec: { claimRef } }: PersistentVolume,
   { metadata }: PersistentVolumeClaim,
 ): boolean {
@@ -33,12 +33,12 @@ export function isMeantFor(
   return !claimRef.uid || claimRef.uid === metadata.uid;
 }
 
-/** Bound for good: both sides say so. */
+/** Whether the claim names a volume and has the bind-completed annotation. */
 export const isFullyBound = ({ metadata, spec }: PersistentVolumeClaim): boolean =>
   !!spec.volumeName && metadata.annotations?.[bindCompleted] !== undefined;
 
-/** Why a volume that was asked for by name will not do; undefined when it will. */
-export function mismatch(
+/** Returns why a volume does not satisfy a claim, or undefined if it does. */
+export function volumeMismatch(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
 ): string | undefined {
@@ -59,19 +59,24 @@ const hasModes = (volume: PersistentVolume, claim: PersistentVolumeClaim): boole
   (claim.spec.accessModes ?? []).every((mode) => volume.spec.accessModes?.includes(mode));
 
 /** Whether a node may use the volume. */
-export const isReachable = ({ spec: { nodeAffinity } }: PersistentVolume, node: Node): boolean =>
+export const matchesVolumeAffinity = (
+  { spec: { nodeAffinity } }: PersistentVolume,
+  node: Node,
+): boolean =>
   nodeAffinity?.required === undefined || matchesNodeSelector(nodeAffinity.required, node);
 
 export interface MatchOptions {
-  /** Only volumes that it can use; and claims that wait for a consumer wait no longer. */
+  /** If set, considers only the volumes that this node can use. */
   readonly node?: Node;
   readonly isDelayed?: boolean;
-  /** Names of volumes that are promised to others. */
+  /** The names of volumes already chosen for other claims. */
   readonly taken?: ReadonlySet<string>;
 }
 
-/** One that is reserved for the claim; else the smallest that is free and large enough. */
-export function findVolume(
+/**
+ * Returns a volume that is pre-bound to the claim, or else the smallest available one that fits.
+ */
+export function findMatchingVolume(
   claim: PersistentVolumeClaim,
   volumes: readonly PersistentVolume[],
   options: MatchOptions = {},
@@ -85,13 +90,14 @@ export function findVolume(
     if (volume.metadata.deletionTimestamp !== undefined || modeOf(volume) !== modeOf(claim))
       continue;
     if (taken?.has(volume.metadata.name)) continue;
-    if (node !== undefined && !isReachable(volume, node)) continue;
-    if (isMeantFor(volume, claim)) {
+    if (node !== undefined && !matchesVolumeAffinity(volume, node)) continue;
+    if (isVolumeBoundToClaim(volume, claim)) {
       if (sizeOf(volume.spec.capacity) < wanted) continue;
       return volume;
     }
     if (isDelayed || volume.spec.claimRef !== undefined) continue;
-    if (volume.status?.phase !== 'Available' || mismatch(volume, claim) !== undefined) continue;
+    if (volume.status?.phase !== 'Available' || volumeMismatch(volume, claim) !== undefined)
+      continue;
     if (selects !== undefined && !selects(volume.metadata.labels)) continue;
     if (best === undefined || sizeOf(volume.spec.capacity) < sizeOf(best.spec.capacity))
       best = volume;
@@ -99,13 +105,13 @@ export function findVolume(
   return best;
 }
 
-/** The volume as it is when it is the claim's. */
-export function reservedFor(
+/** Returns the volume with its claimRef set to the claim. */
+export function bindVolumeToClaim(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
 ): PersistentVolume {
   const { metadata, spec } = volume;
-  const isOwn = isMeantFor(volume, claim);
+  const isOwn = isVolumeBoundToClaim(volume, claim);
   const { name, namespace, uid, resourceVersion } = claim.metadata;
   const annotations = { ...metadata.annotations, [boundByController]: 'yes' };
   return {

@@ -1,23 +1,23 @@
 /**
- * What clients and the API server (and the kubelet's own server) say to each other over a
- * connection: HTTP's requests and answers as plain data, many at once on one connection, as HTTP/2
- * does. The HTTP bridge turns the same data into bytes for real clients.
+ * The messages between clients and the API server or a kubelet's server: HTTP requests and
+ * responses as plain data, multiplexed on one connection as in HTTP/2. The HTTP bridge converts the
+ * same data to bytes for real clients.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { VerifyOptions } from '../../lib/x509/verify.ts';
 import type { Reason } from './reason.ts';
 
-/** Who a client says it is: what a TLS client certificate or a bearer token would carry. */
+/** A client's identity, as a TLS client certificate or a bearer token would carry it. */
 export type Credential =
   | {
       readonly type: 'certificate';
       readonly commonName: string;
       readonly organizations: readonly string[];
-      /** The name of who has signed it, where it tells no key of theirs. */
+      /** The issuer's name, if the certificate does not have the issuer's key. */
       readonly issuer?: string;
-      /** The public key of who has signed it, where the certificate says so. */
+      /** The issuer's public key, if the certificate has it. */
       readonly issuerKey?: string;
-      /** When it ends, in ms since 1970. */
+      /** The expiry time, in ms since 1970. */
       readonly notAfter?: number;
     }
   | { readonly type: 'token'; readonly token: string };
@@ -35,7 +35,7 @@ export interface ApiRequest {
   /** Lower-case names: accept, content-type, user-agent, impersonate-user… */
   readonly headers?: Readonly<Record<string, string>>;
   readonly credential?: Credential;
-  /** Absent where the client believes any server. */
+  /** Absent if the client does not verify the server. */
   readonly trust?: VerifyOptions;
   /** Decoded JSON, or text when the content type is none that the client decodes (YAML). */
   readonly body?: Json;
@@ -61,7 +61,7 @@ export const channels = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4 } 
 
 export type ClientMessage =
   | { readonly type: 'request'; readonly id: number; readonly request: ApiRequest }
-  /** The client is no longer interested (closes the HTTP stream). */
+  /** The client cancels the request (closes the HTTP stream). */
   | { readonly type: 'cancel'; readonly id: number }
   /** Bytes of an upgraded stream, as text (kernel/bytes.ts); `isEnd` closes that channel. */
   | {
@@ -73,7 +73,7 @@ export type ClientMessage =
     };
 
 export type ServerMessage =
-  /** The whole answer; or, with `isStream`, its head: events or data follow until `end`. */
+  /** A complete response or, with `isStream`, its headers: events or data follow until `end`. */
   | {
       readonly type: 'response';
       readonly id: number;
@@ -90,8 +90,8 @@ export type ServerMessage =
     }
   | { readonly type: 'end'; readonly id: number };
 
-/** What a message is, for whoever watches the wire. */
-export function noteOf(message: ClientMessage | ServerMessage): string {
+/** Returns a short description of a message, for packet traces. */
+export function describeApiMessage(message: ClientMessage | ServerMessage): string {
   if (message.type === 'request') return `${message.request.method} ${message.request.path}`;
   if (message.type === 'response') return String(message.response.status);
   if (message.type !== 'event') return message.type;

@@ -4,7 +4,7 @@ import { Expectations } from './expectations.ts';
 import { EventCorrelator } from './event-correlator.ts';
 import { WorkQueue } from './work-queue.ts';
 
-function begin(workers = 1) {
+function setUp(workers = 1) {
   const plan = { seed: 1, sites: ['a'], lookahead: 1, epoch: 0 };
   const shard = new Shard(
     plan,
@@ -16,8 +16,8 @@ function begin(workers = 1) {
   return { shard, worked, queue, run: (ms: number) => shard.runUntil(shard.now + ms) };
 }
 
-it('holds a key once, and runs it again if it was added while in work', () => {
-  const { queue, worked, run } = begin();
+it('holds a key once, and reruns it if it was added while being processed', () => {
+  const { queue, worked, run } = setUp();
   queue.add('a');
   queue.add('a');
   run(1);
@@ -34,8 +34,8 @@ it('holds a key once, and runs it again if it was added while in work', () => {
   expect(worked).toEqual(['a', 'b', 'a']);
 });
 
-it('failures wait 5, 10, 20, 40 ms; forgetting starts anew', () => {
-  const { shard, queue, run } = begin();
+it('backs off 5, 10, 20 and 40 ms after failures, and forget resets the backoff', () => {
+  const { shard, queue, run } = setUp();
   const times: number[] = [];
   const failing: WorkQueue = new WorkQueue(shard.site('a'), 1, (key) => {
     times.push(shard.now);
@@ -68,19 +68,22 @@ it('expectations hold a key until the cache has caught up', () => {
   expect([expectations.areMet('rs'), met]).toEqual([true, ['rs']]);
 });
 
-const facts = (message: string) => ({ subject: 's', fieldPath: '', reason: 'R', message });
+const eventFields = (message: string) => ({ subject: 's', fieldPath: '', reason: 'R', message });
 
-it('the same event counts up; many alike become one; 25 is the burst', () => {
+it('counts repeated Events, combines similar ones, and allows a burst of 25', () => {
   const correlator = new EventCorrelator();
-  const first = correlator.correlate(facts('same'), 0);
+  const first = correlator.correlate(eventFields('same'), 0);
   correlator.remember(first?.key ?? '', { name: 'e1', firstTimestamp: '', count: 1 });
-  expect(correlator.correlate(facts('same'), 1)?.known).toMatchObject({ name: 'e1', count: 2 });
+  expect(correlator.correlate(eventFields('same'), 1)?.known).toMatchObject({
+    name: 'e1',
+    count: 2,
+  });
   const messages = Array.from(
     { length: 9 },
-    (_, i) => correlator.correlate(facts(`m${i}`), 2)?.message,
+    (_, i) => correlator.correlate(eventFields(`m${i}`), 2)?.message,
   );
   expect(messages.at(-2)).toBe('m7');
   expect(messages.at(-1)).toBe('(combined from similar events): m8');
-  const rest = Array.from({ length: 20 }, () => correlator.correlate(facts('same'), 3));
+  const rest = Array.from({ length: 20 }, () => correlator.correlate(eventFields('same'), 3));
   expect(rest.filter(Boolean)).toHaveLength(14);
 });

@@ -1,6 +1,6 @@
 /**
- * The queue between a cache and a controller. It holds keys, each at most once; a key that is added
- * while in work runs again afterwards; failures come back later and later.
+ * The queue between a cache and a controller. It holds each key at most once. A key that is added
+ * while it is being processed runs again afterwards, and failed keys are retried with backoff.
  * Upstream: client-go/util/workqueue (queue.go, delaying_queue.go, default_rate_limiters.go).
  */
 import { type Site, type TimerHandle, assert } from '../../kernel/index.ts';
@@ -29,8 +29,10 @@ export class WorkQueue {
   private isShutDown = false;
 
   /**
-   * @param workers how many keys may be in work at once.
-   * @param work begins to work on a key; whoever does calls `done(key)` at the end.
+   * Creates a queue.
+   *
+   * @param workers how many keys may be processed at once.
+   * @param work starts processing a key, and must call `done(key)` at the end.
    */
   constructor(site: Site, workers: number, work: (key: string) => void) {
     this.site = site;
@@ -39,7 +41,7 @@ export class WorkQueue {
     this.address = site.register(this);
   }
 
-  /** Keys that wait for a worker (not those that wait for their time). */
+  /** The number of keys that wait for a worker, excluding delayed keys. */
   get size(): number {
     return this.waiting.length;
   }
@@ -52,7 +54,7 @@ export class WorkQueue {
     this.pump();
   }
 
-  /** Adds the key `ms` from now; the sooner of two times counts. */
+  /** Adds the key after `ms`. If it is already scheduled, the earlier time wins. */
   addAfter(key: string, ms: number): void {
     if (this.isShutDown) return;
     if (ms <= 0) return this.add(key);
@@ -72,17 +74,17 @@ export class WorkQueue {
     this.addAfter(key, Math.max(own, this.bucket.reserve(this.site.now)));
   }
 
-  /** All is well with this key: its back-off starts anew. */
+  /** Resets the key's backoff. */
   forget(key: string): void {
     this.failures.delete(key);
   }
 
-  /** How often in a row this key has failed. */
+  /** Returns the number of consecutive failures of a key. */
   retries(key: string): number {
     return this.failures.get(key) ?? 0;
   }
 
-  /** The work on a key is over; if it was added meanwhile, it runs again. */
+  /** Marks a key as processed. If it was added in the meantime, it runs again. */
   done(key: string): void {
     assert(this.processing.delete(key), 'only what is in work can be done:', key);
     if (this.dirty.has(key)) this.waiting.push(key);

@@ -1,4 +1,4 @@
-/** Carries out a reconciler's writes, in order, and says how it went. */
+/** Performs a reconciler's writes in order and reports the results. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { ApiClient } from './api-client.ts';
@@ -7,7 +7,7 @@ import { isOk } from './network-failure.ts';
 import { collectionPath, objectPath, type Resource, resources, splitKey } from './resources.ts';
 import type { ApiRequest, ApiResponse } from './wire.ts';
 
-/** Who hears of each write. */
+/** Receives the result of each write. */
 export interface WriteListener {
   wrote(write: ApiWrite, result: ApiObject): void;
   failed(write: ApiWrite, failure: WriteFailure): void;
@@ -22,8 +22,8 @@ const patchTypes = {
   json: 'application/json-patch+json',
 } as const;
 
-/** The request that a write is. */
-export function requestOf(write: ApiWrite): ApiRequest {
+/** Converts a write into an API request. */
+export function writeToRequest(write: ApiWrite): ApiRequest {
   const { verb, key, body, subresource, because } = write;
   const resource = resourceOfWrite(write);
   if (verb === 'create' && subresource === undefined) {
@@ -47,23 +47,25 @@ export function requestOf(write: ApiWrite): ApiRequest {
   }
 }
 
-/** Writes the list; `done` gets the first failure, after which nothing more is begun. */
+/**
+ * Performs the writes, and starts no more after a failure. `done` gets the first failure, if any.
+ */
 export function performWrites(
   client: ApiClient,
   writes: readonly ApiWrite[],
   listener: WriteListener,
   done: (failure: WriteFailure | undefined) => void,
 ): void {
-  new Performance(client, writes, listener, done).next();
+  new WriteSequence(client, writes, listener, done).next();
 }
 
-class Performance {
+class WriteSequence {
   private readonly client: ApiClient;
   private readonly writes: readonly ApiWrite[];
   private readonly listener: WriteListener;
   private readonly done: (failure: WriteFailure | undefined) => void;
   private at = 0;
-  private flying = 0;
+  private inFlight = 0;
   private batch = 1;
   private failure: WriteFailure | undefined;
 
@@ -79,20 +81,20 @@ class Performance {
     this.done = done;
   }
 
-  /** Begins the next batch, or ends. */
+  /** Sends the next batch, or finishes. */
   next(): void {
     const first = this.writes[this.at];
     if (first === undefined || this.failure !== undefined) return this.done(this.failure);
     const size = this.batchSize(first);
     const batch = this.writes.slice(this.at, this.at + size);
     this.at += size;
-    this.flying = size;
+    this.inFlight = size;
     for (const write of batch) this.send(write);
   }
 
   /**
-   * Upstream's slow start (pkg/controller/replicaset, slowStartBatch): if creating is forbidden by
-   * a quota, one request finds out, not five hundred.
+   * Upstream's slow start (pkg/controller/replicaset, slowStartBatch): if a quota forbids creation,
+   * only one request fails instead of five hundred.
    */
   private batchSize(first: ApiWrite): number {
     if (!first.isBatched) {
@@ -108,14 +110,14 @@ class Performance {
   }
 
   private send(write: ApiWrite): void {
-    this.client.request(requestOf(write), (response) => {
-      this.answered(write, response);
-      this.flying -= 1;
-      if (this.flying === 0) this.next();
+    this.client.request(writeToRequest(write), (response) => {
+      this.handleResponse(write, response);
+      this.inFlight -= 1;
+      if (this.inFlight === 0) this.next();
     });
   }
 
-  private answered(write: ApiWrite, response: ApiResponse): void {
+  private handleResponse(write: ApiWrite, response: ApiResponse): void {
     if (isOk(response)) {
       this.listener.wrote(write, response.body as unknown as ApiObject);
     } else if (!write.accepts?.includes(response.status)) {

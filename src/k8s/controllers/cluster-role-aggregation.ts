@@ -9,7 +9,7 @@ import {
   type ReconcileResult,
   selectorMatches,
   nothingToDo,
-  type View,
+  type ReconcileView,
 } from '../client/index.ts';
 
 export const clusterRoleAggregation = defineController({
@@ -19,7 +19,7 @@ export const clusterRoleAggregation = defineController({
 });
 
 /** The role, if it is a sum, and those sums that its labels make it a part of. */
-function sumsWith(role: ClusterRole, view: View): readonly string[] {
+function sumsWith(role: ClusterRole, view: ReconcileView): readonly string[] {
   const sums = view
     .of('ClusterRole')
     .list()
@@ -33,7 +33,7 @@ const isPart = ({ metadata }: ClusterRole, { aggregationRule }: ClusterRole): bo
   aggregationRule?.clusterRoleSelectors?.some((one) => selectorMatches(one)(metadata.labels)) ===
     true;
 
-function reconcile(view: View, name: string): ReconcileResult {
+function reconcile(view: ReconcileView, name: string): ReconcileResult {
   const sum = view.get('ClusterRole', name);
   if (sum?.aggregationRule === undefined) return nothingToDo;
   const parts = view

@@ -7,7 +7,7 @@ import {
   defineController,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../client/index.ts';
 import { controllerReference, isControlledBy, isTerminating } from './owner.ts';
@@ -27,7 +27,7 @@ export const ephemeralVolume = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const pod = view.get('Pod', key);
   if (pod === undefined || isTerminating(pod)) return nothingToDo;
   const { namespace, name } = pod.metadata;

@@ -7,7 +7,7 @@ import { isDeepEqual } from '../../api/equal.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { ControllerRevision, LabelSelector, PodTemplateSpec } from '../../api/types.gen.ts';
-import { type View, type ApiWrite, selectorMatches } from '../client/index.ts';
+import { type ReconcileView, type ApiWrite, selectorMatches } from '../client/index.ts';
 import { type Claim, claim } from './claim.ts';
 import { controllerReference } from './owner.ts';
 
@@ -31,7 +31,7 @@ export interface Revised {
  * kind needs the index `orphans`.
  */
 export function historyOf(
-  view: View,
+  view: ReconcileView,
   owner: ApiObject,
   selector: LabelSelector | undefined,
 ): Claim<ControllerRevision> {

@@ -16,11 +16,11 @@ import {
   isFlags,
   type KindName,
   klog,
-  missingFile,
+  missingFileError,
   releaseOf,
   serveHealth,
   servesAll,
-  startFlags,
+  parseStartupFlags,
   runWhenLeader,
 } from '../client/index.ts';
 import { controllerManagerFiles, controllerManagerFlags, tokenFiles } from './flags.ts';
@@ -37,19 +37,19 @@ const healthPort = 10_257;
 export const kubeControllerManager: Program = { name: 'kube-controller-manager', start };
 
 function start(process: Process): Daemon {
-  const flags = startFlags(process, controllerManagerFlags, true);
+  const flags = parseStartupFlags(process, controllerManagerFlags, true);
   if (!isFlags(flags)) return flags;
   const isEnabled = selectionOf(flags.get('controllers') ?? '*');
   if (typeof isEnabled === 'string') return commandFailed(process, isEnabled);
   const client = clientFromFlags(process, flags, {});
   if (!(client instanceof ApiClient)) return commandFailed(process, client.problem);
-  const missing = missingFile(process.files, flags, controllerManagerFiles);
+  const missing = missingFileError(process.files, flags, controllerManagerFiles);
   if (missing !== undefined) return commandFailed(process, missing);
   klog(process, 'I', 'controllermanager.go:184', `"Starting" version="${releaseOf(process)}"`);
   serveHealth(process, Number(flags.get('secure-port') ?? healthPort), flags.get('bind-address'));
   runWhenLeader(client, flags, 'kube-controller-manager', () =>
     discover(client, (served) => {
-      const problem = missingFile(process.files, flags, tokenFiles);
+      const problem = missingFileError(process.files, flags, tokenFiles);
       if (problem === undefined) {
         return run(client, optionsFrom(process, flags, served), isEnabled);
       }

@@ -8,7 +8,7 @@ import {
   defineController,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../client/index.ts';
 import type { MakeController } from './options.ts';
@@ -27,7 +27,7 @@ export const nodeIpamController: MakeController = ({ allocateNodeCidrs, clusterC
   });
 };
 
-function allocate(view: View, ranges: Ranges): ReconcileResult {
+function allocate(view: ReconcileView, ranges: Ranges): ReconcileResult {
   const nodes = view.of('Node').list();
   const without = nodes.filter(({ spec }) => !spec.podCIDR);
   if (without.length === 0) return nothingToDo;

@@ -4,7 +4,12 @@
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { keyOf } from '../../api/object.ts';
-import { defineController, encodeCertificate, nothingToDo, type View } from '../client/index.ts';
+import {
+  defineController,
+  encodeCertificate,
+  nothingToDo,
+  type ReconcileView,
+} from '../client/index.ts';
 import type { MakeController } from './options.ts';
 
 const name = 'kube-root-ca.crt';
@@ -25,7 +30,7 @@ export const rootCaController: MakeController = ({ rootCa }) => {
   });
 };
 
-function reconcile(view: View, namespace: string, text: string) {
+function reconcile(view: ReconcileView, namespace: string, text: string) {
   const object = view.get('Namespace', namespace);
   if (object === undefined || object.metadata.deletionTimestamp !== undefined) return nothingToDo;
   const current = view.get('ConfigMap', `${namespace}/${name}`);

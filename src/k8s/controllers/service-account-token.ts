@@ -12,7 +12,7 @@ import {
   type ReconcileResult,
   nothingToDo,
   signToken,
-  type View,
+  type ReconcileView,
 } from '../client/index.ts';
 import type { MakeController } from './options.ts';
 
@@ -37,7 +37,7 @@ export const serviceAccountTokens: MakeController = ({ rootCa }) => {
   });
 };
 
-function reconcile(view: View, key: string, ca: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string, ca: string): ReconcileResult {
   const secret = view.get('Secret', key);
   if (secret === undefined || !isToken(secret)) return nothingToDo;
   const { namespace = '', name, annotations = {} } = secret.metadata;

@@ -10,7 +10,7 @@ import {
   enqueueSelf,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../client/index.ts';
 
@@ -32,7 +32,7 @@ export const serviceCidrController = defineController({
   reconcile,
 });
 
-const goingWith = (view: View, isMeant: (cidr: string) => boolean): string[] =>
+const goingWith = (view: ReconcileView, isMeant: (cidr: string) => boolean): string[] =>
   view
     .of('ServiceCIDR')
     .list()
@@ -42,7 +42,7 @@ const goingWith = (view: View, isMeant: (cidr: string) => boolean): string[] =>
     )
     .map(({ metadata }) => metadata.name);
 
-function reconcile(view: View, name: string): ReconcileResult {
+function reconcile(view: ReconcileView, name: string): ReconcileResult {
   const range = view.get('ServiceCIDR', name);
   if (range === undefined) return nothingToDo;
   if (range.metadata.deletionTimestamp !== undefined) return release(view, range);
@@ -78,7 +78,7 @@ interface Condition {
 }
 
 /** One condition, unless it is said already. */
-function say({ nowMs }: View, range: ServiceCIDR, condition: Condition): ApiWrite[] {
+function say({ nowMs }: ReconcileView, range: ServiceCIDR, condition: Condition): ApiWrite[] {
   const known = range.status?.conditions?.find(({ type }) => type === condition.type);
   // The default range's own words (the API server's) are left as they are.
   if (known?.status === condition.status && (known.reason ?? '') === condition.reason) return [];
@@ -96,7 +96,7 @@ function say({ nowMs }: View, range: ServiceCIDR, condition: Condition): ApiWrit
   ];
 }
 
-function release(view: View, range: ServiceCIDR): ReconcileResult {
+function release(view: ReconcileView, range: ServiceCIDR): ReconcileResult {
   const { name, deletionTimestamp = '', finalizers = [] } = range.metadata;
   if (!finalizers.includes(finalizer)) return nothingToDo;
   if (isNeeded(view, range)) {
@@ -120,7 +120,7 @@ function release(view: View, range: ServiceCIDR): ReconcileResult {
 }
 
 /** Whether an address would be left without any range. */
-function isNeeded(view: View, range: ServiceCIDR): boolean {
+function isNeeded(view: ReconcileView, range: ServiceCIDR): boolean {
   const all = view.of('ServiceCIDR').list();
   const others = all.filter(({ metadata }) => metadata.name !== range.metadata.name);
   const cidrs = range.spec?.cidrs ?? [];

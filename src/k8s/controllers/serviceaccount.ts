@@ -2,7 +2,12 @@
  * Every namespace has a ServiceAccount named default; Pods that name none get it.
  * Upstream: pkg/controller/serviceaccount/serviceaccounts_controller.go.
  */
-import { defineController, type ReconcileResult, nothingToDo, type View } from '../client/index.ts';
+import {
+  defineController,
+  type ReconcileResult,
+  nothingToDo,
+  type ReconcileView,
+} from '../client/index.ts';
 
 export const serviceAccountController = defineController({
   name: 'serviceaccount-controller',
@@ -14,7 +19,7 @@ export const serviceAccountController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, namespace: string): ReconcileResult {
+function reconcile(view: ReconcileView, namespace: string): ReconcileResult {
   const object = view.get('Namespace', namespace);
   if (object === undefined || object.metadata.deletionTimestamp !== undefined) return nothingToDo;
   if (view.get('ServiceAccount', `${namespace}/default`) !== undefined) return nothingToDo;

@@ -7,7 +7,7 @@ import {
   enqueueSelf,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
 } from '../client/index.ts';
 
 const annotation = 'node.alpha.kubernetes.io/ttl';
@@ -27,7 +27,7 @@ export const ttlController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const node = view.get('Node', key);
   if (node === undefined) return nothingToDo;
   const { annotations } = node.metadata;

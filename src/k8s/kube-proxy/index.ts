@@ -9,7 +9,7 @@ import { serveHttp } from '../../host/net/serve-http.ts';
 import { stackOf } from '../../host/net/stack.ts';
 import { ApiClient, InformerFactory, releaseOf } from '../client/index.ts';
 import { klog } from '../client/klog.ts';
-import { commandFailed, isFlags, startFlags } from '../client/start-up.ts';
+import { commandFailed, isFlags, parseStartupFlags } from '../client/start-up.ts';
 import { type ProxyConfig, readConfig } from './config.ts';
 import { proxyFlags } from './flags.ts';
 import { Proxier } from './proxier.ts';
@@ -21,7 +21,7 @@ export { buildProxyRules } from './rules.ts';
 export const kubeProxy: Program = {
   name: 'kube-proxy',
   start(process) {
-    const flags = startFlags(process, proxyFlags, true);
+    const flags = parseStartupFlags(process, proxyFlags, true);
     if (!isFlags(flags)) return flags;
     const config = readConfig(process, flags);
     return typeof config === 'string' ? commandFailed(process, config) : runProxy(process, config);

@@ -9,7 +9,7 @@ import type { Container } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { NodeContext } from './context.ts';
 import { waitFor } from './task.ts';
-import { fromTls, overTls, plainAnswer } from '../client/tls-port.ts';
+import { fromTls, overTls, plainHttpResponseError } from '../client/tls-port.ts';
 import { grpcPreface, isServing } from '../../host/net/grpc.ts';
 
 export interface ExecResult {
@@ -136,7 +136,7 @@ export function* httpGet(
           if (status === 0) return finish(failed(body));
           finish(
             isSecure && response === payload
-              ? failed(plainAnswer)
+              ? failed(plainHttpResponseError)
               : { status, body, error: undefined },
           );
         },

@@ -11,7 +11,7 @@ import type { Container } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { NodeContext } from './context.ts';
 import { execIn, httpGet, portOf } from './handlers.ts';
-import { plainAnswer } from '../client/tls-port.ts';
+import { plainHttpResponseError } from '../client/tls-port.ts';
 
 /** Runs a hook. Returns an error message, or undefined on success. */
 export function* runHook(
@@ -45,7 +45,7 @@ export function* runHook(
       httpGet(kubelet, action, host, port, 60_000, 'lifecycle');
     let answer = yield* ask(hook.httpGet);
     // Hooks used to ignore HTTPS, so fall back to HTTP to keep old manifests working.
-    if (answer.error?.endsWith(plainAnswer))
+    if (answer.error?.endsWith(plainHttpResponseError))
       answer = yield* ask({ ...hook.httpGet, scheme: 'HTTP' });
     return (
       answer.error ??

@@ -17,7 +17,7 @@ import { ResourceMetrics } from './resource-metrics.ts';
 import { attach, exec } from './streaming/commands.ts';
 import { portForward } from './streaming/port-forward.ts';
 import { ResponseWriter, type StreamSession } from './streaming/response-writer.ts';
-import { refusePlain } from '../client/tls-port.ts';
+import { rejectPlainHttp } from '../client/tls-port.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 
@@ -52,7 +52,7 @@ export class KubeletServer {
       const sessions = new Map<number, StreamSession>();
       return {
         received: (payload) => {
-          if (!refusePlain(payload, connection))
+          if (!rejectPlainHttp(payload, connection))
             this.handleMessage(payload as ClientMessage, connection, sessions);
         },
         closed: () => {

@@ -17,7 +17,7 @@ import {
 } from '../../host/runtime/index.ts';
 import { sleep } from '../../host/index.ts';
 import { workloadImages } from '../../images/index.ts';
-import { ToyServer } from '../client/testing.ts';
+import { FakeApiServer } from '../client/testing.ts';
 import type { ApiRequest, ApiResponse, ClientMessage, ServerMessage } from '../client/wire.ts';
 import { kubeletConfig, type KubeletConfig, kubeletProgram } from './index.ts';
 
@@ -98,7 +98,7 @@ export class KubeletRig {
   readonly net = network(1);
   readonly machine: Machine;
   readonly runtime: ContainerRuntime;
-  readonly server: ToyServer;
+  readonly server: FakeApiServer;
   kubelet: Process | undefined;
   /** The kubelet's log so far. */
   journal = '';
@@ -119,7 +119,7 @@ export class KubeletRig {
     const pause = registry.resolve(this.runtime.sandboxImage);
     if (pause.ok) this.runtime.loadImage(pause.value);
     const { site } = machine;
-    this.server = new ToyServer(() => site.clock, site.random);
+    this.server = new FakeApiServer(() => site.clock, site.random);
     this.server.intercept = (request) => this.patchStatus(request);
     machine.files.makeDirectory('/etc/cni/net.d');
     machine.files.makeDirectory('/etc/kubernetes/manifests');

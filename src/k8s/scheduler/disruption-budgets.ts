@@ -2,13 +2,13 @@
  * Finds the Pods whose eviction would violate a PodDisruptionBudget. Upstream:
  * pkg/scheduler/framework/plugins/defaultpreemption (filterPodsWithPDBViolation).
  */
-import { selectorMatches, type View } from '../client/index.ts';
+import { selectorMatches, type ReconcileView } from '../client/index.ts';
 import type { PodInfo } from './node-info.ts';
 
 /** Returns the Pods that would exceed a budget if all were evicted in this order. */
 export function filterPodsWithPdbViolation(
   pods: readonly PodInfo[],
-  view: View,
+  view: ReconcileView,
 ): ReadonlySet<PodInfo> {
   const violating = new Set<PodInfo>();
   const budgets = view.of('PodDisruptionBudget');

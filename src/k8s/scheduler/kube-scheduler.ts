@@ -13,10 +13,10 @@ import {
   commandFailed,
   isFlags,
   klog,
-  missingFile,
+  missingFileError,
   releaseOf,
   serveHealth,
-  startFlags,
+  parseStartupFlags,
   runWhenLeader,
 } from '../client/index.ts';
 import { schedulerFiles, schedulerFlags } from './flags.ts';
@@ -27,11 +27,11 @@ const healthPort = 10_259;
 export const kubeScheduler: Program = { name: 'kube-scheduler', start };
 
 function start(process: Process): Daemon {
-  const flags = startFlags(process, schedulerFlags, true);
+  const flags = parseStartupFlags(process, schedulerFlags, true);
   if (!isFlags(flags)) return flags;
   const client = clientFromFlags(process, flags, { qps: 50, burst: 100 });
   if (!(client instanceof ApiClient)) return commandFailed(process, client.problem);
-  const missing = missingFile(process.files, flags, schedulerFiles);
+  const missing = missingFileError(process.files, flags, schedulerFiles);
   if (missing !== undefined) return commandFailed(process, missing);
   klog(
     process,

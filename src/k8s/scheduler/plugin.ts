@@ -3,7 +3,7 @@
  * Each is prepared once per Pod, and returns undefined if it does not apply to that Pod. Upstream:
  * pkg/scheduler/framework/interface.go.
  */
-import type { View } from '../client/index.ts';
+import type { ReconcileView } from '../client/index.ts';
 import type { SchedulerSnapshot } from './cache.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
 
@@ -15,7 +15,7 @@ export interface NodeRejection {
 }
 
 export const rejection = (isUnresolvable: boolean, ...reasons: string[]): NodeRejection =>
-  Object.freeze({ reasons, isFinal: isUnresolvable });
+  Object.freeze({ reasons, isUnresolvable });
 
 export type NodeFilter = (info: NodeInfo) => NodeRejection | undefined;
 
@@ -34,18 +34,18 @@ export interface SchedulerPlugin {
   readonly preFilter?: (
     pod: PodInfo,
     snapshot: SchedulerSnapshot,
-    view: View,
+    view: ReconcileView,
   ) => NodeRejection | undefined;
   readonly filter?: (
     pod: PodInfo,
     snapshot: SchedulerSnapshot,
-    view: View,
+    view: ReconcileView,
   ) => NodeFilter | undefined;
   readonly score?: (
     pod: PodInfo,
     snapshot: SchedulerSnapshot,
     nodes: readonly NodeInfo[],
-    view: View,
+    view: ReconcileView,
   ) => NodeScorer | undefined;
 }
 

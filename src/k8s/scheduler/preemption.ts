@@ -7,7 +7,7 @@
  */
 import { isPodTerminating, podCondition } from '../../api/kinds/pod/facts.ts';
 import { parseTime } from '../../kernel/calendar.ts';
-import type { View } from '../client/index.ts';
+import type { ReconcileView } from '../client/index.ts';
 import type { SchedulerSnapshot } from './cache.ts';
 import { filterPodsWithPdbViolation } from './disruption-budgets.ts';
 import { formatNodeAvailability } from './fit-error.ts';
@@ -41,7 +41,7 @@ export function preempt(
   pod: PodInfo,
   snapshot: SchedulerSnapshot,
   rejected: readonly RejectedNode[],
-  view: View,
+  view: ReconcileView,
 ): PreemptionResult {
   const { nodes } = snapshot;
   const bar = ineligibilityReason(pod, snapshot, rejected);
@@ -98,7 +98,7 @@ function selectVictimsOnNode(
   pod: PodInfo,
   node: NodeInfo,
   snapshot: SchedulerSnapshot,
-  view: View,
+  view: ReconcileView,
 ): PreemptionCandidate | undefined {
   const lower = [...node.pods.values()].filter(({ priority }) => priority < pod.priority);
   if (lower.length === 0) return undefined;

@@ -3,7 +3,7 @@
  * pkg/scheduler/schedule_one.go (findNodesThatFitPod, prioritizeNodes, selectHost).
  */
 import type { Choices } from '../../kernel/index.ts';
-import type { View } from '../client/index.ts';
+import type { ReconcileView } from '../client/index.ts';
 import type { SchedulerSnapshot } from './cache.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
 import type { SchedulerPlugin, NodeRejection } from './plugin.ts';
@@ -46,7 +46,7 @@ export interface SchedulingDecision {
 export function schedulePod(
   pod: PodInfo,
   snapshot: SchedulerSnapshot,
-  view: View,
+  view: ReconcileView,
   start: number,
   pick: (bound: number) => number,
 ): SchedulingDecision {
@@ -70,7 +70,7 @@ export function numFeasibleNodesToFind(total: number): number {
 }
 
 /** Tries the Pod's nominated node before all others. */
-function nominatedNode(info: PodInfo, snapshot: SchedulerSnapshot, view: View) {
+function nominatedNode(info: PodInfo, snapshot: SchedulerSnapshot, view: ReconcileView) {
   const name = info.pod.status?.nominatedNodeName;
   const node = name ? snapshot.nodes.find((one) => one.name === name) : undefined;
   if (node === undefined || runPreFilters(info, snapshot, view) !== undefined) return undefined;
@@ -78,7 +78,12 @@ function nominatedNode(info: PodInfo, snapshot: SchedulerSnapshot, view: View) {
   return { feasible: [node], rejected: [], evaluated: 1 };
 }
 
-function filterNodes(pod: PodInfo, snapshot: SchedulerSnapshot, view: View, start: number) {
+function filterNodes(
+  pod: PodInfo,
+  snapshot: SchedulerSnapshot,
+  view: ReconcileView,
+  start: number,
+) {
   const { nodes } = snapshot;
   const none = runPreFilters(pod, snapshot, view);
   if (none !== undefined) return { feasible: [], rejected: none, evaluated: nodes.length };
@@ -101,7 +106,7 @@ function filterNodes(pod: PodInfo, snapshot: SchedulerSnapshot, view: View, star
 function runPreFilters(
   pod: PodInfo,
   snapshot: SchedulerSnapshot,
-  view: View,
+  view: ReconcileView,
 ): RejectedNode[] | undefined {
   for (const { name: plugin, preFilter } of plugins) {
     const rejection = preFilter?.(pod, snapshot, view);
@@ -117,7 +122,11 @@ interface PreparedFilter {
 }
 
 /** Returns the filters that apply to this Pod. */
-function prepareFilters(pod: PodInfo, snapshot: SchedulerSnapshot, view: View): PreparedFilter[] {
+function prepareFilters(
+  pod: PodInfo,
+  snapshot: SchedulerSnapshot,
+  view: ReconcileView,
+): PreparedFilter[] {
   const ready: PreparedFilter[] = [];
   for (const plugin of plugins) {
     const filter = plugin.filter?.(pod, snapshot, view);
@@ -134,7 +143,7 @@ export function runFiltersWithNominatedPods(
   pod: PodInfo,
   node: NodeInfo,
   snapshot: SchedulerSnapshot,
-  view: View,
+  view: ReconcileView,
   filters: readonly PreparedFilter[] = prepareFilters(pod, snapshot, view),
 ): RejectedNode | undefined {
   const { nominations } = snapshot;
@@ -162,7 +171,7 @@ function scoreNodes(
   pod: PodInfo,
   snapshot: SchedulerSnapshot,
   nodes: readonly NodeInfo[],
-  view: View,
+  view: ReconcileView,
 ): ScoreColumn[] {
   const columns: ScoreColumn[] = [];
   for (const { name, weight = 1, score } of plugins) {

@@ -10,7 +10,7 @@ import {
   type InformerFactory,
   isFullyBound,
   performWrites,
-  reservedFor,
+  bindVolumeToClaim,
   type ApiWrite,
 } from '../client/index.ts';
 import type { VolumeMatch } from './plugins/volume-binding.ts';
@@ -85,7 +85,7 @@ const reserveVolume = (
   verb: 'update',
   kind: 'PersistentVolume',
   key: volume.metadata.name,
-  body: reservedFor(volume, claim),
+  body: bindVolumeToClaim(volume, claim),
   because: ['{} is to run where {} is', pod, volume.metadata.name],
 });
 

@@ -16,8 +16,12 @@ import {
 } from '../../host/index.ts';
 import { isIp } from '../../host/net/address.ts';
 import { addressInHosts } from '../../host/net/resolver.ts';
-import { ending } from '../../k8s/client/start-up.ts';
-import { type ClientMessage, type ServerMessage, noteOf } from '../../k8s/client/wire.ts';
+import { exitingDaemon } from '../../k8s/client/start-up.ts';
+import {
+  type ClientMessage,
+  type ServerMessage,
+  describeApiMessage,
+} from '../../k8s/client/wire.ts';
 import { Backend, type CheckEvent, type Server, tell } from './backend.ts';
 import { type Proxy, backendOf, readConfiguration } from './configuration.ts';
 
@@ -25,13 +29,13 @@ export const haproxy: Program = {
   name: 'haproxy',
   start(process) {
     const proxies = configurationOf(process);
-    if (proxies === undefined) return ending(process, 1);
+    if (proxies === undefined) return exitingDaemon(process, 1);
     if (process.args.includes('-c')) {
       process.print('Configuration file is valid\n');
-      return ending(process, 0);
+      return exitingDaemon(process, 0);
     }
     const server = new Haproxy(process);
-    return server.serve(proxies) ? server : ending(process, 1);
+    return server.serve(proxies) ? server : exitingDaemon(process, 1);
   },
 };
 
@@ -107,7 +111,7 @@ class Haproxy implements Daemon {
 
 /** HAProxy does not look into what it passes on; the note is for whoever watches the wire. */
 function pass(payload: unknown, to: Connection): void {
-  to.send(payload, noteOf(payload as ClientMessage | ServerMessage));
+  to.send(payload, describeApiMessage(payload as ClientMessage | ServerMessage));
 }
 
 /** A client's connection, and the one to a server that goes with it. */

@@ -1,5 +1,5 @@
 /** /version, as v1.33.1's build says it (k8s.io/component-base/version). */
-import { buildOf } from '../../client/release.ts';
+import { buildInfoOf } from '../../client/release.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { RequestContext } from '../request-context.ts';
 
@@ -24,6 +24,6 @@ export function version({ request, server }: RequestContext): ApiResponse | unde
   return {
     status: 200,
     headers: { 'content-type': 'application/json' },
-    body: buildOf(server.process, info),
+    body: buildInfoOf(server.process, info),
   };
 }

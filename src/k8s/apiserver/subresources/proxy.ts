@@ -14,7 +14,7 @@ import type { ApiRequest, ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, statusAnswer } from '../request-context.ts';
 import { rewriteLinks, rewriteUrl } from './html-links.ts';
 import { addressOf, forwardTo, kubeletPort } from './node-proxy.ts';
-import { fromTls, overTls, plainAnswer } from '../../client/tls-port.ts';
+import { fromTls, overTls, plainHttpResponseError } from '../../client/tls-port.ts';
 
 interface Target {
   readonly scheme: string;
@@ -206,7 +206,7 @@ function carry(context: RequestContext, target: Target, place: Place): void {
       },
       received: (payload) => {
         const response = isHttpResponse(payload) ? payload : fromTls(payload);
-        if (isSecure && isHttpResponse(payload)) fail(plainAnswer);
+        if (isSecure && isHttpResponse(payload)) fail(plainHttpResponseError);
         else if (response !== undefined) finish(answerOf(context, response, target, place));
         else fail('net/http: HTTP/1.x transport connection broken: malformed HTTP response');
       },

@@ -14,7 +14,7 @@ import { type RequestContext, answer, statusAnswer } from '../request-context.ts
 import { present, presentList } from '../present.ts';
 import type { Resource } from '../resource.ts';
 import type { Entry } from '../stored.ts';
-import { fromTls, overTls, plainAnswer } from '../../client/tls-port.ts';
+import { fromTls, overTls, plainHttpResponseError } from '../../client/tls-port.ts';
 
 interface Health {
   readonly isHealthy: boolean;
@@ -88,7 +88,7 @@ function probe(
     {
       opened: (opened) => opened.send(overTls(httpRequest('GET', '/healthz')), 'GET /healthz'),
       received: (payload) => {
-        const { status, body = plainAnswer } = fromTls(payload) ?? {};
+        const { status, body = plainHttpResponseError } = fromTls(payload) ?? {};
         finish(status === 200 ? healthy : unhealthy(body));
       },
       closed: (reason) =>

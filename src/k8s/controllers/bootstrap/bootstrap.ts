@@ -12,7 +12,7 @@ import {
   defineController,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
 } from '../../client/index.ts';
 import { detachedSignature } from './jws.ts';
 
@@ -34,7 +34,7 @@ export const tokenCleaner = defineController({
   name: 'token-cleaner',
   workers: 1,
   watches: { Secret: (secret) => (isToken(secret) ? [keyOf(secret)] : []) },
-  reconcile: (view: View, key: string): ReconcileResult => {
+  reconcile: (view: ReconcileView, key: string): ReconcileResult => {
     const secret = view.get('Secret', key);
     const end = secret === undefined ? undefined : endOf(secret);
     if (end === undefined) return nothingToDo;
@@ -60,7 +60,7 @@ export const bootstrapSigner = defineController({
     ConfigMap: (map) => (keyOf(map) === infoKey ? [infoKey] : []),
     Secret: (secret) => (isToken(secret) ? [infoKey] : []),
   },
-  reconcile: (view: View): ReconcileResult => {
+  reconcile: (view: ReconcileView): ReconcileResult => {
     const map = view.get('ConfigMap', infoKey);
     const kubeconfig = map?.data?.['kubeconfig'];
     if (map === undefined || kubeconfig === undefined) return nothingToDo;

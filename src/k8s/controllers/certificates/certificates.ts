@@ -18,7 +18,7 @@ import {
   type Resource,
   nothingToDo,
   signatureOf,
-  type View,
+  type ReconcileView,
   type ApiWrite,
   type Reason,
 } from '../../client/index.ts';
@@ -84,7 +84,11 @@ const signers: Readonly<Record<string, Check>> = {
 
 const clientOnly = new Set(['digital signature', 'key encipherment', 'client auth', 'signing']);
 
-function sign(view: View, name: string, { signingCa, signingDurationMs }: Signer): ReconcileResult {
+function sign(
+  view: ReconcileView,
+  name: string,
+  { signingCa, signingDurationMs }: Signer,
+): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
   if (request === undefined || request.status?.certificate) return nothingToDo;
   if (!has(request, 'Approved') || has(request, 'Denied') || has(request, 'Failed'))
@@ -130,7 +134,7 @@ const reviews: Resource = {
 };
 
 /** A kubelet that asks for its client certificate gets it, if it may ask for that. */
-function approve(view: View, name: string): ReconcileResult {
+function approve(view: ReconcileView, name: string): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
   if (request === undefined || request.status?.certificate) return nothingToDo;
   if (conditionOf(request, 'Approved') ?? conditionOf(request, 'Denied')) return nothingToDo;
@@ -199,7 +203,7 @@ function approval(request: Request, subresource: string, nowMs: number): ApiWrit
 }
 
 /** Decided ones go after an hour, undecided ones after a day. */
-function clean(view: View, name: string): ReconcileResult {
+function clean(view: ReconcileView, name: string): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
   if (request === undefined) return nothingToDo;
   const decided =

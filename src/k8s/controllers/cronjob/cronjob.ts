@@ -15,7 +15,7 @@ import {
   enqueueSelf,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../../client/index.ts';
 import { isTerminating } from '../owner.ts';
@@ -32,7 +32,7 @@ export const cronJobController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const cron = view.get('CronJob', key);
   if (cron === undefined) return nothingToDo;
   const jobs = view.ownedBy(cron, 'Job');

@@ -16,7 +16,7 @@ import {
   type ReconcileResult,
   selectorMatches,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../../client/index.ts';
 import { claim, setsThatSelect } from '../claim.ts';
@@ -44,12 +44,12 @@ export const daemonSetController = defineController({
   reconcile,
 });
 
-const setsFor = (view: View, pod: Pod): readonly string[] => {
+const setsFor = (view: ReconcileView, pod: Pod): readonly string[] => {
   const sets = view.of('DaemonSet').inNamespace(pod.metadata.namespace ?? '');
   return setsThatSelect(sets, pod, ({ spec }) => selectorMatches(spec.selector));
 };
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const set = view.get('DaemonSet', key);
   if (set === undefined) return nothingToDo;
   const candidates = [

@@ -15,7 +15,7 @@ import {
   type ReconcileResult,
   selectorMatches,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
   type WriteFailure,
 } from '../../client/index.ts';
@@ -46,7 +46,7 @@ export const deploymentController = defineController({
 const noConditions: NonNullable<Deployment['status']['conditions']> = [];
 
 /** Deployments whose selectors match an orphan. */
-const deploymentsFor = (view: View, set: ReplicaSet): readonly string[] =>
+const deploymentsFor = (view: ReconcileView, set: ReplicaSet): readonly string[] =>
   view
     .of('Deployment')
     .inNamespace(set.metadata.namespace ?? '')
@@ -54,7 +54,7 @@ const deploymentsFor = (view: View, set: ReplicaSet): readonly string[] =>
     .map(keyOf);
 
 /** Recreate waits for the last old Pod to be gone: only then does a Pod's end matter. */
-function recreatedBy(pod: Pod, view: View): readonly string[] {
+function recreatedBy(pod: Pod, view: ReconcileView): readonly string[] {
   const reference = controllerRefOf(pod);
   if (reference?.kind !== 'ReplicaSet') return [];
   const set = view.get('ReplicaSet', `${pod.metadata.namespace}/${reference.name}`);
@@ -63,7 +63,7 @@ function recreatedBy(pod: Pod, view: View): readonly string[] {
   return key !== undefined && deployment !== undefined && isRecreate(deployment) ? [key] : [];
 }
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const deployment = view.get('Deployment', key);
   if (deployment === undefined) return nothingToDo;
   const { matchLabels, matchExpressions } = deployment.spec.selector;
@@ -117,7 +117,7 @@ function roll(plan: Plan, nowMs: number): ReconcileResult {
   return rolled(plan, nowMs);
 }
 
-function recreate(plan: Plan, view: View): ReconcileResult {
+function recreate(plan: Plan, view: ReconcileView): ReconcileResult {
   plan.syncRevision(false);
   if (!stopOld(plan) && !areOldRunning(plan, view)) {
     if (plan.newSet === undefined) plan.syncRevision(true);
@@ -130,7 +130,7 @@ function recreate(plan: Plan, view: View): ReconcileResult {
   return rolled(plan, view.nowMs);
 }
 
-const areOldRunning = (plan: Plan, view: View): boolean =>
+const areOldRunning = (plan: Plan, view: ReconcileView): boolean =>
   plan.old.some(
     (set) =>
       (set.status?.replicas ?? 0) > 0 ||

@@ -16,7 +16,7 @@ import {
   type ReconcileResult,
   selectorMatches,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../../client/index.ts';
 import { scaled } from '../int-or-percent.ts';
@@ -42,12 +42,12 @@ export const disruptionController = defineController({
   reconcile,
 });
 
-function budgetsOf({ metadata }: Pod, view: View): readonly string[] {
+function budgetsOf({ metadata }: Pod, view: ReconcileView): readonly string[] {
   const budgets = view.of('PodDisruptionBudget').inNamespace(metadata.namespace ?? '');
   return budgets.filter(({ spec }) => selectorMatches(spec?.selector)(metadata.labels)).map(keyOf);
 }
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   if (isStaleKey(key)) return reconcileTarget(view, key);
   const budget = view.get('PodDisruptionBudget', key);
   if (budget === undefined) return nothingToDo;
@@ -103,7 +103,7 @@ function goSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector):
 
 /** Pods that several budgets are for; told by the first of these. */
 function sharedPods(
-  view: View,
+  view: ReconcileView,
   { metadata: { name, namespace = '' } }: PodDisruptionBudget,
   pods: readonly Pod[],
 ): readonly ObjectEvent[] {
@@ -123,7 +123,7 @@ function sharedPods(
 }
 
 function counted(
-  view: View,
+  view: ReconcileView,
   budget: PodDisruptionBudget,
   pods: readonly Pod[],
   events: readonly ObjectEvent[],
@@ -154,7 +154,7 @@ function counted(
 
 /** How many Pods there should be, and how many of them must be healthy. */
 function wanted(
-  view: View,
+  view: ReconcileView,
   { spec }: PodDisruptionBudget,
   pods: readonly Pod[],
 ): { readonly expected: number; readonly desired: number } {
@@ -181,7 +181,7 @@ interface Disrupted {
 
 /** Pods whose eviction was allowed and that have not been seen to go yet. */
 function stillDisrupted(
-  view: View,
+  view: ReconcileView,
   { status, metadata: { namespace = '' } }: PodDisruptionBudget,
   pods: readonly Pod[],
 ): Disrupted {
@@ -207,7 +207,7 @@ function stillDisrupted(
 
 /** Rather no eviction at all than one too many. */
 function failSafe(
-  view: View,
+  view: ReconcileView,
   budget: PodDisruptionBudget,
   message: string,
   events: readonly ObjectEvent[],
@@ -229,7 +229,7 @@ function failSafe(
   };
 }
 
-function withCondition(view: View, budget: PodDisruptionBudget, counts: Status): Status {
+function withCondition(view: ReconcileView, budget: PodDisruptionBudget, counts: Status): Status {
   const { conditions } = budget.status ?? {};
   const isAllowed = counts.disruptionsAllowed > 0;
   return condition(
@@ -250,7 +250,7 @@ interface Verdict {
 }
 
 /** The status with its one condition as it should be. */
-function condition(view: View, status: Status, verdict: Verdict): Status {
+function condition(view: ReconcileView, status: Status, verdict: Verdict): Status {
   const type = 'DisruptionAllowed';
   const old = status.conditions?.find((one) => one.type === type);
   const lastTransitionTime =

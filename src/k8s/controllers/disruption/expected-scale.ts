@@ -4,7 +4,7 @@
  */
 import type { ApiObject, OwnerReference } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
-import type { View } from '../../client/index.ts';
+import type { ReconcileView } from '../../client/index.ts';
 import { controllerRefOf } from '../owner.ts';
 
 /** It cannot be said, and so nothing may be evicted. */
@@ -24,7 +24,7 @@ const unscaled: Readonly<Record<string, string>> = {
 };
 
 /** Pods without a controller do not count. Throws a ScaleProblem. */
-export function expectedScale(view: View, pods: readonly Pod[]): number {
+export function expectedScale(view: ReconcileView, pods: readonly Pod[]): number {
   const scales = new Map<string, number>();
   for (const pod of pods) {
     const reference = controllerRefOf(pod);
@@ -40,7 +40,11 @@ export function expectedScale(view: View, pods: readonly Pod[]): number {
   return total;
 }
 
-function scaleOf(view: View, reference: OwnerReference, namespace: string): Scaled | undefined {
+function scaleOf(
+  view: ReconcileView,
+  reference: OwnerReference,
+  namespace: string,
+): Scaled | undefined {
   const { kind } = reference;
   if (unscaled[kind] !== undefined) {
     throw new ScaleProblem(`${unscaled[kind]} does not implement the scale subresource`);
@@ -56,7 +60,7 @@ function scaleOf(view: View, reference: OwnerReference, namespace: string): Scal
 }
 
 function find(
-  view: View,
+  view: ReconcileView,
   kind: Scalable,
   { name, uid }: OwnerReference,
   namespace: string,

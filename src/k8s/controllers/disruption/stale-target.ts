@@ -6,7 +6,7 @@ import { isPodFinished, podCondition } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
-import { type ReconcileResult, nothingToDo, type View } from '../../client/index.ts';
+import { type ReconcileResult, nothingToDo, type ReconcileView } from '../../client/index.ts';
 
 const staleMs = 120_000;
 /** No namespace's name begins so. */
@@ -26,7 +26,7 @@ function targetSince(pod: Pod): number | undefined {
   return parseTime(target.lastTransitionTime ?? '') ?? 0;
 }
 
-export function reconcileTarget(view: View, prefixed: string): ReconcileResult {
+export function reconcileTarget(view: ReconcileView, prefixed: string): ReconcileResult {
   const key = prefixed.slice(prefix.length);
   const pod = view.get('Pod', key);
   const since = pod === undefined ? undefined : targetSince(pod);

@@ -9,7 +9,7 @@ import {
   enqueueSelf,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
 } from '../../client/index.ts';
 import { hasSelector, type Member, membersOf, type ResolvedPort, servicesFor } from './members.ts';
 
@@ -23,7 +23,7 @@ export const endpointsController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const service = view.get('Service', key);
   const current = view.get('Endpoints', key);
   if (service === undefined) {

@@ -12,7 +12,7 @@ import {
   enqueueSelf,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../../client/index.ts';
 import { controllerReference, isTerminating } from '../owner.ts';
@@ -39,7 +39,7 @@ export const endpointSliceMirroring = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const known = view
     .of('EndpointSlice')
     .byIndex('mirrored', key)

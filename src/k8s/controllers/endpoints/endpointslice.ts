@@ -12,7 +12,7 @@ import {
   enqueueSelf,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../../client/index.ts';
 import type { Reason } from '../../client/reason.ts';
@@ -45,7 +45,7 @@ export const endpointSliceController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const service = view.get('Service', key);
   // Slices of a Service that is gone are the garbage collector's.
   if (service === undefined || service.metadata.deletionTimestamp !== undefined) return nothingToDo;
@@ -110,7 +110,7 @@ interface PortGroup {
 }
 
 /** Members with the same ports share slices. */
-function byPorts(members: readonly Member[], view: View): Map<string, PortGroup> {
+function byPorts(members: readonly Member[], view: ReconcileView): Map<string, PortGroup> {
   const groups = new Map<string, PortGroup>();
   for (const member of members) {
     const id = JSON.stringify(member.ports);
@@ -122,7 +122,10 @@ function byPorts(members: readonly Member[], view: View): Map<string, PortGroup>
   return groups;
 }
 
-function endpointOf({ pod, ip, isReady, isServing, isTerminating }: Member, view: View): Endpoint {
+function endpointOf(
+  { pod, ip, isReady, isServing, isTerminating }: Member,
+  view: ReconcileView,
+): Endpoint {
   const { name, namespace = '', uid } = pod.metadata;
   const { nodeName, hostname, subdomain } = pod.spec;
   const zone = view.get('Node', nodeName ?? '')?.metadata.labels?.['topology.kubernetes.io/zone'];

@@ -5,7 +5,7 @@
 import { isPodFinished, isPodReady } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, Service, ServicePort } from '../../../api/types.gen.ts';
-import { mapMatches, type View } from '../../client/index.ts';
+import { mapMatches, type ReconcileView } from '../../client/index.ts';
 
 /** A port as slices have it. */
 export interface ResolvedPort {
@@ -27,7 +27,7 @@ export interface Member {
 }
 
 /** Services whose selector matches the Pod: those that its change concerns. */
-export function servicesFor(pod: Pod, view: View): readonly string[] {
+export function servicesFor(pod: Pod, view: ReconcileView): readonly string[] {
   const { namespace = '', labels } = pod.metadata;
   if (labels === undefined) return [];
   return view
@@ -41,7 +41,7 @@ export const hasSelector = (selector: Readonly<Record<string, string>> | undefin
   selector !== undefined && Object.keys(selector).length > 0;
 
 /** All Pods with an address that the selector matches and that have not ended. */
-export function membersOf(service: Service, view: View): readonly Member[] {
+export function membersOf(service: Service, view: ReconcileView): readonly Member[] {
   const matches = mapMatches(service.spec.selector);
   const publishAll = service.spec.publishNotReadyAddresses ?? false;
   const members: Member[] = [];

@@ -15,7 +15,7 @@ import {
   type ReconcileResult,
   selectorMatches,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
   type Reason,
 } from '../../client/index.ts';
@@ -36,7 +36,7 @@ export const jobController = defineController({
   reconcile,
 });
 
-function keysOf(pod: Pod, view: View): readonly string[] {
+function keysOf(pod: Pod, view: ReconcileView): readonly string[] {
   if (controllerRefOf(pod) !== undefined) return ofJob(pod);
   const { labels, namespace = '' } = pod.metadata;
   if (labels === undefined) return [];
@@ -64,7 +64,7 @@ export const isJobFinished = ({ status }: Job): boolean =>
 const isOfOthers = ({ spec }: Job): boolean =>
   spec.managedBy !== undefined && spec.managedBy !== 'kubernetes.io/job-controller';
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const job = view.get('Job', key);
   const stray = strayPods(view, key, job);
   if (job === undefined || isJobFinished(job) || isOfOthers(job)) {
@@ -92,7 +92,7 @@ function reconcile(view: View, key: string): ReconcileResult {
 }
 
 /** Nobody else takes the finalizer off a Pod whose Job is gone. */
-function strayPods(view: View, key: string, job: Job | undefined): readonly ApiWrite[] {
+function strayPods(view: ReconcileView, key: string, job: Job | undefined): readonly ApiWrite[] {
   return view
     .of('Pod')
     .byIndex('tracked', key)

@@ -9,7 +9,7 @@ import {
   defineController,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
   formatReason,
   type Reason,
@@ -43,7 +43,7 @@ export const nodeTaintController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, name: string): ReconcileResult {
+function reconcile(view: ReconcileView, name: string): ReconcileResult {
   const node = view.get('Node', name);
   if (node === undefined) return nothingToDo;
   const wanted = wantedKeys(node);

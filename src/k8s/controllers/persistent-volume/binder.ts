@@ -12,14 +12,14 @@ import {
   bindCompleted,
   boundByController,
   defineController,
-  findVolume,
-  isMeantFor,
+  findMatchingVolume,
+  isVolumeBoundToClaim,
   enqueueSelf,
-  mismatch,
+  volumeMismatch,
   type ReconcileResult,
-  reservedFor,
+  bindVolumeToClaim,
   nothingToDo,
-  type View,
+  type ReconcileView,
   waitsForConsumer,
   type ApiWrite,
   type Reason,
@@ -48,17 +48,17 @@ export const persistentVolumeBinder = defineController({
   reconcile: (view, key) => (key.includes('/') ? claimed(view, key) : volumed(view, key)),
 });
 
-function claimed(view: View, key: string): ReconcileResult {
+function claimed(view: ReconcileView, key: string): ReconcileResult {
   const claim = view.get('PersistentVolumeClaim', key);
   if (claim === undefined) return nothingToDo;
   if (claim.metadata.annotations?.[bindCompleted] !== undefined) return boundClaim(view, claim);
   return claim.spec.volumeName ? askedByName(view, claim) : unbound(view, claim);
 }
 
-function unbound(view: View, claim: PersistentVolumeClaim): ReconcileResult {
+function unbound(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
   const storageClass = view.get('StorageClass', storageClassOf(claim));
   const isDelayed = waitsForConsumer(storageClass);
-  const volume = findVolume(claim, view.of('PersistentVolume').list(), { isDelayed });
+  const volume = findMatchingVolume(claim, view.of('PersistentVolume').list(), { isDelayed });
   if (volume !== undefined) return bind(volume, claim, view.nowMs);
   const classed = withDefaultClass(view, claim);
   if (classed !== undefined) return { writes: [classed] };
@@ -87,7 +87,7 @@ const told = (
 ): ObjectEvent => ({ about, draft: { type, reason, message } });
 
 /** Why a claim that waits for its consumer still waits. */
-function waiting(view: View, claim: PersistentVolumeClaim): ObjectEvent {
+function waiting(view: ReconcileView, claim: PersistentVolumeClaim): ObjectEvent {
   const uses = ({ spec, metadata }: Pod) =>
     !spec.nodeName &&
     metadata.deletionTimestamp === undefined &&
@@ -121,24 +121,24 @@ const pending = (
   requeueAfterMs: syncPeriodMs,
 });
 
-function askedByName(view: View, claim: PersistentVolumeClaim): ReconcileResult {
+function askedByName(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
   const name = claim.spec.volumeName ?? '';
   const volume = view.get('PersistentVolume', name);
   if (volume === undefined) return pending(claim, []);
   if (volume.spec.claimRef === undefined) {
-    const why = mismatch(volume, claim);
+    const why = volumeMismatch(volume, claim);
     if (why === undefined) return bind(volume, claim, view.nowMs);
     return pending(claim, [
       told(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${name}": ${why}`),
     ]);
   }
-  if (isMeantFor(volume, claim)) return bind(volume, claim, view.nowMs);
+  if (isVolumeBoundToClaim(volume, claim)) return bind(volume, claim, view.nowMs);
   return pending(claim, [
     told(claim, 'Warning', 'FailedBinding', `volume "${name}" already bound to a different claim.`),
   ]);
 }
 
-function boundClaim(view: View, claim: PersistentVolumeClaim): ReconcileResult {
+function boundClaim(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
   const name = claim.spec.volumeName ?? '';
   const volume = view.get('PersistentVolume', name);
   if (name === '') {
@@ -181,7 +181,7 @@ function bind(
   const because: Reason = ['{} does for {}', volume.metadata.name, claim.metadata.name];
   const { claimRef } = volume.spec;
   if (claimRef?.uid !== claim.metadata.uid) {
-    const body = reservedFor(volume, claim);
+    const body = bindVolumeToClaim(volume, claim);
     const key = volume.metadata.name;
     return { writes: [{ verb: 'update', kind: 'PersistentVolume', key, body, because }] };
   }
@@ -225,7 +225,7 @@ const phased = (claim: PersistentVolumeClaim, status: object): ApiWrite => ({
   because: ['{} is {}', claim.metadata.name, (status as { phase: string }).phase],
 });
 
-function volumed(view: View, name: string): ReconcileResult {
+function volumed(view: ReconcileView, name: string): ReconcileResult {
   const volume = view.get('PersistentVolume', name);
   if (volume === undefined) return nothingToDo;
   const { claimRef } = volume.spec;

@@ -10,7 +10,7 @@ import {
   enqueueSelf,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
 } from '../../client/index.ts';
 
 const claimFinalizer = 'kubernetes.io/pvc-protection';
@@ -32,7 +32,7 @@ export const claimProtection = defineController({
   workers: 1,
   watches: { PersistentVolumeClaim: enqueueSelf, Pod: byClaim },
   indexes: { Pod: { byClaim } },
-  reconcile: (view: View, key: string): ReconcileResult => {
+  reconcile: (view: ReconcileView, key: string): ReconcileResult => {
     const claim = view.get('PersistentVolumeClaim', key);
     if (claim === undefined) return nothingToDo;
     // A Pod that no node has seen will not start with a claim that is being deleted.
@@ -49,7 +49,7 @@ export const volumeProtection = defineController({
   name: 'pv-protection-controller',
   workers: 1,
   watches: { PersistentVolume: enqueueSelf },
-  reconcile: (view: View, key: string): ReconcileResult => {
+  reconcile: (view: ReconcileView, key: string): ReconcileResult => {
     const volume = view.get('PersistentVolume', key);
     if (volume === undefined) return nothingToDo;
     const isUsed = () => volume.status?.phase === 'Bound';

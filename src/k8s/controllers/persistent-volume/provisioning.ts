@@ -4,7 +4,7 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
-import type { ObjectEvent, View, ApiWrite, Reason } from '../../client/index.ts';
+import type { ObjectEvent, ReconcileView, ApiWrite, Reason } from '../../client/index.ts';
 import { storageClassOf } from '../../../api/storage.ts';
 
 const defaultAnnotation = 'storageclass.kubernetes.io/is-default-class';
@@ -59,7 +59,10 @@ export function provisioning(
 }
 
 /** A claim that says nothing of classes gets the default one, also when that came later. */
-export function withDefaultClass(view: View, claim: PersistentVolumeClaim): ApiWrite | undefined {
+export function withDefaultClass(
+  view: ReconcileView,
+  claim: PersistentVolumeClaim,
+): ApiWrite | undefined {
   if (claim.spec.storageClassName !== undefined) return undefined;
   const classes = view
     .of('StorageClass')

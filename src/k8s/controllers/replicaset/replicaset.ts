@@ -25,7 +25,7 @@ import {
   type ReconcileResult,
   selectorMatches,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
   type WriteFailure,
   type Reason,
@@ -63,7 +63,7 @@ function podSetController(kind: SetKind, name: string): Controller {
     name,
     watches: {
       [kind]: enqueueSelf,
-      Pod: (pod: Pod, view: View) =>
+      Pod: (pod: Pod, view: ReconcileView) =>
         controllerRefOf(pod) === undefined ? setsFor(view, kind, pod) : ofOwner(pod),
     },
     indexes: { Pod: { orphans } },
@@ -78,12 +78,12 @@ const matcherOf = (kind: SetKind, set: ApiObject): LabelPredicate => {
 };
 
 /** Sets whose selectors match an orphan: one of them may adopt it. */
-function setsFor(view: View, kind: SetKind, pod: Pod): readonly string[] {
+function setsFor(view: ReconcileView, kind: SetKind, pod: Pod): readonly string[] {
   const sets: readonly ApiObject[] = view.of(kind).inNamespace(pod.metadata.namespace ?? '');
   return setsThatSelect(sets, pod, (set) => matcherOf(kind, set));
 }
 
-function reconcile(view: View, kind: SetKind, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, kind: SetKind, key: string): ReconcileResult {
   const set = view.get(kind, key) as PodSet | undefined;
   if (set === undefined) return nothingToDo;
   const pods = view.of('Pod');
@@ -115,7 +115,7 @@ function grow(set: PodSet, count: number): ApiWrite[] {
   return Array.from({ length: count }, () => createPod(set, body, because));
 }
 
-function shrink(view: View, set: PodSet, pods: readonly Pod[], count: number): ApiWrite[] {
+function shrink(view: ReconcileView, set: PodSet, pods: readonly Pod[], count: number): ApiWrite[] {
   const because: Reason = [
     '{} wants {} replicas, not {}',
     set.metadata.name,
@@ -132,7 +132,7 @@ function shrink(view: View, set: PodSet, pods: readonly Pod[], count: number): A
  * Active Pods of all sets with the same controller: those of one Deployment's ReplicaSets. A set on
  * its own has no relatives, so it does not mind which node is crowded.
  */
-function relatedPods(view: View, set: PodSet): readonly Pod[] {
+function relatedPods(view: ReconcileView, set: PodSet): readonly Pod[] {
   const owner = controllerRefOf(set);
   if (owner === undefined) return [];
   const sets = view.of('ReplicaSet').ownedBy(owner.uid);

@@ -6,7 +6,7 @@
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, PodTemplateSpec, StatefulSet } from '../../../api/types.gen.ts';
-import type { ObjectEvent, View, ApiWrite, Reason } from '../../client/index.ts';
+import type { ObjectEvent, ReconcileView, ApiWrite, Reason } from '../../client/index.ts';
 import {
   ordinalOf,
   podNameOf,
@@ -50,12 +50,12 @@ class Round {
   readonly events: ObjectEvent[] = [];
   readonly places: readonly Place[];
   readonly condemned: readonly Pod[];
-  private readonly view: View;
+  private readonly view: ReconcileView;
   private readonly set: StatefulSet;
   private readonly revisions: Revisions;
   private readonly isMonotonic: boolean;
 
-  constructor(view: View, set: StatefulSet, pods: readonly Pod[], revisions: Revisions) {
+  constructor(view: ReconcileView, set: StatefulSet, pods: readonly Pod[], revisions: Revisions) {
     this.view = view;
     this.set = set;
     this.revisions = revisions;
@@ -187,7 +187,7 @@ class Round {
 
 /** @param pods all that the set owns. */
 export function plan(
-  view: View,
+  view: ReconcileView,
   set: StatefulSet,
   pods: readonly Pod[],
   revisions: Revisions,

@@ -5,11 +5,16 @@
  */
 import { type ApiObject, keyOf, type OwnerReference } from '../../../api/object.ts';
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../../api/types.gen.ts';
-import type { View, ApiWrite } from '../../client/index.ts';
+import type { ReconcileView, ApiWrite } from '../../client/index.ts';
 import { claimsOf } from './identity.ts';
 
 /** Puts the owners of a Pod's claims right. @param isCondemned the Pod is being scaled away. */
-export function retain(view: View, set: StatefulSet, pod: Pod, isCondemned: boolean): ApiWrite[] {
+export function retain(
+  view: ReconcileView,
+  set: StatefulSet,
+  pod: Pod,
+  isCondemned: boolean,
+): ApiWrite[] {
   const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {};
   const byPod = whenScaled === 'Delete' && isCondemned;
   const bySet = whenDeleted === 'Delete' && !byPod;
@@ -31,7 +36,7 @@ export function retain(view: View, set: StatefulSet, pod: Pod, isCondemned: bool
 }
 
 /** A claim of an earlier Pod of this name is about to go: the new Pod must wait for that. */
-export function isStale(view: View, set: StatefulSet, podName: string): boolean {
+export function isStale(view: ReconcileView, set: StatefulSet, podName: string): boolean {
   if (set.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete') return false;
   return claimsOf(set, podName).some(({ name }) =>
     view

@@ -14,7 +14,7 @@ import {
   type ReconcileResult,
   selectorMatches,
   nothingToDo,
-  type View,
+  type ReconcileView,
   type ApiWrite,
 } from '../../client/index.ts';
 import { claim, setsThatSelect } from '../claim.ts';
@@ -43,12 +43,12 @@ export const statefulSetController = defineController({
   reconcile,
 });
 
-const setsFor = (view: View, pod: Pod): readonly string[] => {
+const setsFor = (view: ReconcileView, pod: Pod): readonly string[] => {
   const sets = view.of('StatefulSet').inNamespace(pod.metadata.namespace ?? '');
   return setsThatSelect(sets, pod, ({ spec }) => selectorMatches(spec.selector));
 };
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const set = view.get('StatefulSet', key);
   if (set === undefined) return nothingToDo;
   const candidates = [
@@ -71,7 +71,7 @@ function reconcile(view: View, key: string): ReconcileResult {
 
 /** Today's template and that of before, the writes that record them and that forget old ones. */
 function revisionsOf(
-  view: View,
+  view: ReconcileView,
   set: StatefulSet,
   pods: readonly Pod[],
 ): {

@@ -4,7 +4,13 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
-import type { ObjectEvent, View, ApiWrite, WriteFailure, Reason } from '../../client/index.ts';
+import type {
+  ObjectEvent,
+  ReconcileView,
+  ApiWrite,
+  WriteFailure,
+  Reason,
+} from '../../client/index.ts';
 import { claimsOf, type PodClaim } from './identity.ts';
 
 type Verb = 'create' | 'update' | 'delete';
@@ -40,7 +46,7 @@ function telling(set: StatefulSet, verb: Verb, podName: string): Pick<ApiWrite, 
 
 /** The Pod, and before it the claims that are not there yet. */
 export function createStatefulPod(
-  view: View,
+  view: ReconcileView,
   set: StatefulSet,
   body: object,
   isBatched: boolean,

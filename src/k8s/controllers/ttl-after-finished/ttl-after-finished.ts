@@ -9,7 +9,7 @@ import {
   enqueueSelf,
   type ReconcileResult,
   nothingToDo,
-  type View,
+  type ReconcileView,
 } from '../../client/index.ts';
 import { isTerminating } from '../owner.ts';
 
@@ -21,7 +21,7 @@ export const ttlAfterFinishedController = defineController({
   reconcile,
 });
 
-function reconcile(view: View, key: string): ReconcileResult {
+function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const job = view.get('Job', key);
   const ttl = job?.spec.ttlSecondsAfterFinished;
   if (job === undefined || ttl === undefined || isTerminating(job)) return nothingToDo;

@@ -3,7 +3,7 @@
  * scoring.go).
  */
 import type { Pod, PodAffinityTerm } from '../../../api/types.gen.ts';
-import { selectorMatches, type View } from '../../client/index.ts';
+import { selectorMatches, type ReconcileView } from '../../client/index.ts';
 import type { SchedulerSnapshot } from '../cache.ts';
 import type { NodeInfo, PodInfo } from '../node-info.ts';
 import { maxScore, type SchedulerPlugin, rejection } from '../plugin.ts';
@@ -21,7 +21,7 @@ const hardWeight = 1;
 type MatchesPod = (pod: Pod) => boolean;
 
 /** Compiles an affinity term of `owner` into a predicate on other Pods. */
-function compileTerm(term: PodAffinityTerm, owner: Pod, view: View): MatchesPod {
+function compileTerm(term: PodAffinityTerm, owner: Pod, view: ReconcileView): MatchesPod {
   const { labelSelector, namespaceSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = term;
   const matches = selectorMatches(labelSelector);
   const own = owner.metadata.labels ?? {};
@@ -89,7 +89,7 @@ function filterBy(
   { pod, antiAffinity }: PodInfo,
   required: readonly PodAffinityTerm[],
   snapshot: SchedulerSnapshot,
-  view: View,
+  view: ReconcileView,
 ) {
   const { nodes } = snapshot;
   const forbidden = forbiddenDomains(pod, nodes, view);
@@ -124,7 +124,7 @@ function filterBy(
 function forbiddenDomains(
   pod: Pod,
   nodes: readonly NodeInfo[],
-  view: View,
+  view: ReconcileView,
 ): Map<string, Set<string>> {
   const domains = new Map<string, Set<string>>();
   for (const info of nodes) {
@@ -140,7 +140,7 @@ function forbiddenDomains(
   return domains;
 }
 
-function scoreBy(info: PodInfo, { nodes }: SchedulerSnapshot, view: View) {
+function scoreBy(info: PodInfo, { nodes }: SchedulerSnapshot, view: ReconcileView) {
   const scores = new Map<string, number>();
   const add = (node: NodeInfo, key: string, weight: number) => {
     const domain = topologyOf(node, key);
@@ -179,7 +179,7 @@ interface Preference {
   readonly test: MatchesPod;
 }
 
-function preferredTerms(pod: Pod, view: View): Preference[] {
+function preferredTerms(pod: Pod, view: ReconcileView): Preference[] {
   const { podAffinity, podAntiAffinity } = pod.spec.affinity ?? {};
   const near = podAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
   const away = podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
@@ -193,7 +193,7 @@ function preferredTerms(pod: Pod, view: View): Preference[] {
   }));
 }
 
-const requiredTerms = (pod: Pod, view: View): Preference[] =>
+const requiredTerms = (pod: Pod, view: ReconcileView): Preference[] =>
   (pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(
     (term) => ({ key: term.topologyKey, weight: hardWeight, test: compileTerm(term, pod, view) }),
   );

@@ -11,7 +11,7 @@ import {
   matchesRequiredAffinity,
   selectorMatches,
   untoleratedTaint,
-  type View,
+  type ReconcileView,
 } from '../../client/index.ts';
 import type { SchedulerSnapshot } from '../cache.ts';
 import type { NodeInfo, PodInfo } from '../node-info.ts';
@@ -84,7 +84,7 @@ function compile(pod: Pod, constraint: TopologySpreadConstraint): Constraint {
 }
 
 /** Returns the default constraints: spread over hosts and zones, by the default selector. */
-function defaultConstraints({ pod }: PodInfo, view: View): Constraint[] {
+function defaultConstraints({ pod }: PodInfo, view: ReconcileView): Constraint[] {
   const matches = defaultSelector(pod, view);
   if (matches === undefined) return [];
   const counts = ({ node }: NodeInfo) => matchesRequiredAffinity(pod.spec, node);
@@ -99,7 +99,7 @@ function defaultConstraints({ pod }: PodInfo, view: View): Constraint[] {
  * Combines the selectors of the Pod's Services and its ReplicaSet. Upstream:
  * helper.DefaultSelector.
  */
-function defaultSelector(pod: Pod, view: View): LabelPredicate | undefined {
+function defaultSelector(pod: Pod, view: ReconcileView): LabelPredicate | undefined {
   const { namespace = '', labels, ownerReferences } = pod.metadata;
   const all: LabelPredicate[] = [];
   for (const { spec } of view.of('Service').inNamespace(namespace)) {

@@ -7,10 +7,10 @@
  */
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
 import {
-  findVolume,
+  findMatchingVolume,
   isFullyBound,
-  isReachable,
-  type View,
+  matchesVolumeAffinity,
+  type ReconcileView,
   waitsForConsumer,
 } from '../../client/index.ts';
 import { type SchedulerPlugin, type NodeRejection, rejection } from '../plugin.ts';
@@ -47,7 +47,7 @@ const missingClaimMessage = ({ metadata, spec }: Pod, claim: string): string =>
     : `persistentvolumeclaim "${claim}" not found`;
 
 /** Returns the Pod's claims, or the reason that rules out all nodes. */
-function claimsOf(pod: Pod, names: readonly string[], view: View): Claims | NodeRejection {
+function claimsOf(pod: Pod, names: readonly string[], view: ReconcileView): Claims | NodeRejection {
   const bound: PersistentVolumeClaim[] = [];
   const delayed: PersistentVolumeClaim[] = [];
   for (const name of names) {
@@ -89,7 +89,7 @@ export const volumeBinding: SchedulerPlugin = {
       for (const { spec } of found.bound) {
         const volume = view.get('PersistentVolume', spec.volumeName ?? '');
         if (volume === undefined) return gone;
-        if (!isReachable(volume, node)) return conflict;
+        if (!matchesVolumeAffinity(volume, node)) return conflict;
       }
       return match(found.delayed, node, view) === undefined ? noneThere : undefined;
     };
@@ -103,7 +103,7 @@ export interface VolumeMatch {
 }
 
 /** Whether the claim's StorageClass has a dynamic provisioner. */
-function canProvision(claim: PersistentVolumeClaim, view: View): boolean {
+function canProvision(claim: PersistentVolumeClaim, view: ReconcileView): boolean {
   const provisioner = view.get('StorageClass', storageClassOf(claim))?.provisioner ?? '';
   return provisioner !== '' && provisioner !== 'kubernetes.io/no-provisioner';
 }
@@ -112,13 +112,13 @@ function canProvision(claim: PersistentVolumeClaim, view: View): boolean {
 function match(
   claims: readonly PersistentVolumeClaim[],
   node: Node,
-  view: View,
+  view: ReconcileView,
 ): readonly VolumeMatch[] | undefined {
   const matches: VolumeMatch[] = [];
   const taken = new Set<string>();
   const volumes = claims.length === 0 ? [] : view.of('PersistentVolume').list();
   for (const claim of claims) {
-    const volume = findVolume(claim, volumes, { node, taken });
+    const volume = findMatchingVolume(claim, volumes, { node, taken });
     if (volume === undefined && !canProvision(claim, view)) return undefined;
     if (volume !== undefined) taken.add(volume.metadata.name);
     matches.push({ volume, claim });
@@ -127,7 +127,11 @@ function match(
 }
 
 /** Returns the claims to bind before the Pod is bound to the chosen node. */
-export function findVolumeMatches(pod: Pod, node: Node, view: View): readonly VolumeMatch[] {
+export function findVolumeMatches(
+  pod: Pod,
+  node: Node,
+  view: ReconcileView,
+): readonly VolumeMatch[] {
   const names = claimNames(pod);
   if (names.length === 0) return [];
   const found = claimsOf(pod, names, view);

@@ -1,6 +1,6 @@
 /** Releases: kubeadm's own, and the one that a cluster shall have. Follows cmd/kubeadm/app/util/version.go. */
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
-import { buildOf, klog, releaseOf } from '../../../k8s/client/index.ts';
+import { buildInfoOf, klog, releaseOf } from '../../../k8s/client/index.ts';
 import { versions } from '../../../k8s/client/component-versions.ts';
 import { type Call, Refusal } from './call.ts';
 
@@ -45,7 +45,7 @@ export function resolveVersion(call: Call, said = 'stable-1'): string {
 
 /** `kubeadm version`. */
 export function printVersion(call: Call): void {
-  const build = buildOf(call.process, {
+  const build = buildInfoOf(call.process, {
     gitVersion: versions.kubernetes,
     gitCommit: '8adc0f041b8e7ad1d30e29cc59c6ae7a15e19828',
     gitTreeState: 'clean',

@@ -1,6 +1,6 @@
 /** `kubectl version`. Follows kubectl pkg/cmd/version/version.go. */
 import type { JsonObject } from '../../../lib/json.ts';
-import { buildOf } from '../../../k8s/client/index.ts';
+import { buildInfoOf } from '../../../k8s/client/index.ts';
 import { command } from '../command.ts';
 import { cmdError } from '../errors.ts';
 import { versionHelp } from '../help/version.gen.ts';
@@ -24,7 +24,7 @@ export const version = command(versionHelp, function* (context, { args }, flags)
   if (!['', 'json', 'yaml'].includes(flags.output)) {
     throw cmdError("--output must be 'yaml' or 'json'");
   }
-  const client = buildOf(context.process, newest);
+  const client = buildInfoOf(context.process, newest);
   const isStructured = flags.output !== '';
   const printVersions = (server: JsonObject | undefined) => {
     if (!isStructured) {
