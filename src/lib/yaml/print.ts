@@ -9,18 +9,20 @@ import { goNumber } from '../go/text.ts';
 
 const foldAfter = 80;
 
-/** One document, with a line break at its end. */
+/** Formats one document, ending with a newline. */
 export function yamlText(value: Json): string {
   const writer = new YamlWriter();
   writer.node(value, 0, 'top');
   return writer.text.endsWith('\n') ? writer.text : `${writer.text}\n`;
 }
 
-type Place = 'top' | 'value' | 'item';
+type NodePosition = 'top' | 'value' | 'item';
 
 class YamlWriter {
   text = '';
-  /** Counted along: a look into a text that grows would copy it each time. */
+  /**
+   * The current column. It is tracked because searching the growing string would copy it each time.
+   */
   private column = 0;
 
   private put(text: string): void {
@@ -29,25 +31,25 @@ class YamlWriter {
     this.text += text;
   }
 
-  /** Writes a node whose lines stand at `indent` (for values: their key's own indent). */
-  node(value: Json, indent: number, place: Place): void {
+  /** Writes a node at `indent`. For a map value, that is the indent of its key. */
+  node(value: Json, indent: number, position: NodePosition): void {
     if (value !== null && typeof value === 'object') {
-      if (isList(value)) this.list(value, indent, place);
-      else this.map(value, indent, place);
+      if (isList(value)) this.list(value, indent, position);
+      else this.map(value, indent, position);
       return;
     }
-    if (place === 'value') this.put(' ');
+    if (position === 'value') this.put(' ');
     this.scalar(value, indent);
   }
 
-  private list(list: readonly Json[], indent: number, place: Place): void {
+  private list(list: readonly Json[], indent: number, position: NodePosition): void {
     if (list.length === 0) {
-      this.put(place === 'value' ? ' []' : '[]');
+      this.put(position === 'value' ? ' []' : '[]');
       return;
     }
-    // An item of a list continues on the dash's own line.
+    // A list item starts on the same line as its dash.
     list.forEach((item, i) => {
-      if (place === 'value' || i > 0) this.line(indent);
+      if (position === 'value' || i > 0) this.line(indent);
       this.put('- ');
       const digits = digitsAt(list, i);
       if (digits !== undefined) this.put(digits);
@@ -55,15 +57,15 @@ class YamlWriter {
     });
   }
 
-  private map(map: JsonObject, indent: number, place: Place): void {
+  private map(map: JsonObject, indent: number, position: NodePosition): void {
     const keys = naturalKeys(map);
     if (keys.length === 0) {
-      this.put(place === 'value' ? ' {}' : '{}');
+      this.put(position === 'value' ? ' {}' : '{}');
       return;
     }
-    const inner = place === 'value' ? indent + 2 : indent;
+    const inner = position === 'value' ? indent + 2 : indent;
     keys.forEach((key, i) => {
-      if (place === 'value' || i > 0) this.line(inner);
+      if (position === 'value' || i > 0) this.line(inner);
       this.scalar(key, inner, true);
       this.put(':');
       const digits = digitsAt(map, key);
@@ -99,7 +101,7 @@ class YamlWriter {
     if (chomp === '+') this.put('\n');
   }
 
-  // oxlint-disable-next-line max-params -- one scalar's circumstances
+  // oxlint-disable-next-line max-params -- a scalar and its position
   private folded(value: string, indent: number, isKey: boolean, quote: '' | "'"): void {
     this.put(quote);
     const chars = [...value];
@@ -204,12 +206,12 @@ function styleOf(value: string, isKey: boolean): Style {
     if (isKey || isSpecial || value.endsWith(' ')) return 'double';
     return 'literal';
   }
-  if (looksLikeOther(value)) return 'double';
+  if (resolvesToNonString(value)) return 'double';
   if (isSpecial) return 'double';
   return canBePlain(value) ? 'plain' : 'single';
 }
 
-/** Whether a text without quotes stays a text to a YAML parser (block context). */
+/** Whether a string can be a plain (unquoted) scalar in block context. */
 function canBePlain(value: string): boolean {
   if (value.startsWith('---') || value.startsWith('...')) return false;
   if (/^[#,[\]{}&*!|>'"%@`]/.test(value) || /^[?:-](\s|$)/.test(value)) return false;
@@ -217,7 +219,7 @@ function canBePlain(value: string): boolean {
   return !/:(\s|$)|\s#/.test(value);
 }
 
-const words = new Set([
+const reservedWords = new Set([
   '',
   '~',
   'null',
@@ -265,9 +267,9 @@ const base60 = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const timestamp =
   /^\d{4}-\d\d?-\d\d?(?:(?:[Tt]|\s+)\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:[Zz]|\s*[-+]\d\d?(?::\d\d)?)?)?$/;
 
-/** Whether YAML would read the text as null, a boolean, a number or a time. */
-export function looksLikeOther(value: string): boolean {
-  if (words.has(value)) return true;
+/** Whether YAML would parse the unquoted string as null, a boolean, a number or a timestamp. */
+export function resolvesToNonString(value: string): boolean {
+  if (reservedWords.has(value)) return true;
   if (!/^[-+.0-9]/.test(value)) return false;
   const digits = value.replaceAll('_', '');
   return (
@@ -278,7 +280,7 @@ export function looksLikeOther(value: string): boolean {
 const isLetter = (char: string): boolean => /\p{L}/u.test(char);
 const isDigit = (char: string | undefined): boolean => char !== undefined && /[0-9]/.test(char);
 
-/** Keys as go-yaml sorts them: numbers by value, letters after the rest. */
+/** Returns the keys in go-yaml's order: numbers by value, and letters after other characters. */
 export function naturalKeys(map: JsonObject): readonly string[] {
   return Object.keys(map)
     .filter((key) => map[key] !== undefined)

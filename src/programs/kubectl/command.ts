@@ -1,6 +1,6 @@
 /**
- * What a kubectl command is: one literal with its name, texts, flags and what it does. The parser,
- * `--help` and completion read the same literal.
+ * A kubectl command: one literal with its name, help texts, flags and run function. The parser,
+ * `--help` and completion all read that literal.
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
@@ -35,14 +35,14 @@ export interface Command {
   readonly children?: readonly Command[];
 }
 
-/** A command that does something. */
+/** Defines a runnable command. */
 export const command = <H extends Help>(
   help: H,
   run: (context: Context, words: PositionalArgs, flags: FlagsOf<H['flags']>) => Coroutine<void>,
   children: readonly Command[] = [],
 ): Command => ({ help, run: run as NonNullable<Command['run']>, children });
 
-/** A command that only has subcommands. */
+/** Defines a command that only has subcommands. */
 export const commandGroup = (help: Help, children: readonly Command[]): Command => ({
   help,
   children,

@@ -21,7 +21,7 @@ import {
 } from './discovery.ts';
 import { describeRequest, ConnectionError, responseError, cmdError } from './errors.ts';
 import { type ClientSettings, clientSettings, configPaths, homeOf } from './kubeconfig.ts';
-import { withCause } from './record.ts';
+import { withChangeCause } from './record.ts';
 import { logRequest, logResponse, logStart } from './verbose.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
@@ -114,13 +114,18 @@ export class Context {
       return (yield* this.rawRequest(options)) as JsonObject;
     }
     if (!options.path.endsWith('/scale')) {
-      const body = withCause(options.body as JsonObject, cause);
+      const body = withChangeCause(options.body as JsonObject, cause);
       return (yield* this.rawRequest({ ...options, body })) as JsonObject;
     }
     const scaled = yield* this.rawRequest(options);
     const path = options.path.replace(/\/scale$/, '');
     const contentType = 'application/merge-patch+json';
-    yield* this.rawRequest({ method: 'PATCH', path, contentType, body: withCause({}, cause) });
+    yield* this.rawRequest({
+      method: 'PATCH',
+      path,
+      contentType,
+      body: withChangeCause({}, cause),
+    });
     return scaled as JsonObject;
   }
 

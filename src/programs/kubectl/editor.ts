@@ -15,7 +15,7 @@ import { runChildProgram } from './external.ts';
 import { decodeDocuments, decodeYaml, typeMetaProblem } from './manifest/decode.ts';
 import { prettyJson } from './printers/json.ts';
 import { compactJson } from '../../lib/go/json.ts';
-import { Reporter } from './printers/output.ts';
+import { ResultPrinter } from './printers/output.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { type Info, infoOf, metadataOf, withMetadata } from './targets.ts';
 import { lastAppliedKey, patchBetween, patchType, withLastApplied } from './three-way.ts';
@@ -250,13 +250,13 @@ function* write(
       flags['save-config'] === true ? { ...info, object: withLastApplied(info.object) } : info,
     );
   }
-  const reporter = new Reporter(context, flags, options.help);
+  const reporter = new ResultPrinter(context, flags, options.help);
   for (const info of updates)
     yield* writeOne(options, originals, info, { reporter, round: results });
 }
 
 interface Report {
-  readonly reporter: Reporter;
+  readonly reporter: ResultPrinter;
   readonly round: EditResults;
 }
 

@@ -6,7 +6,7 @@ import type { AnyFlags, Help } from './command.ts';
 import type { RequestOptions, Context } from './context.ts';
 import { type Resource, resourcePath } from './discovery.ts';
 import { ServerError, bareMessage, cmdError } from './errors.ts';
-import { Reporter, dryRunOf } from './printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from './printers/output.ts';
 import { withLastApplied, withoutNulls } from './three-way.ts';
 
 /** Describes a built-in resource without discovery. */
@@ -81,8 +81,8 @@ export interface CreateOptions {
 export function* createAndPrint(context: Context, options: CreateOptions): Coroutine<JsonObject> {
   const { resource, help } = options;
   const flags = options.flags as AnyFlags;
-  const dryRun = dryRunOf(context, String(flags['dry-run'] ?? 'none'));
-  const reporter = new Reporter(context, flags, help, { isTyped: dryRun === 'client' });
+  const dryRun = dryRunStrategy(context, String(flags['dry-run'] ?? 'none'));
+  const reporter = new ResultPrinter(context, flags, help, { isTyped: dryRun === 'client' });
   let object = flags['save-config'] === true ? withLastApplied(options.object) : options.object;
   if (dryRun !== 'client') {
     object = yield* requestWithPrefix(context, options.failure ?? failures[resource.kind], {

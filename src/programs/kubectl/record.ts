@@ -1,12 +1,13 @@
 /**
- * `--record`: the command itself as the annotation that `rollout history` shows. Deprecated and
- * hidden, but in many tutorials. Follows cli-runtime pkg/genericclioptions/record_flags.go.
- * Simplified: the annotation rides on each write; `scale` makes a write of its own for it.
+ * `--record` stores the command in the annotation that `rollout history` shows. It is deprecated
+ * and hidden, but many tutorials use it. Follows cli-runtime pkg/genericclioptions/record_flags.go.
+ * Simplified: `kubectl --record` adds its annotation to each write request; only `scale` sends a
+ * separate request for it.
  */
 import type { JsonObject } from '../../lib/json.ts';
 import type { FlagTable } from '../../lib/flags.ts';
 
-/** Commands that have the flag, as kubectl 1.33 has it. */
+/** The commands that have the flag in kubectl 1.33. */
 const recorders = new Set([
   'annotate',
   'apply',
@@ -26,7 +27,7 @@ const recorders = new Set([
   'set subject',
 ]);
 
-/** The flag, where a command has it; `--help` does not show it. */
+/** Returns the flag if the command has it. `--help` does not show it. */
 export const recordFlag = (path: string): FlagTable =>
   recorders.has(path.replace(/^kubectl /, ''))
     ? { record: { type: 'boolean', default: false, usage: '' } }
@@ -35,7 +36,7 @@ export const recordFlag = (path: string): FlagTable =>
 export const recordWarning =
   'Flag --record has been deprecated, --record will be removed in the future\n';
 
-/** What was typed, with its flags at the end and in full. */
+/** Formats the command line, with its flags at the end in their long form. */
 export function changeCause(
   path: string,
   {
@@ -52,8 +53,8 @@ export function changeCause(
 
 const key = 'kubernetes.io/change-cause';
 
-/** A write's body with the annotation. */
-export function withCause(body: JsonObject, cause: string): JsonObject {
+/** Adds the change-cause annotation to a request body. */
+export function withChangeCause(body: JsonObject, cause: string): JsonObject {
   const metadata = (body['metadata'] ?? {}) as JsonObject;
   const annotations = { ...(metadata['annotations'] as JsonObject | undefined), [key]: cause };
   return { ...body, metadata: { ...metadata, annotations } };

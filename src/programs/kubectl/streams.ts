@@ -1,4 +1,4 @@
-/** Shells in containers and their like: streams both ways, and how they end. */
+/** Bidirectional streams to containers, for exec and attach. */
 import type { Status } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Inbox, select } from '../../host/index.ts';
@@ -16,41 +16,41 @@ export interface StreamTarget {
   readonly isTty: boolean;
 }
 
-/** Where a stream's input comes from and its output goes to. */
-export interface StreamEnds {
+/** The local input and outputs of a stream. */
+export interface IoStreams {
   readonly stdin: Inbox<string>;
   print(text: string): void;
   printError(text: string): void;
 }
 
-const consoleEnds = (context: Context): StreamEnds => ({
+const consoleStreams = (context: Context): IoStreams => ({
   stdin: context.process.stdin,
   print: (text) => context.print(text),
   printError: (text) => context.printError(text),
 });
 
 /** Runs a command in a container (`kubectl exec`). */
-// oxlint-disable-next-line max-params -- where, what, and between which ends
-export function* execIn(
+// oxlint-disable-next-line max-params -- a target, a command and local streams
+export function* execInContainer(
   context: Context,
   target: StreamTarget,
   words: readonly string[],
-  ends: StreamEnds = consoleEnds(context),
+  io: IoStreams = consoleStreams(context),
 ): Coroutine {
-  yield* join(context, 'exec', target, { command: words }, ends);
+  yield* streamRemote(context, 'exec', target, { command: words }, io);
 }
 
-/** Joins a container's main process (`kubectl attach`). */
+/** Attaches to a container's main process (`kubectl attach`). */
 export function* attachTo(context: Context, target: StreamTarget): Coroutine {
-  yield* join(context, 'attach', target, {}, consoleEnds(context));
+  yield* streamRemote(context, 'attach', target, {}, consoleStreams(context));
 }
 
 /**
- * Asks for a stream over WebSocket, which is a GET, and where that is refused over SPDY, a POST: so the
- * right to `get` the subresource is enough, and the right to `create` it, too. Follows client-go
+ * Opens a stream over WebSocket (GET), and falls back to SPDY (POST) if that is refused. So either
+ * `get` or `create` permission on the subresource is enough. Follows client-go
  * tools/remotecommand/fallback.go and tools/portforward/fallback_dialer.go.
  */
-export function* upgraded(
+export function* openUpgradedStream(
   context: Context,
   call: Pick<RequestOptions, 'path' | 'query'>,
   protocol: string,
@@ -58,19 +58,19 @@ export function* upgraded(
   try {
     const headers = { 'sec-websocket-protocol': protocol };
     return yield* context.stream({ ...call, headers });
-  } catch (refusal) {
-    if (!(refusal instanceof ServerError)) throw refusal;
+  } catch (error) {
+    if (!(error instanceof ServerError)) throw error;
   }
   return yield* context.stream({ ...call, method: 'POST' });
 }
 
-// oxlint-disable-next-line max-params -- a verb, its target, its words and its ends
-function* join(
+// oxlint-disable-next-line max-params -- a verb, its target, its query and local streams
+function* streamRemote(
   context: Context,
   verb: 'exec' | 'attach',
   target: StreamTarget,
   extra: Readonly<Record<string, readonly string[]>>,
-  ends: StreamEnds,
+  io: IoStreams,
 ): Coroutine {
   const { namespace, pod, container, hasStdin, isTty } = target;
   const query = {
@@ -81,9 +81,9 @@ function* join(
     ...(isTty ? { tty: 'true' } : { stderr: 'true' }),
   };
   const call = { path: `/api/v1/namespaces/${namespace}/pods/${pod}/${verb}`, query };
-  const { open, response } = yield* upgraded(context, call, 'v5.channel.k8s.io');
+  const { open, response } = yield* openUpgradedStream(context, call, 'v5.channel.k8s.io');
   if (open === undefined) {
-    if (typeof response.body === 'string') ends.print(response.body);
+    if (typeof response.body === 'string') io.print(response.body);
     return;
   }
   const { columns, rows = 24 } = context.process.tty ?? {};
@@ -92,44 +92,45 @@ function* join(
   }
   const { process } = context;
   if (isTty && process.tty !== undefined) {
-    // The terminal is raw: Ctrl-C is a character for the other side.
+    // The terminal is in raw mode, so Ctrl-C is sent as a character.
     process.trap = (signal) => {
       if (signal === 'SIGINT') open.stream.send(channels.stdin, interruption);
       return signal === 'SIGINT';
     };
   }
   try {
-    yield* pump(open, ends, hasStdin, isTty);
+    yield* pump(open, io, hasStdin, isTty);
   } finally {
     process.trap = undefined;
   }
 }
 
-// oxlint-disable-next-line max-params -- a stream, its ends, and what kind of input there is
-function* pump(open: OpenStream, ends: StreamEnds, hasStdin: boolean, isTty: boolean): Coroutine {
+// oxlint-disable-next-line max-params -- a stream, local streams and the kind of input
+function* pump(open: OpenStream, io: IoStreams, hasStdin: boolean, isTty: boolean): Coroutine {
   let isReading = hasStdin;
   for (;;) {
-    const found = yield* select(isReading ? [open.inbox, ends.stdin] : [open.inbox]);
+    const found = yield* select(isReading ? [open.inbox, io.stdin] : [open.inbox]);
     if (found?.index === 1) {
       const text = found.value as string | undefined;
-      // A terminal's end of file is an empty read: the other terminal must make one, too.
+      // A terminal's end of file is an empty read. Send Ctrl-D so that the remote terminal does the
+      // same.
       isReading = text !== undefined && (isTty || text !== '');
       open.stream.send(channels.stdin, text === '' && isTty ? endOfFile : (text ?? ''), !isReading);
       continue;
     }
     const message = found?.value as ServerMessage | undefined;
     if (message === undefined || message.type === 'end') return;
-    if (message.type === 'data') take(ends, message.channel, message.text);
+    if (message.type === 'data') handleMessage(io, message.channel, message.text);
   }
 }
 
 const endOfFile = '\u0004';
 const interruption = '\u0003';
 
-/** One piece of output; the error channel's Status ends it all when it is a failure. */
-function take(ends: StreamEnds, channel: number, text: string): void {
-  if (channel === channels.stdout) ends.print(text);
-  else if (channel === channels.stderr) ends.printError(text);
+/** Handles one message. Throws if the error channel carries a failure Status. */
+function handleMessage(io: IoStreams, channel: number, text: string): void {
+  if (channel === channels.stdout) io.print(text);
+  else if (channel === channels.stderr) io.printError(text);
   else if (channel === channels.error && text !== '') {
     const status = JSON.parse(text) as Status;
     if (status.status !== 'Failure') return;

@@ -1,5 +1,5 @@
 /**
- * Which objects a command line is about: `pods`, `pods x y`, `deploy/x svc/y`, `-f file`, `-l a=b`.
+ * Selects the objects of a command line: `pods`, `pods x y`, `deploy/x svc/y`, `-f file`, `-l a=b`.
  * Follows cli-runtime pkg/resource/builder.go and visitor.go.
  */
 import type { ObjectMeta } from '../../api/object.ts';
@@ -13,7 +13,7 @@ import { CommandError } from '../../lib/command-error.ts';
 import { kustomized } from './commands/kustomize.ts';
 import { type ReadResult, readManifests } from './manifest/read.ts';
 
-/** What a command takes as its objects. */
+/** The arguments and flags that select a command's objects. */
 export interface Selection {
   readonly args: readonly string[];
   readonly filenames?: readonly string[];
@@ -24,17 +24,17 @@ export interface Selection {
   /** `--all`. */
   readonly selectAll?: boolean;
   readonly allNamespaces?: boolean;
-  /** Whether a bare type means all of it. */
+  /** Whether a type without names selects all objects of that type. */
   readonly allowsType?: boolean;
-  /** Files are checked as a server would check them (apply, create, replace). */
+  /** Whether to validate files before sending them (apply, create, replace). */
   readonly validates?: boolean;
-  /** `--local`: no server is asked, files stand for themselves. */
+  /** `--local`: use the files without contacting the server. */
   readonly isLocal?: boolean;
-  /** Errors of a kustomization come wrapped twice: without `error: ` (get, describe). */
+  /** Whether kustomize errors are wrapped twice and so lose `error: ` (get, describe). */
   readonly isNested?: boolean;
 }
 
-/** One thing to ask the server for, or an object out of a file. */
+/** A list or object to fetch from the server, or an object from a file. */
 export type Source =
   | {
       readonly type: 'list';
@@ -51,13 +51,13 @@ export type Source =
     }
   | { readonly type: 'file'; readonly info: Info };
 
-/** One object: where it is on the server, and what is known of it. */
+/** An object and its location on the server. */
 export interface Info {
   readonly resource: Resource;
   /** `''` for cluster-scoped objects. */
   readonly namespace: string;
   readonly name: string;
-  /** As in the file, or as the server has it. */
+  /** The object from the file or from the server. */
   readonly object: JsonObject;
   /** The file it came from; `''` when it came from the server. */
   readonly source: string;
@@ -65,13 +65,13 @@ export interface Info {
 
 export interface Sources {
   readonly sources: readonly Source[];
-  /** Whether the words name one object: then it is printed alone, not in a list. */
+  /** Whether the arguments name a single object, which is then printed without a List. */
   readonly isSingle: boolean;
-  /** What was wrong with some of the files. */
+  /** The errors from reading files. */
   readonly errors: readonly CommandError[];
 }
 
-/** What is said to a command line without resources. */
+/** The error message for a command line without resources. */
 export const missingResource =
   'You must provide one or more resources by argument or filename.\n' +
   "Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n" +
@@ -80,7 +80,7 @@ export const missingResource =
 export const metadataOf = (object: JsonObject): ObjectMeta =>
   (object['metadata'] ?? {}) as unknown as ObjectMeta;
 
-/** Turns words, files and selectors into what to ask for. */
+/** Resolves arguments, files and selectors into sources. */
 export function* findSources(context: Context, selection: Selection): Coroutine<Sources> {
   const { filenames = [], kustomize = '', selectAll = false } = selection;
   const hasSelector = (selection.selector ?? '') !== '' || (selection.fieldSelector ?? '') !== '';
@@ -118,7 +118,7 @@ function normalized(args: readonly string[]): readonly string[] {
   return kinds.flatMap((type) => names.map((name) => `${type}/${name}`));
 }
 
-/** What is said to `deploy/web svc`. */
+/** The error message for `deploy/web svc`. */
 export const mixedForms =
   'there is no need to specify a resource type as a separate argument when ' +
   "passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of " +
@@ -140,11 +140,11 @@ function* fromPairs(
       'selectors and the all flag cannot be used when passing resource/name arguments',
     );
   }
-  const isEverywhere = selection.allNamespaces === true;
+  const isAllNamespaces = selection.allNamespaces === true;
   const sources: Source[] = [];
   for (const [word, name] of pairs) {
     const resource = yield* context.resource(word);
-    if (isEverywhere && resource.isNamespaced) throw cmdError(acrossAll);
+    if (isAllNamespaces && resource.isNamespaced) throw cmdError(acrossAll);
     sources.push({ type: 'name', resource, namespace: namespaceFor(context, resource), name });
   }
   return { sources, isSingle: sources.length === 1, errors: [] };
@@ -184,16 +184,16 @@ function* fromSelector(
   return { sources, isSingle: false, errors: [] };
 }
 
-/** `po,svc`, and what stands alone: nothing, be it a word or between commas. */
-function wordsOf(types: string): readonly string[] {
+/** Splits `po,svc`, skipping empty items. With no items, returns one empty type. */
+function splitTypes(types: string): readonly string[] {
   const words = types.split(',').filter((type) => type !== '');
   return words.length === 0 ? [''] : words;
 }
 
-/** The resources of `po,svc`, `all`, each once. */
+/** Resolves `po,svc` or `all` into distinct resources. */
 export function* typesOf(context: Context, words: string): Coroutine<readonly Resource[]> {
   const resources: Resource[] = [];
-  for (const word of wordsOf(words)) {
+  for (const word of splitTypes(words)) {
     for (const name of yield* context.expand(word)) {
       const resource = yield* context.resource(name);
       if (!resources.includes(resource)) resources.push(resource);
@@ -234,7 +234,7 @@ const notBoth =
   'when paths, URLs, or stdin is provided as input, you may not specify resource ' +
   'arguments as well';
 
-/** `-k`: what a kustomization comes to. */
+/** `-k`: builds a kustomization. */
 function* fromKustomization(
   context: Context,
   selection: Selection,
@@ -265,7 +265,7 @@ function* fromDocuments(
   const sources: Source[] = [];
   const [first] = read.documents;
   if (selection.validates === true && first !== undefined)
-    yield* askForSchemas(context, first.source);
+    yield* fetchOpenApi(context, first.source);
   for (const { object, source } of read.documents) {
     try {
       const info =
@@ -281,12 +281,12 @@ function* fromDocuments(
   return { sources, isSingle: read.isSingle, errors };
 }
 
-/** With a selector, files' other objects do not count. */
+/** Whether an object from a file matches the label selector. */
 const hasLabels = (object: JsonObject, selector: string): boolean =>
   selector === '' || matches(parseSelector(selector), metadataOf(object).labels);
 
-/** The server's schemas are what kubectl asks for first: without a server it fails here. */
-function* askForSchemas(context: Context, source: string): Coroutine {
+/** kubectl first downloads the OpenAPI schemas, so it fails here if the server is down. */
+function* fetchOpenApi(context: Context, source: string): Coroutine {
   try {
     yield* context.rawRequest({ path: '/openapi/v3', query: { timeout: '32s' } });
   } catch (error) {
@@ -303,7 +303,7 @@ function* askForSchemas(context: Context, source: string): Coroutine {
   }
 }
 
-/** What is known of a file's object without a server. */
+/** Builds the Info of a file's object without discovery. */
 function localInfo(object: JsonObject, source: string): Info {
   const [version = '', group = ''] = String(object['apiVersion'] ?? '')
     .split('/')
@@ -325,7 +325,7 @@ function localInfo(object: JsonObject, source: string): Info {
   return { resource, namespace, name, object, source };
 }
 
-/** Where an object of a file belongs on the server. */
+/** Builds the Info of a file's object, resolving its resource and namespace. */
 export function* infoOf(context: Context, object: JsonObject, source: string): Coroutine<Info> {
   const apiVersion = String(object['apiVersion'] ?? '');
   const kind = String(object['kind'] ?? '');
@@ -353,20 +353,19 @@ export function* infoOf(context: Context, object: JsonObject, source: string): C
   return { resource, namespace: own || namespace, name, object: placed, source };
 }
 
-/** The object with some of its metadata replaced. */
+/** Returns the object with some metadata fields replaced. */
 export const withMetadata = (object: JsonObject, change: JsonObject): JsonObject => ({
   ...object,
   metadata: { ...(object['metadata'] as JsonObject | undefined), ...change },
 });
 
-/** How a list is asked for. */
 export interface ListOptions {
   readonly accept?: string;
   readonly limit?: number;
   readonly extra?: Readonly<Record<string, string>>;
 }
 
-/** A list, page by page. */
+/** Fetches all pages of a list. */
 export function* listPages(
   context: Context,
   source: Source & { type: 'list' },
@@ -393,7 +392,9 @@ export function* listPages(
   return pages;
 }
 
-/** A refusal says what was looked for (cli-runtime pkg/resource/helper.go EnhanceListError). */
+/**
+ * Fetches a page, adding the query to errors (cli-runtime pkg/resource/helper.go EnhanceListError).
+ */
 function* listPage(
   context: Context,
   source: Source & { type: 'list' },
@@ -420,9 +421,8 @@ function* listPage(
   }
 }
 
-/** Options for how objects are fetched. */
 export interface FetchOptions {
-  /** Files stand for themselves unless the server's state is wanted. */
+  /** Whether to fetch the server's version of objects from files. */
   readonly latest?: boolean;
   readonly ignoreNotFound?: boolean;
 }
@@ -432,7 +432,7 @@ export interface Fetched {
   readonly errors: readonly CommandError[];
 }
 
-/** Asks the server for each source's objects; goes on after those that are not there. */
+/** Fetches the objects of each source. Collects server errors and continues. */
 export function* fetchInfos(
   context: Context,
   { sources, errors: early }: Sources,
@@ -470,7 +470,7 @@ function* fetchSource(
   return [{ resource, namespace, name, object, source: from }];
 }
 
-/** A list's items, each with the kind and version that lists leave out. */
+/** Returns a list's items, adding the kind and apiVersion that lists omit. */
 export function itemsOf(list: JsonObject): readonly JsonObject[] {
   const kind = String(list['kind'] ?? '').replace(/List$/, '');
   const apiVersion = list['apiVersion'];
@@ -484,7 +484,7 @@ const infoOfItem = (resource: Resource, object: JsonObject): Info => {
   return { resource, namespace, name, object, source: '' };
 };
 
-/** Finds and fetches; throws when nothing could be done. */
+/** Resolves a selection and fetches its objects. */
 export function* fetchAll(
   context: Context,
   selection: Selection,

@@ -1,6 +1,6 @@
 /**
- * What `kubectl apply` works with: the last-applied annotation and the patch between three states.
- * Follows kubectl pkg/util/apply.go and pkg/cmd/apply/patcher.go.
+ * Client-side apply: the last-applied annotation and the three-way patch. Follows kubectl
+ * pkg/util/apply.go and pkg/cmd/apply/patcher.go.
  */
 import { lastAppliedKey, withLastApplied } from '../../api/last-applied.ts';
 import { type Json, type JsonObject, isList } from '../../lib/json.ts';
@@ -21,13 +21,13 @@ import { type Info, metadataOf } from './targets.ts';
 
 export { lastAppliedKey, withLastApplied };
 
-/** What was last applied, as the annotation has it; empty when there is none. */
+/** Returns the last applied configuration, or an empty object if there is none. */
 export function lastApplied(object: JsonObject): JsonObject {
   const text = metadataOf(object).annotations?.[lastAppliedKey];
   return text === undefined ? {} : (JSON.parse(text) as JsonObject);
 }
 
-/** The name of the schema of a built-in kind; undefined for others. */
+/** Returns the schema name of a built-in kind, or undefined for other kinds. */
 export function definitionOf({ group, version, kind }: Resource): string | undefined {
   const name = `${group === '' ? 'core' : group.split('.')[0]}.${version}.${kind}`;
   return hasDefinition(name) ? name : undefined;
@@ -86,10 +86,10 @@ export interface ApplyOptions {
   readonly force: boolean;
 }
 
-const retriesMax = 5;
+const maxRetries = 5;
 const retryMs = 1000;
 
-/** Sends the patch; after a conflict makes a new one from the newest state. */
+/** Sends the patch. After a conflict, recomputes it from the latest version and retries. */
 export function* applyPatch(
   context: Context,
   info: Info,
@@ -108,7 +108,7 @@ export function* applyPatch(
       });
     } catch (error) {
       if (!(error instanceof ServerError)) throw error;
-      if (!isConflict(error) || attempt > retriesMax) {
+      if (!isConflict(error) || attempt > maxRetries) {
         const isStuck = isConflict(error) || error.status.reason === 'Invalid';
         if (isStuck && options.force) return yield* replaceByForce(context, info, options);
         throw patchError(error, info, body);

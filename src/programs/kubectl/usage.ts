@@ -1,6 +1,4 @@
-/**
- * `--help`: the texts of a command, out of its literal. Follows kubectl pkg/util/templates.
- */
+/** `--help`: formats a command's help texts. Follows kubectl pkg/util/templates. */
 import type { Command, Help } from './command.ts';
 import { groups } from './help/groups.gen.ts';
 import { globalFlags } from './help/flags.gen.ts';
@@ -9,14 +7,14 @@ import type { Flag } from '../../lib/flag-types.ts';
 const footer =
   'Use "kubectl options" for a list of global command-line options ' + '(applies to all commands).';
 
-/** What `kubectl <path> --help` prints. */
+/** Returns the output of `kubectl <path> --help`. */
 export function helpText({ help }: Command, path: string): string {
   const parts = [help.long];
   if (help.aliases !== undefined)
     parts.push(`Aliases:\n${[help.name, ...help.aliases].join(', ')}`);
   if (help.examples !== '') parts.push(`Examples:\n${help.examples}`);
   const children = Object.values(help.children ?? {});
-  if (children.length > 0) parts.push(`Available Commands:\n${listed(children)}`);
+  if (children.length > 0) parts.push(`Available Commands:\n${formatCommandList(children)}`);
   const flags = Object.entries(help.flags);
   if (flags.length > 0) parts.push(`Options:\n${flagsText(help.flags)}`);
   parts.push(`Usage:\n  ${help.usage}`);
@@ -28,19 +26,19 @@ export function helpText({ help }: Command, path: string): string {
   return `${parts.join('\n\n')}\n`;
 }
 
-/** What `kubectl --help` prints. */
+/** Returns the output of `kubectl --help`. */
 export const rootHelp = (commands: readonly Command[]): string =>
   'kubectl controls the Kubernetes cluster manager.\n\n' +
   ` Find more information at: https://kubernetes.io/docs/reference/kubectl/\n\n${rootUsage(commands)}`;
 
-/** The commands, by their groups. */
+/** Lists the commands by group. */
 export function rootUsage(commands: readonly Command[]): string {
   const sections = groups.map(({ title, commands: names }) => {
     const members = names
       .filter((name) => name !== 'options')
       .flatMap((name) => commands.filter(({ help }) => help.name === name))
       .map(({ help }) => help);
-    return `${title}:\n${listed(
+    return `${title}:\n${formatCommandList(
       members,
       commands.map(({ help }) => help),
     )}`.trimEnd();
@@ -52,13 +50,16 @@ export function rootUsage(commands: readonly Command[]): string {
   );
 }
 
-/** What `kubectl options` prints. */
+/** Returns the output of `kubectl options`. */
 export const optionsText = (home: string): string =>
   'The following options can be passed to any command:\n\n' +
   `${flagsText(globalFlags).replace('$HOME', home)}\n`;
 
-/** A line for each command; siblings in other sections widen the column, too. */
-function listed(commands: readonly Help[], siblings: readonly Help[] = commands): string {
+/** Formats one line per command. The column width also fits the siblings in other groups. */
+function formatCommandList(
+  commands: readonly Help[],
+  siblings: readonly Help[] = commands,
+): string {
   const width = Math.max(11, ...siblings.map(({ name }) => name.length));
   return commands.map(({ name, short }) => `  ${name.padEnd(width)}   ${short}`).join('\n');
 }

@@ -1,10 +1,10 @@
-/** The flag `--validate` of commands that write. */
+/** The `--validate` flag of commands that write. */
 import { cmdError } from './errors.ts';
 
-/** The ways to say `--validate`. */
+/** The accepted values. */
 const validations = new Set(['true', 'strict', 'warn', 'ignore', 'false']);
 
-/** Refuses a `--validate` that is none. */
+/** Throws for an invalid `--validate` value. */
 export function checkValidate(validate: string): void {
   if (validations.has(validate.toLowerCase())) return;
   throw cmdError(
@@ -13,7 +13,7 @@ export function checkValidate(validate: string): void {
   );
 }
 
-/** `--validate` as the server's query parameter. */
+/** Converts `--validate` to the `fieldValidation` query parameter. */
 export const fieldValidation = (validate: string): string =>
   ({ true: 'Strict', strict: 'Strict', warn: 'Warn', ignore: 'Ignore', false: 'Ignore' })[
     validate

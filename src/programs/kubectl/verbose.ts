@@ -1,6 +1,6 @@
 /**
- * `-v=6` to `-v=10`: the requests and answers as client-go logs them, so that a learner sees what
- * kubectl asks. Follows client-go transport/round_trippers.go and rest/request.go.
+ * `-v=6` to `-v=10`: logs requests and responses as client-go does, so that a learner can see what
+ * kubectl sends. Follows client-go transport/round_trippers.go and rest/request.go.
  */
 import type { Json } from '../../lib/json.ts';
 import type { ApiRequest, ApiResponse } from '../../k8s/client/index.ts';
@@ -15,7 +15,7 @@ const gates = [
   ['WatchListClient', false],
 ] as const;
 
-/** What is logged before the first request. */
+/** Logs the lines that precede the first request. */
 export function logStart(context: Context, paths: readonly string[]): void {
   const { v } = context.flags;
   if (v >= 6) {
@@ -32,7 +32,7 @@ export function logStart(context: Context, paths: readonly string[]): void {
   }
 }
 
-/** What is logged of a request before it is sent. */
+/** Logs a request before it is sent. */
 export function logRequest(context: Context, request: ApiRequest, agent: string): void {
   const { v } = context.flags;
   if (v < 7) return;
@@ -52,7 +52,7 @@ export function logRequest(context: Context, request: ApiRequest, agent: string)
   context.log('I', 'round_trippers.go:527', `"Request" ${what}`);
 }
 
-/** What is logged of the answer; `ms` of simulated time after the request. */
+/** Logs a response, which took `ms` of simulated time. */
 export function logResponse(
   context: Context,
   request: ApiRequest,
@@ -124,12 +124,14 @@ const curlHeaders = (headers: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => ` -H "${name}: ${value}"`)
     .join('');
 
-/** Long bodies are cut, the shorter the lower the level. */
+/** Formats a body. Lower verbosity levels truncate it sooner. */
 function bodyText(body: Json, v: number): string {
   const text = typeof body === 'string' ? body : `${compactJson(body)}\n`;
-  const most = v >= 10 ? Infinity : v >= 9 ? 10_240 : 1_024;
+  const maxLength = v >= 10 ? Infinity : v >= 9 ? 10_240 : 1_024;
   const cut =
-    text.length > most ? `${text.slice(0, most)} [truncated ${text.length - most} chars]` : text;
+    text.length > maxLength
+      ? `${text.slice(0, maxLength)} [truncated ${text.length - maxLength} chars]`
+      : text;
   if (!cut.includes('\n')) return JSON.stringify(cut);
   return `<\n${cut.replace(/\n$/, '').replace(/^/gm, '\t')}\n >`;
 }

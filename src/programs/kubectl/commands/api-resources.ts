@@ -44,7 +44,7 @@ export const apiResources = command(apiResourcesHelp, function* (context, { args
   checkComplete(context);
 });
 
-/** What is not known is told behind what is. */
+/** Reports failed discovery, after the known resources are printed. */
 function checkComplete({ staleGroupVersions: stale }: Context): void {
   if (stale.length > 0) throw cmdError(incompleteDiscovery(stale));
 }
@@ -56,7 +56,7 @@ function rowOf(resource: Resource, isWide: boolean): string {
   return cells.join('\t');
 }
 
-/** Each resource in the version that its group prefers: the first. */
+/** Keeps each resource only in its group's preferred version, which comes first. */
 function preferred(resources: readonly Resource[]): readonly Resource[] {
   const versions = new Map<string, string>();
   for (const { group, plural, version } of resources) {

@@ -9,7 +9,7 @@ import { cmdError, throwIfErrors } from '../errors.ts';
 import { applyHelp } from '../help/apply.gen.ts';
 import { prettyJson } from '../printers/json.ts';
 import { compactJson } from '../../../lib/go/json.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { editObjects } from '../editor.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
@@ -36,7 +36,7 @@ export const applyViewLastApplied: Command = command(
     throwIfErrors(errors);
     for (const { object } of infos) {
       const text = metadataOf(object).annotations?.[lastAppliedKey];
-      // kubectl means to complain, and wraps an error that is none.
+      // kubectl intends to fail here, but wraps a nil error and so prints nothing.
       if (text === undefined) continue;
       if (!['', 'yaml', 'json'].includes(output)) {
         throw cmdError(
@@ -58,8 +58,8 @@ export const applySetLastApplied: Command = command(
       filenames: flags.filename,
     });
     throwIfErrors(errors);
-    const dryRun = dryRunOf(context, flags['dry-run']);
-    const reporter = new Reporter(context, flags, help);
+    const dryRun = dryRunStrategy(context, flags['dry-run']);
+    const reporter = new ResultPrinter(context, flags, help);
     for (const info of infos) {
       const live = yield* context.get(info.resource, info.namespace, info.name);
       const annotations = metadataOf(live).annotations ?? {};

@@ -1,6 +1,7 @@
 /**
- * What client-side apply owned becomes server-side apply's: else fields that leave the manifest
- * would stay. Follows client-go util/csaupgrade/upgrade.go and kubectl pkg/cmd/apply/apply.go.
+ * Transfers the fields owned by client-side apply to server-side apply. Otherwise, fields removed
+ * from the manifest would stay. Follows client-go util/csaupgrade/upgrade.go and kubectl
+ * pkg/cmd/apply/apply.go.
  */
 import type { ManagedFieldsEntry } from '../../../api/object.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
@@ -12,8 +13,8 @@ import { lastAppliedKey } from '../three-way.ts';
 
 const clientSide = 'kubectl-client-side-apply';
 
-/** Whether there was something to hand over; then what is to be applied must be sent again. */
-export function* migrate(
+/** Migrates the field ownership. Returns true if it changed; then the caller must apply again. */
+export function* migrateToServerSideApply(
   context: Context,
   info: Info,
   { object, manager }: { object: JsonObject; manager: string },
@@ -72,7 +73,7 @@ function upgrade(entries: Entries, owner: string, manager: string): Entries {
     });
 }
 
-/** Two sets of fields as one. */
+/** Returns the union of two field sets. */
 function union(a: JsonObject, b: JsonObject): JsonObject {
   const result: Record<string, Json> = { ...a } as Record<string, Json>;
   for (const [key, value] of Object.entries(b)) {

@@ -9,13 +9,13 @@ import {
   resourceOfKind,
 } from '../discovery.ts';
 import { cmdError } from '../errors.ts';
-import { dryRunOf } from '../printers/output.ts';
+import { dryRunStrategy } from '../printers/output.ts';
 import { type Info, listPages, itemsOf, metadataOf } from '../targets.ts';
 import { lastAppliedKey } from '../three-way.ts';
 import type { ApplyFlags } from './apply.ts';
 
-/** What is pruned unless `--prune-allowlist` says otherwise, in upstream's order. */
-const pruned = [
+/** The kinds pruned without `--prune-allowlist`, in upstream's order. */
+const defaultPruneKinds = [
   'v1/ConfigMap',
   'v1/Endpoints',
   'v1/PersistentVolumeClaim',
@@ -39,7 +39,7 @@ const namespaceWarning =
   'default when used with the --namespace flag in a future release. To preserve the current ' +
   'behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.';
 
-/** The kinds that are looked at: those of `--prune-allowlist`, or the usual ones. */
+/** Returns the kinds to prune: those of `--prune-allowlist`, or the defaults. */
 export function* prunableKinds(
   context: Context,
   allowed: readonly string[],
@@ -53,7 +53,7 @@ export function* prunableKinds(
   const resources = yield* context.resources();
   if (allowed.length === 0) context.logOnce('W', 'prune.go:71', namespaceWarning);
   const wanted =
-    allowed.length > 0 ? allowed.map((kind) => kind.replace(/^(core)?\//, '')) : pruned;
+    allowed.length > 0 ? allowed.map((kind) => kind.replace(/^(core)?\//, '')) : defaultPruneKinds;
   return wanted.flatMap((name) => {
     const slash = name.lastIndexOf('/');
     const [version, kind] = [name.slice(0, slash), name.slice(slash + 1)];
@@ -66,7 +66,7 @@ export function* prunableKinds(
   });
 }
 
-/** Deletes what was once applied and is in the files no more. */
+/** Deletes previously applied objects that are no longer in the manifests. */
 export function* prune(
   context: Context,
   flags: ApplyFlags,
@@ -76,7 +76,7 @@ export function* prune(
   const namespaces = [...new Set(applied.map(({ namespace }) => namespace))].filter(
     (n) => n !== '',
   );
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   for (const resource of prunable) {
     for (const namespace of resource.isNamespaced ? namespaces : ['']) {
       const pages = yield* listPages(context, {

@@ -16,7 +16,7 @@ import {
 } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { applyHelp } from '../help/apply.gen.ts';
-import { type DryRun, Reporter, dryRunOf, printerFor } from '../printers/output.ts';
+import { type DryRun, ResultPrinter, dryRunStrategy, printerFor } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
 import {
   applyPatch,
@@ -31,7 +31,7 @@ import {
   applySetLastApplied,
   applyViewLastApplied,
 } from './apply-last-applied.ts';
-import { migrate } from './apply-migrate.ts';
+import { migrateToServerSideApply } from './apply-migrate.ts';
 import { prunableKinds, prune } from './apply-prune.ts';
 import { checkValidate, fieldValidation } from '../validate-flag.ts';
 
@@ -52,7 +52,7 @@ export const apply = command(
     if (flags.filename.length > 0 && flags.kustomize !== '') {
       throw cmdError('only one of -f or -k can be specified');
     }
-    const dryRun = dryRunOf(context, flags['dry-run']);
+    const dryRun = dryRunStrategy(context, flags['dry-run']);
     check(flags, dryRun);
     const prunable = flags.prune ? yield* prunableKinds(context, flags['prune-allowlist']) : [];
     const { infos, errors } = yield* fetchAll(context, {
@@ -68,7 +68,7 @@ export const apply = command(
     const applied: Info[] = [];
     // A format that there is not is found out when all is applied.
     const wrong = formatProblem(context, flags);
-    const reporter = new Reporter(
+    const reporter = new ResultPrinter(
       context,
       wrong === undefined ? flags : { ...flags, output: 'json' },
       applyHelp,
@@ -125,7 +125,7 @@ function check(flags: ApplyFlags, dryRun: DryRun): void {
   }
 }
 
-function printApplied(reporter: Reporter, applied: readonly Info[]): void {
+function printApplied(reporter: ResultPrinter, applied: readonly Info[]): void {
   const objects = applied.map(({ object }) => object);
   const [first] = applied;
   if (first === undefined) return;
@@ -136,7 +136,7 @@ interface Run {
   readonly context: Context;
   readonly flags: ApplyFlags;
   readonly dryRun: DryRun;
-  readonly reporter: Reporter;
+  readonly reporter: ResultPrinter;
 }
 
 const objectName = ({ resource, name }: Info): string => `${resource.plural}/${name}`;
@@ -281,7 +281,10 @@ function* applyOnServer(run: Run, info: Info): Coroutine<Info> {
       'kubectl-last-applied',
     );
   }
-  if (run.dryRun === 'none' && (yield* migrate(context, info, { object, manager }))) {
+  if (
+    run.dryRun === 'none' &&
+    (yield* migrateToServerSideApply(context, info, { object, manager }))
+  ) {
     object = yield* patch(info.object, manager);
   }
   warnOfDeletion(run, { ...info, object });

@@ -11,7 +11,7 @@ import { resourcePath } from '../discovery.ts';
 import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import type { CommandError } from '../../../lib/command-error.ts';
 import { authHelp } from '../help/auth.gen.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 
 const help = authHelp.children.reconcile;
@@ -46,7 +46,7 @@ const kinds = new Set(['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding
 export const reconcile = command(help, function* (context, _words, flags) {
   if (flags.filename.length === 0 && flags.kustomize === '')
     throw cmdError('must specify one of -f and -k');
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   if (dryRun === 'server')
     throw cmdError('--dry-run=server for command reconcile is not supported yet');
   // Objects stand for themselves: a file without a namespace has none.
@@ -58,7 +58,7 @@ export const reconcile = command(help, function* (context, _words, flags) {
     kustomize: flags.kustomize,
   });
   throwIfErrors(errors);
-  const reporter = new Reporter(context, flags, help);
+  const reporter = new ResultPrinter(context, flags, help);
   const problems: CommandError[] = [];
   for (const info of infos) {
     if (info.resource.group !== 'rbac.authorization.k8s.io' || !kinds.has(info.resource.kind))

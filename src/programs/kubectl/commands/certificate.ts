@@ -7,7 +7,7 @@ import type { Context } from '../context.ts';
 import { resourcePath } from '../discovery.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
 import { certificateHelp } from '../help/certificate.gen.ts';
-import { Reporter } from '../printers/output.ts';
+import { ResultPrinter } from '../printers/output.ts';
 import { type Info, fetchAll } from '../targets.ts';
 
 const { children } = certificateHelp;
@@ -60,14 +60,14 @@ function* decide(context: Context, info: Info, type: 'Approved' | 'Denied'): Cor
 }
 
 const approve = command(children.approve, function* (context, { args }, flags) {
-  const reporter = new Reporter(context, flags, children.approve);
+  const reporter = new ResultPrinter(context, flags, children.approve);
   for (const info of yield* requests(context, args, flags)) {
     reporter.report(info.resource, yield* decide(context, info, 'Approved'), 'approved');
   }
 });
 
 const deny = command(children.deny, function* (context, { args }, flags) {
-  const reporter = new Reporter(context, flags, children.deny);
+  const reporter = new ResultPrinter(context, flags, children.deny);
   for (const info of yield* requests(context, args, flags)) {
     reporter.report(info.resource, yield* decide(context, info, 'Denied'), 'denied');
   }

@@ -9,7 +9,7 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { cordonHelp } from '../help/cordon.gen.ts';
 import { uncordonHelp } from '../help/uncordon.gen.ts';
 import { usageError } from '../pairs.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll } from '../targets.ts';
 import { patchBetween, patchType } from '../three-way.ts';
 
@@ -56,8 +56,8 @@ export function* setSchedulable(
   nodes: readonly Info[],
   { flags, isCordon }: { flags: NodeFlags; isCordon: boolean },
 ): Coroutine {
-  const dryRun = dryRunOf(context, flags['dry-run']);
-  const reporter = new Reporter(context, flags, cordonHelp);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
+  const reporter = new ResultPrinter(context, flags, cordonHelp);
   const done = isCordon ? 'cordoned' : 'uncordoned';
   for (const info of nodes) {
     const { unschedulable = false } = (info.object['spec'] ?? {}) as { unschedulable?: boolean };

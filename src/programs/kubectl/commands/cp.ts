@@ -15,7 +15,7 @@ import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { cpHelp } from '../help/cp.gen.ts';
-import { type StreamEnds, execIn } from '../streams.ts';
+import { type IoStreams, execInContainer } from '../streams.ts';
 
 interface FileSpec {
   readonly namespace: string;
@@ -185,7 +185,7 @@ function* run(
   spec: FileSpec,
   options: Options,
   words: readonly string[],
-  ends: StreamEnds,
+  ends: IoStreams,
 ): Coroutine {
   const pod = (yield* context.get(pods, spec.namespace, spec.pod)) as unknown as Pod;
   const { phase } = pod.status ?? {};
@@ -195,7 +195,12 @@ function* run(
   const container = options.container || defaultContainer(ends, pod);
   const { namespace = '', name } = pod.metadata;
   const hasStdin = words.includes('-xmf');
-  yield* execIn(context, { namespace, pod: name, container, hasStdin, isTty: false }, words, ends);
+  yield* execInContainer(
+    context,
+    { namespace, pod: name, container, hasStdin, isTty: false },
+    words,
+    ends,
+  );
 }
 
 // oxlint-disable-next-line max-params -- where, and what

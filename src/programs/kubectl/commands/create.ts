@@ -5,7 +5,7 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { editObjects } from '../editor.ts';
 import { createHelp } from '../help/create.gen.ts';
 import { usageError } from '../pairs.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { fetchAll } from '../targets.ts';
 import { withLastApplied } from '../three-way.ts';
 import { sourced } from './apply.ts';
@@ -61,8 +61,8 @@ export const create = command(
       }
       return;
     }
-    const dryRun = dryRunOf(context, flags['dry-run']);
-    const reporter = new Reporter(context, flags, createHelp);
+    const dryRun = dryRunStrategy(context, flags['dry-run']);
+    const reporter = new ResultPrinter(context, flags, createHelp);
     const problems: CommandError[] = [...errors];
     for (const info of infos) {
       try {

@@ -17,10 +17,10 @@ import { pods } from '../generate.ts';
 import { debugHelp } from '../help/debug.gen.ts';
 import { isImageName } from '../image-name.ts';
 import { decodeYaml } from '../manifest/decode.ts';
-import { attachIn } from '../attaching.ts';
+import { attachToContainer } from '../attach.ts';
 import { type Info, fetchAll } from '../targets.ts';
 import { withoutNulls } from '../three-way.ts';
-import { watchUntil } from '../waiting.ts';
+import { watchUntil } from '../watch-until.ts';
 import { printLogs } from './logs.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
@@ -427,7 +427,7 @@ function* attachWhenReady(
     return yield* printLogs(context, { pod: found, container });
   }
   try {
-    yield* attachIn(context, found, {
+    yield* attachToContainer(context, found, {
       container,
       stdin: flags.stdin,
       tty: flags.tty,

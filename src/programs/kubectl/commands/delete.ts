@@ -9,9 +9,9 @@ import { kindName, resourcePath } from '../discovery.ts';
 import { ServerError, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { deleteHelp } from '../help/delete.gen.ts';
-import { type DryRun, dryRunOf } from '../printers/output.ts';
+import { type DryRun, dryRunStrategy } from '../printers/output.ts';
 import { type Info, type Source, findSources, fetchInfos } from '../targets.ts';
-import { watchUntil } from '../waiting.ts';
+import { watchUntil } from '../watch-until.ts';
 import { sourced } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
@@ -21,7 +21,7 @@ type DeleteFlags = FlagsOf<(typeof deleteHelp)['flags']>;
 export const deleteCommand = command(deleteHelp, function* (context, { args }, flags) {
   const grace = gracePeriod(context, flags);
   check(flags);
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   if (flags.raw !== '') {
     checkRawFlags(flags, 'one at most');
     return yield* rawRequest(context, 'DELETE', flags.raw, flags.filename[0]);

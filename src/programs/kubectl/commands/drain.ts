@@ -9,7 +9,7 @@ import type { Context } from '../context.ts';
 import { ServerError, bareMessage, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { drainHelp } from '../help/drain.gen.ts';
-import { type DryRun, Reporter, dryRunOf } from '../printers/output.ts';
+import { type DryRun, ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { itemsOf } from '../targets.ts';
 import { findNodes, setSchedulable } from './cordon.ts';
 import { formatGoDuration, parseGoDuration } from '../../../lib/go/duration.ts';
@@ -23,8 +23,8 @@ export const drain = command(drainHelp, function* (context, { args }, flags) {
   }
   const nodes = yield* findNodes(context, args, flags, 'drain');
   yield* setSchedulable(context, nodes, { flags, isCordon: true });
-  const reporter = new Reporter(context, flags, drainHelp);
-  const run = { context, flags, dryRun: dryRunOf(context, flags['dry-run']) };
+  const reporter = new ResultPrinter(context, flags, drainHelp);
+  const run = { context, flags, dryRun: dryRunStrategy(context, flags['dry-run']) };
   const fatal: CommandError[] = [];
   const pending: string[] = [];
   for (const node of nodes) {

@@ -4,11 +4,11 @@ import { command } from '../command.ts';
 import { defaultContainer, findPod, podForObject } from '../containers.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
-import { attachIn } from '../attaching.ts';
+import { attachToContainer } from '../attach.ts';
 import { attachHelp } from '../help/attach.gen.ts';
 import { execHelp } from '../help/exec.gen.ts';
 import { usageError } from '../pairs.ts';
-import { execIn } from '../streams.ts';
+import { execInContainer } from '../streams.ts';
 import { fetchAll } from '../targets.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
@@ -24,7 +24,7 @@ export const exec = command(execHelp, function* (context, words, flags) {
   }
   const container = containerOf(context, pod, { named: flags.container, isQuiet: flags.quiet });
   const isTty = ttyOf(context, flags.stdin, flags.tty);
-  yield* execIn(
+  yield* execInContainer(
     context,
     {
       namespace: pod.metadata.namespace ?? '',
@@ -90,5 +90,5 @@ export const attach = command(attachHelp, function* (context, { args }, flags) {
     throw cmdError(`cannot attach a container in a completed pod; current phase is ${phase}`);
   }
   const container = containerOf(context, pod, { named: flags.container, isQuiet: flags.quiet });
-  yield* attachIn(context, pod, { ...flags, container });
+  yield* attachToContainer(context, pod, { ...flags, container });
 });

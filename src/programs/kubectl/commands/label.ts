@@ -12,7 +12,7 @@ import { annotateHelp } from '../help/annotate.gen.ts';
 import { labelHelp } from '../help/label.gen.ts';
 import { splitPairs } from '../pairs.ts';
 import { compactJson } from '../../../lib/go/json.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchInfos, findSources, metadataOf, withMetadata } from '../targets.ts';
 
 type LabelFlags = FlagsOf<(typeof labelHelp)['flags']>;
@@ -74,7 +74,7 @@ function* change(context: Context, args: readonly string[], run: Run): Coroutine
   }
   const { infos, errors } = yield* fetchInfos(context, found, { latest: !flags.local });
   const problems: CommandError[] = [...errors];
-  const reporter = new Reporter(context, flags, manner.help, { isFresh: true });
+  const reporter = new ResultPrinter(context, flags, manner.help, { isFresh: true });
   for (const info of infos) {
     try {
       const { object, done } = yield* changeOne(context, info, changes, run);
@@ -160,7 +160,7 @@ function readAnnotations(pairs: readonly string[]): Changes {
 
 function* changeOne(context: Context, info: Info, { set, remove }: Changes, run: Run) {
   const { flags, manner } = run;
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   const old = metadataOf(info.object)[manner.field] ?? {};
   const isSent = dryRun !== 'client' && !flags.local && !flags.list;
   if (isSent && manner.what === 'label') {

@@ -12,10 +12,10 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { patchHelp } from '../help/patch.gen.ts';
 import { replaceHelp } from '../help/replace.gen.ts';
 import { checkLocalPatch, type PatchText, readPatch } from '../patch-text.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 import { definitionOf, withLastApplied } from '../three-way.ts';
-import { watchUntil } from '../waiting.ts';
+import { watchUntil } from '../watch-until.ts';
 import { sourced } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
 import { checkValidate, fieldValidation } from '../validate-flag.ts';
@@ -55,10 +55,10 @@ export const patch = command(patchHelp, function* (context, { args }, flags) {
     },
     { latest: !flags.local },
   );
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   // Of a rehearsal on the client's side the real one says nothing.
   const told = dryRun === 'client' ? { ...flags, 'dry-run': 'none' } : flags;
-  const reporter = new Reporter(context, told, patchHelp, { isFresh: true });
+  const reporter = new ResultPrinter(context, told, patchHelp, { isFresh: true });
   const problems: CommandError[] = [...errors];
   for (const info of infos) {
     try {
@@ -154,7 +154,7 @@ export const replace = command(replaceHelp, function* (context, { args }, flags)
     kustomize: flags.kustomize,
     validates: flags.validate !== 'false',
   });
-  const reporter = new Reporter(context, flags, replaceHelp);
+  const reporter = new ResultPrinter(context, flags, replaceHelp);
   const problems: CommandError[] = [...errors];
   for (const info of infos) {
     try {
@@ -184,7 +184,7 @@ function checkReplace(flags: ReplaceFlags): void {
 }
 
 function* replaceOne(context: Context, info: Info, flags: ReplaceFlags): Coroutine<JsonObject> {
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   const object = flags['save-config'] ? withLastApplied(info.object) : info.object;
   if (dryRun === 'client') return object;
   const path = resourcePath(info.resource, info.namespace, info.name, flags.subresource);

@@ -23,7 +23,7 @@ import {
 import { pods } from '../generate.ts';
 import { portForwardHelp } from '../help/port-forward.gen.ts';
 import { usageError } from '../pairs.ts';
-import { upgraded } from '../streams.ts';
+import { openUpgradedStream } from '../streams.ts';
 
 export const portForward = command(portForwardHelp, function* (context, { args }, flags) {
   const [target = '', ...words] = args;
@@ -63,7 +63,7 @@ function* targetOf(
 function* opened(context: Context, namespace: string, name: string): Coroutine<OpenStream> {
   try {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}/portforward`;
-    const { open } = yield* upgraded(context, { path }, 'SPDY/3.1+portforward.k8s.io');
+    const { open } = yield* openUpgradedStream(context, { path }, 'SPDY/3.1+portforward.k8s.io');
     if (open !== undefined) return open;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;

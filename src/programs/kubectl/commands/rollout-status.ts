@@ -4,7 +4,7 @@ import type { DaemonSet, Deployment, StatefulSet } from '../../../api/types.gen.
 import { command } from '../command.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
-import { watchUntil } from '../waiting.ts';
+import { watchUntil } from '../watch-until.ts';
 import { rolledOut } from './rollout-targets.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 

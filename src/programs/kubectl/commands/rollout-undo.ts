@@ -8,7 +8,7 @@ import { resourcePath } from '../discovery.ts';
 import { ServerError, bareMessage, cmdError, throwIfErrors } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { fieldAt } from '../pod-spec.ts';
-import { type DryRun, Reporter, dryRunOf } from '../printers/output.ts';
+import { type DryRun, ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, metadataOf } from '../targets.ts';
 import { lastAppliedKey } from '../three-way.ts';
 import { type Revision, revisionsOf, templateText } from './rollout-history.ts';
@@ -19,8 +19,8 @@ const help = rolloutHelp.children.undo;
 export const rolloutUndo = command(help, function* (context, { args }, flags) {
   const { infos, errors } = yield* rolledOut(context, args, flags);
   throwIfErrors(errors);
-  const dryRun = dryRunOf(context, flags['dry-run']);
-  const reporter = new Reporter(context, flags, help);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
+  const reporter = new ResultPrinter(context, flags, help);
   for (const info of infos) {
     const done = yield* undo(context, info, { toRevision: flags['to-revision'], dryRun });
     reporter.report(info.resource, info.object, done);

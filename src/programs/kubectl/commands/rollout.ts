@@ -9,7 +9,7 @@ import { ServerError, bareMessage, cmdError, throwIfErrors } from '../errors.ts'
 import { CommandError } from '../../../lib/command-error.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { fieldAt, withField } from '../pod-spec.ts';
-import { Reporter } from '../printers/output.ts';
+import { ResultPrinter } from '../printers/output.ts';
 import type { Info } from '../targets.ts';
 import { patchBetween, patchType } from '../three-way.ts';
 import { rolloutHistory } from './rollout-history.ts';
@@ -71,7 +71,7 @@ const restartAction: Action = {
 function* act(
   context: Context,
   args: readonly string[],
-  { flags, action, reporter }: { flags: CommonFlags; action: Action; reporter: Reporter },
+  { flags, action, reporter }: { flags: CommonFlags; action: Action; reporter: ResultPrinter },
 ): Coroutine {
   const { infos, errors } = yield* rolledOut(context, args, flags);
   if (infos.length === 0 && errors.length === 0) {
@@ -115,17 +115,17 @@ function* send(context: Context, info: Info, after: JsonObject, fieldManager: st
 }
 
 const pause = command(children.pause, function* (context, { args }, flags) {
-  const reporter = new Reporter(context, flags, children.pause);
+  const reporter = new ResultPrinter(context, flags, children.pause);
   yield* act(context, args, { flags, action: pauseAction, reporter });
 });
 
 const resume = command(children.resume, function* (context, { args }, flags) {
-  const reporter = new Reporter(context, flags, children.resume);
+  const reporter = new ResultPrinter(context, flags, children.resume);
   yield* act(context, args, { flags, action: resumeAction, reporter });
 });
 
 const restart = command(children.restart, function* (context, { args }, flags) {
-  const reporter = new Reporter(context, flags, children.restart);
+  const reporter = new ResultPrinter(context, flags, children.restart);
   yield* act(context, args, { flags, action: restartAction, reporter });
 });
 

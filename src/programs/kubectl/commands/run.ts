@@ -22,10 +22,10 @@ import {
   services,
 } from '../generate.ts';
 import { requireFlags, usageError } from '../pairs.ts';
-import { dryRunOf } from '../printers/output.ts';
-import { attachIn } from '../attaching.ts';
+import { dryRunStrategy } from '../printers/output.ts';
+import { attachToContainer } from '../attach.ts';
 import { withMetadata } from '../targets.ts';
-import { watchUntil } from '../waiting.ts';
+import { watchUntil } from '../watch-until.ts';
 import { printLogs } from './logs.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
@@ -34,7 +34,7 @@ type RunFlags = FlagsOf<(typeof runHelp)['flags']>;
 
 export const run = command(runHelp, function* (context, words, flags) {
   requireFlags(flags, 'image');
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   const name = checked(words, flags, dryRun !== 'none');
   // The real one asks which resources there are before it makes one.
   yield* context.resources();
@@ -187,7 +187,7 @@ function* attachOrFollow(
   { name, pod, flags }: Omit<Attached, 'pod'> & { readonly pod: Pod },
 ): Coroutine {
   try {
-    yield* attachIn(context, pod, { ...flags, container: name });
+    yield* attachToContainer(context, pod, { ...flags, container: name });
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     context.printError(

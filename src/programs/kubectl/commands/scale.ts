@@ -8,7 +8,7 @@ import { resourcePath } from '../discovery.ts';
 import { bareMessage, cmdError, isConflict, throwIfErrors } from '../errors.ts';
 import { scaleHelp } from '../help/scale.gen.ts';
 import { requireFlags } from '../pairs.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 
@@ -24,8 +24,8 @@ export const scale = command(scaleHelp, function* (context, { args }, flags) {
   if (flags['current-replicas'] < -1) {
     throw cmdError('The --current-replicas must specify an integer of -1 or greater');
   }
-  const reporter = new Reporter(context, flags, scaleHelp);
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const reporter = new ResultPrinter(context, flags, scaleHelp);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   const { infos, errors } = yield* fetchAll(context, {
     args,
     filenames: flags.filename,

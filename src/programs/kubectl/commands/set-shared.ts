@@ -8,7 +8,7 @@ import { kindName, resourcePath } from '../discovery.ts';
 import { ServerError, bareMessage, cmdError, prefixedError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { fieldAt, podSpecPath, withField } from '../pod-spec.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchInfos, findSources, mixedForms } from '../targets.ts';
 import { patchBetween, patchType } from '../three-way.ts';
 
@@ -40,7 +40,7 @@ export interface SetOperation {
 /** Fetches the objects, changes each, sends the patches. */
 export function* runSet(context: Context, change: SetOperation): Coroutine {
   const { flags, resources, help } = change;
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   if (flags.local && dryRun === 'server') {
     throw cmdError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
   }
@@ -55,7 +55,7 @@ export function* runSet(context: Context, change: SetOperation): Coroutine {
     kustomize: flags.kustomize ?? '',
   });
   const { infos, errors } = yield* fetchInfos(context, found, { latest: !flags.local });
-  const reporter = new Reporter(context, flags, help, { isTyped: flags.local });
+  const reporter = new ResultPrinter(context, flags, help, { isTyped: flags.local });
   const problems: CommandError[] = [...errors];
   for (const info of infos) {
     try {

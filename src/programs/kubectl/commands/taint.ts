@@ -9,7 +9,7 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { taintHelp } from '../help/taint.gen.ts';
 
 import { usageError } from '../pairs.ts';
-import { Reporter, dryRunOf } from '../printers/output.ts';
+import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { taintText } from '../describe/metadata.ts';
 import { fetchAll } from '../targets.ts';
 import { patchBetween, patchType } from '../three-way.ts';
@@ -36,9 +36,9 @@ export const taint = command(taintHelp, function* (context, { args }, flags) {
     { latest: true },
   );
   const problems: CommandError[] = [...errors];
-  const dryRun = dryRunOf(context, flags['dry-run']);
+  const dryRun = dryRunStrategy(context, flags['dry-run']);
   // kubectl creates this printer before it reads --dry-run, so the output never mentions a dry run.
-  const reporter = new Reporter(context, { ...flags, 'dry-run': 'none' }, taintHelp);
+  const reporter = new ResultPrinter(context, { ...flags, 'dry-run': 'none' }, taintHelp);
   for (const info of infos) {
     try {
       const node = info.object as unknown as Node;

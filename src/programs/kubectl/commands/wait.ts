@@ -11,9 +11,9 @@ import { waitHelp } from '../help/wait.gen.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { compileJsonPath, relaxedJsonPath } from '../printers/json-path.ts';
 import { JsonPathError } from '../printers/json-path-parse.ts';
-import { Reporter } from '../printers/output.ts';
+import { ResultPrinter } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
-import { watchUntil } from '../waiting.ts';
+import { watchUntil } from '../watch-until.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { goPlain } from '../../../lib/go/text.ts';
 
@@ -35,7 +35,7 @@ export const wait = command(waitHelp, function* (context, { args }, flags) {
   });
   throwIfErrors(errors);
   if (infos.length === 0 && !isForDelete) throw cmdError('no matching resources found');
-  const reporter = new Reporter(context, flags, waitHelp);
+  const reporter = new ResultPrinter(context, flags, waitHelp);
   const problems: CommandError[] = [];
   for (const info of infos) {
     try {

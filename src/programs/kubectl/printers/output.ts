@@ -1,6 +1,6 @@
 /**
- * `-o`: which printer a format means, and the one line that commands print without it.
- * Follows cli-runtime pkg/genericclioptions/print_flags.go and printers/name.go.
+ * `-o`: selects the printer for a format, and prints the default one-line result. Follows
+ * cli-runtime pkg/genericclioptions/print_flags.go and printers/name.go.
  */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normalizePath } from '../../../host/index.ts';
@@ -17,17 +17,17 @@ import { jsonPath, jsonPathAsJson } from './json-path.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import type { Flag } from '../../../lib/flag-types.ts';
 
-/** Writes one object, or a list. */
+/** Formats an object or a list. */
 export type Printer = (object: JsonObject) => string;
 
-/** Flags that say how to print; commands have some or all of them. */
+/** The output flags. A command may have only some of them. */
 export interface OutputFlags {
   readonly output: string;
   readonly template: string;
   readonly showManagedFields: boolean;
   readonly allowMissingKeys: boolean;
   readonly noHeaders: boolean;
-  /** The object is of kubectl's own making: its fields keep their order in JSON. */
+  /** Whether kubectl built the object as a Go struct, so that JSON keeps its field order. */
   readonly isTyped?: boolean;
 }
 
@@ -42,7 +42,7 @@ export const outputFlags = (flags: object): OutputFlags => {
   };
 };
 
-/** The printer that the flags ask for; undefined when they ask for none (or a wide table). */
+/** Returns the printer that the flags select, or undefined for the default and wide formats. */
 export function printerFor(
   context: Context,
   flags: object,
@@ -57,12 +57,12 @@ export function printerFor(
     return printerOf(context, 'go-template', wanted.template, wanted);
   if (format === '' || format === 'wide') return undefined;
   if (!allowedFormats(help.flags['output']).includes(format))
-    throw wrongFormat(wanted.output, help);
+    throw noCompatiblePrinterError(wanted.output, help);
   return printerOf(context, format, argument, wanted);
 }
 
-/** What is said of a format that a command does not know. */
-export const wrongFormat = (format: string, { flags }: Help): CommandError =>
+/** Creates the error for an output format that a command does not support. */
+export const noCompatiblePrinterError = (format: string, { flags }: Help): CommandError =>
   cmdError(
     `unable to match a printer suitable for the output format ${JSON.stringify(format)}, ` +
       `allowed formats are: ${allowedFormats(flags['output']).join(',')}`,
@@ -127,7 +127,7 @@ function required(argument: string, format: string): string {
   throw cmdError('template format specified but no template given');
 }
 
-// oxlint-disable-next-line max-params -- what the message calls it
+// oxlint-disable-next-line max-params -- `what` is for the error message
 function fileText(context: Context, argument: string, format: string, what = '--template'): string {
   const path = required(argument, format);
   const text = context.process.files.read(normalizePath(path, context.process.cwd));
@@ -137,7 +137,7 @@ function fileText(context: Context, argument: string, format: string, what = '--
   return text;
 }
 
-/** Two lines of words: headers, and the paths below them. */
+/** Parses a custom-columns file: a line of headers and a line of paths. */
 function columnsOfFile(text: string): string {
   const [headers = [], paths = []] = text
     .trim()
@@ -151,7 +151,7 @@ function columnsOfFile(text: string): string {
   return headers.map((header, i) => `${header}:${paths[i] ?? ''}`).join(',');
 }
 
-/** Documents after the first begin with a line of dashes. */
+/** Prints YAML, with `---` before every document but the first. */
 function yamlPrinter(clean: (object: JsonObject) => JsonObject): Printer {
   let count = 0;
   return (object) => {
@@ -162,11 +162,11 @@ function yamlPrinter(clean: (object: JsonObject) => JsonObject): Printer {
 
 const namePrinter: Printer = (object) => {
   const items = object['items'] as readonly JsonObject[] | undefined;
-  return (items ?? [object]).map((item) => `${nameOf(item)}\n`).join('');
+  return (items ?? [object]).map((item) => `${qualifiedName(item)}\n`).join('');
 };
 
-/** `deployment.apps/web`. */
-export function nameOf(object: JsonObject): string {
+/** Formats an object's name like `deployment.apps/web`. */
+export function qualifiedName(object: JsonObject): string {
   const [version = '', group = ''] = String(object['apiVersion'] ?? '')
     .split('/')
     .reverse();
@@ -174,7 +174,7 @@ export function nameOf(object: JsonObject): string {
   return `${kindName({ group, kind })}/${metadataOf(object).name ?? '<unknown>'}`;
 }
 
-/** The object (and its items) without metadata.managedFields. */
+/** Returns the object, and its items, without metadata.managedFields. */
 export function withoutManagedFields(object: JsonObject): JsonObject {
   const items = object['items'];
   const metadata = object['metadata'] as JsonObject | undefined;
@@ -189,8 +189,8 @@ export function withoutManagedFields(object: JsonObject): JsonObject {
 
 export type DryRun = 'none' | 'client' | 'server';
 
-/** What `--dry-run` asks for. */
-export function dryRunOf(context: Context, value: string): DryRun {
+/** Parses `--dry-run` (GetDryRunStrategy). */
+export function dryRunStrategy(context: Context, value: string): DryRun {
   switch (value) {
     case 'none':
     case 'client':
@@ -234,7 +234,7 @@ export function dryRunOf(context: Context, value: string): DryRun {
   }
 }
 
-/** Commands ask for the flag more than once. */
+/** Logs a warning only once, because commands read the flag several times. */
 function warnOnce(context: Context, place: string, text: string): void {
   context.logOnce('W', place, text);
 }
@@ -245,15 +245,15 @@ const suffixes: Readonly<Record<DryRun, string>> = {
   server: ' (server dry run)',
 };
 
-/** Prints what was done to an object, or the object itself when `-o` says so. */
-export class Reporter {
+/** Prints the operation done on an object, or the object itself if `-o` is set. */
+export class ResultPrinter {
   private readonly context: Context;
   private readonly makePrinter: () => Printer | undefined;
   private readonly isFresh: boolean;
   private readonly dryRun: DryRun;
   private printer: Printer | undefined;
 
-  /** @param manner `isFresh`: each object has a printer of its own, so no separators. */
+  /** With `isFresh`, each object gets a new printer, so there are no `---` separators. */
   constructor(
     context: Context,
     flags: object,
@@ -264,21 +264,21 @@ export class Reporter {
     this.makePrinter = () => printerFor(context, flags, help, isTyped);
     this.printer = this.makePrinter();
     this.isFresh = isFresh;
-    this.dryRun = dryRunOf(context, String((flags as AnyFlags)['dry-run'] ?? 'none'));
+    this.dryRun = dryRunStrategy(context, String((flags as AnyFlags)['dry-run'] ?? 'none'));
   }
 
   get showsObject(): boolean {
     return this.printer !== undefined;
   }
 
-  /** @param done a participle: `created`. */
-  report(resource: Pick<Resource, 'group' | 'kind'>, object: JsonObject, done: string): void {
+  /** @param operation a past participle such as `created`. */
+  report(resource: Pick<Resource, 'group' | 'kind'>, object: JsonObject, operation: string): void {
     if (this.printer !== undefined) {
       this.context.print(this.printer(object));
       if (this.isFresh) this.printer = this.makePrinter();
       return;
     }
     const name = metadataOf(object).name ?? '';
-    this.context.print(`${kindName(resource)}/${name} ${done}${suffixes[this.dryRun]}\n`);
+    this.context.print(`${kindName(resource)}/${name} ${operation}${suffixes[this.dryRun]}\n`);
   }
 }

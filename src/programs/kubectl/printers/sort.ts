@@ -6,7 +6,7 @@ import { goSort } from '../go-sort.ts';
 import { compileJsonPath, relaxedJsonPath } from './json-path.ts';
 import { JsonPathError } from './json-path-parse.ts';
 
-/** The objects in the order of the field that the path leads to. */
+/** Sorts objects by the field at a JSONPath. */
 export function sortObjects(objects: readonly JsonObject[], path: string): readonly JsonObject[] {
   const keyed = objects.map((object) => ({ object, key: keyOf(object, path) }));
   const isKnown = keyed.length === 0 || keyed.some(({ key }) => key !== undefined);
@@ -26,7 +26,7 @@ function keyOf(object: JsonObject, path: string): Json | undefined {
   }
 }
 
-/** What lacks the field comes first, in whatever order. */
+/** An object without the field sorts first. */
 function isLess(a: Json | undefined, b: Json | undefined): boolean {
   if (a === undefined) return true;
   return b !== undefined && compare(a, b) < 0;
@@ -41,7 +41,7 @@ function compare(a: Json, b: Json): number {
   return naturalCompare(x, y);
 }
 
-/** Numbers inside texts by their value (fvbommel/sortorder): pod-2 before pod-10. */
+/** Compares numbers within strings by value (fvbommel/sortorder): pod-2 sorts before pod-10. */
 function naturalCompare(a: string, b: string): number {
   const [x, y] = [a.match(/\d+|\D+/g) ?? [], b.match(/\d+|\D+/g) ?? []];
   for (let i = 0; i < Math.min(x.length, y.length); i += 1) {

@@ -1,6 +1,6 @@
 /**
- * Tables as `kubectl get` prints them: the server gives columns and cells, kubectl adds namespace,
- * kind, labels and event types. Follows cli-runtime pkg/printers/tableprinter.go.
+ * The tables of `kubectl get`. The server sends columns and cells; kubectl adds namespace, kind,
+ * labels and event types. Follows cli-runtime pkg/printers/tableprinter.go.
  */
 import type { ObjectMeta } from '../../../api/object.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
@@ -27,7 +27,7 @@ export interface TableOptions {
   readonly isWide?: boolean;
   readonly noHeaders?: boolean;
   readonly withNamespace?: boolean;
-  /** `deployment.apps`: put before names. */
+  /** A prefix for names, such as `deployment.apps`. */
   readonly withKind?: string;
   readonly showLabels?: boolean;
   readonly labelColumns?: readonly string[];
@@ -42,7 +42,7 @@ export const readTable = (body: JsonObject): Table => ({
   rows: (body['rows'] ?? []) as unknown as readonly TableRow[],
 });
 
-/** Without a server's table, names and ages are all that kubectl knows. */
+/** Builds the fallback table of names and ages, for when the server sends no Table. */
 export function plainTable(objects: readonly JsonObject[], ageOf: (at: string) => string): Table {
   const columns = [
     { name: 'Name', type: 'string', format: 'name' },
@@ -120,7 +120,7 @@ function cells(
   ];
 }
 
-/** A cell on one line: what follows a line break is dropped. */
+/** Formats a cell, truncated at its first line break. */
 function cellText(cell: Json | undefined): string {
   if (cell === null || cell === undefined) return '';
   const text = typeof cell === 'string' ? cell : JSON.stringify(cell);
@@ -128,7 +128,7 @@ function cellText(cell: Json | undefined): string {
   return end < 0 ? text : `${text.slice(0, end)}...`;
 }
 
-/** `a=1,b=2` in the keys' order, or `<none>`. */
+/** Formats labels like `a=1,b=2`, sorted by key, or `<none>`. */
 export const labelText = (labels: Readonly<Record<string, string>> | undefined): string =>
   labels === undefined || Object.keys(labels).length === 0
     ? '<none>'

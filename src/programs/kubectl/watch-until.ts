@@ -1,6 +1,6 @@
 /**
- * Waiting until an object is as one wants it: a list, then a watch from there on.
- * Follows kubectl pkg/cmd/wait/wait.go and client-go tools/watch.
+ * Waits for a condition on an object, with a list followed by a watch. Follows kubectl
+ * pkg/cmd/wait/wait.go and client-go tools/watch.
  */
 import type { JsonObject } from '../../lib/json.ts';
 import { type SelectResult, select } from '../../host/index.ts';
@@ -11,24 +11,24 @@ import { type Resource, resourcePath } from './discovery.ts';
 import { ServerError } from './errors.ts';
 import { itemsOf } from './targets.ts';
 
-/** One object to look at again and again. */
-export interface Watched {
+/** The object to watch. */
+export interface WatchTarget {
   readonly resource: Resource;
   readonly namespace: string;
   readonly name: string;
 }
 
 /**
- * Looks at an object until `isDone` says so; `undefined` stands for an object that is not there.
- * @returns false when `untilMs` (simulated ms) passed before.
+ * Watches an object until `isDone` returns true. It gets undefined if the object does not exist.
+ * Returns false if the simulated time `untilMs` passes first.
  */
 export function* watchUntil(
   context: Context,
-  watched: Watched,
+  target: WatchTarget,
   isDone: (object: JsonObject | undefined) => boolean,
   untilMs = Infinity,
 ): Coroutine<boolean> {
-  const { resource, namespace, name } = watched;
+  const { resource, namespace, name } = target;
   const path = resourcePath(resource, namespace);
   const fieldSelector = `metadata.name=${name}`;
   for (;;) {

@@ -1,21 +1,24 @@
-/** Joining a container's own process, for attach, run and debug. Follows kubectl pkg/cmd/attach. */
+/**
+ * Attaches to a container's main process, for attach, run and debug. Follows kubectl
+ * pkg/cmd/attach.
+ */
 import type { Pod } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
 import { attachTo } from './streams.ts';
 
-export interface Attachment {
+export interface AttachOptions {
   readonly container: string;
   readonly stdin: boolean;
   readonly tty: boolean;
   readonly quiet: boolean;
 }
 
-/** Attaches as far as container and console can, and says at the end how to come back. */
-export function* attachIn(
+/** Attaches, with a TTY if both sides have one. Afterwards prints how to resume the session. */
+export function* attachToContainer(
   context: Context,
   pod: Pod,
-  { container, stdin, tty, quiet }: Attachment,
+  { container, stdin, tty, quiet }: AttachOptions,
 ): Coroutine {
   const { name, namespace = '' } = pod.metadata;
   const {
@@ -28,7 +31,7 @@ export function* attachIn(
   const found = [...containers, ...initContainers, ...ephemeralContainers].find(
     (one) => one.name === container,
   );
-  // A container that has a terminal gets one, asked for or not.
+  // A container with a TTY always gets one, whether or not -t is set.
   const hasTty = found?.tty === true;
   if (tty && !hasTty && !quiet) {
     context.printError(
