@@ -15,8 +15,10 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   world: ['kernel', 'host', 'api', 'k8s', 'images', 'shell'],
   lesson: ['kernel', 'api', 'world'],
   worker: ['kernel', 'host', 'api', 'k8s', 'shell', 'world', 'lesson'],
-  scene: ['worker/protocol'],
+  scene: ['kernel/fnv', 'worker/protocol'],
   app: [
+    'kernel/fnv',
+    'lib/json',
     'worker/protocol',
     'worker/director.worker',
     'worker/builtins',

@@ -5,7 +5,7 @@
  */
 import { formatMicroTime, formatTime, parseTime } from '../kernel/calendar.ts';
 import { goQuote } from '../lib/go/text.ts';
-import type { Json, JsonObject } from '../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { ParseError } from '../lib/parse-error.ts';
 import { canonicalQuantity } from './quantity.ts';
 import { fieldsOf, toSchema, type Definition, type Schema } from './schema.ts';
@@ -99,9 +99,6 @@ function read(walk: Walk, schema: Schema, value: Json): Json {
       return value;
   }
 }
-
-const isObject = (value: Json): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isInteger = (value: Json, bits: 32 | 64 = 64): value is number =>
   typeof value === 'number' &&

@@ -14,14 +14,11 @@ import {
   valueElement,
   type FieldSet,
 } from './field-sets.ts';
-import type { Json, JsonObject } from '../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { childOf, fieldsOf, type Schema } from './schema.ts';
 
 type Children = Record<string, FieldSet | undefined>;
 type List = readonly Json[];
-
-const isMap = (value: Json | undefined): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Owned and replaced as a whole: scalars, atomic structures, whatever has no schema. */
 function isAtomic(schema: Schema | undefined): boolean {
@@ -38,7 +35,7 @@ function isAtomic(schema: Schema | undefined): boolean {
 
 /** The path element of a list's item: by its keys, or by its value in a set. */
 export function itemElement(list: Schema, item: Json): string {
-  if (list.listType !== 'map' || !isMap(item)) return valueElement(item);
+  if (list.listType !== 'map' || !isObject(item)) return valueElement(item);
   const keys: Record<string, Json> = {};
   for (const key of list.listKeys ?? []) {
     const value = item[key] ?? childOf(list.item, key)?.preset;
@@ -62,7 +59,7 @@ function collect(schema: Schema | undefined, value: Json | undefined): FieldSet 
     }
     return makeNode(false, children);
   }
-  if (!isMap(value)) return undefined;
+  if (!isObject(value)) return undefined;
   for (const key of Object.keys(value)) {
     const item = value[key];
     if (item === undefined) continue;
@@ -71,7 +68,7 @@ function collect(schema: Schema | undefined, value: Json | undefined): FieldSet 
       item === null ||
       schema?.type === 'map' ||
       hasMember(node) ||
-      (isMap(item) && Object.keys(item).length === 0) ||
+      (isObject(item) && Object.keys(item).length === 0) ||
       childOf(schema, key) === undefined;
     children[`f:${key}`] = makeNode(isOwn, (node ?? leaf) as Children);
   }
@@ -150,7 +147,7 @@ function compareLeaf(before: Json | undefined, after: Json | undefined): Nodes {
 type Pair = readonly [element: string, before: Json | undefined, after: Json | undefined];
 
 function pairFields(before: Json | undefined, after: Json | undefined): Pair[] {
-  const [old, next] = [isMap(before) ? before : {}, isMap(after) ? after : {}];
+  const [old, next] = [isObject(before) ? before : {}, isObject(after) ? after : {}];
   const pairs: Pair[] = [];
   for (const key in old) {
     if (old[key] !== next[key]) pairs.push([`f:${key}`, old[key], next[key]]);
@@ -192,7 +189,7 @@ export function mergeApplied(
   if (schema?.type === 'list' && Array.isArray(live) && Array.isArray(applied)) {
     return mergeItems(schema, live as List, applied as List);
   }
-  if (!isMap(live) || !isMap(applied)) return applied;
+  if (!isObject(live) || !isObject(applied)) return applied;
   let merged: Record<string, Json> | undefined;
   for (const key of Object.keys(applied)) {
     const value = applied[key];
@@ -247,7 +244,7 @@ export function removeDropped(
     const isSame = kept.every((item, index) => item === (value as List)[index]);
     return isSame ? value : kept.filter((item) => item !== undefined);
   }
-  if (!isMap(value)) return value;
+  if (!isObject(value)) return value;
   const isStruct = schema?.type === 'object';
   let copy: Record<string, Json> | undefined;
   for (const key of Object.keys(value)) {

@@ -18,7 +18,7 @@ import { compareObjects, fieldSetOf, mergeApplied, removeDropped } from './field
 import { compactJson } from '../lib/go/json.ts';
 import { conflictStatus, type Conflict } from './apply-conflict.ts';
 import type { ApiObject, ManagedFieldsEntry } from './object.ts';
-import type { Json, JsonObject } from '../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { toSchema, type Schema } from './schema.ts';
 import { repeatedItems } from './repeated-items.ts';
 import { badRequest, StatusError, unknownError } from './status.ts';
@@ -324,9 +324,7 @@ function withLastApplied(object: JsonObject, config: JsonObject, write: ApplyWri
 function parsed(text: string): JsonObject | undefined {
   try {
     const value = JSON.parse(text) as Json;
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? (value as JsonObject)
-      : undefined;
+    return isObject(value) ? (value as JsonObject) : undefined;
   } catch {
     return undefined;
   }

@@ -3,6 +3,7 @@
  * Follows apimachinery pkg/util/rand and apiserver pkg/storage/names.
  */
 import { bytesOf } from '../kernel/bytes.ts';
+import { fnv1a, fnv1aOfBytes, fnvOffsetBasis, fnvPrime } from '../kernel/fnv.ts';
 
 export * from './name-rules.ts';
 
@@ -33,26 +34,15 @@ export function safeEncodeString(text: string): string {
 }
 
 /** FNV-1a, 32 bits, of the text's UTF-8 bytes. Unsigned. */
-export function fnv32a(text: string, seed = 0x811c9dc5): number {
-  let hash = seed;
-  for (let i = 0; i < text.length; i++) {
-    const unit = text.charCodeAt(i);
-    // A letter is one byte, mostly; from the first other one on they are made.
-    if (unit >= 0x80) return fnv32aOf(bytesOf(text.slice(i)), hash);
-    hash = Math.imul(hash ^ unit, 0x01000193);
-  }
-  return hash >>> 0;
-}
-
-function fnv32aOf(bytes: Uint8Array, seed: number): number {
-  let hash = seed;
-  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
-  return hash >>> 0;
+export function fnv32a(text: string, seed = fnvOffsetBasis): number {
+  // ASCII characters are their own bytes, so most texts need no encoding.
+  const isAscii = !/[\x80-\uffff]/.test(text);
+  return (isAscii ? fnv1a(text, seed) : fnv1aOfBytes(bytesOf(text), seed)) >>> 0;
 }
 
 /** FNV-1, 32 bits (multiply first): what a few components hash with. Unsigned. */
 export function fnv32(text: string): number {
-  let hash = 0x811c9dc5;
-  for (const byte of bytesOf(text)) hash = Math.imul(hash, 0x01000193) ^ byte;
+  let hash = fnvOffsetBasis;
+  for (const byte of bytesOf(text)) hash = Math.imul(hash, fnvPrime) ^ byte;
   return hash >>> 0;
 }

@@ -1,11 +1,11 @@
 /** Deterministic machine ids, derived from a machine's properties. */
+import { fnv1a, fnvOffsetBasis } from '../kernel/fnv.ts';
 
 /** Hashes a text to 32 hexadecimal digits. */
 export function hexIdFrom(text: string): string {
   let id = '';
   for (let round = 0; round < 4; round++) {
-    let hash = 0x811c9dc5 ^ Math.imul(round + 1, 0x9e3779b1);
-    for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+    let hash = fnv1a(text, fnvOffsetBasis ^ Math.imul(round + 1, 0x9e3779b1));
     hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
     id += ((hash ^ (hash >>> 13)) >>> 0).toString(16).padStart(8, '0');
   }

@@ -1,23 +1,19 @@
 /** Times and sizes as systemctl and journalctl print them; all in UTC. */
-import { civilTime } from '../kernel/calendar.ts';
-
-const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-const days = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ');
-const two = (n: number): string => String(n).padStart(2, '0');
+import { civilTime, twoDigits, monthNames, weekdayNames } from '../kernel/calendar.ts';
 
 /** `Mon 2025-06-16 13:55:36 UTC`. */
 export function statusTime(ms: number): string {
   const { year, month, day, hour, minute, second, weekday } = civilTime(ms);
   return (
-    `${days[weekday]} ${year}-${two(month)}-${two(day)} ` +
-    `${two(hour)}:${two(minute)}:${two(second)} UTC`
+    `${weekdayNames[weekday]} ${year}-${twoDigits(month)}-${twoDigits(day)} ` +
+    `${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)} UTC`
   );
 }
 
 /** `Jun 16 13:55:36`. */
 export function journalTime(ms: number): string {
   const { month, day, hour, minute, second } = civilTime(ms);
-  return `${months[month - 1]} ${two(day)} ${two(hour)}:${two(minute)}:${two(second)}`;
+  return `${monthNames[month - 1]} ${twoDigits(day)} ${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)}`;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { FileTable, Program, Signal } from '../host/index.ts';
 import { type Image, parseReference } from '../host/runtime/index.ts';
+import { fnv1a, fnvOffsetBasis } from '../kernel/fnv.ts';
 import { type UserLand, userLandContents } from './user-lands.ts';
 
 /** The programs that all images share. The caller provides them; they are defined elsewhere. */
@@ -188,10 +189,7 @@ function programsOf(
 function digestOf(name: string): string {
   let digest = 'sha256:';
   for (let round = 0; round < 8; round++) {
-    let hash = 0x811c9dc5 ^ Math.imul(round, 0x9e3779b1);
-    for (let i = 0; i < name.length; i++) {
-      hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
-    }
+    let hash = fnv1a(name, fnvOffsetBasis ^ Math.imul(round, 0x9e3779b1));
     hash = Math.imul(hash ^ (hash >>> 15), 0x85ebca6b);
     digest += ((hash ^ (hash >>> 13)) >>> 0).toString(16).padStart(8, '0');
   }

@@ -34,6 +34,9 @@ export function parseTime(text: string): number | undefined {
 export const monthNames: readonly string[] =
   'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
+/** Abbreviated weekday names, Sunday first. */
+export const weekdayNames: readonly string[] = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ');
+
 /** A calendar date and time of day. `weekday` is 0 on Sundays. */
 export interface CivilTime {
   readonly year: number;
@@ -65,16 +68,17 @@ function dateTime(seconds: number): string {
   if (days !== lastDay) {
     const { year, month, day } = civilDate(days);
     lastDay = days;
-    lastDate = `${String(year).padStart(4, '0')}-${two(month)}-${two(day)}T`;
+    lastDate = `${String(year).padStart(4, '0')}-${twoDigits(month)}-${twoDigits(day)}T`;
   }
   const rest = seconds - days * 86_400;
   const minutes = Math.floor(rest / 60);
-  return `${lastDate}${two(Math.floor(rest / 3_600))}:${two(minutes % 60)}:${two(rest % 60)}`;
+  return `${lastDate}${twoDigits(Math.floor(rest / 3_600))}:${twoDigits(minutes % 60)}:${twoDigits(rest % 60)}`;
 }
 let lastDay = Number.NaN;
 let lastDate = '';
 
-const two = (n: number): string => (n < 10 ? `0${n}` : String(n));
+/** Formats a whole number that is not negative with at least two digits. */
+export const twoDigits = (n: number): string => (n < 10 ? `0${n}` : String(n));
 
 /** Returns a zone's offset in seconds east of UTC: `+02:00` is 7200. */
 function offset(zone: string): number {

@@ -1,4 +1,6 @@
 /** An incremental 64-bit hash in two 32-bit halves (Murmur-like), identical in every JS engine. */
+import { fnv1a } from './fnv.ts';
+
 export class RunningHash {
   private high = 0x9e3779b9 | 0;
   private low = 0x85ebca6b | 0;
@@ -11,9 +13,7 @@ export class RunningHash {
   }
 
   text(value: string): void {
-    let h = value.length;
-    for (let i = 0; i < value.length; i++) h = Math.imul(h ^ value.charCodeAt(i), 0x01000193);
-    this.mix(h);
+    this.mix(fnv1a(value, value.length));
   }
 
   mix(word: number): void {

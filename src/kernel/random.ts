@@ -2,6 +2,8 @@
  * A seeded random number generator (sfc32). Each site has its own, so the numbers do not depend on
  * which shard runs the site.
  */
+import { fnv1a } from './fnv.ts';
+
 export class SeededRandom {
   private a: number;
   private b: number;
@@ -13,10 +15,7 @@ export class SeededRandom {
    * @param stream a name that selects an independent sequence.
    */
   constructor(seed: number, stream: string) {
-    let mix = seed >>> 0;
-    for (let i = 0; i < stream.length; i++) {
-      mix = Math.imul(mix ^ stream.charCodeAt(i), 0x01000193) >>> 0;
-    }
+    const mix = fnv1a(stream, seed) >>> 0;
     this.a = seed >>> 0;
     this.b = mix;
     this.c = Math.imul(mix, 0x9e3779b1) >>> 0;

@@ -1,6 +1,6 @@
 /** Matches objects against a partial object, and lists the differences. */
 import type { ApiObject } from '../api/object.ts';
-import type { Json, JsonObject } from '../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import type { PartialObject } from './lesson.ts';
 import { namespace } from './resources.ts';
 
@@ -82,7 +82,7 @@ function compare(
     for (const one of wanted as readonly Json[]) {
       compareItem(found as readonly Json[], one, field, differences);
     }
-  } else if (isMap(wanted) && (found === undefined || isMap(found))) {
+  } else if (isObject(wanted) && (found === undefined || isObject(found))) {
     for (const key of Object.keys(wanted)) {
       const inside = field === '' ? key : `${field}.${key}`;
       compare(found?.[key], wanted[key], inside, differences);
@@ -101,14 +101,11 @@ function compareItem(
   if (items.some((item) => contains(item, wanted))) return;
   for (const [i, item] of items.entries()) {
     const own: Difference[] = [];
-    if (isMap(item) && isMap(wanted)) compare(item, wanted, `${field}[${i}]`, own);
+    if (isObject(item) && isObject(wanted)) compare(item, wanted, `${field}[${i}]`, own);
     if (own.length > 0 && (i === 0 || own.length < least.length)) least = own;
   }
   differences.push(...least);
 }
-
-const isMap = (value: Json): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isZero = (value: Json | undefined): boolean =>
   value === 0 || value === '' || value === false || value === null;

@@ -1,4 +1,5 @@
 /** Tracks the answers to a quiz, and grades them. */
+import { fnv1a } from '../kernel/fnv.ts';
 import type { Quiz, QuizView } from './lesson.ts';
 
 export class QuizProgress {
@@ -54,8 +55,4 @@ function shuffled(ids: readonly string[]): readonly string[] {
   return isSame ? [...mixed.slice(1), ...mixed.slice(0, 1)] : mixed;
 }
 
-function hashOf(id: string): number {
-  let sum = id.length;
-  for (let i = 0; i < id.length; i++) sum = Math.imul(sum ^ id.charCodeAt(i), 0x01000193);
-  return sum;
-}
+const hashOf = (id: string): number => fnv1a(id, id.length);

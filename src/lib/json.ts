@@ -8,3 +8,7 @@ export interface JsonObject {
 }
 
 export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
+
+/** Whether a value is an object that is neither null nor an array. */
+export const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);

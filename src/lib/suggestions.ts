@@ -1,21 +1,23 @@
-/** Cobra's suggestions for an unknown command. */
+/** Edit distance, and Cobra's suggestions for an unknown command. */
 
 /** Returns the "Did you mean this?" text, or '' if no name is similar to the word. */
 export function suggestionsFor(word: string, names: readonly string[]): string {
   const similar = names.filter(
-    (name) => distance(word, name) <= 2 || name.startsWith(word.toLowerCase()),
+    (name) =>
+      editDistance(word.toLowerCase(), name.toLowerCase()) <= 2 ||
+      name.startsWith(word.toLowerCase()),
   );
   return similar.length === 0
     ? ''
     : `\n\nDid you mean this?\n${similar.map((name) => `\t${name}\n`).join('')}`;
 }
 
-/** Returns the case-insensitive Levenshtein distance. */
-function distance(a: string, b: string): number {
+/** Returns the Levenshtein distance of two texts. */
+export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (const [i, x] of [...a.toLowerCase()].entries()) {
+  for (const [i, x] of [...a].entries()) {
     const next = [i + 1];
-    for (const [j, y] of [...b.toLowerCase()].entries()) {
+    for (const [j, y] of [...b].entries()) {
       const swap = (row[j] ?? 0) + (x === y ? 0 : 1);
       next.push(Math.min(swap, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1));
     }

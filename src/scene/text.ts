@@ -1,5 +1,6 @@
 /** Fits text into a width and summarizes Pod states. Pure: it measures nothing in the DOM. */
 import { isSystemNamespace, type DisplayState, type PodView } from '../worker/protocol.ts';
+import { fnv1a } from '../kernel/fnv.ts';
 
 /** Width of a character in pixels at the sizes of the scene's style sheet. */
 export const MONO_11 = 6.65;
@@ -87,11 +88,7 @@ export function summarizeProblems(pods: readonly PodView[], notReady: string, ki
 export const LABEL_HUES = 6;
 
 export function hueOf(key: string, value: string): number {
-  let hash = 2166136261;
-  const pair = `${key}=${value}`;
-  for (let index = 0; index < pair.length; index += 1) {
-    hash = Math.imul(hash ^ pair.charCodeAt(index), 16777619);
-  }
+  let hash = fnv1a(`${key}=${value}`);
   hash ^= hash >>> 15;
   return (hash >>> 0) % LABEL_HUES;
 }

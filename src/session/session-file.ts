@@ -3,6 +3,7 @@
 import type { ApiObject } from '../api/object.ts';
 import { savedJson } from '../api/saved-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
+import { isObject } from '../lib/json.ts';
 import { asOpenedNow } from './session-clock.ts';
 import { recordProblem } from './record-validation.ts';
 import { type TimedInput, isInput } from '../world/inputs/input.ts';
@@ -108,7 +109,7 @@ const mostInputs = 100_000;
 
 /** Checks what came from outside: a file, a link, a store. */
 export function readSession(value: unknown): SessionFile | Refusal {
-  if (!isRecord(value)) return damaged('it is not a session');
+  if (!isObject(value)) return damaged('it is not a session');
   if (value['format'] !== 'kubarium-session') return damaged('it is not a Kubarium session');
   // A program that writes texts may have written it.
   if (String(value['version']) !== '1') {
@@ -138,9 +139,6 @@ export const isRefusal = (value: SessionFile | Refusal): value is Refusal => 'er
 
 const damaged = (detail: string): Refusal => ({ error: 'damaged', detail });
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 function problemOf(value: Record<string, unknown>): string | undefined {
   if (typeof value['world'] !== 'string') return 'it names no world';
   for (const field of ['seed', 'epoch', 'until']) {
@@ -158,7 +156,7 @@ function branchesProblem(branches: unknown): string | undefined {
   if (branches === undefined) return undefined;
   if (!Array.isArray(branches)) return 'its branches are no list';
   for (const branch of branches) {
-    if (!isRecord(branch) || typeof branch['id'] !== 'string') return 'a branch has no id';
+    if (!isObject(branch) || typeof branch['id'] !== 'string') return 'a branch has no id';
     const { inputs, moves } = branch;
     const inside =
       inputsProblem(inputs) ??
@@ -171,7 +169,7 @@ function branchesProblem(branches: unknown): string | undefined {
 
 function lessonProblem(lesson: unknown): string | undefined {
   if (lesson === undefined) return undefined;
-  if (!isRecord(lesson) || typeof lesson['id'] !== 'string') return 'its lesson has no id';
+  if (!isObject(lesson) || typeof lesson['id'] !== 'string') return 'its lesson has no id';
   return movesProblem(lesson['moves']);
 }
 
@@ -179,7 +177,7 @@ function movesProblem(moves: unknown): string | undefined {
   if (!Array.isArray(moves)) return 'its lesson has no list of moves';
   let last = 0;
   for (const [i, timed] of moves.entries()) {
-    const isTimed = isRecord(timed) && isRecord(timed['move']) && Number.isFinite(timed['at']);
+    const isTimed = isObject(timed) && isObject(timed['move']) && Number.isFinite(timed['at']);
     if (!isTimed || (timed['at'] as number) < last) return `move ${i} of its lesson has no moment`;
     last = timed['at'] as number;
   }
@@ -190,7 +188,7 @@ function inputsProblem(inputs: unknown): string | undefined {
   if (!Array.isArray(inputs)) return 'it has no list of inputs';
   let last = 0;
   for (const [i, timed] of inputs.entries()) {
-    if (!isRecord(timed) || !Number.isFinite(timed['at'])) return `input ${i} has no moment`;
+    if (!isObject(timed) || !Number.isFinite(timed['at'])) return `input ${i} has no moment`;
     const at = timed['at'] as number;
     if (at < last) return `input ${i} is earlier than the one before it`;
     last = at;

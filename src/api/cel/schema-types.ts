@@ -4,8 +4,8 @@
  * Follows apiserver pkg/cel/common/{schemas,values}.go and pkg/cel/escaping.go.
  */
 import { Environment } from '@marcbachmann/cel-js';
-import { type JsonSchema, isObject, valuesOf } from '../crd/json-schema.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type JsonSchema, valuesOf } from '../crd/json-schema.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 
 const reserved = new Set(
   (

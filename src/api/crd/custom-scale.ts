@@ -4,9 +4,8 @@
  */
 import type { Kind } from '../kind.ts';
 import type { ApiObject } from '../object.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import type { CustomResourceSubresourceScale } from '../types.gen.ts';
-import { isObject } from './json-schema.ts';
 import { fieldNames, findAll } from './simple-path.ts';
 
 type Scale = NonNullable<Kind['scale']>;

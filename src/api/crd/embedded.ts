@@ -6,9 +6,9 @@
 import { type FieldError, at, child, invalid, required } from '../field.ts';
 import { isDns1035Label, nameIsPathSegment } from '../names.ts';
 import type { ObjectMeta } from '../object.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import { validateObjectMeta } from '../validation/object-meta.ts';
-import { type JsonSchema, fieldOf, isObject, valuesOf } from './json-schema.ts';
+import { type JsonSchema, fieldOf, valuesOf } from './json-schema.ts';
 
 export function validateEmbedded(
   schema: JsonSchema | undefined,

@@ -3,8 +3,8 @@
  * the default, or goes. Follows apiextensions-apiserver pkg/apiserver/schema/defaulting
  * (algorithm.go, prunenulls.go).
  */
-import type { Json, JsonObject } from '../../lib/json.ts';
-import { type JsonSchema, fieldOf, isObject, valuesOf } from './json-schema.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
+import { type JsonSchema, fieldOf, valuesOf } from './json-schema.ts';
 
 /** The value itself if nothing had to change. */
 export function fillDefaults(schema: JsonSchema | undefined, value: Json): Json {

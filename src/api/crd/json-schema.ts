@@ -2,7 +2,7 @@
  * The schema of a CustomResourceDefinition's version (`openAPIV3Schema`), as its author wrote it.
  * Follows apiextensions-apiserver pkg/apis/apiextensions/v1/types_jsonschema.go.
  */
-import type { Json, JsonObject } from '../../lib/json.ts';
+import type { Json } from '../../lib/json.ts';
 
 /** One rule of `x-kubernetes-validations`. */
 export interface ValidationRule {
@@ -51,9 +51,6 @@ export interface JsonSchema {
   readonly 'x-kubernetes-map-type'?: string;
   readonly 'x-kubernetes-validations'?: readonly ValidationRule[];
 }
-
-export const isObject = (value: Json | undefined): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The schema of the values of a map; undefined where any or none is allowed. */
 export const valuesOf = ({ additionalProperties: values }: JsonSchema): JsonSchema | undefined =>

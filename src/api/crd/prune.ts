@@ -2,8 +2,8 @@
  * Drops what a structural schema does not know, and says what that was.
  * Follows apiextensions-apiserver pkg/apiserver/schema/pruning/algorithm.go.
  */
-import type { Json, JsonObject } from '../../lib/json.ts';
-import { type JsonSchema, isObject, resourceFields, valuesOf } from './json-schema.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
+import { type JsonSchema, resourceFields, valuesOf } from './json-schema.ts';
 
 /** Paths of unknown fields, such as `spec.list[0].x`. */
 export interface Pruned {

@@ -7,9 +7,9 @@ import { type CelProgram, CelScope, asResource, declareSchema, toCel } from '../
 import { Optional } from '@marcbachmann/cel-js';
 import { isDeepEqual } from '../equal.ts';
 import { type FieldError, at, child, invalid } from '../field.ts';
-import type { Json } from '../../lib/json.ts';
+import { type Json, isObject } from '../../lib/json.ts';
 import { readFieldPath } from './field-path.ts';
-import { type JsonSchema, type ValidationRule, isObject, valuesOf } from './json-schema.ts';
+import { type JsonSchema, type ValidationRule, valuesOf } from './json-schema.ts';
 
 /** A rule that can be run, or what is wrong with it. */
 export interface CompiledRule {

@@ -3,8 +3,7 @@
  * `.spec.replicas`, `.metadata.labels.app\.kubernetes\.io/name`, `.spec.list[0].x`, `['a']`,
  * `[*]`, `[?(@.type=="Ready")].status`. Follows client-go util/jsonpath as far as that goes.
  */
-import type { Json } from '../../lib/json.ts';
-import { isObject } from './json-schema.ts';
+import { type Json, isObject } from '../../lib/json.ts';
 
 type Step =
   | { readonly type: 'field'; readonly name: string }

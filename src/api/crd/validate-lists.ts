@@ -3,8 +3,8 @@
  * Follows apiextensions-apiserver pkg/apiserver/schema/listtype/validation.go.
  */
 import { type FieldError, at, child, duplicate, invalid } from '../field.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
-import { type JsonSchema, fieldOf, isObject, valuesOf } from './json-schema.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
+import { type JsonSchema, fieldOf, valuesOf } from './json-schema.ts';
 
 export function validateLists(
   schema: JsonSchema | undefined,

@@ -13,10 +13,10 @@ import {
   tooMany,
   typeInvalid,
 } from '../field.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import { isOfFormat } from './formats.ts';
 import { goPattern } from './go-pattern.ts';
-import { type JsonSchema, fieldOf, isObject } from './json-schema.ts';
+import { type JsonSchema, fieldOf } from './json-schema.ts';
 
 /** Findings, and how much was as it should be: alternatives are compared by that. */
 interface Findings {

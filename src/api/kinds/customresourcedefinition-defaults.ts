@@ -5,7 +5,7 @@
  */
 import { decode } from '../decode.ts';
 import { isDeepEqual } from '../equal.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionNames,
@@ -54,9 +54,6 @@ const versionDefaults = (
   );
 
 const name = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps';
-
-const isObject = (value: Json | undefined): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** A schema whose parts have been read as what they are. */
 function readSchema(schema: JsonObject): JsonObject {

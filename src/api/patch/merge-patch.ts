@@ -3,10 +3,7 @@
  * schema. Follows apimachinery pkg/util/jsonmergepatch/patch.go.
  */
 import { isDeepEqual } from '../equal.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
-
-const isObject = (value: Json | undefined): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 
 /** The value with the patch on it. Shares with `current` all that the patch does not touch. */
 export function mergePatch(current: Json | undefined, patch: Json): Json {

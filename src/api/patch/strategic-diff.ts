@@ -3,13 +3,11 @@
  * `kubectl apply` does. Follows apimachinery pkg/util/strategicpatch/patch.go.
  */
 import { isDeepEqual } from '../equal.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject, isList } from '../../lib/json.ts';
 import { childOf, toSchema, type Schema } from '../schema.ts';
 import {
   areMaps,
   deleteListPrefix,
-  isList,
-  isMap,
   keyOfItem,
   orderPrefix,
   patchDirective,
@@ -94,7 +92,7 @@ function diffField(
 ): void {
   if (before === after) return;
   const field = childOf(schema, key);
-  if (isMap(before) && isMap(after) && field?.strategy !== 'replace') {
+  if (isObject(before) && isObject(after) && field?.strategy !== 'replace') {
     const below = diffMaps(before, after, field, options, field?.retainKeys === true);
     if (Object.keys(below).length > 0) patch[key] = below;
   } else if (isList(before) && isList(after) && field?.strategy === 'merge') {

@@ -3,7 +3,7 @@
  * has keep the server's, and the two are woven together.
  * Follows normalizeElementOrder of apimachinery pkg/util/strategicpatch/patch.go.
  */
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, isObject, isList } from '../../lib/json.ts';
 import { PatchError } from './patch-error.ts';
 import { goPlain } from '../../lib/go/text.ts';
 
@@ -14,13 +14,9 @@ export const retainKeysDirective = '$retainKeys';
 export const deleteListPrefix = '$deleteFromPrimitiveList';
 export const orderPrefix = '$setElementOrder';
 
-export const isMap = (value: Json | undefined): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-export const isList = (value: Json | undefined): value is List => Array.isArray(value);
-
 /** What tells an item from the others: its merge key's value, or itself. */
 export const identity = (item: Json, mergeKey: string): Json | undefined =>
-  mergeKey !== '' && isMap(item) ? item[mergeKey] : item;
+  mergeKey !== '' && isObject(item) ? item[mergeKey] : item;
 
 export const indexOf = (list: List, item: Json, mergeKey: string): number => {
   const wanted = identity(item, mergeKey);
@@ -53,7 +49,8 @@ export function sortLike(list: List, order: List, mergeKey: string): List {
   return [...kept, ...list.filter(isDeletion)];
 }
 
-export const isDeletion = (item: Json): boolean => isMap(item) && item[patchDirective] === 'delete';
+export const isDeletion = (item: Json): boolean =>
+  isObject(item) && item[patchDirective] === 'delete';
 
 function weave(left: List, right: List, serverOrder: List, mergeKey: string): List {
   const woven: Json[] = [];
@@ -81,7 +78,7 @@ export function areMaps(...lists: readonly List[]): boolean {
   if (items.some((item) => isList(item))) {
     throw new PatchError(422, 'lists of lists are not supported');
   }
-  const maps = items.filter((item) => isMap(item)).length;
+  const maps = items.filter((item) => isObject(item)).length;
   if (maps !== 0 && maps !== items.length) {
     throw new PatchError(500, `list element types are not identical: ${JSON.stringify(items)}`);
   }
@@ -90,7 +87,7 @@ export function areMaps(...lists: readonly List[]): boolean {
 
 /** The merge key's value; a map without one cannot be told from the others. */
 export function keyOfItem(item: Json, mergeKey: string): Json {
-  const key = isMap(item) ? item[mergeKey] : undefined;
+  const key = isObject(item) ? item[mergeKey] : undefined;
   if (key !== undefined) return key;
   throw new PatchError(
     500,

@@ -3,7 +3,7 @@
  * Follows the law of apimachinery pkg/util/strategicpatch/patch.go, on frozen data.
  */
 import { isDeepEqual } from '../equal.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject, isList } from '../../lib/json.ts';
 import { childOf, toSchema, type Schema } from '../schema.ts';
 import { PatchError } from './patch-error.ts';
 import {
@@ -11,8 +11,6 @@ import {
   deleteListPrefix,
   identity,
   isDeletion,
-  isList,
-  isMap,
   keyOfItem,
   normalizeOrder,
   orderPrefix,
@@ -148,7 +146,7 @@ function fieldOf(directive: string, problem: string): string {
 function checkOrder(patch: Json, order: List, mergeKey: string): void {
   if (!isList(patch)) throw new PatchError(400, badOrderList);
   if (order.length === 0 || patch.length === 0) return;
-  const set = patch.filter((item) => !isMap(item) || item[patchDirective] === undefined);
+  const set = patch.filter((item) => !isObject(item) || item[patchDirective] === undefined);
   let at = 0;
   for (const place of order) {
     const item = set[at];
@@ -188,7 +186,7 @@ function mergeField(
   }
   const field = childOf(schema, key);
   if (isDelete) draft[key] = (before as List).filter((item) => !(patch as List).includes(item));
-  else if (isMap(patch)) {
+  else if (isObject(patch)) {
     draft[key] =
       field?.strategy === 'replace' ? patch : mergeMaps(before as JsonObject, patch, field, mode);
   } else if (isList(patch)) draft[key] = mergeListField(before as List, patch, field, mode);
@@ -222,7 +220,7 @@ function mergeLists(original: List, patch: List, field: Schema, mode: MergeMode)
   const merged = [...server];
   for (const change of rest) {
     const key = keyOfItem(change, mergeKey);
-    const at = merged.findIndex((one) => isMap(one) && one[mergeKey] === key);
+    const at = merged.findIndex((one) => isObject(one) && one[mergeKey] === key);
     const before = merged[at];
     if (before === undefined) merged.push(change);
     else merged[at] = mergeMaps(before as JsonObject, change as JsonObject, item, mode);
@@ -244,7 +242,7 @@ function obeyItemDirectives(
     if (directive === undefined) rest.push(item);
     else if (isDeletion(item)) {
       const key = keyOfItem(item, mergeKey);
-      server = server.filter((one) => !isMap(one) || one[mergeKey] !== key);
+      server = server.filter((one) => !isObject(one) || one[mergeKey] !== key);
     } else if (directive === 'replace') replaces = true;
     else if (directive === 'merge') {
       throw new PatchError(500, 'merging lists cannot yet be specified in the patch');
@@ -261,7 +259,7 @@ function obeyItemDirectives(
 /** A new value with all directives obeyed: nothing is there yet to be deleted or replaced. */
 function withoutDirectives(value: Json): Json | undefined {
   if (isList(value)) return value.map(withoutDirectives).filter((item) => item !== undefined);
-  if (!isMap(value)) return value;
+  if (!isObject(value)) return value;
   if (value[patchDirective] !== undefined) return undefined;
   const plain: Draft = {};
   for (const key of Object.keys(value)) {
@@ -273,7 +271,7 @@ function withoutDirectives(value: Json): Json | undefined {
 
 function withoutNulls(value: Json): Json {
   if (isList(value)) return value.map(withoutNulls);
-  if (!isMap(value)) return value;
+  if (!isObject(value)) return value;
   const kept: Draft = {};
   for (const key of Object.keys(value)) {
     const below = value[key];

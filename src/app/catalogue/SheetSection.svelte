@@ -1,10 +1,11 @@
 <script lang="ts">
   /** One lesson's part of the cheat sheet. */
+  import { textOfSpan } from '../../worker/protocol.ts';
   import { addressOfLesson } from '../session/address.ts';
   import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { type SheetSection, textOf } from './cheat-sheet.ts';
+  import type { SheetSection } from './cheat-sheet.ts';
   import { contents } from './entries.ts';
   import Glyph from './Glyph.svelte';
   import Marked from './Marked.svelte';
@@ -53,9 +54,9 @@
                 {#each spans as span, index (index)}
                   {@const has = (key: string) => typeof span === 'object' && key in span}
                   {#if has('code') || has('label')}<code
-                      ><Marked text={textOf(span)} {query} /></code
-                    >{:else if has('strong')}<b><Marked text={textOf(span)} {query} /></b
-                    >{:else}<Marked text={textOf(span)} {query} />{/if}
+                      ><Marked text={textOfSpan(span)} {query} /></code
+                    >{:else if has('strong')}<b><Marked text={textOfSpan(span)} {query} /></b
+                    >{:else}<Marked text={textOfSpan(span)} {query} />{/if}
                 {/each}
               </li>
             {/each}

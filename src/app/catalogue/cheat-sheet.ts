@@ -1,5 +1,10 @@
 /** Assembles the cheat sheet from the recaps of finished lessons, and filters it. */
-import type { Bilingual, CheatSheetEntry, CheatSheetPart, Span } from '../../worker/protocol.ts';
+import {
+  type Bilingual,
+  type CheatSheetEntry,
+  type CheatSheetPart,
+  plainText,
+} from '../../worker/protocol.ts';
 import { type QueryWord, SearchText } from './match.ts';
 
 type Language = keyof Bilingual;
@@ -8,17 +13,6 @@ export interface SheetSection extends CheatSheetPart {
   /** The id of its lesson. */
   readonly id: string;
 }
-
-export function textOf(span: Span): string {
-  if (typeof span === 'string') return span;
-  if ('strong' in span) return span.strong;
-  if ('emphasis' in span) return span.emphasis;
-  if ('mention' in span) return span.mention;
-  if ('link' in span) return span.link;
-  return 'code' in span ? span.code : span.label;
-}
-
-const sentenceOf = (spans: readonly Span[] = []): string => spans.map(textOf).join('');
 
 /**
  * Returns a section for each recap that has something to show. A term or a command appears once, under the
@@ -44,7 +38,7 @@ export function assembleSheet(
         isFirst(`term ${name}`) && matches([name, definition, other.terms[at]?.name]),
     );
     const facts = own.facts.filter((fact, at) =>
-      matches([sentenceOf(fact), sentenceOf(other.facts[at])]),
+      matches([plainText(fact), plainText(other.facts[at] ?? [])]),
     );
     const commands = own.commands.filter(
       ({ command, comment }, at) =>

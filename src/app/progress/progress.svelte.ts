@@ -2,6 +2,7 @@
  * What a learner has reached, kept in this browser without an account. Lessons and steps are known by
  * their ids: what a later release has no more is kept all the same, and what it has new is simply open.
  */
+import { isObject } from '../../lib/json.ts';
 import { finish, finishedIds, forgetFinished } from './finished.svelte.ts';
 
 const KEY = 'kubarium.progress';
@@ -28,8 +29,6 @@ interface ProgressFile extends Kept {
 const nothing: Kept = { name: '', steps: {} };
 
 // `read` runs while this module loads, so these two must come before it.
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const textsIn = (value: unknown): readonly string[] =>
   Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [];
@@ -82,7 +81,7 @@ export const progress = {
 
   /** What a file has is added: nothing is lost. Gives whether it was one. */
   import(file: unknown): boolean {
-    if (!isRecord(file) || file['format'] !== FORMAT || String(file['version']) !== '1') {
+    if (!isObject(file) || file['format'] !== FORMAT || String(file['version']) !== '1') {
       return false;
     }
     const { name, steps } = keptOf(file);
@@ -123,11 +122,11 @@ export const progress = {
 
 /** Takes what it knows, and passes over the rest. */
 function keptOf(value: unknown): Kept {
-  if (!isRecord(value)) return nothing;
+  if (!isObject(value)) return nothing;
   const { name, steps } = value;
   return {
     name: typeof name === 'string' ? name.slice(0, NAME_MAX) : '',
-    steps: isRecord(steps)
+    steps: isObject(steps)
       ? Object.fromEntries(Object.entries(steps).map(([id, ids]) => [id, textsIn(ids)]))
       : {},
   };

@@ -1,4 +1,5 @@
 /** Whether something read from a file, a link or the browser's store is a session of ours. */
+import { isObject } from '../../lib/json.ts';
 import type { Refusal, SessionFile } from '../../worker/protocol.ts';
 
 export const isRefusal = (result: SessionFile | Refusal): result is Refusal => 'error' in result;
@@ -8,7 +9,7 @@ export const isRefusal = (result: SessionFile | Refusal): result is Refusal => '
  * that is open is let go of. The director looks into the inputs themselves.
  */
 export function checkSession(value: unknown): SessionFile | Refusal {
-  if (!isRecord(value) || value['format'] !== 'kubarium-session') {
+  if (!isObject(value) || value['format'] !== 'kubarium-session') {
     return { error: 'damaged', detail: 'it does not say that it is a Kubarium session' };
   }
   // A program that writes texts may have written it.
@@ -22,8 +23,8 @@ export function checkSession(value: unknown): SessionFile | Refusal {
 
 /** The lesson that a session is of. */
 export function lessonOf(session: unknown): string | undefined {
-  const lesson = isRecord(session) ? session['lesson'] : undefined;
-  return isRecord(lesson) && typeof lesson['id'] === 'string' ? lesson['id'] : undefined;
+  const lesson = isObject(session) ? session['lesson'] : undefined;
+  return isObject(lesson) && typeof lesson['id'] === 'string' ? lesson['id'] : undefined;
 }
 
 function firstWrong(value: Record<string, unknown>): string | undefined {
@@ -35,22 +36,19 @@ function firstWrong(value: Record<string, unknown>): string | undefined {
   const branches = value['branches'];
   if (branches === undefined) return undefined;
   if (!Array.isArray(branches)) return 'branches';
-  return branches.every((each) => isRecord(each) && areInputs(each['inputs']))
+  return branches.every((each) => isObject(each) && areInputs(each['inputs']))
     ? undefined
     : 'branches';
 }
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function areInputs(value: unknown): boolean {
   return (
     Array.isArray(value) &&
     value.every(
       (each) =>
-        isRecord(each) &&
+        isObject(each) &&
         typeof each['at'] === 'number' &&
-        isRecord(each['input']) &&
+        isObject(each['input']) &&
         typeof each['input']['type'] === 'string',
     )
   );

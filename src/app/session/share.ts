@@ -1,5 +1,6 @@
 /** A session in a link: `#s=` and a version, then the deflated file in URL-safe letters. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { fnv1aOfBytes } from '../../kernel/fnv.ts';
 import type { Refusal, SavedBranch, SessionFile } from '../../worker/protocol.ts';
 import { parseSession } from './check.ts';
 
@@ -67,7 +68,5 @@ function fromLetters(letters: string): Uint8Array {
 
 /** Four letters that tell a cut link from a whole one. */
 function checksum(bytes: Uint8Array): string {
-  let hash = 2166136261;
-  for (const byte of bytes) hash = Math.imul(hash ^ byte, 16777619);
-  return (hash >>> 0).toString(36).padStart(7, '0').slice(-4);
+  return (fnv1aOfBytes(bytes) >>> 0).toString(36).padStart(7, '0').slice(-4);
 }

@@ -6,10 +6,10 @@
 import { StatusError } from '../../api/status.ts';
 import type { IPAddress, Service } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
-import { type Coroutine, CoroutineRunner, type TimerHandle, blocked } from '../../kernel/index.ts';
+import type { Coroutine, TimerHandle, CoroutineRunner } from '../../kernel/index.ts';
 import type { CacheEvent } from './cacher.ts';
-import { ownContext } from './crd/own-context.ts';
-import type { Server, ServerRequest } from './request-context.ts';
+import { ownContext, ownRunner } from './crd/own-context.ts';
+import type { Server } from './request-context.ts';
 import { addressResource, allocatorName, dropAddress, recordAddress } from './ip-addresses.ts';
 import type { Resource } from './resource.ts';
 
@@ -60,18 +60,7 @@ export class AddressRepair {
     this.timer = undefined;
     const ips = [...this.due].sort();
     this.due.clear();
-    this.runner = new CoroutineRunner(
-      this.repair(ips),
-      (raw, runner) => {
-        const request = raw as ServerRequest;
-        if (request.op !== 'etcd') return undefined;
-        this.server.etcd.ask(request.ask, (answer, revision) =>
-          runner.resume({ answer, revision }),
-        );
-        return blocked;
-      },
-      () => undefined,
-    );
+    this.runner = ownRunner(this.server, this.repair(ips), () => undefined);
     this.runner.start();
   }
 

@@ -10,18 +10,19 @@ import type { JsonObject } from '../../lib/json.ts';
 import { StatusError } from '../../api/status.ts';
 import type { APIService, FlowSchema, ServiceCIDR } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { CoroutineRunner, type Coroutine, type TimerHandle, blocked } from '../../kernel/index.ts';
+import type { Coroutine, TimerHandle, CoroutineRunner } from '../../kernel/index.ts';
+import type { Reason } from '../client/reason.ts';
 import { availabilityOf } from './aggregation.ts';
 import { isLeftOver, isUnjudged, localCondition, wantedApiServices } from './api-services.ts';
 import { bootstrapObjects, kubernetesEndpoints } from './bootstrap-objects.ts';
-import type { RequestContext, Server, ServerRequest, StreamPort } from './request-context.ts';
+import { ownContext, ownOptions, ownRunner, plainDeletion } from './crd/own-context.ts';
+import type { RequestContext, Server } from './request-context.ts';
 import { danglingCondition, flowObjects } from './flow-objects.ts';
 import { renewLease, renewalMs } from './master-leases.ts';
 import { decodeObject } from './read-body.ts';
 import { ownConfigMaps } from './own-config-maps.ts';
 import type { Resource } from './resource.ts';
 import { beforeUpdate } from './changes.ts';
-import type { WriteOptions } from './write-options.ts';
 import { createObject } from './creation.ts';
 import { deleteObject } from './deletion.ts';
 import { readEntry } from './storage.ts';
@@ -34,31 +35,6 @@ const foreignCareMs = 5_000;
 
 /** How soon after a change of what is served. */
 const soonMs = 50;
-
-const plainDeletion = {
-  isDryRun: false,
-  gracePeriodSeconds: undefined,
-  policy: undefined,
-  preconditions: {},
-} as const;
-
-const noStream: StreamPort = {
-  respond: () => undefined,
-  begin: () => undefined,
-  event: () => undefined,
-  data: () => undefined,
-  end: () => undefined,
-  endAfter: () => undefined,
-  ended: undefined,
-  received: undefined,
-};
-
-const options: WriteOptions = {
-  isDryRun: false,
-  manager: 'kube-apiserver',
-  validation: 'Ignore',
-  isForced: false,
-};
 
 /** Whether an object has all that is wanted of it, its metadata aside. */
 const isAsWanted = (object: ApiObject, wanted: JsonObject): boolean =>
@@ -93,7 +69,7 @@ export class Bootstrap {
   receive({ type }: { readonly type: string }): void {
     if (type === 'renew') return this.renew();
     if (!this.server.registry.all.every(({ cache }) => cache.isReady)) return this.again(100);
-    this.runner = this.runnerOf(this.run(), () => {
+    this.runner = ownRunner(this.server, this.run(), () => {
       if (!this.isDone) this.renew();
       this.isDone = true;
       this.isRunning = false;
@@ -104,26 +80,11 @@ export class Bootstrap {
     this.runner.start();
   }
 
-  private runnerOf(work: Coroutine, done: () => void): CoroutineRunner {
-    return new CoroutineRunner(
-      work,
-      (raw, runner) => {
-        const request = raw as ServerRequest;
-        if (request.op !== 'etcd') return undefined;
-        this.server.etcd.ask(request.ask, (answer, revision) =>
-          runner.resume({ answer, revision }),
-        );
-        return blocked;
-      },
-      done,
-    );
-  }
-
   /** Where there may be other servers, the endpoints are looked after more often than the rest. */
   private renew(): void {
     const { site, etcd } = this.server;
     const later = () => site.after(renewalMs, this.address, { type: 'renew' });
-    if (etcd.hasPeers) this.runnerOf(this.keepEndpoints(), later).start();
+    if (etcd.hasPeers) ownRunner(this.server, this.keepEndpoints(), later).start();
     else later();
   }
 
@@ -266,11 +227,11 @@ export class Bootstrap {
         key: resource.key('', name),
         name,
         subresource: 'status',
-        options,
+        options: ownOptions,
         change: function* (current) {
           const wanted = { ...current.object, status } as unknown as JsonObject;
-          const decoded = decodeObject(context, resource, wanted, options);
-          return yield* beforeUpdate(context, resource, decoded as ApiObject, current, options);
+          const decoded = decodeObject(context, resource, wanted, ownOptions);
+          return yield* beforeUpdate(context, resource, decoded as ApiObject, current, ownOptions);
         },
       });
     } catch (problem) {
@@ -290,8 +251,8 @@ export class Bootstrap {
     try {
       const current = cached ?? (yield* readEntry(context, key));
       if (current === undefined) {
-        const body = decodeObject(context, resource, object, options);
-        yield* createObject(context, resource, body, options);
+        const body = decodeObject(context, resource, object, ownOptions);
+        yield* createObject(context, resource, body, ownOptions);
       } else if (isKept) {
         yield* this.setRight(context, resource, object);
       }
@@ -308,11 +269,16 @@ export class Bootstrap {
       key: resource.key(namespace, name),
       name,
       subresource: '',
-      options,
+      options: ownOptions,
       change: function* (current) {
         const wanted = { ...current.object, ...object, metadata: current.object.metadata };
-        const decoded = decodeObject(context, resource, wanted as unknown as JsonObject, options);
-        return yield* beforeUpdate(context, resource, decoded as ApiObject, current, options);
+        const decoded = decodeObject(
+          context,
+          resource,
+          wanted as unknown as JsonObject,
+          ownOptions,
+        );
+        return yield* beforeUpdate(context, resource, decoded as ApiObject, current, ownOptions);
       },
     });
   }
@@ -327,31 +293,12 @@ export class Bootstrap {
     resource: Resource,
     meta: { name: string; namespace?: string },
   ): RequestContext {
-    const { group, version, plural } = resource.kind;
+    const because: Reason = ['the API server keeps what every cluster has'];
+    const context = ownContext(this.server, resource, meta, because);
     return {
-      server: this.server,
-      id: 0,
-      stream: noStream,
-      warnings: [],
-      reverts: [],
-      request: {
-        method: 'POST',
-        path: '',
-        headers: { 'user-agent': 'kube-apiserver/v1.33.1' },
-        because: ['the API server keeps what every cluster has'],
-      },
-      route: {
-        verb: 'create',
-        resource,
-        group,
-        version,
-        plural,
-        namespace: meta.namespace ?? '',
-        name: meta.name,
-        subresource: '',
-        rest: '',
-      },
-      user: { name: 'system:apiserver', groups: ['system:masters'] },
+      ...context,
+      request: { ...context.request, method: 'POST' },
+      route: { ...context.route, verb: 'create' },
     };
   }
 }

@@ -8,7 +8,7 @@ import { StatusError } from '../../api/status.ts';
 import type { ServiceCIDR } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Reason } from '../client/reason.ts';
-import { ownContext, ownOptions } from './crd/own-context.ts';
+import { ownContext, ownOptions, plainDeletion } from './crd/own-context.ts';
 import { createObject } from './creation.ts';
 import { deleteObject } from './deletion.ts';
 import type { RequestContext, Server } from './request-context.ts';
@@ -82,13 +82,6 @@ export function* dropAddress(context: RequestContext, ip: string): Coroutine {
     if (!(problem instanceof StatusError)) throw problem;
   }
 }
-
-const plainDeletion = {
-  isDryRun: false,
-  gracePeriodSeconds: undefined,
-  policy: undefined,
-  preconditions: {},
-} as const;
 
 /** The IPv4 ranges of the ServiceCIDRs that are ready; undefined when there is no ServiceCIDR. */
 export function serviceRanges({ registry }: Server): readonly Ipv4Range[] | undefined {

@@ -8,7 +8,7 @@ import { goJsonError } from '../../lib/go/json-syntax.ts';
 import { jsonKind } from '../../lib/go/json.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import type { ApiObject } from '../../api/object.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import { type Status, StatusError, badRequest, unsupportedMediaType } from '../../api/status.ts';
 import { parseYaml, unrecognized } from './yaml.ts';
 import { type RequestContext, header } from './request-context.ts';
@@ -58,9 +58,6 @@ const unreadable = (kind: string, problem: string, text: string): StatusError =>
   new StatusError(
     badRequest(unrecognized(kind, `couldn't get version/kind; json parse error: ${problem}`, text)),
   );
-
-export const isObject = (value: Json | undefined): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The object of a create or an update: checked against the kind, decoded and with its defaults. */
 export function readObject(

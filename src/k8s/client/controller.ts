@@ -113,3 +113,10 @@ export function toWriteFailure(status: number, body: Json): WriteFailure {
     causes: details?.causes?.map((cause) => cause.reason ?? '') ?? [],
   };
 }
+
+export const objectEvent = (
+  about: ApiObject,
+  type: 'Normal' | 'Warning',
+  reason: string,
+  message: string,
+): ObjectEvent => ({ about, draft: { type, reason, message } });

@@ -3,7 +3,7 @@
  * ID, source location and message. Upstream: k8s.io/klog/v2.
  */
 import type { Process } from '../../host/index.ts';
-import { civilTime } from '../../kernel/calendar.ts';
+import { civilTime, twoDigits } from '../../kernel/calendar.ts';
 
 type Severity = 'I' | 'W' | 'E' | 'F';
 
@@ -33,8 +33,6 @@ export function klog(
 export function klogHeader(severity: Severity, epochMs: number, pid: number, micros = 0): string {
   const { month, day, hour, minute, second } = civilTime(epochMs);
   const rest = (Math.floor(epochMs) % 1000) * 1000 + micros;
-  const time = `${two(hour)}:${two(minute)}:${two(second)}.${String(rest).padStart(6, '0')}`;
-  return `${severity}${two(month)}${two(day)} ${time} ${String(pid).padStart(7)}`;
+  const time = `${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)}.${String(rest).padStart(6, '0')}`;
+  return `${severity}${twoDigits(month)}${twoDigits(day)} ${time} ${String(pid).padStart(7)}`;
 }
-
-const two = (n: number): string => String(n).padStart(2, '0');

@@ -4,7 +4,7 @@
  */
 import { storedVerbs } from '../../api/kinds/strategy.ts';
 import type { ApiObject } from '../../api/object.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import {
   type Connection,
   type ConnectionHandler,
@@ -396,8 +396,7 @@ function isUnder(key: string, collection: string): boolean {
 
 function merge(target: Json, patch: Json): Json {
   if (typeof patch !== 'object' || patch === null || Array.isArray(patch)) return patch;
-  const base =
-    typeof target === 'object' && target !== null && !Array.isArray(target) ? target : {};
+  const base = isObject(target) ? target : {};
   const result: Record<string, Json | undefined> = { ...(base as JsonObject) };
   for (const [key, value] of Object.entries(patch as JsonObject)) {
     if (value === null) delete result[key];

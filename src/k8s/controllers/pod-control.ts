@@ -4,25 +4,18 @@
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Pod, PodTemplateSpec } from '../../api/types.gen.ts';
-import type { ObjectEvent, ApiWrite, WriteFailure, Reason } from '../client/index.ts';
+import { type ApiWrite, type WriteFailure, type Reason, objectEvent } from '../client/index.ts';
 import { controllerReference } from './owner.ts';
-
-const told = (
-  about: ApiObject,
-  type: 'Normal' | 'Warning',
-  reason: string,
-  message: string,
-): ObjectEvent => ({ about, draft: { type, reason, message } });
 
 export const podEvents = {
   created: (owner: ApiObject, name: string) =>
-    told(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${name}`),
+    objectEvent(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${name}`),
   notCreated: (owner: ApiObject, { message }: WriteFailure) =>
-    told(owner, 'Warning', 'FailedCreate', `Error creating: ${message}`),
+    objectEvent(owner, 'Warning', 'FailedCreate', `Error creating: ${message}`),
   deleted: (owner: ApiObject, name: string) =>
-    told(owner, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`),
+    objectEvent(owner, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`),
   notDeleted: (owner: ApiObject, { message }: WriteFailure) =>
-    told(owner, 'Warning', 'FailedDelete', `Error deleting: ${message}`),
+    objectEvent(owner, 'Warning', 'FailedDelete', `Error deleting: ${message}`),
 };
 
 /** A Pod after the template; the server adds five letters to `generateName`. */

@@ -1,4 +1,5 @@
 /** Collects the problems in a lesson's files, each with its location. */
+import { editDistance } from '../../lib/suggestions.ts';
 
 export interface SourceLocation {
   /** Relative to the lessons folder: `a-pod-drifts-away/en.md`. */
@@ -40,17 +41,4 @@ export function suggestName(name: string, known: Iterable<string>): string {
     if (distance < least) [best, least] = [other, distance];
   }
   return best === '' ? '' : ` (is it "${best}"?)`;
-}
-
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const change = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(change, (row[j] as number) + 1, (next[j - 1] as number) + 1));
-    }
-    row = next;
-  }
-  return row[b.length] as number;
 }

@@ -2,6 +2,7 @@
  * `-v=6` to `-v=10`: logs requests and responses as client-go does, so that a learner can see what
  * kubectl sends. Follows client-go transport/round_trippers.go and rest/request.go.
  */
+import { reasons } from '../../host/net/http.ts';
 import type { Json } from '../../lib/json.ts';
 import type { ApiRequest, ApiResponse } from '../../k8s/client/index.ts';
 import type { Context } from './context.ts';
@@ -60,7 +61,7 @@ export function logResponse(
 ): void {
   const { v } = context.flags;
   if (v < 6) return;
-  const status = `status="${response.status} ${statusTexts[response.status] ?? ''}"`;
+  const status = `status="${response.status} ${reasons[response.status] ?? ''}"`;
   const where =
     v === 6 || v >= 9 ? `verb="${request.method}" url="${urlOf(context, request)}" ` : '';
   const headers = v >= 8 ? ` headers=${headersText(response.headers ?? {})}` : '';
@@ -72,25 +73,6 @@ export function logResponse(
   if (v >= 8)
     context.log('I', 'helper.go:105', `"Response Body" body=${bodyText(response.body, v)}`);
 }
-
-const statusTexts: Readonly<Record<number, string>> = {
-  200: 'OK',
-  201: 'Created',
-  202: 'Accepted',
-  400: 'Bad Request',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  405: 'Method Not Allowed',
-  406: 'Not Acceptable',
-  409: 'Conflict',
-  410: 'Gone',
-  415: 'Unsupported Media Type',
-  422: 'Unprocessable Entity',
-  429: 'Too Many Requests',
-  500: 'Internal Server Error',
-  503: 'Service Unavailable',
-};
 
 function urlOf({ settings }: Context, { path, query = {} }: ApiRequest): string {
   const pairs = Object.entries(query)

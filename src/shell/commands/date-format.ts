@@ -1,4 +1,4 @@
-import { civilTime } from '../../kernel/calendar.ts';
+import { civilTime, twoDigits } from '../../kernel/calendar.ts';
 import { utc, type TimeZone } from './time-zones.ts';
 
 const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
@@ -16,22 +16,24 @@ const months = [
   'November',
   'December',
 ];
-const two = (n: number) => String(n).padStart(2, '0');
 
 /** Formats a time with the common strftime conversions. */
 export function formatDate(epochMs: number, format: string, zone: TimeZone = utc): string {
   const t = civilTime(epochMs + zone.minutes * 60_000);
   const ahead = Math.abs(zone.minutes);
-  const offset = [`${zone.minutes < 0 ? '-' : '+'}${two(Math.floor(ahead / 60))}`, two(ahead % 60)];
+  const offset = [
+    `${zone.minutes < 0 ? '-' : '+'}${twoDigits(Math.floor(ahead / 60))}`,
+    twoDigits(ahead % 60),
+  ];
   const { weekday } = t;
   const values: Readonly<Record<string, string>> = {
     Y: String(t.year),
-    m: two(t.month),
-    d: two(t.day),
+    m: twoDigits(t.month),
+    d: twoDigits(t.day),
     e: String(t.day).padStart(2),
-    H: two(t.hour),
-    M: two(t.minute),
-    S: two(t.second),
+    H: twoDigits(t.hour),
+    M: twoDigits(t.minute),
+    S: twoDigits(t.second),
     a: (days[weekday] ?? '').slice(0, 3),
     A: days[weekday] ?? '',
     b: (months[t.month - 1] ?? '').slice(0, 3),
@@ -40,19 +42,19 @@ export function formatDate(epochMs: number, format: string, zone: TimeZone = utc
     Z: zone.name,
     z: offset.join(''),
     ':z': offset.join(':'),
-    y: two(t.year % 100),
-    I: two(t.hour % 12 || 12),
+    y: twoDigits(t.year % 100),
+    I: twoDigits(t.hour % 12 || 12),
     p: t.hour < 12 ? 'AM' : 'PM',
     u: String(weekday || 7),
     w: String(weekday),
-    D: `${two(t.month)}/${two(t.day)}/${two(t.year % 100)}`,
-    R: `${two(t.hour)}:${two(t.minute)}`,
+    D: `${twoDigits(t.month)}/${twoDigits(t.day)}/${twoDigits(t.year % 100)}`,
+    R: `${twoDigits(t.hour)}:${twoDigits(t.minute)}`,
     '3N': String(epochMs % 1000).padStart(3, '0'),
     n: '\n',
     t: '\t',
     '%': '%',
-    F: `${t.year}-${two(t.month)}-${two(t.day)}`,
-    T: `${two(t.hour)}:${two(t.minute)}:${two(t.second)}`,
+    F: `${t.year}-${twoDigits(t.month)}-${twoDigits(t.day)}`,
+    T: `${twoDigits(t.hour)}:${twoDigits(t.minute)}:${twoDigits(t.second)}`,
     N: String(epochMs % 1000).padStart(3, '0') + '000000',
   };
   return format.replaceAll(

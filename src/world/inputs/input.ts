@@ -1,4 +1,5 @@
 /** The inputs of a world: everything that can be done to it from outside. */
+import { isObject } from '../../lib/json.ts';
 
 /** Something done to the world from outside. A history is a world, a seed, and these. */
 export type Input =
@@ -86,17 +87,14 @@ const shapes: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Checks one input that came from outside. */
-export const isInput = (value: unknown): value is Input => isRecord(value) && hasShape(value);
+export const isInput = (value: unknown): value is Input => isObject(value) && hasShape(value);
 
 function hasShape(input: Record<string, unknown>): boolean {
   const fields = shapes[String(input['type'])];
   if (fields === undefined) return false;
-  if (input['type'] === 'fault' && !isRecord(input['fault'])) return false;
+  if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
   return fields.every((field) => typeof input[field] === 'string');
 }
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Describes an input by its typed text or its fault. Returns '' if it has no description. */
 export function describeInput(input: Input): string {

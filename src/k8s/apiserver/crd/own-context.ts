@@ -1,8 +1,9 @@
 /**
  * A request that the server makes of itself, for its own controllers: upstream's loopback client.
  */
+import { type Coroutine, CoroutineRunner, blocked } from '../../../kernel/index.ts';
 import type { Reason } from '../../client/reason.ts';
-import type { RequestContext, Server, StreamPort } from '../request-context.ts';
+import type { RequestContext, Server, StreamPort, ServerRequest } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import type { WriteOptions } from '../write-options.ts';
 
@@ -16,6 +17,13 @@ const noStream: StreamPort = {
   ended: undefined,
   received: undefined,
 };
+
+export const plainDeletion = {
+  isDryRun: false,
+  gracePeriodSeconds: undefined,
+  policy: undefined,
+  preconditions: {},
+} as const;
 
 export const ownOptions: WriteOptions = {
   isDryRun: false,
@@ -59,3 +67,16 @@ export function ownContext(
     user: { name: 'system:apiserver', groups: ['system:masters'] },
   };
 }
+
+/** Creates a runner for the server's own work, which waits only for etcd. */
+export const ownRunner = ({ etcd }: Server, work: Coroutine, done: () => void): CoroutineRunner =>
+  new CoroutineRunner(
+    work,
+    (raw, runner) => {
+      const request = raw as ServerRequest;
+      if (request.op !== 'etcd') return undefined;
+      etcd.ask(request.ask, (answer, revision) => runner.resume({ answer, revision }));
+      return blocked;
+    },
+    done,
+  );

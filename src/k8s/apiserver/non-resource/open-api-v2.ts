@@ -3,8 +3,7 @@
  * Follows k8s.io/kube-openapi pkg/handler and pkg/schemaconv. Left out: the prose of most query
  * parameters, and media types beyond JSON and YAML.
  */
-import type { Json, JsonObject } from '../../../lib/json.ts';
-import { isObject } from '../read-body.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 
 type Draft = Record<string, Json>;
 

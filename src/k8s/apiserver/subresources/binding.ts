@@ -3,7 +3,7 @@
  * Follows pkg/registry/core/pod/storage/storage.go (BindingREST).
  */
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { goQuote } from '../../../lib/go/text.ts';
 import { required } from '../../../api/field.ts';
 import { StatusError, badRequest, conflict, invalidObject } from '../../../api/status.ts';
@@ -11,7 +11,7 @@ import type { Pod, PodCondition } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, answer } from '../request-context.ts';
-import { isObject, readData } from '../read-body.ts';
+import { readData } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { writeOptions } from '../write-options.ts';
 import { updateObject } from '../updating.ts';

@@ -3,7 +3,7 @@
  * pkg/registry/core/pod/storage/eviction.go.
  */
 import type { ApiObject } from '../../../api/object.ts';
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, conflict } from '../../../api/status.ts';
 import { isPodFinished, isPodReady } from '../../../api/kinds/pod/facts.ts';
 import type { Pod, PodCondition } from '../../../api/types.gen.ts';
@@ -13,7 +13,7 @@ import type { ApiResponse } from '../../client/wire.ts';
 import { runValidation } from '../admission/index.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
 import { type RequestContext, answer, param, pause, statusAnswer } from '../request-context.ts';
-import { isObject, readData } from '../read-body.ts';
+import { readData } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { updateObject } from '../updating.ts';
 import {

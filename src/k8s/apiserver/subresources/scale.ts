@@ -6,7 +6,7 @@ import type { Kind } from '../../../api/kind.ts';
 import { ageDescription, nameDescription } from '../../../api/kinds/column-descriptions.ts';
 import { ageColumn, integer, nameColumn } from '../../../api/kinds/columns.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { invalid } from '../../../api/field.ts';
 import { jsonPatch, mergePatch, strategicMerge } from '../../../api/patch/index.ts';
 import {
@@ -23,7 +23,7 @@ import type { ApiResponse } from '../../client/wire.ts';
 import { beforeUpdate } from '../changes.ts';
 import { type RequestContext, answer, header, param } from '../request-context.ts';
 import { formOf } from '../present.ts';
-import { isObject, readData } from '../read-body.ts';
+import { readData } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import type { Entry } from '../stored.ts';
 import { findEntry } from '../verbs/get.ts';

@@ -1,7 +1,7 @@
 /**
  * A token for a ServiceAccount. Follows pkg/registry/core/serviceaccount/storage/token.go.
  */
-import type { JsonObject } from '../../../lib/json.ts';
+import { type JsonObject, isObject } from '../../../lib/json.ts';
 import { invalid } from '../../../api/field.ts';
 import { StatusError, badRequest, conflict, invalidObject, notFound } from '../../../api/status.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
@@ -9,7 +9,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { signToken } from '../../client/service-account-token.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, answer } from '../request-context.ts';
-import { isObject, readData } from '../read-body.ts';
+import { readData } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { findEntry } from '../verbs/get.ts';
 

@@ -2,7 +2,7 @@
  * Deleting: at once, with a period of grace (Pods), or as far as finalizers let it.
  * Follows apiserver pkg/registry/generic/registry/store.go (Delete) and pkg/registry/rest/delete.go.
  */
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { type FieldError, invalid, notSupported } from '../../../api/field.ts';
 import { StatusError, invalidObject, success } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';
@@ -11,7 +11,7 @@ import { runValidation } from '../admission/index.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
 import { type RequestContext, answer, intParam, param } from '../request-context.ts';
 import { present, presentList } from '../present.ts';
-import { isObject, readData } from '../read-body.ts';
+import { readData } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { interestOf } from '../selection.ts';
 import type { Entry } from '../stored.ts';

@@ -3,7 +3,7 @@ import { cannotHandle, decode } from '../../../api/decode.ts';
 import { jsonKind } from '../../../lib/go/json.ts';
 import { applyManaged } from '../../../api/managed-fields.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { ParseError } from '../../../lib/parse-error.ts';
 import {
   PatchError,
@@ -30,7 +30,7 @@ import { beforeUpdate } from '../changes.ts';
 import { type RequestContext, answer, header, param } from '../request-context.ts';
 import { FieldHistory, withHistory } from '../field-history.ts';
 import { asServed, present } from '../present.ts';
-import { type Reading, checkType, decodeObject, isObject } from '../read-body.ts';
+import { type Reading, checkType, decodeObject } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import type { Entry } from '../stored.ts';
 import { type WriteOptions, writeOptions } from '../write-options.ts';

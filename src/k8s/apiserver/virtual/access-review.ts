@@ -1,5 +1,5 @@
 /** SubjectAccessReview and its variants. Follows pkg/registry/authorization. */
-import type { JsonObject } from '../../../lib/json.ts';
+import { type JsonObject, isObject } from '../../../lib/json.ts';
 import { type FieldError, invalid } from '../../../api/field.ts';
 import { goQuote, goText } from '../../../lib/go/text.ts';
 import { StatusError, badRequest, invalidObject, methodNotAllowed } from '../../../api/status.ts';
@@ -7,7 +7,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type Attempted, judge, reasonOf } from '../authorization.ts';
 import { type RequestContext, type User, answer } from '../request-context.ts';
-import { isObject, readData } from '../read-body.ts';
+import { readData } from '../read-body.ts';
 
 interface Spec {
   readonly resourceAttributes?: {

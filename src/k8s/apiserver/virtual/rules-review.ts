@@ -2,14 +2,14 @@
  * SelfSubjectRulesReview: lists the user's rules from every authorizer that can list them. Follows
  * pkg/registry/authorization/selfsubjectrulesreview/rest.go and the authorizers' RulesFor.
  */
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.ts';
 import type { PolicyRule } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, answer } from '../request-context.ts';
 import { rulesOf } from '../rbac.ts';
-import { isObject, readData } from '../read-body.ts';
+import { readData } from '../read-body.ts';
 
 const allResources: PolicyRule = { verbs: ['*'], apiGroups: ['*'], resources: ['*'] };
 const allUrls: PolicyRule = { verbs: ['*'], nonResourceURLs: ['*'] };

@@ -1,11 +1,11 @@
 /** SelfSubjectReview and TokenReview. Follows pkg/registry/authentication. */
-import type { JsonObject } from '../../../lib/json.ts';
+import { type JsonObject, isObject } from '../../../lib/json.ts';
 import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, type User, answer } from '../request-context.ts';
-import { isObject, readData } from '../read-body.ts';
+import { readData } from '../read-body.ts';
 import { readToken } from '../tokens.ts';
 
 export function* selfSubjectReview(context: RequestContext): Coroutine<ApiResponse> {

@@ -2,7 +2,7 @@
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import { offsetAt, timeZone } from '../../../api/time-zones.ts';
 import type { CronJob, Job, ObjectReference } from '../../../api/types.gen.ts';
-import { formatTime } from '../../../kernel/calendar.ts';
+import { formatTime, twoDigits } from '../../../kernel/calendar.ts';
 import type { ApiWrite, Reason } from '../../client/index.ts';
 import { controllerReference } from '../owner.ts';
 
@@ -55,9 +55,8 @@ function localTime({ spec }: CronJob, at: number): string {
   const zone = timeZone(spec.timeZone ?? 'UTC');
   const minutes = zone === undefined ? 0 : offsetAt(zone, at);
   if (minutes === 0) return formatTime(at);
-  const two = (value: number) => String(value).padStart(2, '0');
   const size = Math.abs(minutes);
-  const offset = `${minutes < 0 ? '-' : '+'}${two(Math.floor(size / 60))}:${two(size % 60)}`;
+  const offset = `${minutes < 0 ? '-' : '+'}${twoDigits(Math.floor(size / 60))}:${twoDigits(size % 60)}`;
   return formatTime(at + minutes * 60_000).replace('Z', offset);
 }
 

@@ -5,7 +5,7 @@
  * Pod, all of them are looked at, not an arbitrary one.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
-import { type ApiObject, keyOf } from '../../../api/object.ts';
+import { keyOf } from '../../../api/object.ts';
 import { isPodReady } from '../../../api/kinds/pod/facts.ts';
 import type { LabelSelector, Pod, PodDisruptionBudget } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
@@ -18,6 +18,7 @@ import {
   nothingToDo,
   type ReconcileView,
   type ApiWrite,
+  objectEvent,
 } from '../../client/index.ts';
 import { scaled } from '../int-or-percent.ts';
 import { controllerRefOf } from '../owner.ts';
@@ -57,7 +58,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     .inNamespace(budget.metadata.namespace ?? '')
     .filter(({ metadata }) => matches(metadata.labels));
   const events =
-    pods.length > 0 ? [] : [told(budget, 'Normal', 'NoPods', 'No matching pods found')];
+    pods.length > 0 ? [] : [objectEvent(budget, 'Normal', 'NoPods', 'No matching pods found')];
   try {
     return counted(view, budget, pods, [
       ...events,
@@ -70,13 +71,6 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   }
 }
 
-const told = (
-  about: ApiObject,
-  type: 'Normal' | 'Warning',
-  reason: string,
-  message: string,
-): ObjectEvent => ({ about, draft: { type, reason, message } });
-
 /** Only a controller can say of how many Pods a budget speaks, unless it names their number. */
 function unmanagedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly ObjectEvent[] {
   const { minAvailable, maxUnavailable = null, selector = {} } = budget.spec ?? {};
@@ -86,7 +80,7 @@ function unmanagedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): reado
     `Pods selected by this PodDisruptionBudget (selector: ${goSelector(selector)}) were found to be unmanaged. ` +
     'As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. ' +
     'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
-  return [told(budget, 'Warning', 'UnmanagedPods', message)];
+  return [objectEvent(budget, 'Warning', 'UnmanagedPods', message)];
 }
 
 /** As its generated `String` writes it. */
@@ -118,7 +112,7 @@ function sharedPods(
     const message =
       `Pod "${namespace}"/"${pod.metadata.name}" matches multiple PodDisruptionBudgets.  ` +
       `Chose "${name}" arbitrarily.`;
-    return told(pod, 'Warning', 'MultiplePodDisruptionBudgets', message);
+    return objectEvent(pod, 'Warning', 'MultiplePodDisruptionBudgets', message);
   });
 }
 
@@ -199,7 +193,7 @@ function stillDisrupted(
     } else {
       // Upstream says the namespace twice, and not the budget's name.
       const message = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`;
-      events.push(told(pod, 'Warning', 'NotDeleted', message));
+      events.push(objectEvent(pod, 'Warning', 'NotDeleted', message));
     }
   }
   return { pods: kept, events, recheckMs };
@@ -212,7 +206,7 @@ function failSafe(
   message: string,
   events: readonly ObjectEvent[],
 ): ReconcileResult {
-  const event = told(
+  const event = objectEvent(
     budget,
     'Warning',
     'CalculateExpectedPodCountFailed',

@@ -23,6 +23,7 @@ import {
   waitsForConsumer,
   type ApiWrite,
   type Reason,
+  objectEvent,
 } from '../../client/index.ts';
 import { provisioning, withDefaultClass } from './provisioning.ts';
 import { volumePhase } from './phase.ts';
@@ -70,7 +71,7 @@ function unbound(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileRe
     return write === undefined ? pending(claim, [event]) : { writes: [write], events: [event] };
   }
   return pending(claim, [
-    told(
+    objectEvent(
       claim,
       'Normal',
       'FailedBinding',
@@ -78,13 +79,6 @@ function unbound(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileRe
     ),
   ]);
 }
-
-const told = (
-  about: PersistentVolumeClaim,
-  type: 'Normal' | 'Warning',
-  reason: string,
-  message: string,
-): ObjectEvent => ({ about, draft: { type, reason, message } });
 
 /** Why a claim that waits for its consumer still waits. */
 function waiting(view: ReconcileView, claim: PersistentVolumeClaim): ObjectEvent {
@@ -98,7 +92,7 @@ function waiting(view: ReconcileView, claim: PersistentVolumeClaim): ObjectEvent
     .filter(uses)
     .map(({ metadata }) => metadata.name);
   if (names.length === 0) {
-    return told(
+    return objectEvent(
       claim,
       'Normal',
       'WaitForFirstConsumer',
@@ -109,7 +103,7 @@ function waiting(view: ReconcileView, claim: PersistentVolumeClaim): ObjectEvent
     names.length > 1
       ? `waiting for pods ${names.join(',')} to be scheduled`
       : `waiting for pod ${names[0]} to be scheduled`;
-  return told(claim, 'Normal', 'WaitForPodScheduled', message);
+  return objectEvent(claim, 'Normal', 'WaitForPodScheduled', message);
 }
 
 const pending = (
@@ -129,12 +123,22 @@ function askedByName(view: ReconcileView, claim: PersistentVolumeClaim): Reconci
     const why = volumeMismatch(volume, claim);
     if (why === undefined) return bind(volume, claim, view.nowMs);
     return pending(claim, [
-      told(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${name}": ${why}`),
+      objectEvent(
+        claim,
+        'Warning',
+        'VolumeMismatch',
+        `Cannot bind to requested volume "${name}": ${why}`,
+      ),
     ]);
   }
   if (isVolumeBoundToClaim(volume, claim)) return bind(volume, claim, view.nowMs);
   return pending(claim, [
-    told(claim, 'Warning', 'FailedBinding', `volume "${name}" already bound to a different claim.`),
+    objectEvent(
+      claim,
+      'Warning',
+      'FailedBinding',
+      `volume "${name}" already bound to a different claim.`,
+    ),
   ]);
 }
 
@@ -169,7 +173,7 @@ const lost = (claim: PersistentVolumeClaim, reason: string, message: string): Re
     ? nothingToDo
     : {
         writes: [phased(claim, { phase: 'Lost' })],
-        events: [told(claim, 'Warning', reason, message)],
+        events: [objectEvent(claim, 'Warning', reason, message)],
       };
 
 /** The next of four steps: the volume's side, its phase, the claim's side, its phase. */

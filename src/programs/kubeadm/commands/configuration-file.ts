@@ -4,6 +4,7 @@
  * Simplified: the two timeouts of v1beta3 are not taken over.
  */
 import { readYaml } from '../../../k8s/client/index.ts';
+import { isObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, defaultCluster } from '../configuration.ts';
 import { about, type Call, Refusal } from './call.ts';
 import { decoded } from './configuration-shapes.ts';
@@ -74,7 +75,7 @@ export function readOptionsFile(call: Call): void {
   call.settings = fields;
   call.assumed = Object.fromEntries(
     Object.entries(fields)
-      .filter(([, value]) => !isDocument(value))
+      .filter(([, value]) => !isObject(value))
       .map(([field, value]) => [flagOf(field), value]),
   );
 }
@@ -200,7 +201,7 @@ function checked(document: Document, type: DocumentType, warn: Warn | undefined)
 function modern(value: Document): Document {
   return Object.fromEntries(
     Object.entries(value).map(([name, inner]) => {
-      if (!isDocument(inner)) return [name, inner];
+      if (!isObject(inner)) return [name, inner];
       if (/^(kubelet)?extraArgs$/i.test(name)) {
         return [
           name,
@@ -211,9 +212,6 @@ function modern(value: Document): Document {
     }),
   );
 }
-
-const isDocument = (value: unknown): value is Document =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** What is said, over what nobody said. */
 export function clusterFrom(said: Partial<ClusterConfiguration> = {}): ClusterConfiguration {
@@ -231,7 +229,7 @@ export function merge(base: object, over: object): Document {
   for (const [name, value] of Object.entries(over)) {
     if (value === '' || value === undefined) continue;
     const below = result[name];
-    result[name] = isDocument(below) && isDocument(value) ? merge(below, value) : value;
+    result[name] = isObject(below) && isObject(value) ? merge(below, value) : value;
   }
   return result;
 }

@@ -1,6 +1,12 @@
 /** The writer of `kubectl describe`, with indentation levels and tab-aligned columns. */
 import { humanDuration } from '../../../api/duration.ts';
-import { civilTime, parseTime, monthNames } from '../../../kernel/calendar.ts';
+import {
+  civilTime,
+  parseTime,
+  monthNames,
+  twoDigits,
+  weekdayNames,
+} from '../../../kernel/calendar.ts';
 import { TabWriter, describeTabs } from '../../../lib/go/tab-writer.ts';
 
 export class DescribeWriter {
@@ -47,16 +53,13 @@ export function sinceText(nowMs: number, time: string | null | undefined): strin
   return at === undefined ? '<unknown>' : humanDuration(nowMs - at);
 }
 
-const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const two = (value: number): string => String(value).padStart(2, '0');
-
 /** Go's RFC1123Z: `Sat, 21 Nov 2026 11:33:31 +0000`. */
 export function rfc1123(time: string | null | undefined): string {
   const at = parseTime(time ?? '');
   if (at === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000';
   const { year, month, day, hour, minute, second, weekday } = civilTime(at);
-  const date = `${days[weekday] ?? ''}, ${two(day)} ${monthNames[month - 1] ?? ''} ${year}`;
-  return `${date} ${two(hour)}:${two(minute)}:${two(second)} +0000`;
+  const date = `${weekdayNames[weekday] ?? ''}, ${twoDigits(day)} ${monthNames[month - 1] ?? ''} ${year}`;
+  return `${date} ${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)} +0000`;
 }
 
 /** Formats a boolean as `True` or `False`. */

@@ -4,7 +4,7 @@
  */
 import { kinds } from '../../../api/kinds/index.ts';
 import { apiVersionOf } from '../../../api/kind.ts';
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 
 /** Group, version and kind; in a selector `''` matches all. */
 export interface Gvk {
@@ -179,8 +179,7 @@ export function sortKeysDeep(value: Json): Json {
 }
 
 const textOf = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
-const mapOf = (value: Json | undefined): JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
+const mapOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 
 /** Returns an id's namespace, with defaults applied. */
 export function effectiveNamespace({ namespace, isClusterScoped }: ResId): string {

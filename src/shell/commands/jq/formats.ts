@@ -1,7 +1,7 @@
 /** jq's format strings: `@base64`, `@csv` and others. */
-import type { Json } from '../../../lib/json.ts';
+import { type Json, isList } from '../../../lib/json.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
-import { JqError, isList, describeValue } from './values.ts';
+import { JqError, describeValue } from './values.ts';
 
 const plain = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
 

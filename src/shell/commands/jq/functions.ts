@@ -1,5 +1,5 @@
 /** jq's native functions, keyed by `name/arity`. The first parameter is the input. */
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject, isList } from '../../../lib/json.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
@@ -12,8 +12,6 @@ import {
   calculate,
   compare,
   deletePaths,
-  isList,
-  isObject,
   setPath,
   describeValue,
   typeOf,

@@ -1,5 +1,5 @@
 /** The jq 1.6 command line. Simplified: jq has no modules, streaming or colours. */
-import type { Json } from '../../../lib/json.ts';
+import { type Json, isObject, isList } from '../../../lib/json.ts';
 import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import { splitLines, readInput, readOperand } from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
@@ -7,7 +7,7 @@ import { JqInterpreter, UnknownFunctionError } from './run.ts';
 import type { Scope } from './scope.ts';
 import type { Filter } from './filter.ts';
 import { parseFilter } from './parser.ts';
-import { JqError, compare, isList, isObject, isTrue } from './values.ts';
+import { JqError, compare, isTrue } from './values.ts';
 import { FilterError } from './tokens.ts';
 
 interface Options {

@@ -1,5 +1,5 @@
 /** The jq interpreter. A filter maps one input to any number of outputs. */
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject, isList } from '../../../lib/json.ts';
 import { StepBudget } from '../../step-limits.ts';
 import { applyFormat } from './formats.ts';
 import { functions } from './functions.ts';
@@ -15,8 +15,6 @@ import {
   child,
   deletePaths,
   getPath,
-  isList,
-  isObject,
   isTrue,
   setPath,
   describeValue,

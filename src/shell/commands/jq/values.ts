@@ -1,6 +1,6 @@
 /** Operations on jq values: ordering, arithmetic, paths and errors. */
 import { isDeepEqual } from '../../../api/equal.ts';
-import type { Json, JsonObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isObject, isList } from '../../../lib/json.ts';
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
@@ -16,9 +16,6 @@ export class JqError extends Error {
 export type Step = string | number | { readonly from?: number; readonly to?: number };
 export type Path = readonly Step[];
 
-export const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
-export const isObject = (value: Json): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 export const isTrue = (value: Json): boolean => value !== null && value !== false;
 
 export const typeOf = (value: Json): string =>

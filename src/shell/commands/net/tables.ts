@@ -4,7 +4,7 @@ import type { Flow } from '../../../host/net/conntrack.ts';
 import { saveTable } from '../../../host/net/iptables-save.ts';
 import type { TableName } from '../../../host/net/rule.ts';
 import { stackOf } from '../../../host/net/stack.ts';
-import { civilTime } from '../../../kernel/calendar.ts';
+import { civilTime, twoDigits, monthNames, weekdayNames } from '../../../kernel/calendar.ts';
 import { command } from '../../command.ts';
 import { netNamespaceOf } from './ip.ts';
 
@@ -52,24 +52,8 @@ function flowText({ protocol, original, reply, isAnswered, expiresAt }: Flow, no
 /** Formats a time like `Thu Jan  2 03:04:05 2025`. */
 function asctime(clock: number): string {
   const { year, month, day, hour, minute, second, weekday } = civilTime(clock);
-  const two = (n: number) => String(n).padStart(2, '0');
-  const name = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'][weekday] ?? '';
-  const months = [
-    'Jan',
-    'Feb',
-    'Mar',
-    'Apr',
-    'May',
-    'Jun',
-    'Jul',
-    'Aug',
-    'Sep',
-    'Oct',
-    'Nov',
-    'Dec',
-  ];
-  const time = `${two(hour)}:${two(minute)}:${two(second)}`;
-  return `${name} ${months[month - 1] ?? ''} ${String(day).padStart(2)} ${time} ${year}`;
+  const time = `${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)}`;
+  return `${weekdayNames[weekday]} ${monthNames[month - 1]} ${String(day).padStart(2)} ${time} ${year}`;
 }
 
 export const ss: Program = command(
