@@ -10,13 +10,10 @@ import { bytesOf } from '../kernel/bytes.ts';
 import { yamlText } from '../lib/yaml/print.ts';
 import { flannelObjects } from '../k8s/flannel/manifest.ts';
 import documentation from './documentation.json' with { type: 'json' };
-import { ingressNginxManifest } from '../addons/ingress-nginx/manifest.ts';
 import { versions } from '../k8s/client/component-versions.ts';
-import { isLocalPath, localPathManifest } from '../addons/local-path/manifest.ts';
-import { isNetworkPolicies, networkPoliciesManifest } from '../addons/network-policies/manifest.ts';
 import { moreExamples } from './more-examples.ts';
 import { repositoryFile } from './repositories/index.ts';
-import { isMetricsServer, metricsServerManifest } from '../addons/metrics-server/manifest.ts';
+import { addons } from '../addons/index.ts';
 
 const examples = documentation as unknown as Readonly<
   Record<string, readonly JsonObject[] | undefined>
@@ -72,16 +69,15 @@ export function webPage(url: string): string | undefined {
   // What the init container of a course fetches for images/nodejs-course.ts.
   if (/^https:\/\/raw\.githubusercontent\.com\/bmuschko\/ckad-.*\/config\.json$/.test(url))
     return `${JSON.stringify({ dbConfig: { host: 'localhost', port: 5432, dbName: 'customers' } }, null, 2)}\n`;
-  if (isMetricsServer(url)) return metricsServerManifest;
-  if (isLocalPath(url)) return localPathManifest;
   if (isFlannel.test(url)) return flannelObjects.map((object) => yamlText(object)).join('---\n');
-  if (isNetworkPolicies(url)) return networkPoliciesManifest;
   const packaged = repositoryFile(url);
   if (packaged !== undefined) return packaged;
   const downloaded = download(url);
   if (downloaded !== undefined) return downloaded;
-  const ingress = ingressNginxManifest(url);
-  if (ingress !== undefined) return ingress;
+  for (const addon of addons) {
+    const manifest = addon.manifestAt(url);
+    if (manifest !== undefined) return manifest;
+  }
   const path = places.map((place) => place.exec(url)?.[1]).find((found) => found !== undefined);
   const text = texts[path ?? ''];
   if (text !== undefined) return text;

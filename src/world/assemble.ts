@@ -14,14 +14,13 @@ import {
 } from '../host/runtime/index.ts';
 import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
-import { type ImagePrograms, workloadImages } from '../images/index.ts';
+import { type ImagePrograms, workloadImages, imagesOf } from '../images/index.ts';
 import { redisCli } from '../images/redis.ts';
 import { kubeApiserver } from '../k8s/apiserver/index.ts';
 import { kubernetesReleases } from '../k8s/client/index.ts';
 import { EtcdDisk, etcdProgram, etcdTools } from '../k8s/etcd/index.ts';
 import { kubeletProgram } from '../k8s/kubelet/index.ts';
 import type { Shard } from '../kernel/index.ts';
-import { crictl } from '../programs/crictl/index.ts';
 import { commands } from '../shell/commands/index.ts';
 import { dockerPrograms } from '../shell/commands/machine/docker.ts';
 import { machineCommands, redHatCommands, unitPrograms } from '../shell/commands/machine/index.ts';
@@ -31,7 +30,6 @@ import { apk } from '../shell/commands/packages/apk.ts';
 import { rpmTools } from '../shell/commands/packages/machine/dnf.ts';
 import { packageTools } from '../shell/commands/packages/machine/tools.ts';
 import { sshd } from '../shell/commands/net/sshd.ts';
-import { kubectl } from '../programs/kubectl/lazy.ts';
 import { shell } from '../shell/shell.ts';
 import { type Answer, ApiPort } from './inputs/api-port.ts';
 import { controlPlaneImages, isPreloaded } from './control-plane-images.ts';
@@ -42,12 +40,12 @@ import { internet, reachFrom } from '../internet/internet.ts';
 import { traceInventory } from '../trace/inventory.ts';
 import { webPage } from '../internet/web.ts';
 import { addonsProgram } from '../programs/kubeadm/addons-program.ts';
-import { kubeadm } from '../programs/kubeadm/kubeadm-program.ts';
 import { finishedOf } from './disks/finished-cluster.ts';
-import { haproxy } from '../programs/haproxy/haproxy.ts';
 import { rigUnits } from './rig/units.ts';
 import { busybox } from '../shell/commands/wrappers.ts';
 import { busyboxHttpd } from '../shell/commands/net/busybox-httpd.ts';
+import { clientPrograms, serverPrograms, versionedPrograms } from '../programs/index.ts';
+import { addons } from '../addons/index.ts';
 
 /** Programs of every machine, by name. */
 const userPrograms: readonly Program[] = [
@@ -58,8 +56,7 @@ const userPrograms: readonly Program[] = [
   ...machineCommands,
   ...packageTools,
   ...systemdPrograms,
-  crictl,
-  kubectl,
+  ...clientPrograms,
   dig,
   bindHost,
 ];
@@ -71,12 +68,19 @@ const byName = new Map(named([...userPrograms, apk, busybox, busyboxHttpd, redis
 /** A node has, too, what makes it one. */
 const byNameOnNodes = new Map([
   ...byName,
-  ...named([kubeadm, kubeletProgram(), containerd, sshd, ...dockerPrograms, ...unitPrograms]),
+  ...named([
+    ...serverPrograms,
+    kubeletProgram(),
+    containerd,
+    sshd,
+    ...dockerPrograms,
+    ...unitPrograms,
+  ]),
   ...named([...redHatCommands, ...rpmTools(), { ...containerd, release: earlierContainerd }]),
   ...kubernetesReleases
     .slice(0, -1)
     .flatMap((release) =>
-      named([kubeadm, kubeletProgram(), kubectl].map((program) => ({ ...program, release }))),
+      named([...versionedPrograms, kubeletProgram()].map((program) => ({ ...program, release }))),
     ),
 ]);
 
@@ -86,7 +90,10 @@ const imagePrograms: ImagePrograms = {
 };
 
 /** Images are data: all worlds have the same. */
-const workloads = workloadImages(imagePrograms);
+const workloads = [
+  ...workloadImages(imagePrograms),
+  ...addons.flatMap(({ images }) => images.flatMap((image) => imagesOf(image, imagePrograms))),
+];
 
 /** What a world is handed from outside: where answers go, and prose that is loaded late. */
 export interface Outside {
@@ -115,7 +122,7 @@ export function assemble(
     apiserver: kubeApiserver(kinds, outside.descriptions),
   };
   const images = [...workloads, ...controlPlaneImages(servers, tools, imagePrograms)];
-  const programs = new Map([...byNameOnNodes, ...named([...tools, haproxy])]);
+  const programs = new Map([...byNameOnNodes, ...named(tools)]);
   const store = { images, registry: new ImageRegistry(images), servers, programs };
   const machines = new Map<string, Machine>();
   for (const site of shard.sites.values()) {
@@ -183,7 +190,6 @@ function installNode(
   }
   const finished = finishedOf(definition);
   const isFirst = definition.setup === 'kubeadm' && machine.name === finished.first.node;
-  const addons = addonsProgram(finished);
   giveRights(machine);
   // A bare machine has a unit for that.
   if (definition.setup !== 'bare') machine.onBoot(startUfw);
@@ -193,7 +199,7 @@ function installNode(
   const kubeadmAddons = {
     name: 'kubeadm-addons',
     description: 'what kubeadm init creates once the control plane answers',
-    program: addons,
+    program: addonsProgram(finished),
     args: ['/usr/bin/kubeadm', 'init', 'phase', 'addon', 'all'],
     restart: 'no' as const,
     restartSec: 1,

@@ -1,153 +1,86 @@
-/** The images that Kubernetes itself is made of: their programs are the ones of k8s/. */
+/** The images of Kubernetes' own components, whose programs are in k8s/. */
 import type { Program } from '../host/index.ts';
 import type { Image } from '../host/runtime/index.ts';
-import {
-  defineImage,
-  type ImageDefinition,
-  type ImagePrograms,
-  imagesOf,
-} from '../images/index.ts';
-import { nginxProgram } from '../images/nginx/program.ts';
+import { defineImage, type ImagePrograms, imagesOf } from '../images/index.ts';
 import { kubernetesReleases } from '../k8s/client/index.ts';
 import { coredns } from '../k8s/coredns/index.ts';
 import { kubeControllerManager } from '../k8s/controllers/kube-controller-manager.ts';
 import { cniPluginFiles, flanneld, installCniPlugin, installConf } from '../k8s/flannel/index.ts';
-import { ingressController } from '../addons/ingress-nginx/index.ts';
 import { kubeProxy } from '../k8s/kube-proxy/index.ts';
-import { localPathProvisioner } from '../addons/local-path/index.ts';
-import { metricsServer } from '../addons/metrics-server/index.ts';
-import { networkPolicies } from '../addons/network-policies/index.ts';
 import { kubeScheduler } from '../k8s/scheduler/kube-scheduler.ts';
-import { ingressNginxVersions } from '../addons/ingress-nginx/manifest.ts';
 import { versions } from '../k8s/client/component-versions.ts';
-import { logLinks } from '../images/nginx/log-files.ts';
+import {} from '../addons/ingress-nginx/index.ts';
+import { type Component, componentImage } from '../images/component-image.ts';
 
 const MB = 1_000_000;
 
-const earlierReleases = kubernetesReleases.slice(0, -1);
-
-const earlierTags = (path: string, program: Program) =>
-  Object.fromEntries(
-    earlierReleases.map((release) => [release, { programs: { [path]: { ...program, release } } }]),
-  );
-
-/** An image whose one program is its entry point. */
-function single(
-  repository: string,
-  tag: string,
-  path: string,
+/** Returns the repository, tags and program of a component that is released with Kubernetes. */
+function released(
+  name: string,
   program: Program,
-  megabytes: number,
-  isEntrypoint = false,
-  tools: readonly Program[] = [],
-): ImageDefinition {
-  return defineImage({
-    repository,
-    tags: { [tag]: {}, ...(tag === versions.kubernetes ? earlierTags(path, program) : {}) },
-    sizeBytes: megabytes * MB,
-    layers: 2,
-    programs: {
-      [path]: program,
-      ...Object.fromEntries(tools.map((tool) => [`/usr/local/bin/${tool.name}`, tool])),
-    },
-    ...(isEntrypoint ? { entrypoint: [path] } : {}),
-    startMs: 150,
-    memoryBytes: (idleUsage[program.name]?.megabytes ?? 60) * MB,
-    cpuMillis: idleUsage[program.name]?.cpuMillis ?? 1,
-  });
+): Pick<Component, 'repository' | 'tags' | 'programs'> {
+  const path = `/usr/local/bin/${name}`;
+  const earlierTags = kubernetesReleases
+    .slice(0, -1)
+    .map((release) => [release, { programs: { [path]: { ...program, release } } }] as const);
+  return {
+    repository: `registry.k8s.io/${name}`,
+    tags: { [versions.kubernetes]: {}, ...Object.fromEntries(earlierTags) },
+    programs: { [path]: program },
+  };
 }
 
-/** One image a release, each with the nginx that it had. */
-const ingressNginx = defineImage({
-  repository: 'registry.k8s.io/ingress-nginx/controller',
-  sizeBytes: 105 * MB,
-  layers: 15,
-  user: 'www-data',
-  userLand: 'alpine-curl',
-  files: { '/etc/ingress-controller/': '', '/etc/nginx/nginx.conf': '' },
-  links: logLinks,
-  owners: { '/etc/ingress-controller': 101, '/etc/nginx': 101, '/etc/nginx/nginx.conf': 101 },
-  entrypoint: ['/usr/bin/dumb-init', '--'],
-  command: ['/nginx-ingress-controller'],
-  ports: [80, 443],
-  startMs: 300,
-  memoryBytes: 90 * MB,
-  cpuMillis: 2,
-  tags: Object.fromEntries(
-    ingressNginxVersions.map(({ controller, nginx: version }) => {
-      const nginx = nginxProgram(version, false);
-      const program = ingressController(nginx, { controller, nginx: version });
-      return [
-        controller,
-        {
-          programs: {
-            '/usr/bin/dumb-init': program,
-            '/nginx-ingress-controller': program,
-            '/usr/bin/nginx': nginx,
-          },
-        },
-      ];
-    }),
-  ),
-});
-
-/** What they use when little happens: about what a small cluster's `kubectl top` shows. */
-const idleUsage: Readonly<Record<string, { cpuMillis: number; megabytes: number }>> = {
-  etcd: { cpuMillis: 22, megabytes: 62 },
-  'kube-apiserver': { cpuMillis: 48, megabytes: 260 },
-  'kube-controller-manager': { cpuMillis: 16, megabytes: 58 },
-  'kube-scheduler': { cpuMillis: 4, megabytes: 30 },
-  'kube-proxy': { cpuMillis: 1, megabytes: 20 },
-  coredns: { cpuMillis: 2, megabytes: 16 },
-  'metrics-server': { cpuMillis: 4, megabytes: 22 },
-  'local-path-provisioner': { cpuMillis: 1, megabytes: 12 },
-};
-
-/** All of them. etcd and the API server are made per world: they have state of their own. */
+/** Returns the images. etcd and the API server are passed in, because each world has its own. */
 export function controlPlaneImages(
-  made: { etcd: Program; apiserver: Program },
-  tools: readonly Program[],
+  servers: { etcd: Program; apiserver: Program },
+  etcdTools: readonly Program[],
   shared: ImagePrograms,
 ): Image[] {
-  const { kubernetes } = versions;
-  const k8s = 'registry.k8s.io';
   const flannel = 'ghcr.io/flannel-io';
   const definitions = [
-    single(`${k8s}/etcd`, versions.etcd, '/usr/local/bin/etcd', made.etcd, 58, false, tools),
-    single(
-      `${k8s}/kube-apiserver`,
-      kubernetes,
-      '/usr/local/bin/kube-apiserver',
-      made.apiserver,
-      30,
-    ),
-    single(
-      `${k8s}/kube-controller-manager`,
-      kubernetes,
-      '/usr/local/bin/kube-controller-manager',
-      kubeControllerManager,
-      27,
-    ),
-    single(`${k8s}/kube-scheduler`, kubernetes, '/usr/local/bin/kube-scheduler', kubeScheduler, 22),
-    single(`${k8s}/kube-proxy`, kubernetes, '/usr/local/bin/kube-proxy', kubeProxy, 32),
-    single(
-      `${k8s}/metrics-server/metrics-server`,
-      'v0.7.2',
-      '/metrics-server',
-      metricsServer,
-      19,
-      true,
-    ),
-    single(
-      'rancher/local-path-provisioner',
-      'v0.0.31',
-      '/usr/bin/local-path-provisioner',
-      localPathProvisioner,
-      20,
-    ),
-    ingressNginx,
-    single(`${k8s}/networking/kube-network-policies`, 'v0.9.1', '/bin/netpol', networkPolicies, 22),
-    single(`${k8s}/coredns/coredns`, versions.coredns, '/coredns', coredns, 21, true),
+    componentImage({
+      repository: 'registry.k8s.io/etcd',
+      tags: { [versions.etcd]: {} },
+      programs: Object.fromEntries(
+        [servers.etcd, ...etcdTools].map((tool) => [`/usr/local/bin/${tool.name}`, tool]),
+      ),
+      sizeMegabytes: 58,
+      cpuMillis: 22,
+      memoryMegabytes: 62,
+    }),
+    componentImage({
+      ...released('kube-apiserver', servers.apiserver),
+      sizeMegabytes: 30,
+      cpuMillis: 48,
+      memoryMegabytes: 260,
+    }),
+    componentImage({
+      ...released('kube-controller-manager', kubeControllerManager),
+      sizeMegabytes: 27,
+      cpuMillis: 16,
+      memoryMegabytes: 58,
+    }),
+    componentImage({
+      ...released('kube-scheduler', kubeScheduler),
+      sizeMegabytes: 22,
+      cpuMillis: 4,
+      memoryMegabytes: 30,
+    }),
+    componentImage({
+      ...released('kube-proxy', kubeProxy),
+      sizeMegabytes: 32,
+      cpuMillis: 1,
+      memoryMegabytes: 20,
+    }),
+    componentImage({
+      repository: 'registry.k8s.io/coredns/coredns',
+      tags: { [versions.coredns]: {} },
+      programs: { '/coredns': coredns },
+      entrypoint: ['/coredns'],
+      sizeMegabytes: 21,
+      cpuMillis: 2,
+      memoryMegabytes: 16,
+    }),
     defineImage({
       repository: `${flannel}/flannel`,
       tags: { [versions.flannel]: {} },

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const kubectl = process.argv[2] ?? '/usr/lib/google-cloud-sdk/bin/kubectl.1.33';
-const out = fileURLToPath(new URL('../../src/shell/kubectl/help/', import.meta.url));
+const out = fileURLToPath(new URL('../../src/programs/kubectl/help/', import.meta.url));
 const home = mkdtempSync(join(tmpdir(), 'kubectl-help-'));
 const run = (...args) => execFileSync(kubectl, args, { env: { HOME: home }, encoding: 'utf8' });
 

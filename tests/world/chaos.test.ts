@@ -5,9 +5,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { minute } from '../../src/kernel/index.ts';
-import { runChaos } from '../../src/world/chaos/chaos.ts';
+import { runChaos } from '../../src/verify/chaos/chaos.ts';
 import { worldByName } from '../../src/world/index.ts';
-import { breachText } from '../../src/world/invariants/index.ts';
+import { breachText } from '../../src/verify/invariants/index.ts';
 
 const { SEED, MINUTES = '2' } = process.env;
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../src/api/types.gen.ts';
 import { Chance, minute } from '../../src/kernel/index.ts';
-import { tidyUp } from '../../src/world/chaos/outages.ts';
-import { Scripts } from '../../src/world/chaos/scripts.ts';
+import { tidyUp } from '../../src/verify/chaos/outages.ts';
+import { Scripts } from '../../src/verify/chaos/scripts.ts';
 import { type Input, World, worldByName } from '../../src/world/index.ts';
-import { invariants, Watchdog } from '../../src/world/invariants/index.ts';
+import { invariants, Watchdog } from '../../src/verify/invariants/index.ts';
 
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
 const definition = worldByName('three-nodes')!;

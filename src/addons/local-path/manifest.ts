@@ -121,7 +121,7 @@ export const localPathManifest = [
 ].join('---\n');
 
 /** Of its main branch, or a release's. */
-export const isLocalPath = (url: string): boolean =>
+export const isManifestUrl = (url: string): boolean =>
   /^https:\/\/raw\.githubusercontent\.com\/rancher\/local-path-provisioner\/(master|v[\d.]+)\/deploy\/local-path-storage\.yaml$/.test(
     url,
   );

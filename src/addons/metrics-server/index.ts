@@ -1,145 +1,20 @@
-/**
- * metrics-server: scrapes every kubelet each 15 s, and serves the difference between the last two
- * scrapes as metrics.k8s.io. It keeps no older data. The API server proxies requests for that group
- * to it. Upstream: github.com/kubernetes-sigs/metrics-server (pkg/server, pkg/scraper,
- * pkg/storage).
- *
- * Simplified: metrics-server does not authorize requests itself and does not verify kubelet
- * certificates, so it works without the `--kubelet-insecure-tls` that a real kubeadm cluster needs.
- */
-import {
-  type Connection,
-  type Daemon,
-  endOnSignal,
-  type Process,
-  type Program,
-} from '../../host/index.ts';
-import { serveHttp } from '../../host/net/serve-http.ts';
-import { httpResponse } from '../../host/net/http.ts';
-import { parseGoDuration } from '../../lib/go/duration.ts';
-import type { Node } from '../../api/types.gen.ts';
-import { ApiClient, InformerFactory, isOk, klog, parseFlags } from '../../k8s/client/index.ts';
-import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
-import type { ClientMessage, Credential } from '../../k8s/client/wire.ts';
-import { serveMetricsApi } from './api.ts';
-import { MetricsStorage } from './samples.ts';
-import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
+/** The add-on metrics-server, which `kubectl top` and autoscalers need. */
+import { componentImage } from '../../images/component-image.ts';
+import type { Addon } from '../addon.ts';
+import { isManifestUrl, metricsServerManifest } from './manifest.ts';
+import { metricsServer } from './program.ts';
 
-const kubeletPort = 10_250;
-const defaultPort = 10_250;
-/** Users' copies of an earlier version of the manifest probe this port, without TLS. */
-const healthPort = 10_251;
-const defaultResolutionMs = 60_000;
-const userAgent = 'metrics-server/v0.7.2';
-
-export const metricsServer: Program = { name: 'metrics-server', start };
-
-function start(process: Process): Daemon {
-  const config = inClusterConfig(process);
-  if (typeof config === 'string') {
-    klog(process, 'E', 'server.go:85', `"unable to start" err="${config}"`);
-    process.end(1);
-    return {};
-  }
-  const flags = parseFlags(process.args);
-  const { server, credential } = config;
-  const client = new ApiClient(process, { server, credential, userAgent });
-  new MetricsServer(client, credential, flags).start();
-  return { signal: endOnSignal(process) };
-}
-
-class MetricsServer {
-  private readonly client: ApiClient;
-  private readonly credential: Credential | undefined;
-  private readonly informers: InformerFactory;
-  private readonly samples = new MetricsStorage();
-  private readonly kubelets = new Map<string, ApiClient>();
-  private readonly port: number;
-  private readonly resolutionMs: number;
-  private readonly address: number;
-
-  constructor(
-    client: ApiClient,
-    credential: Credential | undefined,
-    flags: ReadonlyMap<string, string>,
-  ) {
-    this.client = client;
-    this.credential = credential;
-    this.informers = new InformerFactory(client);
-    this.port = Number(flags.get('secure-port') ?? defaultPort);
-    const resolutionMs = parseGoDuration(flags.get('metric-resolution') ?? '') ?? 0;
-    this.resolutionMs = resolutionMs > 0 ? resolutionMs : defaultResolutionMs;
-    const { process } = client;
-    this.address = process.site.register(this);
-    process.onExit(() => process.site.unregister(this.address));
-  }
-
-  start(): void {
-    const { process } = this.client;
-    for (const kind of ['Node', 'Pod'] as const) this.informers.of(kind);
-    this.informers.start();
-    process.net.listen(process, this.port, (connection) => ({
-      received: (payload) => this.serve(payload as ClientMessage, connection),
-    }));
-    serveHttp(process, healthPort, ({ path }) => {
-      const { status, body } = this.healthAt(path);
-      return httpResponse(status, body);
-    });
-    klog(process, 'I', 'secure_serving.go:213', `Serving securely on [::]:${this.port}`);
-    process.site.after(1_000, this.address, {});
-  }
-
-  /** Called by the kernel only: scrapes the kubelets. */
-  receive(): void {
-    const { process } = this.client;
-    process.site.after(this.resolutionMs, this.address, {});
-    const nodes = this.informers.of('Node').store.list();
-    this.samples.retainNodes(new Set(nodes.map(({ metadata }) => metadata.name)));
-    for (const node of nodes) this.scrape(node);
-  }
-
-  private scrape(node: Node): void {
-    const { name } = node.metadata;
-    const ip = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
-    if (ip === undefined) return;
-    this.kubelet(ip).request({ method: 'GET', path: '/metrics/resource' }, (response) => {
-      if (isOk(response)) this.samples.store(name, String(response.body));
-      else {
-        klog(
-          this.client.process,
-          'E',
-          'scraper.go:149',
-          `"Failed to scrape node" err="${String(response.body)}" node="${name}"`,
-        );
-      }
-    });
-  }
-
-  private kubelet(ip: string): ApiClient {
-    let known = this.kubelets.get(ip);
-    if (known === undefined) {
-      const { process } = this.client;
-      const server = { ip, port: kubeletPort };
-      known = new ApiClient(process, { server, credential: this.credential, userAgent });
-      this.kubelets.set(ip, known);
-    }
-    return known;
-  }
-
-  private serve(message: ClientMessage, connection: Connection): void {
-    if (rejectPlainHttp(message, connection) || message.type !== 'request') return;
-    const { id, request } = message;
-    const pods = this.informers.of('Pod').store;
-    const nodes = this.informers.of('Node').store;
-    const response = /^\/(healthz|livez|readyz)/.test(request.path)
-      ? this.healthAt(request.path)
-      : serveMetricsApi(request, { samples: this.samples, pods, nodes });
-    connection.send({ type: 'response', id, response });
-  }
-
-  private healthAt(path: string): { status: number; body: string } {
-    return path.startsWith('/readyz') && !this.samples.isReady
-      ? { status: 500, body: '[-]metric-storage-ready failed: no metrics to serve\n' }
-      : { status: 200, body: 'ok' };
-  }
-}
+export const metricsServerAddon: Addon = {
+  images: [
+    componentImage({
+      repository: 'registry.k8s.io/metrics-server/metrics-server',
+      tags: { 'v0.7.2': {} },
+      programs: { '/metrics-server': metricsServer },
+      entrypoint: ['/metrics-server'],
+      sizeMegabytes: 19,
+      cpuMillis: 4,
+      memoryMegabytes: 22,
+    }),
+  ],
+  manifestAt: (url) => (isManifestUrl(url) ? metricsServerManifest : undefined),
+};

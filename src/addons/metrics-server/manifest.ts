@@ -178,7 +178,7 @@ export const metricsServerManifest = [
 ].join('---\n');
 
 /** `…/releases/latest/download/components.yaml`, or a release's by its number. */
-export const isMetricsServer = (url: string): boolean =>
+export const isManifestUrl = (url: string): boolean =>
   /^https:\/\/github\.com\/kubernetes-sigs\/metrics-server\/releases\/(latest\/download|download\/v[\d.]+)\/components\.yaml$/.test(
     url,
   );

@@ -84,7 +84,7 @@ spec:
         operator: Exists
 `;
 
-export const isNetworkPolicies = (url: string): boolean =>
+export const isManifestUrl = (url: string): boolean =>
   /^https:\/\/raw\.githubusercontent\.com\/kubernetes-sigs\/kube-network-policies\/(refs\/heads\/)?(main|v[\d.]+)\/install\.yaml$/.test(
     url,
   );

@@ -1,0 +1,13 @@
+/** All add-ons. Their images are in the registry, and their manifests on the simulated internet. */
+import type { Addon } from './addon.ts';
+import { ingressNginxAddon } from './ingress-nginx/index.ts';
+import { localPathAddon } from './local-path/index.ts';
+import { metricsServerAddon } from './metrics-server/index.ts';
+import { networkPoliciesAddon } from './network-policies/index.ts';
+
+export const addons: readonly Addon[] = [
+  metricsServerAddon,
+  localPathAddon,
+  ingressNginxAddon,
+  networkPoliciesAddon,
+];

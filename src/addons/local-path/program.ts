@@ -1,0 +1,207 @@
+/**
+ * local-path-provisioner: creates a volume for each claim of its class, as a directory on the node
+ * that the scheduler chose for the claim's first Pod, and deletes volumes whose claims are gone.
+ * Upstream: github.com/rancher/local-path-provisioner (provisioner.go), and the library
+ * kubernetes-sigs/sig-storage-lib-external-provisioner (controller.go).
+ *
+ * Simplified: local-path-provisioner runs no helper Pods. The kubelet creates a volume's directory,
+ * and it is never cleaned up.
+ */
+import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
+import { keyOf } from '../../api/object.ts';
+import type { PersistentVolumeClaim, StorageClass } from '../../api/types.gen.ts';
+import {
+  type ObjectEvent,
+  ApiClient,
+  defineController,
+  ControllerRunner,
+  InformerFactory,
+  enqueueSelf,
+  klog,
+  type ReconcileResult,
+  parseFlags,
+  nothingToDo,
+  type ReconcileView,
+  waitsForConsumer,
+} from '../../k8s/client/index.ts';
+import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
+import { storageClassOf } from '../../api/storage.ts';
+
+export const localPathProvisioner: Program = { name: 'local-path-provisioner', start };
+
+const driver = 'rancher.io/local-path';
+const provisionerAnnotation = 'volume.kubernetes.io/storage-provisioner';
+const nodeAnnotation = 'volume.kubernetes.io/selected-node';
+const provisionedByAnnotation = 'pv.kubernetes.io/provisioned-by';
+
+function start(process: Process): Daemon {
+  const config = inClusterConfig(process);
+  if (typeof config === 'string') {
+    klog(process, 'E', 'main.go:289', `"Error starting daemon" err="${config}"`);
+    process.end(1);
+    return {};
+  }
+  const { server, credential } = config;
+  const client = new ApiClient(process, {
+    server,
+    credential,
+    userAgent: 'local-path-provisioner/v0.0.31',
+    qps: 5,
+    burst: 10,
+  });
+  const file = parseFlags(process.args).get('config') ?? '/etc/config/config.json';
+  const directory = /"paths"\s*:\s*\[\s*"([^"]+)"/.exec(process.files.read(file) ?? '')?.[1];
+  const informers = new InformerFactory(client);
+  new ControllerRunner(
+    { client, informers },
+    provisioner(directory ?? '/opt/local-path-provisioner'),
+  ).start();
+  informers.start();
+  klog(process, 'I', 'controller.go:824', `"Starting provisioner controller ${driver}"`);
+  return { signal: endOnSignal(process) };
+}
+
+const provisioner = (directory: string) =>
+  defineController({
+    name: driver,
+    watches: { PersistentVolumeClaim: enqueueSelf, PersistentVolume: enqueueSelf },
+    reads: ['StorageClass'],
+    reconcile: (view, key) =>
+      key.includes('/') ? provision(view, key, directory) : remove(view, key),
+  });
+
+function provision(view: ReconcileView, key: string, directory: string): ReconcileResult {
+  const claim = view.get('PersistentVolumeClaim', key);
+  if (
+    claim === undefined ||
+    claim.spec.volumeName ||
+    claim.metadata.deletionTimestamp !== undefined
+  ) {
+    return nothingToDo;
+  }
+  const { annotations } = claim.metadata;
+  if (annotations?.[provisionerAnnotation] !== driver) return nothingToDo;
+  const storageClass = view.get('StorageClass', storageClassOf(claim));
+  if (storageClass?.provisioner !== driver) return nothingToDo;
+  const node = annotations[nodeAnnotation];
+  if (node === undefined && waitsForConsumer(storageClass)) return nothingToDo;
+  const error = validateClaim(claim);
+  if (error !== undefined) return failed(claim, error);
+  if (node === undefined) return failed(claim, 'configuration error, no node was specified');
+  const name = `pvc-${claim.metadata.uid}`;
+  if (view.get('PersistentVolume', name) !== undefined) return nothingToDo;
+  const message = `External provisioner is provisioning volume for claim "${keyOf(claim)}"`;
+  return {
+    events: [claimEvent(claim, 'Normal', 'Provisioning', message)],
+    writes: [
+      {
+        verb: 'create',
+        kind: 'PersistentVolume',
+        key: name,
+        body: volumeFor(claim, storageClass, { name, node, directory }),
+        accepts: [409],
+        because: ['{} needs a volume on {}', claim.metadata.name, node],
+        done: () =>
+          claimEvent(
+            claim,
+            'Normal',
+            'ProvisioningSucceeded',
+            `Successfully provisioned volume ${name}`,
+          ),
+      },
+    ],
+  };
+}
+
+/** Returns an error if a directory on one node cannot satisfy the claim. */
+function validateClaim({ spec }: PersistentVolumeClaim): string | undefined {
+  if (spec.volumeMode === 'Block') return `${driver} does not support block volume provisioning`;
+  if (spec.selector !== undefined) return 'claim.Spec.Selector is not supported';
+  const isOfOneNode = (spec.accessModes ?? []).every((mode) => /^ReadWriteOnce(Pod)?$/.test(mode));
+  return isOfOneNode
+    ? undefined
+    : 'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes';
+}
+
+const failed = (claim: PersistentVolumeClaim, why: string): ReconcileResult => ({
+  writes: [],
+  events: [
+    claimEvent(
+      claim,
+      'Warning',
+      'ProvisioningFailed',
+      `failed to provision volume with StorageClass "${storageClassOf(claim)}": ${why}`,
+    ),
+  ],
+});
+
+const claimEvent = (
+  about: PersistentVolumeClaim,
+  type: 'Normal' | 'Warning',
+  reason: string,
+  message: string,
+): ObjectEvent => ({ about, draft: { type, reason, message } });
+
+interface VolumeLocation {
+  readonly name: string;
+  readonly node: string;
+  readonly directory: string;
+}
+
+function volumeFor(
+  { metadata, spec }: PersistentVolumeClaim,
+  storageClass: StorageClass,
+  location: VolumeLocation,
+): object {
+  const { namespace, name, uid, resourceVersion } = metadata;
+  const path = `${location.directory}/${location.name}_${namespace}_${name}`;
+  const isThere = { key: 'kubernetes.io/hostname', operator: 'In', values: [location.node] };
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: {
+      name: location.name,
+      annotations: {
+        'local.path.provisioner/selected-node': location.node,
+        [provisionedByAnnotation]: driver,
+      },
+    },
+    spec: {
+      accessModes: spec.accessModes ?? [],
+      capacity: { storage: spec.resources?.requests?.['storage'] ?? '0' },
+      claimRef: {
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        namespace,
+        name,
+        uid,
+        resourceVersion,
+      },
+      hostPath: { path, type: 'DirectoryOrCreate' },
+      nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [isThere] }] } },
+      persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
+      storageClassName: storageClass.metadata.name,
+      volumeMode: spec.volumeMode ?? 'Filesystem',
+    },
+  };
+}
+
+function remove(view: ReconcileView, name: string): ReconcileResult {
+  const volume = view.get('PersistentVolume', name);
+  if (volume?.metadata.annotations?.[provisionedByAnnotation] !== driver) return nothingToDo;
+  if (volume.status?.phase !== 'Released' || volume.metadata.deletionTimestamp !== undefined) {
+    return nothingToDo;
+  }
+  if (volume.spec.persistentVolumeReclaimPolicy !== 'Delete') return nothingToDo;
+  return {
+    writes: [
+      {
+        verb: 'delete',
+        kind: 'PersistentVolume',
+        key: name,
+        accepts: [404],
+        because: ['the claim of {} is gone, and its policy is Delete', name],
+      },
+    ],
+  };
+}

@@ -1,0 +1,72 @@
+/**
+ * kube-network-policies: enforces NetworkPolicies for a node's Pods, alongside a network plugin
+ * that does not, such as flannel. Upstream: github.com/kubernetes-sigs/kube-network-policies.
+ *
+ * Simplified: NetworkPolicies are enforced by packet filter rules. The real program inspects the
+ * first packet of each connection itself, through a kernel queue.
+ */
+import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
+import { stackOf } from '../../host/net/stack.ts';
+import { ApiClient, InformerFactory, klog, parseFlags } from '../../k8s/client/index.ts';
+import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
+import { buildPolicyChains, isPolicyChain, rootChain } from './rules.ts';
+
+export const networkPolicies: Program = { name: 'netpol', start };
+
+const watched = ['Pod', 'Namespace', 'NetworkPolicy'] as const;
+const jump = { comment: 'NetworkPolicies', target: { type: 'jump', chain: rootChain } } as const;
+
+function start(process: Process): Daemon {
+  const config = inClusterConfig(process);
+  if (typeof config === 'string') {
+    klog(process, 'E', 'main.go:77', config);
+    process.end(1);
+    return {};
+  }
+  const { server, credential } = config;
+  const informers = new InformerFactory(
+    new ApiClient(process, { server, credential, userAgent: 'kube-network-policies' }),
+  );
+  const node = parseFlags(process.args).get('hostname-override') ?? process.machine.name;
+  const { tables } = stackOf(process).filter;
+  let isWaiting = false;
+  const changed = () => {
+    if (isWaiting || !watched.every((kind) => informers.of(kind).hasSynced)) return;
+    isWaiting = true;
+    process.after(100, {});
+  };
+  for (const kind of watched) {
+    informers
+      .of(kind)
+      .on({ added: changed, updated: changed, deleted: changed, replaced: changed });
+  }
+  informers.start();
+  klog(process, 'I', 'controller.go:279', '"Syncing nftables rules"');
+  const clear = (wanted: ReadonlyMap<string, unknown> = new Map()) => {
+    for (const name of [...tables.table('filter').keys()]) {
+      if (isPolicyChain(name) && !wanted.has(name)) tables.removeChain('filter', name);
+    }
+  };
+  return {
+    receive: () => {
+      isWaiting = false;
+      const [pods, namespaces, policies] = [
+        informers.of('Pod').store.list(),
+        informers.of('Namespace').store.list(),
+        informers.of('NetworkPolicy').store.list(),
+      ];
+      const chains = buildPolicyChains({ pods, namespaces, policies }, node);
+      for (const [name, rules] of chains) {
+        if (JSON.stringify(tables.chain('filter', name)?.rules) !== JSON.stringify(rules))
+          tables.setChain('filter', name, rules);
+      }
+      tables.ensureRule('filter', 'FORWARD', jump, 'first');
+      clear(chains);
+    },
+    signal: endOnSignal(process),
+    ended: () => {
+      tables.removeRules('filter', 'FORWARD', ({ comment }) => comment === jump.comment);
+      clear();
+    },
+  };
+}

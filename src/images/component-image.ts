@@ -1,0 +1,28 @@
+/** Builds the image of a cluster component or add-on: one Go program and no shell. */
+import type { Program } from '../host/index.ts';
+import { defineImage, type ImageDefinition } from './define-image.ts';
+
+export interface Component {
+  readonly repository: string;
+  readonly tags: ImageDefinition['tags'];
+  /** The executables, by path. */
+  readonly programs: Readonly<Record<string, Program>>;
+  readonly entrypoint?: readonly string[];
+  readonly sizeMegabytes: number;
+  /** Usage when idle, about what `kubectl top` shows in a small cluster. */
+  readonly cpuMillis: number;
+  readonly memoryMegabytes: number;
+}
+
+export const componentImage = ({
+  sizeMegabytes,
+  memoryMegabytes,
+  ...rest
+}: Component): ImageDefinition =>
+  defineImage({
+    ...rest,
+    sizeBytes: sizeMegabytes * 1_000_000,
+    layers: 2,
+    startMs: 150,
+    memoryBytes: memoryMegabytes * 1_000_000,
+  });
