@@ -225,7 +225,7 @@ export class StepProgress {
   private updateHint(advice: AutomaticHint, now: Ms): void {
     const isActive = this.isTrue(advice.when);
     if (isActive === advice.isActive) return;
-    advice.isActive = isSo;
+    advice.isActive = isActive;
     advice.since = now;
   }
 }

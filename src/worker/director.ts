@@ -45,7 +45,7 @@ import { replayTimeLimit } from './playback/replay-time-limit.ts';
 import { isOpening, DeferredCode } from './deferred/deferred-code.ts';
 import { isReading } from './playback/reading.ts';
 import { missingCode, meetMissingCode } from './deferred/missing-code.ts';
-import { keepRecord } from './sessions/keep-record.ts';
+import { updateRecord } from './sessions/update-record.ts';
 import { BranchMigration } from './sessions/branch-migration.ts';
 import { ReplayCheckpoints, checkpointsFor } from './playback/replay-checkpoints.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
@@ -244,7 +244,7 @@ export class SessionDirector extends Queries implements Director {
   async export(): Promise<SessionFile> {
     await this.deferredCode.fetched();
     const engine = this.seeking.isRunning || this.isCrashed ? undefined : this.engine;
-    if (engine) await keepRecord(engine, this.timeline.current, () => this.markOf(engine));
+    if (engine) await updateRecord(engine, this.timeline.current, () => this.markOf(engine));
     return this.timeline.session(this.engine?.now);
   }
 

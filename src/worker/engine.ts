@@ -120,7 +120,7 @@ export class HistoryRecorder {
     this.lesson?.advanceTo(entry.at);
     this.observer.take(entry);
     this.lesson?.handleEntry(entry);
-    this.outcomes.take(entry);
+    this.outcomes.handleEntry(entry);
     const lasts = interestOf(entry);
     if (lasts !== undefined) this.interestMs = Math.max(this.interestMs ?? 0, lasts);
     this.onEntry?.(entry);

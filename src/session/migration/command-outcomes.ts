@@ -1,20 +1,20 @@
-/** Which typed commands and scripts failed, as history tells it. */
+/** Tracks which typed commands and scripts failed, from the trace. */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 
 export class CommandOutcomes {
-  /** The moments at which they were typed. */
+  /** The times at which the failed commands were typed. */
   readonly failed = new Set<Ms>();
-  /** Scripts, by their number. */
+  /** The run numbers of the failed scripts. */
   readonly failedRuns = new Set<number>();
-  /** What each machine's shells are busy with. */
+  /** When the running command on each site was typed. */
   private readonly typed = new Map<number, Ms>();
 
-  /** Whether nobody waits for a command to end. */
-  get isQuiet(): boolean {
+  /** Whether no typed command is running. */
+  get isIdle(): boolean {
     return this.typed.size === 0;
   }
 
-  take({ at, site, record }: TraceEntry): void {
+  handleEntry({ at, site, record }: TraceEntry): void {
     if (record.type === 'input') this.typed.set(site, at);
     else if (record.type === 'ran' && record['code'] !== 0) {
       this.failedRuns.add(Number(record['run']));

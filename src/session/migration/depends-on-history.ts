@@ -1,7 +1,7 @@
-/** Which inputs need the history that they were typed in. */
+/** Detects inputs that are valid only in the history in which they were made. */
 import type { TimedInput } from '../../world/inputs/input.ts';
 import { typedWords } from './typed-words.ts';
 
-/** Whether it gives back what was on the screen, or what a program had read. */
+/** Whether an input contains values from the screen, or from an earlier API response. */
 export const dependsOnHistory = ({ input }: TimedInput): boolean =>
   input.type === 'edited' || input.type === 'api' || typedWords(input).length > 0;

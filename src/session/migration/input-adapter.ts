@@ -1,6 +1,6 @@
 /**
- * Inputs in which programs give back what they had read: an edited object, a request of an API
- * client. What the server had put there is another thing now; what people wrote stays.
+ * Adapts inputs that send back what a program had read: edited objects and API requests.
+ * Server-generated values are replaced by the current ones; the user's changes stay.
  */
 import type { ApiObject } from '../../api/object.ts';
 import { openFiles } from '../../host/index.ts';
@@ -8,15 +8,15 @@ import type { TraceEntry } from '../../kernel/index.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import type { ReplayEngine } from './replay-engine.ts';
 
-/** Lines of a manifest that are the server's: the field without its value. */
-const served = new RegExp(
+/** Matches a manifest line with a server-generated value, and captures the field. */
+const serverField = new RegExp(
   '^(\\s*(?:- )?(?:uid|resourceVersion|creationTimestamp|generation|observedGeneration|nodeName|' +
     'podIP|hostIP|ip|containerID|imageID|startTime|startedAt|finishedAt|last\\w+Time)): .*$|' +
     '^(\\s*(?:- )?name: kube-api-access-)\\w+$',
 );
 
-/** A version that is further away than this is none of the object's. */
-const farthest = 300;
+/** The maximum distance between an old resourceVersion and the one that replaces it. */
+const maxVersionDistance = 300;
 
 export class InputAdapter {
   private readonly engine: ReplayEngine;
@@ -25,16 +25,16 @@ export class InputAdapter {
 
   constructor(engine: ReplayEngine) {
     this.engine = engine;
-    engine.onEntry = (entry) => this.take(entry);
+    engine.onEntry = (entry) => this.handleEntry(entry);
   }
 
-  /** The very same input when it fits what is there. */
+  /** Returns the adapted input, or the same object if it needs no change. */
   adapt(input: Input): Input {
     if (input.type === 'edited') return this.edited(input);
     return input.type === 'api' ? this.request(input) : input;
   }
 
-  private take({ record }: TraceEntry): void {
+  private handleEntry({ record }: TraceEntry): void {
     if (record.type !== 'write') return;
     const { uid, resourceVersion } = (record['object'] as ApiObject).metadata;
     const known = this.versions.get(uid);
@@ -48,13 +48,13 @@ export class InputAdapter {
     const open = openFiles(machine);
     const path = open.has(input.path) ? input.path : [...open.keys()][0];
     const uid = /^ {2}uid: (\S+)$/m.exec(input.text ?? '')?.[1];
-    // The same object may have had other versions: a boot with one more write moves them all.
+    // The object's resourceVersion may differ: one more write during boot shifts all of them.
     const version = /^ {2}resourceVersion: "\d+"$/m.exec(input.text ?? '')?.[0] ?? '';
     const isKnown =
       (uid === undefined || this.versions.has(uid)) &&
       machine.files.read(input.path)?.includes(version) !== false;
     if (path === undefined || (path === input.path && isKnown)) return input;
-    const text = input.text && withServedLines(input.text, machine.files.read(path) ?? '');
+    const text = input.text && withCurrentServerFields(input.text, machine.files.read(path) ?? '');
     return { ...input, path, ...(text === undefined ? {} : { text }) };
   }
 
@@ -75,7 +75,7 @@ export class InputAdapter {
     return changed === text ? input : { ...input, message: JSON.parse(changed) as unknown };
   }
 
-  /** `/api/v1/namespaces/default/pods/web` and the like. */
+  /** Returns the object at an API path such as `/api/v1/namespaces/default/pods/web`. */
   private objectAt(path: string): ApiObject | undefined {
     const [, namespace, plural = '', name] =
       /^\/apis?\/.*?(?:\/namespaces\/([^/]+))?\/([^/]+)\/([^/?]+)/.exec(path) ?? [];
@@ -87,20 +87,22 @@ export class InputAdapter {
     return undefined;
   }
 
-  /** Who had read a version had read the one that is nearest to it. */
+  /** Returns the object's resourceVersion that is closest to an old one. */
   private versionFor(uid: string, version: number): number {
     const known = this.versions.get(uid) ?? [];
-    let nearest = version + farthest;
+    let nearest = version + maxVersionDistance;
     for (const one of known) {
       if (Math.abs(one - version) <= Math.abs(nearest - version)) nearest = one;
     }
-    return Math.abs(nearest - version) < farthest ? nearest : version;
+    return Math.abs(nearest - version) < maxVersionDistance ? nearest : version;
   }
 }
 
-/** The n-th line of each of the server's fields is what it is in the file that is open now. */
-function withServedLines(edited: string, present: string): string {
-  const fieldOf = (line: string) => served.exec(line)?.slice(1).find(Boolean);
+/**
+ * Replaces the n-th line of each server-generated field by the one in the file that is open now.
+ */
+function withCurrentServerFields(edited: string, present: string): string {
+  const fieldOf = (line: string) => serverField.exec(line)?.slice(1).find(Boolean);
   const lines = new Map<string, string[]>();
   for (const line of present.split('\n')) {
     const field = fieldOf(line);

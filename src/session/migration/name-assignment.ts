@@ -1,6 +1,6 @@
 /**
- * Assigns typed names to objects: in a history that another program plays, chance gives other names.
- * Then an object that is there and could have the name gets it, when the history is played once more.
+ * Assigns typed names to objects. Another release draws other random names, so a typed name may not
+ * exist in its replay. A suitable object is then chosen to get that name in the next replay.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod, Service } from '../../api/types.gen.ts';
@@ -12,21 +12,21 @@ import { isAddress, isContainerId, isNodePort, ownerOf, stemOf } from './typed-w
 /** kubeadm gives Services the addresses of a /12. */
 const serviceBits = 12;
 
-/** A choice that chance made: `name Pod default/web-7f8c- 2` → `web-7f8c-x2k9p`. */
-interface Made {
+/** A random choice: `name Pod default/web-7f8c- 2` → `web-7f8c-x2k9p`. */
+interface RandomChoice {
   readonly key: string;
   readonly value: string;
   /** `name`, `address`, `port`. */
   readonly what: string;
   readonly kind: string;
   readonly namespace: string;
-  /** Of a name the stem; else the object's name (and of a port its number). */
+  /** For a name, its stem. Otherwise the object's name, plus the port number for a port. */
   readonly of: string;
-  /** How many were made before it. */
+  /** The number of choices made before it. */
   readonly index: number;
 }
 
-function* madeIn(choices: Choices): Generator<Made> {
+function* choicesIn(choices: Choices): Generator<RandomChoice> {
   let index = 0;
   for (const [key, value] of choices.made) {
     const [what = '', kind = '', path = ''] = key.split(' ');
@@ -36,28 +36,28 @@ function* madeIn(choices: Choices): Generator<Made> {
   }
 }
 
-/** Which object has which generated name, address, port or id, at a moment of a history. */
+/** Knows which object has which generated name, address, port or id at one point of a history. */
 export class NameAssignment {
   private readonly cluster: ClusterState;
   private readonly choices: Choices;
   private readonly book: RecordedChoices;
 
-  /** @param book what was assigned already: who has got something by it gets nothing else. */
+  /** @param book the choices assigned so far, which are not reassigned. */
   constructor(cluster: ClusterState, choices: Choices, book: RecordedChoices = {}) {
     this.cluster = cluster;
     this.choices = choices;
     this.book = book;
   }
 
-  /** How many choices were made before the one that gave it; undefined: nobody ever had it. */
+  /** Returns the index of the choice that produced a word, or undefined if none did. */
   indexOf(word: string): number | undefined {
-    for (const { what, value, index } of madeIn(this.choices)) {
+    for (const { what, value, index } of choicesIn(this.choices)) {
       if (value === word || (what === 'id' && value.startsWith(word))) return index;
     }
     return undefined;
   }
 
-  /** Whether an object has it that did not get it by chance. */
+  /** Whether an object has this name, address or port without a random choice. */
   isInUse(word: string): boolean {
     const { cluster } = this;
     if (isAddress(word)) {
@@ -78,16 +78,16 @@ export class NameAssignment {
   }
 
   /**
-   * The choices that give the word to an object that is there now.
-   * @param from the choices before this one were the same when the word was typed first.
-   * @param isTaken whether a value was typed, too: then it stays where it is.
+   * Returns the choices that give a word to an existing object.
+   * @param from the index of the first choice that may differ from the original history.
+   * @param isTaken whether a value was typed too, and so must stay where it is.
    */
   choicesFor(
     word: string,
     from: number,
     isTaken: (value: string) => boolean,
   ): Readonly<Record<string, string>> | undefined {
-    const free = [...madeIn(this.choices)].filter(
+    const free = [...choicesIn(this.choices)].filter(
       ({ key, index, value }) => index >= from && !isTaken(value) && !Object.hasOwn(this.book, key),
     );
     if (isAddress(word)) return this.addressChoice(word, free);
@@ -97,57 +97,63 @@ export class NameAssignment {
     return first && { [first.key]: word };
   }
 
-  private portChoices(free: readonly Made[]): Made[] {
+  private portChoices(free: readonly RandomChoice[]): RandomChoice[] {
     return free.filter(
-      (made) => made.what === 'port' && this.find(made, made.of.replace(/:[^:]*$/, '')),
+      (choice) => choice.what === 'port' && this.find(choice, choice.of.replace(/:[^:]*$/, '')),
     );
   }
 
-  /** Those with the same stem; else those of the same owner, whose template has another hash now. */
-  private nameChoices(word: string, free: readonly Made[]): Made[] {
+  /**
+   * Returns the choices with the same stem, or else those of the same owner with another template
+   * hash.
+   */
+  private nameChoices(word: string, free: readonly RandomChoice[]): RandomChoice[] {
     const stem = stemOf(word) ?? '';
-    const there = free.filter((made) => made.what === 'name' && this.find(made, made.value));
+    const there = free.filter(
+      (choice) => choice.what === 'name' && this.find(choice, choice.value),
+    );
     const same = there.filter(({ of }) => of === stem);
     const able = same.length > 0 ? same : there.filter(({ of }) => ownerOf(of) === ownerOf(stem));
-    // People type the names of those that run.
-    const isRunning = (made: Made) =>
-      (this.find(made, made.value) as Pod | undefined)?.status?.phase === 'Running';
-    return [...able.filter(isRunning), ...able.filter((made) => !isRunning(made))];
+    // Users usually type the names of running Pods.
+    const isRunning = (choice: RandomChoice) =>
+      (this.find(choice, choice.value) as Pod | undefined)?.status?.phase === 'Running';
+    return [...able.filter(isRunning), ...able.filter((choice) => !isRunning(choice))];
   }
 
-  /** People look for the id of what has started last. */
-  private idChoice(word: string, free: readonly Made[]) {
+  /** Users usually look for the id of the container that started last. */
+  private idChoice(word: string, free: readonly RandomChoice[]) {
     const found = free.findLast(
-      (made) =>
-        made.what === 'id' &&
-        made.kind === 'Container' &&
-        !made.namespace.startsWith('kube-') &&
-        this.cluster.find('Pod', made.of.split('/')[0] ?? '', made.namespace) !== undefined,
+      (choice) =>
+        choice.what === 'id' &&
+        choice.kind === 'Container' &&
+        !choice.namespace.startsWith('kube-') &&
+        this.cluster.find('Pod', choice.of.split('/')[0] ?? '', choice.namespace) !== undefined,
     );
     return found && { [found.key]: word + found.value.slice(word.length) };
   }
 
-  private addressChoice(word: string, free: readonly Made[]) {
+  private addressChoice(word: string, free: readonly RandomChoice[]) {
     const addresses = free.filter(
-      (made) => made.what === 'address' && this.find(made, made.of) !== undefined,
+      (choice) => choice.what === 'address' && this.find(choice, choice.of) !== undefined,
     );
     const node = [...this.cluster.of<Node>('Node').values()].find(
       ({ spec }) => spec?.podCIDR !== undefined && isInCidr(word, spec.podCIDR),
     );
     if (node === undefined) {
-      const isNear = ({ value }: Made) => isInCidr(word, `${value}/${serviceBits}`);
-      const service = addresses.find((made) => made.kind === 'Service' && isNear(made));
+      const isNear = ({ value }: RandomChoice) => isInCidr(word, `${value}/${serviceBits}`);
+      const service = addresses.find((choice) => choice.kind === 'Service' && isNear(choice));
       return service && { [service.key]: word };
     }
     const { name } = node.metadata;
     const pods = addresses.filter(({ kind }) => kind === 'Pod');
-    const isThere = (made: Made) => (this.find(made, made.of) as Pod).spec?.nodeName === name;
+    const isThere = (choice: RandomChoice) =>
+      (this.find(choice, choice.of) as Pod).spec?.nodeName === name;
     const pod = pods.find(isThere) ?? pods[0];
     if (pod === undefined) return undefined;
     return { [pod.key]: word, [`node Pod ${pod.namespace}/${pod.of} 1`]: name };
   }
 
-  private find({ kind, namespace }: Made, name: string): ApiObject | undefined {
+  private find({ kind, namespace }: RandomChoice, name: string): ApiObject | undefined {
     return this.cluster.find(kind, name, namespace === '' ? undefined : namespace);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Plays a history that another program may have begun. Its chance may have given other names; what
- * was typed then still needs those. So the history is played; where no object has a typed name, a book
- * of choices assigns it to one, and the history is played once more.
+ * Replays a history that another release may have started. That release may have drawn other random
+ * names, which the typed commands still need. If no object has a typed name, a book of choices
+ * assigns it to one, and the history is replayed again.
  */
 import { type RecordedChoices, type Ms, timeResolution } from '../../kernel/index.ts';
 import { inputsOf, isMove, type TimelineEntry } from '../timeline-entry.ts';
@@ -12,22 +12,22 @@ import { dependsOnHistory } from './depends-on-history.ts';
 import { isTypo, stemOf, typedWords } from './typed-words.ts';
 import type { ReplayDriver, ReplayEngine } from './replay-engine.ts';
 
-/** More often than this no history is played: what is missing then stays missing. */
-const mostRounds = 40;
+/** The maximum number of replays. Names that are still missing then stay missing. */
+const maxRounds = 40;
 
 export interface ReplayedHistory<Engine> {
-  /** It has come to the end. */
+  /** An engine that has run to the end. */
   readonly engine: Engine;
-  /** As they are given in this world: what programs had read is other than it was. */
+  /** The inputs, adapted to the uids and versions of this replay. */
   readonly inputs: readonly TimelineEntry[];
-  /** The choices of the other program; undefined: this one makes the same by itself. */
+  /** The other release's choices; undefined if this release makes the same ones. */
   readonly book: RecordedChoices | undefined;
-  /** Names that were typed and that no object could get, although others did. */
+  /** Typed names that could not be assigned to any object. */
   readonly unassigned: readonly string[];
 }
 
-/** A word that was typed and could have been given by chance. */
-interface Typed {
+/** A typed word that may have been generated randomly. */
+interface TypedWord {
   readonly at: Ms;
   readonly word: string;
 }
@@ -35,11 +35,11 @@ interface Typed {
 interface Round<Engine> {
   readonly engine: Engine;
   readonly inputs: readonly TimelineEntry[];
-  /** What the book must say, too; then the round has ended there. */
+  /** Choices to add to the book. If set, the round stopped early. */
   readonly more: RecordedChoices | undefined;
-  /** So many choices were those of the first time. */
+  /** The number of choices known to match the original history. */
   readonly proven: number;
-  /** Typed names that no object could get. */
+  /** Typed names that could not be assigned to any object. */
   readonly unassigned: readonly string[];
 }
 
@@ -62,12 +62,12 @@ export function* replayHistory<Engine extends ReplayEngine>(
     }
   }
   let book: RecordedChoices = kept ?? {};
-  // Whoever finds the names that were typed has had the same chance up to there.
+  // If a typed name exists, all choices up to it match the original history.
   let proven = 0;
   for (let turn = 1; ; turn++) {
-    const round: Round<Engine> = yield* play(driver, book, until, proven);
+    const round: Round<Engine> = yield* playRound(driver, book, until, proven);
     const isFirst = turn === 1 && kept === undefined && mark === undefined;
-    if (round.more === undefined || turn === mostRounds) {
+    if (round.more === undefined || turn === maxRounds) {
       const { engine, inputs, unassigned } = round;
       const isPlain = kept === undefined && Object.keys(book).length === 0;
       return isPlain
@@ -79,7 +79,7 @@ export function* replayHistory<Engine extends ReplayEngine>(
   }
 }
 
-function* play<Engine extends ReplayEngine>(
+function* playRound<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   book: RecordedChoices,
   until: Ms,
@@ -113,7 +113,7 @@ function* play<Engine extends ReplayEngine>(
         more ??= found;
       }
     }
-    // The first time it is played to its end: names that are found later prove what came before.
+    // The first round runs to the end, since a name that is found later confirms earlier choices.
     if (more !== undefined && !isPlain) break;
     const adapted = adapter.adapt(input);
     if (adapted === input) continue;
@@ -133,8 +133,8 @@ function* goTo<Engine extends ReplayEngine>(
   while (!driver.advance(engine, Math.max(until, engine.now))) yield engine.now;
 }
 
-/** Of two words that differ in a letter the one is right that was typed more often, or last. */
-function isMistyped(word: string, at: Ms, typed: readonly Typed[]): boolean {
+/** Whether a word is a typo of another one that was typed more often, or as often but later. */
+function isMistyped(word: string, at: Ms, typed: readonly TypedWord[]): boolean {
   const times = (one: string) => typed.filter((other) => other.word === one).length;
   return typed.some((other) => {
     if (!isTypo(word, other.word)) return false;

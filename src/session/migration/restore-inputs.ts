@@ -1,19 +1,19 @@
-/** What was there and is not there when another program plays the history: made once more. */
+/** Creates inputs that restore the objects and files that are missing after a replay. */
 import type { ApiObject } from '../../api/object.ts';
 import type { SessionRecord } from '../session-file.ts';
 import type { SessionDifference } from './difference.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import { nameOf } from './session-record.ts';
 
-/** No script of the command line or of a lesson has this number. */
+/** The run number of the restoring script. No other script uses it. */
 export const restoringRun = -2;
 const path = '/tmp/as-it-was.json';
 
-/** Namespaces come before what is in them, and what others need before those. */
+/** The kinds to create first, because other objects depend on them. */
 const first = ['Namespace', 'CustomResourceDefinition', 'StorageClass', 'ConfigMap', 'Secret'];
 const rank = ({ kind }: ApiObject): number => (first.indexOf(kind) + first.length) % first.length;
 
-/** Ordinary inputs, so that the history stays one that can be played. */
+/** Returns ordinary inputs, so that the history stays replayable. */
 export function restoreInputs(
   { objects, files }: NonNullable<SessionRecord['end']>,
   differences: readonly SessionDifference[],

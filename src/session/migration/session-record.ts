@@ -1,4 +1,4 @@
-/** What a session keeps of its history, and how another replay of it differs from that. */
+/** Builds the record that a session keeps of its history, and compares a later replay with it. */
 import type { ApiObject } from '../../api/object.ts';
 import type { RecordedChoices } from '../../kernel/index.ts';
 import { homeOf } from '../../host/home.ts';
@@ -10,12 +10,12 @@ import type { CommandOutcomes } from './command-outcomes.ts';
 import { typedWords } from './typed-words.ts';
 import type { ObservedWorld } from './replay-engine.ts';
 
-/** Choices that are kept although nobody has typed them: more are not worth their room. */
-const mostChoices = 400;
-/** Characters of files that are kept. */
-const mostText = 200_000;
+/** The maximum number of recorded choices that were never typed. */
+const maxChoices = 400;
+/** The maximum total length of the recorded files, in characters. */
+const maxFileChars = 200_000;
 
-/** What an engine shows at its moment. */
+/** Returns the record of an engine's current state. */
 export function recordOf(
   engine: ObservedWorld,
   inputs: readonly TimelineEntry[],
@@ -29,7 +29,7 @@ export function recordOf(
   };
 }
 
-/** Everything that was typed, and what else the user's own objects were given. */
+/** Returns the choices that were typed, and the others for the user's own objects. */
 function bookOf(
   { machines }: Pick<ObservedWorld, 'machines'>,
   inputs: readonly TimelineEntry[],
@@ -40,9 +40,9 @@ function bookOf(
   const isTyped = (key: string, value: string) =>
     typed.has(value) ||
     (key.startsWith('id ') && [...typed].some((word) => value.startsWith(word)));
-  // Ids are long and seldom typed; what the system's own parts are called, nobody needs again.
+  // Skip ids, which are long and seldom typed, and the names of system objects.
   const isPlain = (key: string) => !/^(?:id |\w+ \w+ (?:kube-|\/))/.test(key);
-  const seen = made.filter(([key]) => isPlain(key)).slice(-mostChoices);
+  const seen = made.filter(([key]) => isPlain(key)).slice(-maxChoices);
   return Object.fromEntries([...made.filter(([key, value]) => isTyped(key, value)), ...seen]);
 }
 
@@ -57,12 +57,12 @@ function failedIn(
     .map(({ at }) => at);
 }
 
-/** What the cluster makes by itself in each namespace, and what only tells of others. */
+/** Objects that the cluster creates in each namespace, and kinds derived from other objects. */
 const ownNames = new Set(['ServiceAccount/default', 'ConfigMap/kube-root-ca.crt']);
 const ownKinds =
   /^(?:Event|Lease|Endpoints|EndpointSlice|ControllerRevision|IPAddress|PodMetrics)$/;
 
-/** Made since the world opened, and by nobody who would make them again. */
+/** Returns the objects created since the world opened that no controller would recreate. */
 function usersObjects({
   definition,
   epoch,
@@ -81,7 +81,7 @@ function usersObjects({
   });
 }
 
-/** As one would have written it down. */
+/** Returns an object as a manifest, without status and server-managed metadata. */
 function manifestOf(object: ApiObject): ApiObject {
   const { status: _status, ...rest } = object as ApiObject & { readonly status?: unknown };
   const { name, namespace, labels, annotations } = object.metadata;
@@ -98,7 +98,7 @@ function usersFiles({
   const files = machines.get(laptop)?.files;
   const home = homeOf('workstation');
   const kept: Record<string, string> = {};
-  let room = mostText;
+  let room = maxFileChars;
   for (const name of files?.list(home) ?? []) {
     const path = `${home}/${name}`;
     if (name.startsWith('.') || (files?.writtenAt(path) ?? 0) < epoch + definition.openAt) continue;
@@ -109,7 +109,7 @@ function usersFiles({
   return kept;
 }
 
-/** How what an engine shows differs from what was kept of this moment. */
+/** Returns the differences between an engine's state and the saved record. */
 export function differencesFrom(
   kept: SessionRecord,
   engine: ObservedWorld,
@@ -141,11 +141,13 @@ export function differencesFrom(
   ];
 }
 
-/** `Deployment default/web`. */
+/** Returns an object's kind and name: `Deployment default/web`. */
 export const nameOf = ({ kind, metadata: { name, namespace } }: ApiObject): string =>
   `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}`;
 
-/** What matters of an object to whoever made it; a later program may fill in more than that. */
+/**
+ * Returns the fields to compare: replicas, images and data. Later releases may add other defaults.
+ */
 function summaryOf(object: ApiObject): string {
   const { spec = {}, data } = object as ApiObject & Summarized;
   const containers = spec.template?.spec?.containers ?? spec.containers ?? [];

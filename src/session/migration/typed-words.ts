@@ -1,29 +1,29 @@
-/** Words of what was typed that may be a name, an address or a port which chance once chose. */
+/** Finds typed words that may be randomly generated names, addresses, ports or ids. */
 import { suffixAlphabet } from '../../api/names.ts';
 import type { Input } from '../../world/inputs/input.ts';
 
-/** `web-7f8c-` and `x2k9p`. */
+/** Matches a generated name, and captures its stem: `web-7f8c-` of `web-7f8c-x2k9p`. */
 const generated = new RegExp(`^(.+-)[${suffixAlphabet}]{5}$`);
-/** What a template's hash looks like in a name: `7f8c9d6b5-`. */
+/** Matches the template hash at the end of a stem: `-7f8c9d6b5-`. */
 const hash = new RegExp(`-[${suffixAlphabet}0-9]{6,10}-$`);
 
-/** What comes before a generated suffix; undefined when the word has none. */
+/** Returns the part before a generated suffix, or undefined if the word has none. */
 export const stemOf = (word: string): string | undefined => generated.exec(word)?.[1];
 
-/** The stem without its template's hash: `web-`. */
+/** Returns a stem without its template hash: `web-`. */
 export const ownerOf = (stem: string): string => stem.replace(hash, '-');
 
 export const isAddress = (word: string): boolean => /^\d+\.\d+\.\d+\.\d+$/.test(word);
 
-/** A number out of the part of the node ports that is given by chance. */
+/** Whether a word is in the randomly assigned part of the node port range. */
 export const isNodePort = (word: string): boolean =>
   /^\d{5}$/.test(word) && Number(word) > 30_085 && Number(word) < 32_768;
 
-/** A container's id, or as much of it as `crictl ps` shows. */
+/** Whether a word is a container id, or the prefix that `crictl ps` shows. */
 export const isContainerId = (word: string): boolean =>
   /^[\da-f]{12,64}$/.test(word) && /\d/.test(word);
 
-/** Each once, in their order. */
+/** Returns the distinct words of an input that may be generated values, in order. */
 export function typedWords(input: Input): string[] {
   const words = textOf(input).match(/[a-z\d](?:[a-z\d.-]*[a-z\d])?/gi) ?? [];
   const isOfInterest = (word: string) =>
@@ -31,7 +31,7 @@ export function typedWords(input: Input): string[] {
   return [...new Set(words)].filter(isOfInterest);
 }
 
-/** What a manifest says is no choice of chance: files are left aside. */
+/** Returns the typed text of an input. Files are skipped: manifests contain no generated values. */
 function textOf(input: Input): string {
   switch (input.type) {
     case 'line':
@@ -47,7 +47,7 @@ function textOf(input: Input): string {
   }
 }
 
-/** Whether one is the other with one letter typed wrong, left out or too many. */
+/** Whether two words differ by one replaced, missing or extra letter. */
 export function isTypo(one: string, other: string): boolean {
   if (one === other || Math.abs(one.length - other.length) > 1) return false;
   let start = 0;

@@ -1,4 +1,4 @@
-/** Migrates a saved branch to this program before it is shown, and knows what differs. */
+/** Migrates a saved branch to this release before it is shown, and keeps the differences. */
 import type { RecordedChoices, Ms } from '../../kernel/index.ts';
 import type { AdvanceOptions } from '../playback/advance-in-slices.ts';
 import type { Seek } from '../playback/seek.ts';
@@ -9,7 +9,7 @@ import { inputsOf } from '../../session/timeline-entry.ts';
 import type { Timeline } from '../playback/timeline.ts';
 import { dependsOnHistory } from '../../session/migration/depends-on-history.ts';
 
-/** What a director plays with. */
+/** The parts of a director that a migration needs. */
 export interface MigrationContext {
   readonly timeline: Timeline;
   readonly checkpoints: ReplayCheckpoints;
@@ -18,43 +18,44 @@ export interface MigrationContext {
 }
 
 export class BranchMigration {
-  /** Of the branch that was migrated last. */
+  /** The differences found in the branch that was migrated last. */
   differences: readonly SessionDifference[] = [];
   private book: RecordedChoices | undefined;
 
   /**
-   * Gives where to go: what had to be restored is there later. Undefined: nobody wants it any more.
+   * Migrates the current branch if needed. Returns the time to seek to, which is later than `until`
+   * if objects were restored; undefined if the migration was cancelled.
    */
   async migrate(
     { timeline, checkpoints, deferredCode, seeking }: MigrationContext,
     until: Ms,
-    going: AdvanceOptions,
+    options: AdvanceOptions,
   ): Promise<Ms | undefined> {
     const { current } = timeline;
-    this.follow(current.book, checkpoints);
+    this.useChoices(current.book, checkpoints);
     if (current.needsMigration !== true) return until;
-    // What is said of another session is not true of this one.
+    // Clear the differences of the previous session.
     this.differences = [];
     const { record, inputs } = current;
-    // What was typed means the same in any history: there is nothing to see to.
+    // No input depends on random values, so there is nothing to migrate.
     if (record === undefined && !inputsOf(inputs).some(dependsOnHistory)) {
       current.needsMigration = false;
       return until;
     }
     const past = timeline.engineOptions(current.inputs, deferredCode.descriptions);
     const { migrateBranch } = await import('./migrate-branch.ts');
-    const migrated = await migrateBranch(current, past, going, (way) =>
-      seeking.reportProgress(way),
+    const migrated = await migrateBranch(current, past, options, (progress) =>
+      seeking.reportProgress(progress),
     );
     if (migrated === undefined) return undefined;
     this.differences = migrated.differences;
-    this.follow(current.book, checkpoints);
+    this.useChoices(current.book, checkpoints);
     checkpoints.keep(migrated.engine);
     return migrated.isRestored ? current.until : until;
   }
 
-  /** Engines that made other choices are of no use for this branch. */
-  private follow(book: RecordedChoices | undefined, checkpoints: ReplayCheckpoints): void {
+  /** Discards the checkpoints if they were made with other random choices. */
+  private useChoices(book: RecordedChoices | undefined, checkpoints: ReplayCheckpoints): void {
     if (this.book !== book) checkpoints.clear();
     this.book = book;
   }

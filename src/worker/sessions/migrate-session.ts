@@ -1,4 +1,4 @@
-/** Migrates a saved session on the command line: at once, from its beginning to its end. */
+/** Migrates a saved session synchronously, for the command line. */
 import { worldByName } from '../../world/bare.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { type EngineOptions, unlimited } from '../engine.ts';
@@ -7,7 +7,7 @@ import { dependsOnHistory } from '../../session/migration/depends-on-history.ts'
 import { replayHistory } from '../../session/migration/replay-history.ts';
 import { inlineDriver } from './inline-driver.ts';
 
-/** The same session, with all that this program must know to play it as it was. */
+/** Returns the session with the choices and adapted inputs that this release needs to replay it. */
 export function migrateSession(
   session: SessionFile,
   descriptions?: EngineOptions['descriptions'],

@@ -5,7 +5,7 @@ import type { SessionFile, SessionRecord } from '../protocol.ts';
 import { DirectorHarness } from '../testing.ts';
 import { migrateSession } from './migrate-session.ts';
 
-/** Another program: it draws one number more for each object. */
+/** Imitates another release, which draws one more random number for each object. */
 function drawOneMore(): void {
   const { uuid } = SeededRandom.prototype;
   vi.spyOn(SeededRandom.prototype, 'uuid').mockImplementation(function (this: SeededRandom) {
@@ -15,7 +15,7 @@ function drawOneMore(): void {
 }
 afterEach(() => vi.restoreAllMocks());
 
-/** A session of somebody who has typed these. */
+/** Returns a saved session in which these lines were typed. */
 async function saved(...lines: string[]): Promise<{ session: SessionFile; seen: string[] }> {
   const bench = new DirectorHarness();
   await bench.director.open({ world: 'three-nodes', seed: 5 });
@@ -24,7 +24,7 @@ async function saved(...lines: string[]): Promise<{ session: SessionFile; seen: 
     await bench.director.act({ type: 'line', terminal: 'console', text });
     await bench.playTo(bench.now + 15_000);
   }
-  return { session: await bench.director.export(), seen: await thingsIn(bench) };
+  return { session: await bench.director.export(), seen: await visibleNames(bench) };
 }
 
 async function opened(session: SessionFile): Promise<DirectorHarness> {
@@ -33,8 +33,8 @@ async function opened(session: SessionFile): Promise<DirectorHarness> {
   return bench;
 }
 
-/** What one could read on the screen and type again. */
-async function thingsIn(bench: DirectorHarness): Promise<string[]> {
+/** Returns the names and addresses that a user could read and type again. */
+async function visibleNames(bench: DirectorHarness): Promise<string[]> {
   const { pods, services } = await bench.snapshot();
   return [
     ...pods
@@ -49,42 +49,42 @@ const shop = [
   'kubectl expose deployment web --port=80 --type=NodePort',
 ];
 
-describe('a session of the page', () => {
-  test('is the same history for the program that saved it', async () => {
+describe('a session saved by the page', () => {
+  test('replays to the same history in the release that saved it', async () => {
     const { session, seen } = await saved(...shop);
     const bench = await opened(session);
     const { book, record } = await bench.director.export();
     expect(book).toBeUndefined();
     expect(record?.mark).toEqual(session.record?.mark);
     expect(await bench.director.differences()).toEqual([]);
-    expect(await thingsIn(bench)).toEqual(seen);
+    expect(await visibleNames(bench)).toEqual(seen);
   });
 
-  test('has the same names and addresses for another program', async () => {
+  test('keeps its names and addresses in a release with other random values', async () => {
     const { session, seen } = await saved(...shop);
     drawOneMore();
     const bench = await opened(session);
-    expect(await thingsIn(bench)).toEqual(seen);
+    expect(await visibleNames(bench)).toEqual(seen);
     expect(await bench.director.differences()).toEqual([]);
-    // And so for the next one.
+    // They also survive another export.
     const again = await opened(await bench.director.export());
-    expect(await thingsIn(again)).toEqual(seen);
+    expect(await visibleNames(again)).toEqual(seen);
   });
 
-  test('says which command worked when it was saved, and fails now', async () => {
+  test('reports a command that worked when it was saved and fails now', async () => {
     const { session } = await saved(...shop, 'kubectl get nothing');
     expect(session.record?.failed).toEqual([session.inputs.at(-1)?.at]);
-    const bench = await opened(ofAnother(session, { failed: [] }));
+    const bench = await opened(fromOtherRelease(session, { failed: [] }));
     expect(await bench.director.differences()).toEqual([
       { what: 'fails', command: 'kubectl get nothing' },
     ]);
-    // The next session is not to blame for it.
+    // The next session starts without differences.
     const { record: _, ...plain } = session;
     await bench.director.open({ session: { ...plain, inputs: [] } });
     expect(await bench.director.differences()).toEqual([]);
   });
 
-  test('gets back what is missing, and loses what is too much', async () => {
+  test('restores missing objects and files, and deletes extra objects', async () => {
     const { session } = await saved('kubectl create configmap extra', 'echo hello > notes.txt');
     const end = {
       objects: [
@@ -98,7 +98,7 @@ describe('a session of the page', () => {
       ],
       files: { '/home/learner/notes.txt': 'good morning\n' },
     } as unknown as NonNullable<SessionRecord['end']>;
-    const bench = await opened(ofAnother(session, { end }));
+    const bench = await opened(fromOtherRelease(session, { end }));
     expect(await bench.director.differences()).toEqual([]);
     expect(await bench.director.readFile('notes.txt')).toBe('good morning\n');
     const { record } = await bench.director.export();
@@ -106,7 +106,7 @@ describe('a session of the page', () => {
   });
 });
 
-describe('a session of the first release, which kept no record', () => {
+describe('a session of the first release, which has no record', () => {
   const typed = 'web-796cf5c97c-2btpz';
   const lines = ['kubectl create deployment web --image=nginx:1.27', `kubectl delete pod ${typed}`];
   const session: SessionFile = {
@@ -122,19 +122,19 @@ describe('a session of the first release, which kept no record', () => {
     until: 140_000,
   };
 
-  test('a name that was typed is the one of a Pod that is there', () => {
+  test('assigns a typed name to an existing Pod', () => {
     const book = { 'name Pod default/web-796cf5c97c- 1': typed };
     expect(migrateSession(session)).toEqual({ ...session, book });
   });
 
-  test('for a program with another chance it is somebody’s', () => {
+  test('assigns the typed name in a release with other random values too', () => {
     drawOneMore();
     expect(migrateSession(session).book).toEqual({ 'name Pod default/web-796cf5c97c- 1': typed });
   });
 });
 
-/** As if a program had saved it in which other things happened. */
-const ofAnother = (session: SessionFile, record: Partial<SessionRecord>): SessionFile => ({
+/** Returns a session as if saved by a release with a different history. */
+const fromOtherRelease = (session: SessionFile, record: Partial<SessionRecord>): SessionFile => ({
   ...session,
   record: { ...session.record!, mark: { ...session.record!.mark, hash: '0' }, ...record },
 });

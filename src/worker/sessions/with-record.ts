@@ -1,10 +1,10 @@
-/** A session that is saved by the command line, with what it keeps of its history. */
+/** Adds the record of its history to a session that the command line saves. */
 import { worldByName } from '../../world/bare.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { InlineEngine, type EngineOptions, unlimited } from '../engine.ts';
 import { recordOf } from '../../session/migration/session-record.ts';
 
-/** @param engine one that has played it to its end; without one it is played once more. */
+/** @param engine an engine that has played the session to its end. Without one, it is replayed. */
 export async function withRecord(
   session: SessionFile,
   descriptions: EngineOptions['descriptions'],

@@ -1,25 +1,26 @@
-/** Writes down what a branch is like, for whoever plays it later. */
+/** Records the state of a branch, so that later releases can verify their replay of it. */
 import { timeResolution, minute } from '../../kernel/index.ts';
 import type { Engine } from '../engine.ts';
 import type { BranchState } from '../playback/timeline.ts';
 
-/** Simulated: what was written down so long after the last input tells of it. */
-const soon = 10 * minute;
+/** An existing record is refreshed only within this much simulated time after the last input. */
+const refreshWindowMs = 10 * minute;
 
 /**
- * Only at the branch's end, and when no command is running: then what is there can be compared.
- * @param markOf asks the engine for its mark when nothing else runs.
+ * Updates a branch's record, but only at its end and while no command runs, when the state is
+ * comparable.
+ * @param markOf gets the engine's mark while nothing else runs.
  */
-export async function keepRecord(
+export async function updateRecord(
   engine: Engine,
   branch: BranchState,
   markOf: (engine: Engine) => ReturnType<Engine['mark']>,
 ): Promise<void> {
   const { inputs, until, record } = branch;
   const last = inputs.at(-1)?.at;
-  if (last === undefined || engine.now < until - timeResolution || !engine.outcomes.isQuiet) return;
+  if (last === undefined || engine.now < until - timeResolution || !engine.outcomes.isIdle) return;
   const isOld = record === undefined || record.mark.at <= last;
-  if (!isOld && engine.now > last + soon) return;
+  if (!isOld && engine.now > last + refreshWindowMs) return;
   const mark = await markOf(engine);
   if (mark !== undefined && branch.inputs.at(-1)?.at === last) {
     const { recordOf } = await import('../../session/migration/session-record.ts');
