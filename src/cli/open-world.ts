@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { RecordedChoices, TraceSink } from '../kernel/index.ts';
 import {
-  type Answer,
+  type ApiResponder,
   defaultWorld,
   type TimedInput,
   World,
@@ -42,7 +42,7 @@ export interface OpenWorldOptions {
   readonly seed: number;
   readonly epoch: number;
   readonly sink?: TraceSink;
-  readonly answer?: Answer;
+  readonly answer?: ApiResponder;
   /** The random choices recorded by the release that started this history. */
   readonly book?: RecordedChoices | undefined;
 }

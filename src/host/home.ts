@@ -1,6 +1,6 @@
-/** Apart from the disks: a file that is fetched later needs this, and nothing of what lies on them. */
+/** Separate from disks.ts, so that lazily loaded code can use it without the disks' contents. */
 import type { MachineDescription } from './index.ts';
 
-/** Where a machine's console begins. */
+/** Returns the home directory of a machine's console user. */
 export const homeOf = (role: MachineDescription['role']): string =>
   role === 'workstation' ? '/home/learner' : '/root';

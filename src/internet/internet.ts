@@ -1,6 +1,6 @@
 /**
- * What lies behind the network's router: names that have addresses, machines that answer a ping, and web
- * servers. They have the pages of `web.ts`; of all others they say that they are not simulated.
+ * The internet behind the router: DNS, hosts that answer pings, and web servers. The servers have
+ * the pages of `web.ts`, and reply to other URLs that they are not simulated.
  */
 import type { Machine, Reachability } from '../host/machine.ts';
 import { isPublic } from '../host/net/address.ts';
@@ -13,12 +13,14 @@ import { stackOf } from '../host/net/stack.ts';
 import type { ClientMessage } from '../k8s/client/wire.ts';
 import { webPage } from './web.ts';
 
-/** To the provider and back; to somebody's server; and what a page takes to be made. */
+/**
+ * The round trip to the router, the round trip to a public server, and a page's generation time.
+ */
 const nearMs = 2;
 const farMs = 9;
 const pageMs = 110;
 
-/** Addresses that people know by heart. */
+/** Well-known hosts with their real addresses. */
 const known: Readonly<Record<string, string>> = {
   'example.com': '23.192.228.80',
   'www.example.com': '23.192.228.80',
@@ -31,10 +33,10 @@ const known: Readonly<Record<string, string>> = {
   'registry.k8s.io': '34.96.108.209',
 };
 
-/** Top-level domains under which we take it that whatever is asked for is there. */
+/** Top-level domains under which every name is assumed to exist. */
 const domains =
   /\.(com|org|net|edu|gov|io|dev|app|ai|info|me|ch|de|at|fr|it|nl|eu|uk|us|ca|cn|hk|tw|jp|kr|in|br|au|ru|es|se|no|fi|dk|pl|cz|goog|google|cloud|sh|xyz|tech|be|co)$/;
-/** Example's own domains have no others below them, and some names say themselves that they are not there. */
+/** Names that do not exist: subdomains of example.com, and names such as `no-such-host`. */
 const missing =
   /(^|\.)(?!www\.)[^.]+\.example\.(com|org|net)$|no-?such|non-?exist|not-?exist|invalid/;
 
@@ -43,11 +45,11 @@ function addressOf(name: string): string | undefined {
   if (!domains.test(name) || missing.test(name)) return undefined;
   let hash = 7;
   for (const letter of name) hash = (hash * 31 + letter.charCodeAt(0)) % 65_521;
-  // A network that is kept for documentation.
+  // 203.0.113.0/24 is reserved for documentation.
   return `203.0.113.${(hash % 250) + 2}`;
 }
 
-/** The name server of the router, and every public one. */
+/** Answers a query to the router's name server or a public one. */
 function dnsAnswer({ id, name, recordType }: DnsQuery): DnsAnswer {
   const address = addressOf(name.toLowerCase().replace(/\.$/, ''));
   return {
@@ -77,8 +79,8 @@ function page(url: string, host: string, path: string): HttpResponse {
   return httpResponse(404, `Kubarium has no copy of ${url}\n`, plain);
 }
 
-/** What a web server sends back for a request, in the form in which it was asked. */
-function served({ payload, dport }: Packet): { payload: unknown; note: string } | undefined {
+/** Returns a web server's response, in the same message format as the request. */
+function webResponse({ payload, dport }: Packet): { payload: unknown; note: string } | undefined {
   const scheme = dport === 443 ? 'https' : 'http';
   if (isHttpRequest(payload)) {
     const host = payload.headers['host'] ?? '';
@@ -96,8 +98,8 @@ function served({ payload, dport }: Packet): { payload: unknown; note: string } 
   return { payload: { type: 'response', id: message.id, response }, note: `${status} ${reason}` };
 }
 
-/** The answer to a packet that leaves by the router; undefined where nobody answers. */
-export function internet(packet: Packet, gateway: string): ExternalReply | undefined {
+/** Returns the reply to a packet that leaves through the router, or undefined if there is none. */
+export function replyFromInternet(packet: Packet, gateway: string): ExternalReply | undefined {
   const { protocol, kind, dst, dport, payload, seq } = packet;
   const isRouter = dst === gateway;
   if (!isRouter && !isPublic(dst)) return undefined;
@@ -105,7 +107,7 @@ export function internet(packet: Packet, gateway: string): ExternalReply | undef
   if (kind === 'ECHO-REQUEST')
     return { ms, reply: { kind: 'ECHO-REPLY', note: 'echo reply', seq } };
   if (protocol === 'udp') {
-    // A name that only a name server could have thought of is its own way to look for loops.
+    // CoreDNS sends HINFO queries to detect forwarding loops; they get no reply.
     if (dport !== 53 || !isDnsQuery(payload) || payload.recordType === 'HINFO') return undefined;
     const answer = dnsAnswer(payload);
     return { ms, reply: { kind: 'DATAGRAM', note: `DNS ${answer.code}`, payload: answer } };
@@ -117,10 +119,10 @@ export function internet(packet: Packet, gateway: string): ExternalReply | undef
     case 'PROBE':
       return { ms, reply: { kind: 'ACK', note: 'ACK', seq, ack: seq } };
     case 'FIN':
-      // It has answered each message with one.
+      // Each message got one reply, so the sequence numbers are equal.
       return { ms, reply: { kind: 'FIN', note: 'FIN', seq, ack: seq } };
     case 'DATA': {
-      const answer = served(packet);
+      const answer = webResponse(packet);
       if (answer === undefined) return { ms, reply: { kind: 'ACK', note: 'ACK', ack: seq } };
       return { ms: ms + pageMs, reply: { kind: 'DATA', ...answer, seq, ack: seq } };
     }
@@ -129,7 +131,7 @@ export function internet(packet: Packet, gateway: string): ExternalReply | undef
   }
 }
 
-/** What a machine's /etc/hosts and its rules of iptables make of a call to a server out there. */
+/** Returns whether a machine reaches an internet host, given its /etc/hosts and iptables rules. */
 export function reachFrom(machine: Machine, host: string): Reachability {
   const real = addressOf(host);
   const ip = readHosts(machine.files).find(({ names }) => names.includes(host))?.ip ?? real;

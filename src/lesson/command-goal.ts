@@ -1,5 +1,5 @@
 /** Checks the commands used in a step against the rule of a `history` goal. */
-import { type CommandMeaning, meaningOf } from './command-meaning.ts';
+import { type CommandMeaning, normalizeCommand } from './command-meaning.ts';
 import type { CommandRule, Permissions, Shortfall } from './lesson.ts';
 import type { GoalContext } from './goal-context.ts';
 import { noValue } from './format-value.ts';
@@ -31,7 +31,7 @@ export const compileRule = ({
 });
 
 function parseRuleCommand(text: string): ParsedCommand {
-  const meaning = meaningOf(splitArguments(text));
+  const meaning = normalizeCommand(splitArguments(text));
   if (typeof meaning === 'string') throw new Error(`\`${text}\`: ${meaning}`);
   return { text, meaning };
 }
@@ -39,7 +39,7 @@ function parseRuleCommand(text: string): ParsedCommand {
 /** Returns an error message for the first invalid command in a rule. */
 export function commandProblem({ used, notUsed, only = [] }: CommandRule): string | undefined {
   for (const text of [...used, ...notUsed, ...only]) {
-    const meaning = meaningOf(splitArguments(text));
+    const meaning = normalizeCommand(splitArguments(text));
     if (typeof meaning === 'string') return `\`${text}\`: ${meaning}`;
   }
   return undefined;

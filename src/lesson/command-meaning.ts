@@ -1,6 +1,6 @@
 /**
- * What a command says, whatever it looks like: `kubectl delete --force po/web` and
- * `kubectl delete pods web --force=true` mean the same.
+ * Normalizes commands, so that `kubectl delete --force po/web` equals `kubectl delete pods web
+ * --force=true`.
  */
 import { kinds } from '../api/kinds/index.ts';
 import { CommandError } from '../lib/command-error.ts';
@@ -9,20 +9,20 @@ import { parseFlags } from '../lib/flags.ts';
 import { globalFlags } from '../programs/kubectl/help/flags.gen.ts';
 
 export interface CommandMeaning {
-  /** `kubectl`, `scale`, `deployments`, `web`: the program, what it does, and to what. */
+  /** The program, subcommand and arguments: `kubectl`, `scale`, `deployments`, `web`. */
   readonly words: readonly string[];
-  /** Those that were given, by their long names. */
+  /** The given flags, by their long names. */
   readonly flags: Readonly<Record<string, string>>;
 }
 
-/** Every word for a resource, as its plural. */
+/** Maps every name of a resource to its plural. */
 const resources = new Map<string, string>();
 for (const { plural, kind, shortNames } of kinds.toReversed()) {
   for (const word of [plural, kind.toLowerCase(), ...shortNames]) resources.set(word, plural);
 }
 
-/** @returns what is wrong with it as a text, when kubectl would not understand it. */
-export function meaningOf(args: readonly string[]): CommandMeaning | string {
+/** Normalizes a command. Returns an error message if kubectl would reject it. */
+export function normalizeCommand(args: readonly string[]): CommandMeaning | string {
   const [program = '', ...rest] = args;
   if (program !== 'kubectl') return { words: args, flags: {} };
   try {
@@ -30,7 +30,7 @@ export function meaningOf(args: readonly string[]): CommandMeaning | string {
     const table = { ...globalFlags, ...found.command?.help.flags };
     const parsed = parseFlags(found.rest, table, found.path);
     const flags = [...parsed.flags.changed].map((name) => [name, String(parsed.flags[name])]);
-    const words = [...found.path.split(' '), ...parsed.args.flatMap(wordsOf)];
+    const words = [...found.path.split(' '), ...parsed.args.flatMap(expandArgument)];
     return { words, flags: Object.fromEntries(flags) as Record<string, string> };
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
@@ -38,16 +38,16 @@ export function meaningOf(args: readonly string[]): CommandMeaning | string {
   }
 }
 
-/** `deploy/web` → `deployments`, `web`; of several types or names each. */
-function wordsOf(arg: string, at: number): readonly string[] {
+/** Expands `deploy/web` to `deployments`, `web`. Comma-separated types are split. */
+function expandArgument(arg: string, at: number): readonly string[] {
   const [type = '', ...name] = arg.split('/');
   if (name.length === 0 && at > 0) return [arg];
   const types = type.split(',').map((one) => resources.get(one.toLowerCase()) ?? one);
   return name.length === 0 ? types : [...types, name.join('/')];
 }
 
-/** Whether a command says at least what another one says; words in that order, flags in any. */
-export function says(command: CommandMeaning, wanted: CommandMeaning): boolean {
+/** Whether a command contains all words of `wanted` in order, and all its flags. */
+export function matchesCommand(command: CommandMeaning, wanted: CommandMeaning): boolean {
   let at = 0;
   for (const word of command.words) if (word === wanted.words[at]) at += 1;
   return (

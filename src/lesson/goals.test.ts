@@ -22,7 +22,7 @@ class SharedWorld {
       ...{ world: 'nodes-1', seed: 1, epoch: 0 },
       sink: (entry) => {
         for (const one of this.all) one.advanceTo(entry.at);
-        this.cluster.follow(entry);
+        this.cluster.apply(entry);
         for (const one of this.all) one.handleEntry(entry);
       },
     });

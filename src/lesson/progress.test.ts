@@ -46,7 +46,7 @@ function begin(of = lesson) {
     ...{ world: 'three-nodes', seed: 1, epoch: 0 },
     sink(entry) {
       progress.advanceTo(entry.at);
-      cluster.follow(entry);
+      cluster.apply(entry);
       progress.handleEntry(entry);
     },
   });

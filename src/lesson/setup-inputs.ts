@@ -2,7 +2,7 @@
 import { type Ms, minute } from '../kernel/index.ts';
 import { setupRun } from './progress.ts';
 import { nextInputTime } from '../session/timeline-entry.ts';
-import { faultOf } from '../world/inputs/fault-words.ts';
+import { parseFault } from '../world/inputs/parse-fault.ts';
 import type { TimedInput } from '../world/inputs/input.ts';
 import type { Lesson, Setup } from './lesson.ts';
 
@@ -36,7 +36,8 @@ function inputsOfSetup(setup: Setup, at: Ms, isStep: boolean): TimedInput[] {
     else if ('waitMs' in action) {
       script.push(`sleep ${action.waitMs / 1000}`);
       waited += action.waitMs;
-    } else faults.push({ at: at + waited, input: { type: 'fault', fault: faultOf(action.fault) } });
+    } else
+      faults.push({ at: at + waited, input: { type: 'fault', fault: parseFault(action.fault) } });
   }
   // A step always gets a script, because its exit signals that the setup has run.
   if (script.length === 0 && !isStep) return [...files, ...faults];

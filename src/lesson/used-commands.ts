@@ -1,5 +1,5 @@
 /** Tracks the commands used since a step started, by their meaning. */
-import { type CommandMeaning, meaningOf, says } from './command-meaning.ts';
+import { type CommandMeaning, normalizeCommand, matchesCommand } from './command-meaning.ts';
 import type { EndedProgram, HistoryRecord } from '../trace/records.ts';
 import { isReadOnlyCommand } from './read-only-commands.ts';
 
@@ -18,7 +18,7 @@ export class UsedCommands {
 
   /** Records a finished program, on the laptop or over ssh. */
   end({ args, code }: EndedProgram): void {
-    const meaning = meaningOf(args);
+    const meaning = normalizeCommand(args);
     if (typeof meaning !== 'string') this.ended.push({ meaning, hasWorked: isSuccess(code) });
   }
 
@@ -33,19 +33,19 @@ export class UsedCommands {
     // `echo kubectl get nodes` must not match. A program under `sudo` ends under its own name.
     return this.ended.some(
       ({ meaning, hasWorked }) =>
-        hasWorked && meaning.words[0] === wanted.words[0] && says(meaning, wanted),
+        hasWorked && meaning.words[0] === wanted.words[0] && matchesCommand(meaning, wanted),
     );
   }
 
   wasTried(wanted: CommandMeaning): boolean {
-    return this.tried.some((meaning) => says(meaning, wanted));
+    return this.tried.some((meaning) => matchesCommand(meaning, wanted));
   }
 
   /** Returns a tried command of the allowed programs that is neither allowed nor read-only. */
   findUnlisted(allowed: readonly CommandMeaning[]): string | undefined {
     return this.tried
       .filter((meaning) => allowed.some(({ words }) => words[0] === meaning.words[0]))
-      .filter((meaning) => !allowed.some((one) => says(meaning, one)))
+      .filter((meaning) => !allowed.some((one) => matchesCommand(meaning, one)))
       .map(({ words }) => words.join(' '))
       .find((text) => !isReadOnlyCommand(text));
   }
@@ -63,7 +63,7 @@ function commandsIn(line: string): readonly CommandMeaning[] {
   return line
     .split(/[;|&\n]+/)
     .flatMap((part) => [part, ...(behindSsh.exec(part)?.slice(1) ?? [])])
-    .map((part) => meaningOf(splitArguments(part)))
+    .map((part) => normalizeCommand(splitArguments(part)))
     .filter((meaning) => typeof meaning !== 'string');
 }
 

@@ -1,8 +1,8 @@
 /** Somebody at the keyboard of a fresh cluster: types, waits for the prompt, reads what is printed. */
 import type { TraceSink } from '../kernel/index.ts';
-import { faultOf } from '../world/inputs/fault-words.ts';
+import { parseFault } from '../world/inputs/parse-fault.ts';
 import { type Input, type TimedInput, World, worldByName } from '../world/index.ts';
-import { interruptionIn } from './interruption.ts';
+import { parseInterruption } from './interruption.ts';
 import { parseGoDuration } from '../lib/go/duration.ts';
 
 /** The most that a command may take: simulated time after which it is said to be running. */
@@ -72,7 +72,7 @@ export class Player {
   command(terminal: string, typed: string, patience = patienceMs): string {
     const { world } = this;
     const staying = /^(.*?)\s+# stays$/.exec(typed)?.[1];
-    const { text, afterMs } = interruptionIn(staying ?? typed);
+    const { text, afterMs } = parseInterruption(staying ?? typed);
     // What is printed meanwhile (by what runs in the background) stands before the answer.
     this.advance(1000);
     const before = this.take(terminal);
@@ -107,7 +107,7 @@ export class Player {
 
   /** Breaks or mends something: `power-off worker-1`. */
   fault(words: string): void {
-    this.enter({ type: 'fault', fault: faultOf(words) });
+    this.enter({ type: 'fault', fault: parseFault(words) });
   }
 
   /** Saves a file in the editor; a path without `/` in front begins in the learner's home. */

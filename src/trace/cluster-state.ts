@@ -1,7 +1,7 @@
 /**
- * The state of a cluster at one moment, as history tells it: every object that etcd holds, which machines
- * have power and a cable, and what is on them. The stage, the invariants and the lessons look at the
- * same one.
+ * The state of a cluster at one point in time, derived from the trace: every object in etcd, and
+ * each machine's power, cable and software. The cluster view, the invariants and the lessons share
+ * it.
  */
 import type { ApiObject } from '../api/object.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
@@ -9,34 +9,36 @@ import { factsAfter, type MachineFacts } from './machine-facts.ts';
 import { recordOf } from './records.ts';
 import { isResetDone, type KubeadmRecord } from './setup-records.ts';
 
-/** The hardware, of which the API knows nothing. */
+/** The state of a machine's hardware, which the API does not know. */
 export interface MachineState {
   readonly isOn: boolean;
   readonly isCableCut: boolean;
 }
 
 const none: ReadonlyMap<string, never> = new Map<string, never>();
-const unheardOf: MachineState = { isOn: false, isCableCut: false };
+const initialState: MachineState = { isOn: false, isCableCut: false };
 
 export class ClusterState {
-  /** The moment of what was taken last. */
+  /** The time of the last applied entry. */
   now: Ms = 0;
-  /** By uid. */
+  /** All objects, by uid. */
   readonly objects = new Map<string, ApiObject>();
-  /** By name; those of which something was heard. */
+  /** The hardware of each machine that has appeared in the trace, by name. */
   readonly hardware = new Map<string, MachineState>();
-  /** By the machine's name; another object whenever something has changed. */
+  /** The facts of each machine, by name. A change replaces the object. */
   readonly facts = new Map<string, MachineFacts>();
   private readonly kinds = new Map<string, Map<string, ApiObject>>();
-  /** Machines on which etcd has data. It goes on writing to what was emptied, until it is stopped. */
+  /**
+   * The machines with etcd data. etcd keeps writing to an emptied directory until it is stopped.
+   */
   private readonly stores = new Map<string, 'kept' | 'emptied'>();
 
-  /** All objects of a kind, by uid. */
+  /** Returns all objects of a kind, by uid. */
   of<T extends ApiObject>(kind: string): ReadonlyMap<string, T> {
     return (this.kinds.get(kind) as ReadonlyMap<string, T> | undefined) ?? none;
   }
 
-  /** The newest version of an object. */
+  /** Returns the newest version of an object. */
   find<T extends ApiObject>(kind: string, name: string, namespace?: string): T | undefined {
     for (const object of this.of<T>(kind).values()) {
       const { metadata } = object;
@@ -45,15 +47,15 @@ export class ClusterState {
     return undefined;
   }
 
-  /** Whether an entry, which is still to be followed, says that the last copy of etcd's data is gone. */
+  /** Whether an entry that has not been applied yet deletes the last copy of etcd's data. */
   isErasedBy(entry: TraceEntry): boolean {
     const record = recordOf(entry);
     if (record?.type !== 'kubeadm' || !isResetDone(record)) return false;
     return this.stores.size === 1 && this.stores.get(record.machine) === 'emptied';
   }
 
-  /** Follows history by one entry; gives the object as it was before, if this is a change of one. */
-  follow(entry: TraceEntry): ApiObject | undefined {
+  /** Applies a trace entry. If it changes an object, returns the previous version. */
+  apply(entry: TraceEntry): ApiObject | undefined {
     this.now = entry.at;
     const record = recordOf(entry);
     if (record !== undefined && 'machine' in record) {
@@ -105,6 +107,6 @@ export class ClusterState {
   }
 
   private change(machine: string, change: Partial<MachineState>): void {
-    this.hardware.set(machine, { ...(this.hardware.get(machine) ?? unheardOf), ...change });
+    this.hardware.set(machine, { ...(this.hardware.get(machine) ?? initialState), ...change });
   }
 }

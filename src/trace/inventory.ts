@@ -1,6 +1,6 @@
 /**
- * Writes into history what a machine has of all that a node needs. It reads the machine's files, so
- * it is right whoever has changed them: `sysctl`, `echo 1 > /proc/…`, a package or a boot.
+ * Traces which of a node's prerequisites a machine has. It reads the machine's files, so it sees
+ * every change, whether by `sysctl`, `echo 1 > /proc/…`, a package or a boot.
  */
 import type { Machine } from '../host/index.ts';
 import { forwardingPath } from '../host/kernel-facts/forwarding.ts';
@@ -9,7 +9,7 @@ import { containerdConfigPath, readContainerdConfig } from '../host/runtime/cont
 import { installedPackages } from '../shell/commands/packages/machine/database.ts';
 import type { InventoryRecord } from './setup-records.ts';
 
-/** Where all that an inventory says is read. */
+/** The paths from which the inventory is read. */
 const sources = /^\/(proc|sys|etc|var\/lib\/(dpkg|rpm))\//;
 
 function inventoryOf({ name, files }: Machine): InventoryRecord {
@@ -34,32 +34,32 @@ function inventoryOf({ name, files }: Machine): InventoryRecord {
   };
 }
 
-/** From now on every change is told; those of one moment as one. */
+/** Traces every change from now on. Simultaneous changes become one record. */
 export function traceInventory(machine: Machine): void {
   const { site } = machine;
   let address: number | undefined;
   let isDue = false;
-  let told = '';
+  let lastTraced = '';
   const receive = () => {
     isDue = false;
     if (!machine.isOn) return;
     const inventory = inventoryOf(machine);
     const text = JSON.stringify(inventory);
-    if (text !== told) site.trace({ ...inventory });
-    told = text;
+    if (text !== lastTraced) site.trace({ ...inventory });
+    lastTraced = text;
   };
-  const lookSoon = () => {
+  const scheduleCheck = () => {
     if (isDue) return;
     isDue = true;
     address ??= site.register({ receive });
     site.after(0, address, { type: 'inventory' });
   };
   machine.onBoot(() => {
-    // That a boot has changed nothing is news, too.
-    told = '';
-    lookSoon();
+    // Trace after every boot, even if nothing has changed.
+    lastTraced = '';
+    scheduleCheck();
   });
   machine.files.watch((path) => {
-    if (machine.isOn && sources.test(path)) lookSoon();
+    if (machine.isOn && sources.test(path)) scheduleCheck();
   });
 }

@@ -7,7 +7,7 @@ import type { Machine } from '../host/index.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import { type Progress, createProgress } from '../lesson/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
-import { type Answer, World, type WorldDefinition } from '../world/bare.ts';
+import { type ApiResponder, World, type WorldDefinition } from '../world/bare.ts';
 import { NarrationBuffer } from './playback/narration-buffer.ts';
 import { type TimelineEntry, isMove, isSameEntry } from '../session/timeline-entry.ts';
 import { interestOf } from './playback/interest.ts';
@@ -72,7 +72,7 @@ export interface EngineOptions {
   readonly inputs: readonly TimelineEntry[];
   readonly descriptions?: () => Descriptions | undefined;
   /** Receives the responses to real clients, in a served world. */
-  readonly answer?: Answer;
+  readonly answer?: ApiResponder;
   readonly lesson?: Lesson | undefined;
   /** Random choices recorded when another release ran this session. */
   readonly book?: RecordedChoices | undefined;

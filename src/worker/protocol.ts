@@ -48,8 +48,8 @@ export type { Fault, Input, TimedInput } from '../world/inputs/input.ts';
 /** A proxy for a director behind a WebSocket. */
 export { remoteDirector } from './director-calls.ts';
 /** Parses a lesson's fault text (`power-off worker-1`) into a fault. */
-export { faultOf } from '../world/inputs/fault-words.ts';
-export { interruptionIn } from '../session/interruption.ts';
+export { parseFault } from '../world/inputs/parse-fault.ts';
+export { parseInterruption } from '../session/interruption.ts';
 export { asMeant } from '../api/as-meant.ts';
 
 // ── The cluster view ──────────────────────────────────────────────────────────────────────────

@@ -1,4 +1,4 @@
-/** Puts a world together: machines, their networks, what is installed on them, what starts at boot. */
+/** Assembles a world: its machines, their networks, their software, and what starts at boot. */
 import { kinds } from '../api/kinds/index.ts';
 import type { Descriptions } from '../api/open-api.ts';
 import { Machine, type Program, programKey } from '../host/index.ts';
@@ -31,12 +31,17 @@ import { rpmTools } from '../shell/commands/packages/machine/dnf.ts';
 import { packageTools } from '../shell/commands/packages/machine/tools.ts';
 import { sshd } from '../shell/commands/net/sshd.ts';
 import { shell } from '../shell/shell.ts';
-import { type Answer, ApiPort } from './inputs/api-port.ts';
+import { type ApiResponder, ApiPort } from './inputs/api-port.ts';
 import { controlPlaneImages, isPreloaded } from './control-plane-images.ts';
-import { entranceOf, isNode, isWaiting, type WorldDefinition } from './definition.ts';
-import { diskOf, giveRights } from './disks/disks.ts';
+import {
+  apiEndpointMachine,
+  isNode,
+  startsWithoutCluster,
+  type WorldDefinition,
+} from './definition.ts';
+import { diskOf, setFilePermissions } from './disks/disks.ts';
 import { InputHandler } from './inputs/input-handler.ts';
-import { internet, reachFrom } from '../internet/internet.ts';
+import { replyFromInternet, reachFrom } from '../internet/internet.ts';
 import { traceInventory } from '../trace/inventory.ts';
 import { webPage } from '../internet/web.ts';
 import { addonsProgram } from '../programs/kubeadm/addons-program.ts';
@@ -47,7 +52,7 @@ import { busyboxHttpd } from '../shell/commands/net/busybox-httpd.ts';
 import { clientPrograms, serverPrograms, versionedPrograms } from '../programs/index.ts';
 import { addons } from '../addons/index.ts';
 
-/** Programs of every machine, by name. */
+/** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
   shell('sh'),
   shell('bash'),
@@ -63,9 +68,9 @@ const userPrograms: readonly Program[] = [
 const named = (programs: readonly Program[]) =>
   programs.map((program) => [programKey(program.name, program.release), program] as const);
 const inPath = userPrograms.map(({ name }) => name);
-/** With what no machine has from the start, but containers may install. */
+/** All programs by name, including those that only containers can install. */
 const byName = new Map(named([...userPrograms, apk, busybox, busyboxHttpd, redisCli]));
-/** A node has, too, what makes it one. */
+/** The programs on nodes, which also have the kubelet, kubeadm and a container runtime. */
 const byNameOnNodes = new Map([
   ...byName,
   ...named([
@@ -89,32 +94,32 @@ const imagePrograms: ImagePrograms = {
   commands: Object.fromEntries(byName),
 };
 
-/** Images are data: all worlds have the same. */
+/** Images are immutable, so all worlds share them. */
 const workloads = [
   ...workloadImages(imagePrograms),
   ...addons.flatMap(({ images }) => images.flatMap((image) => imagesOf(image, imagePrograms))),
 ];
 
-/** What a world is handed from outside: where answers go, and prose that is loaded late. */
-export interface Outside {
-  readonly answer: Answer;
+/** A world's links to its host: where API responses go, and lazily loaded field descriptions. */
+export interface WorldHooks {
+  readonly answer: ApiResponder;
   readonly descriptions: () => Descriptions | undefined;
 }
 
-/** The machines of this shard, by name, in the world's order. */
+/** Returns the machines of this shard by name, in the world's order. */
 export function assemble(
   definition: WorldDefinition,
   shard: Shard,
-  outside: Outside,
+  outside: WorldHooks,
 ): ReadonlyMap<string, Machine> {
   const fabric: Fabric = {
     latencyMs: definition.latencyMs,
     machines: definition.machines.map(({ name, ip, mac }, site) => ({ site, name, ip, mac })),
     prefixLength: 16,
     gateway: '192.168.56.1',
-    outside: internet,
+    outside: replyFromInternet,
   };
-  // Each world has a disk of its own under etcd, so that worlds never meet.
+  // Each world has its own etcd disk, so that worlds share no state.
   const etcdDisk = new EtcdDisk();
   const tools = etcdTools(etcdDisk);
   const servers = {
@@ -132,12 +137,12 @@ export function assemble(
   return machines;
 }
 
-/** What can be pulled, all that there is, and the two programs that keep the cluster's state. */
+/** The software of a world: all images, the registry, and the etcd and API server programs. */
 interface Installable {
   readonly images: readonly Image[];
   readonly registry: ImageRegistry;
   readonly servers: { readonly etcd: Program; readonly apiserver: Program };
-  /** Those of servers; etcd's tools among them know where this world's data lies. */
+  /** The programs on servers. etcd's tools among them are bound to this world's data. */
   readonly programs: Machine['programs'];
 }
 
@@ -147,7 +152,7 @@ function install(
   shard: Shard,
   fabric: Fabric,
   store: Installable,
-  answer: Answer,
+  answer: ApiResponder,
 ): Machine {
   const description = definition.machines.find((machine) => machine.name === name);
   if (description === undefined) throw new Error(`${name} is a machine of ${definition.name}`);
@@ -158,7 +163,7 @@ function install(
   machine.reach = (host) => reachFrom(machine, host);
   machine.programs = description.role === 'workstation' ? byName : store.programs;
   const stack = installNetwork(machine, fabric);
-  const server = { ip: entranceOf(definition)?.ip ?? '', port: 6443 };
+  const server = { ip: apiEndpointMachine(definition)?.ip ?? '', port: 6443 };
   const port = description.ip === server.ip ? new ApiPort(machine, server, answer) : undefined;
   new InputHandler(machine, stack.nic, port);
   if (description.role === 'load-balancer') installLoadBalancer(machine);
@@ -166,7 +171,7 @@ function install(
   if (definition.setup === 'rig') {
     installSystemd(machine, rigUnits(store.servers, description.ip));
   } else installNode(definition, machine, store, new Cni(stack));
-  if (isWaiting(definition)) traceInventory(machine);
+  if (startsWithoutCluster(definition)) traceInventory(machine);
   return machine;
 }
 
@@ -175,7 +180,7 @@ function installLoadBalancer(machine: Machine): void {
   installSystemd(machine, []);
 }
 
-/** A machine on which kubeadm has been: containerd and a kubelet under systemd. */
+/** Installs a node: containerd and a kubelet under systemd. */
 function installNode(
   definition: WorldDefinition,
   machine: Machine,
@@ -190,11 +195,11 @@ function installNode(
   }
   const finished = finishedOf(definition);
   const isFirst = definition.setup === 'kubeadm' && machine.name === finished.first.node;
-  giveRights(machine);
-  // A bare machine has a unit for that.
+  setFilePermissions(machine);
+  // On a bare machine, a systemd unit does this.
   if (definition.setup !== 'bare') machine.onBoot(startUfw);
-  const ofSystem = definition.system === 'rocky' ? ['firewalld', 'sshd'] : ['ssh', 'ufw'];
-  const units = definition.setup === 'bare' ? ofSystem : ['containerd', 'kubelet', 'ssh'];
+  const systemUnits = definition.system === 'rocky' ? ['firewalld', 'sshd'] : ['ssh', 'ufw'];
+  const units = definition.setup === 'bare' ? systemUnits : ['containerd', 'kubelet', 'ssh'];
   for (const unit of units) setUnitEnabled(machine.files, `${unit}.service`, true);
   const kubeadmAddons = {
     name: 'kubeadm-addons',

@@ -1,8 +1,8 @@
 /**
- * Worlds: what is in them, how they start, what can be done to them, what must always hold. kubectl
- * is not fetched with them: whoever imports this installs it before the first command.
+ * The public interface of worlds, without kubectl. An importer of this module must install kubectl
+ * before the first command.
  */
-export { type Answer, ApiPort } from './inputs/api-port.ts';
+export { type ApiResponder, ApiPort } from './inputs/api-port.ts';
 export {
   defaultWorld,
   suggestWorldNames,

@@ -102,11 +102,14 @@ export function controlPlaneImages(
   return definitions.flatMap((definition) => imagesOf(definition, shared));
 }
 
-/** Releases of pause that other clusters use come to a machine when they are asked for. */
+/** Whether an image is a pause version of other clusters, which is pulled only on demand. */
 const isForeignPause = ({ repository, tag }: Image): boolean =>
   repository.endsWith('/pause') && /^3\.([24678](\.1)?)$/.test(tag);
 
-/** What an installation leaves on each machine, so that a boot pulls nothing. @param release the cluster's. */
+/**
+ * Whether an image is preloaded on each node, so that booting pulls nothing.
+ * @param release the cluster's release.
+ */
 export const isPreloaded = (image: Image, release: string = versions.kubernetes): boolean =>
   !isForeignPause(image) &&
   (image.tag === release || !kubernetesReleases.includes(image.tag)) &&

@@ -7,7 +7,7 @@ describe('a world name with a version', () => {
     expect(worldByName(name)).toEqual({ ...worldByName(base), name, release: 'v1.33.0' });
   });
 
-  it('is the plain world at the newest version', () => {
+  it('equals the plain world if the version is the newest', () => {
     expect(worldByName('ha@1.33.1')).toEqual({ ...worldByName('ha'), name: 'ha@1.33.1' });
   });
 

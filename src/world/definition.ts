@@ -1,15 +1,15 @@
 import type { MachineDescription } from '../host/index.ts';
 import { kubernetesReleases, kubernetesVersion } from '../k8s/client/index.ts';
 
-/** A world before anything has happened: its machines, and what kubeadm has left on their disks. */
+/** The definition of a world before it starts: its machines, and how far they are set up. */
 export interface WorldDefinition {
   readonly name: string;
   readonly machines: readonly Omit<MachineDescription, 'disk'>[];
-  /** One way between two machines, in ms; also the shards' lookahead. */
+  /** The one-way latency between two machines, in ms. It is also the shards' lookahead. */
   readonly latencyMs: number;
   /**
-   * When the page opens, in simulated ms: the machines have booted, all nodes are Ready, and what
-   * came up with them has settled. A test holds every world to it.
+   * The simulated ms at which the page opens: the machines have booted, all nodes are Ready, and
+   * the system Pods have settled. A test checks this for every world.
    */
   readonly openAt: number;
   /**
@@ -19,22 +19,22 @@ export interface WorldDefinition {
    * kubeadm has set the cluster up.
    */
   readonly setup: 'kubeadm' | 'bare' | 'prepared' | 'rig';
-  /** The operating system of bare machines, where it is not Ubuntu. */
+  /** The operating system of bare machines. Defaults to Ubuntu. */
   readonly system?: 'rocky';
   /** The Kubernetes release that a finished cluster starts at, such as `v1.33.0`. Absent for the newest. */
   readonly release?: string;
 }
 
-/** Nobody has made a cluster there yet. */
-export const isWaiting = ({ setup }: WorldDefinition): boolean =>
+/** Whether a world starts without a cluster, for the learner to build one. */
+export const startsWithoutCluster = ({ setup }: WorldDefinition): boolean =>
   setup === 'prepared' || setup === 'bare';
 
-/** A machine that is, or is meant to become, part of the cluster. */
+/** Whether a machine is, or is meant to become, a node. */
 export const isNode = ({ role }: Pick<MachineDescription, 'role'>): boolean =>
   role === 'control-plane' || role === 'worker';
 
-/** The machine at whose port 6443 the API is asked. */
-export const entranceOf = ({
+/** Returns the machine whose port 6443 clients use to reach the API. */
+export const apiEndpointMachine = ({
   machines,
 }: WorldDefinition): WorldDefinition['machines'][number] | undefined =>
   machines.find(({ role }) => role === 'load-balancer') ??
@@ -83,9 +83,8 @@ const highlyAvailable = (name: string): WorldDefinition => ({
 let last: WorldDefinition | undefined;
 
 /**
- * Worlds by name. `nodes-N` has N workers, and `NAME@1.33.0` is a finished cluster at that version.
- * A replay asks for the same world again and gets the same definition, so that what follows from it
- * (disks.ts) is worked out once.
+ * Returns a world by name. `nodes-N` has N workers, and `NAME@1.33.0` is a finished cluster at that
+ * version. The last definition is cached, so that replays also reuse its disks (disks.ts).
  */
 export function worldByName(name: string): WorldDefinition | undefined {
   if (last?.name !== name) last = name.includes('@') ? defineAtVersion(name) : define(name);
@@ -121,7 +120,7 @@ function define(name: string): WorldDefinition | undefined {
   return size === null ? undefined : cluster(name, Number(size[1]));
 }
 
-/** For menus and messages. */
+/** The names shown in menus and error messages. */
 const worldNames = [
   'three-nodes',
   'one-node',

@@ -1,4 +1,4 @@
-/** Worlds with all that is in them, for whoever need not save bytes. */
+/** The public interface of worlds, including kubectl, for importers without a size limit. */
 import './kubectl.ts';
 
 export * from './bare.ts';

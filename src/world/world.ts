@@ -9,9 +9,9 @@ import {
   type TraceSink,
   historyHash,
 } from '../kernel/index.ts';
-import type { Answer } from './inputs/api-port.ts';
+import type { ApiResponder } from './inputs/api-port.ts';
 import { assemble } from './assemble.ts';
-import { type WorldDefinition, entranceOf } from './definition.ts';
+import { type WorldDefinition, apiEndpointMachine } from './definition.ts';
 import { inputAddress } from './inputs/input-handler.ts';
 import { MachineWatcher } from '../trace/machine-watcher.ts';
 import type { Input, TimedInput } from './inputs/input.ts';
@@ -28,7 +28,7 @@ export interface WorldOptions {
   /** Which machines this shard runs; all, when not given. */
   readonly mine?: (machine: string) => boolean;
   /** Takes what the API server answers to real clients. */
-  readonly answer?: Answer;
+  readonly answer?: ApiResponder;
   /** What `kubectl explain` says of fields; it must be there before anybody asks. */
   readonly descriptions?: () => Descriptions | undefined;
   /** What this history chose when another program played it. */
@@ -125,7 +125,7 @@ export class World {
     }
     const first = (role: MachineDescription['role']): string =>
       machines.find((machine) => machine.role === role)?.name ?? '';
-    if (input.type === 'api') return [entranceOf(this.definition)?.name ?? ''];
+    if (input.type === 'api') return [apiEndpointMachine(this.definition)?.name ?? ''];
     if (input.type === 'edited') return [input.machine];
     if (input.type === 'file' && input.machine !== undefined) return [input.machine];
     // `worker-1/1` is a terminal on that machine; every other one is the workstation's.

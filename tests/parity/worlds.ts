@@ -24,7 +24,7 @@ import { ScriptRunner } from '../../src/cli/script-runner.ts';
 import type { ServerMessage } from '../../src/k8s/client/wire.ts';
 import { timeResolution, type TraceEntry } from '../../src/kernel/index.ts';
 import { kubectl } from '../../src/programs/kubectl/lazy.ts';
-import { type Answer, type Input, World, worldByName } from '../../src/world/index.ts';
+import { type ApiResponder, type Input, World, worldByName } from '../../src/world/index.ts';
 
 export interface Printed {
   readonly stdout: string;
@@ -42,7 +42,7 @@ export class ConsoleWorld {
   readonly world: World;
   protected readonly scripts: ScriptRunner;
 
-  constructor(answer: Answer = () => undefined) {
+  constructor(answer: ApiResponder = () => undefined) {
     const definition = worldByName('three-nodes');
     if (definition === undefined) throw new Error('no world');
     const sink = (entry: TraceEntry) => this.scripts.handleEntry(entry);

@@ -69,7 +69,7 @@ test('after a restore, history has what the snapshot had', { timeout }, () => {
     world: 'one-node',
     seed: 1,
     epoch,
-    sink: (entry) => void cluster.follow(entry),
+    sink: (entry) => void cluster.apply(entry),
   });
   for (const command of [
     'kubectl create configmap deleted; kubectl create configmap changed',

@@ -43,7 +43,7 @@ export function outcomeOf(session: SessionFile): Outcome {
     descriptions,
     answer: (client, message) => log.answer(client, message),
     sink: (entry) => {
-      cluster.follow(entry);
+      cluster.apply(entry);
       log.take(entry);
     },
   });

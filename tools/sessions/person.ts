@@ -1,5 +1,5 @@
 /** Somebody at the page: reads what it shows, types, waits for prompts, breaks things. */
-import { faultOf } from '../../src/world/inputs/fault-words.ts';
+import { parseFault } from '../../src/world/inputs/parse-fault.ts';
 import { durationMs } from '../../src/session/player.ts';
 import type { Director, Input, ViewUpdate } from '../../src/worker/protocol.ts';
 import type { Step } from './scenario.ts';
@@ -71,7 +71,7 @@ export class Person {
       case 'wait':
         return this.page.pass(durationMs(rest));
       case 'fault':
-        return this.act({ type: 'fault', fault: faultOf(rest) });
+        return this.act({ type: 'fault', fault: parseFault(rest) });
       case 'write':
         return this.act({ type: 'file', path: rest, text: this.filled(step.text) });
       case 'edit':

@@ -1,11 +1,11 @@
 /**
- * The NGINX Ingress controller as a manifest: our own wording of github.com/kubernetes/ingress-nginx
- * deploy/static/provider/*, without its admission webhook and what prepares that.
+ * The manifest of the NGINX Ingress controller, written after github.com/kubernetes/ingress-nginx
+ * deploy/static/provider/*. It omits the admission webhook and its Jobs.
  */
 const name = 'ingress-nginx';
 const controllerName = `${name}-controller`;
 
-/** Release → its last patch, and the nginx in its images. */
+/** Each minor release, with its patch versions and the nginx version in its images. */
 const releases: readonly (readonly [minor: string, patches: readonly number[], nginx: string])[] = [
   ['1.0', [0, 1, 2, 3, 4, 5], '1.19.9'],
   ['1.1', [0, 1, 2, 3], '1.19.9'],
@@ -30,17 +30,19 @@ export const ingressNginxVersions = releases.flatMap(([minor, patches, nginx]) =
 
 const latest = 'v1.14.1';
 
-const place =
+const urlPattern =
   /^https:\/\/raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/(main|controller-(v[\d.]+))\/deploy\/static\/provider\/(baremetal|cloud|kind)\/deploy\.yaml$/;
 
-/** What is at one of its addresses; undefined where nothing is. */
+/** Returns the manifest at a URL, or undefined if there is none. */
 export function ingressNginxManifest(url: string): string | undefined {
-  const [, branch = '', version = latest, provider = ''] = place.exec(url) ?? [];
+  const [, branch = '', version = latest, provider = ''] = urlPattern.exec(url) ?? [];
   const isKnown = ingressNginxVersions.some(({ controller }) => controller === version);
   return branch === '' || !isKnown ? undefined : manifest(version, provider);
 }
 
-/** In a cloud a load balancer is asked for; in kind the node's own ports lead to it. */
+/**
+ * Returns the manifest for a provider: `cloud` uses a LoadBalancer, `kind` the node's own ports.
+ */
 function manifest(version: string, provider: string): string {
   const labels = (indent: string, isController = true): string =>
     `${indent}${isController ? `app.kubernetes.io/component: controller\n${indent}` : ''}` +

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** What the hand does to the cluster: no command is typed, it happens. */
-  import { faultOf } from '../../worker/protocol.ts';
+  import { parseFault } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import { words } from '../words/index.svelte.ts';
@@ -35,7 +35,7 @@
 
   function act(): void {
     done = filled;
-    onact({ id: 'lesson', text: text.name, fault: faultOf(done) });
+    onact({ id: 'lesson', text: text.name, fault: parseFault(done) });
   }
 </script>
 

@@ -1,5 +1,5 @@
 /** Does before somebody's eyes what a solution says: typed, clicked, or waited for. */
-import { faultOf, interruptionIn, type LearnerAction } from '../../worker/protocol.ts';
+import { parseFault, parseInterruption, type LearnerAction } from '../../worker/protocol.ts';
 import type { Action } from '../state/actions.ts';
 import { shell } from '../console/console.svelte.ts';
 import { world } from '../state/world.svelte.ts';
@@ -44,9 +44,9 @@ export async function perform(
   } else if ('tell' in action) {
     const answer = typeof action.answer === 'string' ? text : { ...action.answer, name: text };
     await world.move({ do: 'tell', goal: action.tell, answer });
-  } else if ('fault' in action) act({ id: 'lesson', text, fault: faultOf(text) });
+  } else if ('fault' in action) act({ id: 'lesson', text, fault: parseFault(text) });
   else {
-    const { text: command, afterMs = Infinity } = interruptionIn(text);
+    const { text: command, afterMs = Infinity } = parseInterruption(text);
     act({ id: 'lesson', text, command });
     await pass(isWatched ? TYPED_MS : LOOKS_EVERY_MS);
     const end = world.now + afterMs;

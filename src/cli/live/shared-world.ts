@@ -4,7 +4,7 @@
  */
 import type { Playback, SessionFile, ViewUpdate, TimedInput } from '../../worker/protocol.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
-import type { Answer } from '../../world/index.ts';
+import type { ApiResponder } from '../../world/index.ts';
 import { InlineEngine, type EngineOptions } from '../../worker/engine.ts';
 import type { Simulation } from '../paced-world.ts';
 import { type OpenWorldOptions, sessionOf } from '../open-world.ts';
@@ -34,7 +34,7 @@ export class SharedWorld implements Simulation {
   constructor(
     opening: OpenWorldOptions & {
       readonly sink: (entry: TraceEntry) => void;
-      readonly answer: Answer;
+      readonly answer: ApiResponder;
     },
     descriptions: EngineOptions['descriptions'],
     past: readonly TimedInput[] = [],

@@ -1,7 +1,4 @@
-/**
- * flannel's manifest: the network add-on, which a cluster's user applies. Follows the one that
- * flannel's releases bring.
- */
+/** The manifest of flannel, the network add-on that users apply. Follows flannel's released one. */
 import type { JsonObject } from '../../lib/json.ts';
 import {
   account,
@@ -155,7 +152,7 @@ const flannelRole: JsonObject = {
   ],
 };
 
-/** All of it, in the manifest's order. */
+/** All objects, in the manifest's order. */
 export const flannelObjects: readonly JsonObject[] = [
   {
     apiVersion: 'v1',

@@ -60,7 +60,7 @@ export class Learner {
     this.lesson = lesson;
     let take = (entry: TraceEntry): void => {
       this.mark(entry);
-      this.cluster.follow(entry);
+      this.cluster.apply(entry);
     };
     this.player = new Player({
       world: lesson.world.name,

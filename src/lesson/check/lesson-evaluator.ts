@@ -90,7 +90,7 @@ export class LessonEvaluator {
   handleEntry(entry: TraceEntry): void {
     this.progress.advanceTo(entry.at);
     this.mirror.advanceTo(entry.at);
-    this.cluster.follow(entry);
+    this.cluster.apply(entry);
     this.progress.handleEntry(entry);
     this.mirror.handleEntry(entry);
     this.collectHints();

@@ -63,11 +63,11 @@ export function replayRecording(
   const cluster = new ClusterState();
   const before = { at: 0, site: 0 };
   for (const object of objects) {
-    cluster.follow({ ...before, record: { type: 'write', verb: 'create', object } });
+    cluster.apply({ ...before, record: { type: 'write', verb: 'create', object } });
   }
   for (const [machine, { isOn, isCableCut }] of hardware) {
-    cluster.follow({ ...before, record: { type: 'power', machine, isOn } });
-    cluster.follow({ ...before, record: { type: 'cable', machine, isCut: isCableCut } });
+    cluster.apply({ ...before, record: { type: 'power', machine, isOn } });
+    cluster.apply({ ...before, record: { type: 'cable', machine, isCut: isCableCut } });
   }
   for (const [machine, known] of facts) cluster.facts.set(machine, known);
   const evaluator = new LessonEvaluator(lesson, cluster);

@@ -1,5 +1,5 @@
 /** Parses the tests of a lesson: its solutions, and the wrong attempts that it must reject. */
-import { faultForms, faultOf } from '../../world/inputs/fault-words.ts';
+import { faultForms, parseFault } from '../../world/inputs/parse-fault.ts';
 import type { LearnerAction } from '../course.ts';
 import type { Step } from '../lesson.ts';
 import { resolveKindName, namespace } from '../resources.ts';
@@ -131,7 +131,7 @@ function readAnswer(part: YamlPart): Extract<LearnerAction, { readonly tell: str
   return { tell, answer: { kind: kind ?? '', name, ...(isHere ? { namespace } : {}) } };
 }
 
-/** Parses a fault into the syntax of `faultOf`. Problems are reported at `part`. */
+/** Parses a fault into the syntax of `parseFault`. Problems are reported at `part`. */
 export function readFault(part: YamlPart, fields: ReadonlyMap<string, YamlPart>): string {
   const words = formatFault(fields);
   const problem = faultProblem(words);
@@ -155,7 +155,7 @@ function formatFault(fields: ReadonlyMap<string, YamlPart>): string {
 /** Returns the error message for an invalid fault. Object names may appear in braces. */
 export function faultProblem(words: string): string | undefined {
   try {
-    faultOf(words);
+    parseFault(words);
     return undefined;
   } catch (problem) {
     return (problem as Error).message;

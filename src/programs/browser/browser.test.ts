@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
 import type { TraceEntry } from '../../kernel/index.ts';
 import { Player } from '../../session/player.ts';
-import { partsOf } from './parts-of.ts';
+import { findSubresources } from './subresources.ts';
 import { visitOf, type VisitRecord } from './record.ts';
 import { resolveUrl } from './resolve-url.ts';
 
 function laptop() {
-  const heard: VisitRecord[] = [];
-  const sink = (entry: TraceEntry): void => void heard.push(...[visitOf(entry) ?? []].flat());
+  const records: VisitRecord[] = [];
+  const sink = (entry: TraceEntry): void => void records.push(...[visitOf(entry) ?? []].flat());
   const player = new Player({ world: 'three-nodes', seed: 1, epoch: Date.UTC(2026, 0, 1), sink });
   const open = (url: string, isTrusted = false): VisitRecord | undefined => {
     const input = { type: 'visit', url, ...(isTrusted ? { isTrusted } : {}) } as const;
     player.world.enter({ at: player.world.now, input });
     player.advance(130_000);
-    return heard.at(-1);
+    return records.at(-1);
   };
   return { open, type: (line: string) => player.command('console', line) };
 }
 
-test('a page comes through the network; what does not answer says so as Chromium does', () => {
+test("loads a page over the network, and reports failures with Chromium's error codes", () => {
   const { open, type } = laptop();
   type('kubectl create deployment web --image=nginx --replicas=2');
   type('kubectl create service nodeport web --tcp=80 --node-port=30080');
@@ -37,33 +37,33 @@ test('a page comes through the network; what does not answer says so as Chromium
   expect(open('localhost:8080')).toMatchObject({ state: 'loaded', status: 200 });
 });
 
-test('a reference on a page leads where it would in any browser', () => {
+test('resolves relative URLs as browsers do', () => {
   const base = 'http://shop.example:8080/a/b/page?x=1';
-  const leads = (reference: string): string => resolveUrl(reference, base);
-  expect(leads('next')).toBe('http://shop.example:8080/a/b/next');
-  expect(leads('../style.css?v=2')).toBe('http://shop.example:8080/a/style.css?v=2');
-  expect(leads('./..')).toBe('http://shop.example:8080/a/');
-  expect(leads('/logo.png#top')).toBe('http://shop.example:8080/logo.png');
-  expect(leads('?y=2')).toBe('http://shop.example:8080/a/b/page?y=2');
-  expect(leads('//cdn.example/x')).toBe('http://cdn.example/x');
-  expect(leads('https://nginx.org/')).toBe('https://nginx.org/');
+  const resolved = (reference: string): string => resolveUrl(reference, base);
+  expect(resolved('next')).toBe('http://shop.example:8080/a/b/next');
+  expect(resolved('../style.css?v=2')).toBe('http://shop.example:8080/a/style.css?v=2');
+  expect(resolved('./..')).toBe('http://shop.example:8080/a/');
+  expect(resolved('/logo.png#top')).toBe('http://shop.example:8080/logo.png');
+  expect(resolved('?y=2')).toBe('http://shop.example:8080/a/b/page?y=2');
+  expect(resolved('//cdn.example/x')).toBe('http://cdn.example/x');
+  expect(resolved('https://nginx.org/')).toBe('https://nginx.org/');
   expect(resolveUrl('about', '192.168.56.11:30080')).toBe('http://192.168.56.11:30080/about');
 });
 
-test('a page’s stylesheets and images are what its tags name', () => {
+test("finds the stylesheets and images that a page's tags refer to", () => {
   const page = `<!doctype html><link rel="stylesheet" href="a.css"><link rel=icon href=i.ico>
     <!-- <img src="old.png"> --><script>document.write('<img src="made.png">')</script>
     <img alt="a > b" src='logo.png?x=1&amp;y=2'><IMG SRC=logo2.png><img src="data:image/gif;base64,R0">`;
-  expect(partsOf(page)).toEqual([
+  expect(findSubresources(page)).toEqual([
     { kind: 'style', reference: 'a.css' },
     { kind: 'image', reference: 'logo.png?x=1&y=2' },
     { kind: 'image', reference: 'logo2.png' },
   ]);
-  // Nothing that anybody sends keeps the browser busy for long.
-  expect(partsOf(`<img ${'a="'.repeat(20_000)}`)).toEqual([]);
+  // Malformed HTML must not take long to scan.
+  expect(findSubresources(`<img ${'a="'.repeat(20_000)}`)).toEqual([]);
 });
 
-test('a server that nobody vouches for is opened only when one insists', () => {
+test('opens a server with an untrusted certificate only after the user accepts it', () => {
   const { open } = laptop();
   const api = 'https://192.168.56.10:6443/version';
   expect(open(api)).toMatchObject({ problem: 'ERR_CERT_AUTHORITY_INVALID' });

@@ -1,4 +1,4 @@
-/** The web browser on the learner's machine: one page at a time, each loaded by a process. */
+/** The web browser on the laptop. It shows one page at a time, each loaded by a process. */
 import type { Machine, Process } from '../../host/index.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
 import { homeOf } from '../../host/home.ts';
@@ -16,7 +16,7 @@ export interface VisitRequest {
 
 export class Browser {
   private readonly machine: Machine;
-  /** Hosts whose certificates were taken as they are: until the machine is switched off. */
+  /** Hosts whose certificates the user has accepted, until the machine is switched off. */
   private readonly trusted = new Set<string>();
   private loading: Process | undefined;
 
@@ -25,7 +25,7 @@ export class Browser {
     machine.onHalt(() => this.trusted.clear());
   }
 
-  /** An address was typed, or a link followed. What is still loading is given up. */
+  /** Opens a URL, and cancels the page that is still loading. */
   visit({ url, way, isTrusted }: VisitRequest): void {
     const { machine } = this;
     if (!machine.isOn) return;

@@ -1,7 +1,7 @@
-/** What history tells of the browser on the learner's machine: a visit, step by step. */
+/** The trace records of the laptop's browser: each stage of a visit. */
 import type { TraceEntry } from '../../kernel/index.ts';
 
-/** Why a page did not come, in Chromium's own words (net/base/net_error_list.h). */
+/** The reason why a page did not load, as in Chromium (net/base/net_error_list.h). */
 export type PageProblem =
   | 'ERR_ADDRESS_UNREACHABLE'
   | 'ERR_CERT_AUTHORITY_INVALID'
@@ -16,20 +16,20 @@ export type PageProblem =
   | 'ERR_TOO_MANY_REDIRECTS'
   | 'ERR_UNKNOWN_URL_SCHEME';
 
-/** Something that a server sent. */
-export interface Received {
+/** An HTTP response. */
+export interface PageResponse {
   readonly url: string;
   readonly status: number;
   readonly reason: string;
-  /** Names in lower case. */
+  /** Header names are in lower case. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
 }
 
 /** A stylesheet or an image of a page. */
-export interface Part {
+export interface Subresource {
   readonly kind: 'style' | 'image';
-  /** As the page names it. */
+  /** The URL as it is written in the page. */
   readonly reference: string;
   /** Its media type. */
   readonly type: string;
@@ -41,10 +41,10 @@ export type VisitRecord =
       readonly type: 'visit';
       readonly state: 'begun';
       readonly url: string;
-      /** Through the pages that were seen: not a new one. */
+      /** Set for navigation through the browser's history. */
       readonly way?: 'back' | 'forward';
     }
-  /** The page is asked for: by whom, so that the packet can be followed, and how it is noted. */
+  /** The request is sent. `from` and `note` identify its packet in the trace. */
   | {
       readonly type: 'visit';
       readonly state: 'asked';
@@ -52,7 +52,7 @@ export type VisitRecord =
       readonly from: string;
       readonly note: string;
     }
-  /** The page is here; its parts are still to come. */
+  /** The page has arrived; its stylesheets and images have not. */
   | { readonly type: 'visit'; readonly state: 'answered'; readonly url: string }
   | {
       readonly type: 'visit';
@@ -60,8 +60,8 @@ export type VisitRecord =
       readonly url: string;
       readonly status: number;
       readonly bytes: number;
-      readonly page: Received;
-      readonly parts: readonly Part[];
+      readonly page: PageResponse;
+      readonly parts: readonly Subresource[];
     }
   | {
       readonly type: 'visit';
@@ -70,6 +70,6 @@ export type VisitRecord =
       readonly problem: PageProblem;
     };
 
-/** An entry's record, when it is of a visit. */
+/** Returns an entry's record if it is a visit record. */
 export const visitOf = ({ record }: TraceEntry): VisitRecord | undefined =>
   record.type === 'visit' ? (record as unknown as VisitRecord) : undefined;

@@ -1,10 +1,10 @@
-/** Where a reference on a page leads: RFC 3986, section 5.2, without what comes after `#`. */
+/** Resolves a URL reference against a base (RFC 3986, section 5.2), and drops the fragment. */
 export function resolveUrl(reference: string, base: string): string {
   const to = reference.trim().replace(/#.*$/s, '');
   if (/^[a-z][a-z0-9+.-]*:/i.test(to)) return to;
-  const [, scheme = 'http:', authority = '', way = '', query = ''] =
+  const [, scheme = 'http:', authority = '', basePath = '', query = ''] =
     /^(?:([a-z][a-z0-9+.-]*:)?\/\/)?([^/?#]*)([^?#]*)(\?[^#]*)?/i.exec(base) ?? [];
-  const path = way === '' ? '/' : way;
+  const path = basePath === '' ? '/' : basePath;
   if (to.startsWith('//')) return `${scheme}${to}`;
   const origin = `${scheme}//${authority}`;
   if (to === '') return `${origin}${path}${query}`;
@@ -14,15 +14,15 @@ export function resolveUrl(reference: string, base: string): string {
   return `${origin}${withoutDots(whole)}${rest}`;
 }
 
-/** `/a/./b/../c` is `/a/c`. */
+/** Removes dot segments: `/a/./b/../c` becomes `/a/c`. */
 function withoutDots(path: string): string {
-  const kept: string[] = [];
+  const segments: string[] = [];
   const steps = path.split('/').slice(1);
   for (const [i, step] of steps.entries()) {
     const isLast = i === steps.length - 1;
-    if (step === '..') kept.pop();
-    else if (step !== '.') kept.push(step);
-    if (isLast && (step === '..' || step === '.')) kept.push('');
+    if (step === '..') segments.pop();
+    else if (step !== '.') segments.push(step);
+    if (isLast && (step === '..' || step === '.')) segments.push('');
   }
-  return `/${kept.join('/')}`;
+  return `/${segments.join('/')}`;
 }

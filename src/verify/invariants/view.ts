@@ -60,7 +60,7 @@ export class ClusterView extends ClusterState {
 
   /** Takes one entry of the trace. Returns the change that safety depends on, if it is one. */
   take(entry: TraceEntry): Change | undefined {
-    const before = this.follow(entry);
+    const before = this.apply(entry);
     const { at, site, record } = entry;
     if (record.type === 'sandbox') return { type: 'sandbox' };
     // Health is looked at once a second: a server that is back sooner has ended all watches all the same.

@@ -111,7 +111,7 @@ export class Observer {
     const fields: Fields = entry.record;
     this.narrator.take(entry);
     if (this.cluster.isErasedBy(entry)) this.erase(entry.at);
-    const previous = this.cluster.follow(entry);
+    const previous = this.cluster.apply(entry);
     for (const { description } of this.setup.take(entry))
       this.changedMachines.add(description.name);
     const tick = tickOf(entry, this.definition.openAt, previous);

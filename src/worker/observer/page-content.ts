@@ -1,13 +1,13 @@
 /** Decodes HTTP responses for display: text as text, images as data URLs. */
 import { encodeBase64 } from '../../lib/base64.ts';
 import { byteLength, bytesOf } from '../../kernel/bytes.ts';
-import type { Part, Received } from '../../programs/browser/record.ts';
+import type { Subresource, PageResponse } from '../../programs/browser/record.ts';
 import type { PageContent, PartView } from '../queries/browser-view.ts';
 
 /** The size limit for a page, and for all its images and stylesheets together. */
 const maxBytes = 2 * 1024 * 1024;
 
-export function contentOf({ body, headers }: Received): PageContent {
+export function contentOf({ body, headers }: PageResponse): PageContent {
   const bytes = byteLength(body);
   const given = headers['content-type'] ?? '';
   const type = (given === '' ? sniffType(body) : given).replace(/;.*/s, '').trim().toLowerCase();
@@ -21,7 +21,7 @@ export function contentOf({ body, headers }: Received): PageContent {
 }
 
 /** Returns the views of a page's images and stylesheets, up to the size limit. */
-export function partViews(parts: readonly Part[]): readonly PartView[] {
+export function partViews(parts: readonly Subresource[]): readonly PartView[] {
   let bytes = 0;
   return parts.flatMap(({ kind, reference, type, body }) => {
     bytes += byteLength(body);

@@ -1,5 +1,5 @@
 /** Injects a lesson's faults as ordinary inputs, so that a session replays them. */
-import { faultOf } from '../../world/inputs/fault-words.ts';
+import { parseFault } from '../../world/inputs/parse-fault.ts';
 import type { Engine } from '../engine.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -11,7 +11,7 @@ export function enterFaults(engine: Engine, timeline: Timeline): void {
   const isAhead = current.until > engine.reached || (current.inputs.at(-1)?.at ?? 0) > engine.now;
   if (faults.length === 0 || isAhead) return;
   for (const { move, fault } of faults) {
-    const input = { type: 'fault', fault: faultOf(fault) } as const;
+    const input = { type: 'fault', fault: parseFault(fault) } as const;
     timeline.record(engine.reached, (at) => ({ at, input }));
     timeline.record(engine.reached, (at) => ({ at, move }));
   }

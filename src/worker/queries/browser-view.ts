@@ -1,5 +1,5 @@
 /** The page's view of the web browser on the laptop. */
-import type { PageProblem, Part } from '../../programs/browser/record.ts';
+import type { PageProblem, Subresource } from '../../programs/browser/record.ts';
 
 export type { PageProblem } from '../../programs/browser/record.ts';
 
@@ -41,7 +41,7 @@ export interface PageContent {
 }
 
 /** A stylesheet's text, or an image as a data URL. */
-export type PartView = Pick<Part, 'kind' | 'reference'> & { readonly text: string };
+export type PartView = Pick<Subresource, 'kind' | 'reference'> & { readonly text: string };
 
 /** A Pod, or a program on a machine, that received a request. */
 export interface RequestHop {

@@ -8,7 +8,7 @@ const epoch = Date.UTC(2026, 0, 5, 8);
 /** Runs the commands, waits a simulated minute, and describes the stuck object, if any. */
 function stuckAfter(...commands: string[]) {
   const cluster = new ClusterState();
-  const sink = cluster.follow.bind(cluster);
+  const sink = cluster.apply.bind(cluster);
   const player = new Player({ world: 'three-nodes', seed: 1, epoch, sink });
   for (const command of commands) player.command('console', command);
   player.advance(60_000);

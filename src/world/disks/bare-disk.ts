@@ -1,4 +1,4 @@
-/** A machine that has an operating system and nothing else: what its installer leaves for a server. */
+/** The disk of a bare machine: a fresh server installation of the operating system. */
 import { executable, type FileTable } from '../../host/index.ts';
 import { packagedUnits } from '../../host/systemd.ts';
 import { armoured } from '../../shell/commands/packages/machine/keys.ts';
@@ -8,14 +8,14 @@ import { sshPackage } from '../../internet/repositories/node-packages.ts';
 import { rockyPackages } from '../../internet/repositories/rocky.ts';
 import { rockyDisk } from './rocky-disk.ts';
 
-/** Programs that a cluster's packages bring. */
-const notYet: ReadonlySet<string> = new Set([
+/** Programs that only Kubernetes' packages install. */
+const kubernetesBinaries: ReadonlySet<string> = new Set([
   '/usr/bin/kubectl',
   '/usr/bin/crictl',
   '/usr/local/bin/k',
 ]);
 
-/** A step of the boot as a unit, which guides start again after they have written its files. */
+/** Returns the unit for a boot step, which guides restart after writing its configuration. */
 const bootStep = (name: string, description: string): FileTable => ({
   [`/usr/lib/systemd/${name}`]: executable(name),
   [`${packagedUnits}/${name}.service`]: `[Unit]
@@ -28,10 +28,10 @@ ExecStart=/usr/lib/systemd/${name}
 `,
 });
 
-/** @param common what every machine of the world has. */
+/** @param common the files that every machine of the world has. */
 export function bareDisk(common: FileTable, { system }: WorldDefinition): FileTable {
   const base = {
-    ...Object.fromEntries(Object.entries(common).filter(([path]) => !notYet.has(path))),
+    ...Object.fromEntries(Object.entries(common).filter(([path]) => !kubernetesBinaries.has(path))),
     ...bootStep('systemd-modules-load', 'Load Kernel Modules'),
     ...bootStep('systemd-sysctl', 'Apply Kernel Variables'),
   };

@@ -1,10 +1,10 @@
-/** What is on the machines' disks when they are first switched on: as kubeadm leaves them. */
+/** The initial contents of each machine's disk, as kubeadm leaves them. */
 import { executable, type FileTable, type Machine } from '../../host/index.ts';
 import { writeKubeconfig } from '../../k8s/client/index.ts';
 import { systemUuidOf } from '../../host/machine-id.ts';
 import { nodePackageDatabase } from '../../shell/commands/packages/machine/database.ts';
 import { bareDisk } from './bare-disk.ts';
-import { isNode, isWaiting, type WorldDefinition } from '../definition.ts';
+import { isNode, startsWithoutCluster, type WorldDefinition } from '../definition.ts';
 import { serverUrlOf } from '../../programs/kubeadm/configuration.ts';
 import { controlPlaneFiles, nodeFiles } from '../../programs/kubeadm/phases/finished.ts';
 import { finishedOf } from './finished-cluster.ts';
@@ -19,21 +19,24 @@ import { rigFiles } from '../rig/files.ts';
 import { homeOf } from '../../host/home.ts';
 import { sampleManifests } from './sample-manifests.ts';
 
-/** The control plane's address, as kubeconfigs name it. */
+/** Returns the API server's URL in kubeconfigs. */
 export function serverUrl(world: WorldDefinition): string {
   const { cluster, first } = finishedOf(world);
   return serverUrlOf(cluster, first);
 }
 
-/** Where the PATH leads besides /usr/bin. */
+/** The directories in PATH besides /usr/bin. */
 const emptyFolders = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/sbin'];
 
 type DefinedMachine = WorldDefinition['machines'][number];
 
-/** A machine of a definition has the same disk in every world that is made of it. */
+/** A cache of disks, shared by all worlds with the same definition. */
 const disks = new WeakMap<DefinedMachine, FileTable>();
 
-/** The disk of one machine. @param programs names of the programs in /usr/bin. */
+/**
+ * Returns the disk of a machine.
+ * @param programs the names of the programs in /usr/bin.
+ */
 export function diskOf(
   world: WorldDefinition,
   machine: DefinedMachine,
@@ -45,7 +48,7 @@ export function diskOf(
   const disk = !isNode(machine)
     ? { ...base, ...(machine.role === 'workstation' ? workstation : loadBalancer)(world) }
     : world.setup === 'bare'
-      ? { ...bareDisk(base, world), ...ofServers(world) }
+      ? { ...bareDisk(base, world), ...serverFiles(world) }
       : { ...base, ...node(world, machine) };
   disks.set(machine, disk);
   return disk;
@@ -64,7 +67,7 @@ function system(
     '/sys/class/net/eth0/address': `${mac}\n`,
     '/etc/hosts': `127.0.0.1 localhost\n${hosts.join('')}`,
     '/etc/resolv.conf': 'nameserver 192.168.56.1\n',
-    // What the kubelet tells as the Node's osImage.
+    // The kubelet reports this as the Node's osImage.
     '/etc/os-release':
       'PRETTY_NAME="Ubuntu 24.04.2 LTS"\nNAME="Ubuntu"\nVERSION_ID="24.04"\n' +
       'VERSION="24.04.2 LTS (Noble Numbat)"\nVERSION_CODENAME=noble\nID=ubuntu\nID_LIKE=debian\n',
@@ -73,7 +76,7 @@ function system(
     '/etc/passwd':
       'root:x:0:0:root:/root:/bin/bash\nlearner:x:1000:1000::/home/learner:/bin/bash\n',
     '/etc/group': `root:x:0:\n${world.system === 'rocky' ? 'wheel:x:10' : 'sudo:x:27'}:learner\nlearner:x:1000:\n`,
-    // Scripts, too, say k: bash knows aliases at its prompt only.
+    // `k` must work in scripts too, where bash does not expand aliases.
     '/usr/local/bin/k': executable('kubectl'),
     ...Object.fromEntries(programs.map((program) => [`/usr/bin/${program}`, executable(program)])),
     ...Object.fromEntries(emptyFolders.map((folder) => [`${folder}/.keep`, ''])),
@@ -83,8 +86,8 @@ function system(
   };
 }
 
-/** Where machines keep what makes them a node; packages make the folders. */
-const ofPackages: FileTable = {
+/** The files and directories that a node's packages install. */
+const packageFiles: FileTable = {
   ...containerdPackage(),
   ...kubeletPackage(),
   ...kubeadmPackage(),
@@ -92,7 +95,7 @@ const ofPackages: FileTable = {
   '/opt/cni/bin/.keep': '',
   '/etc/cni/net.d/.keep': '',
   '/etc/kubernetes/manifests/.keep': '',
-  // How the machine was prepared.
+  // The results of preparing the machine for kubeadm.
   '/etc/apt/sources.list.d/kubernetes.list':
     'deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /\n',
   '/etc/apt/keyrings/kubernetes-apt-keyring.gpg': 'public key 234654DA9A296436\n',
@@ -111,8 +114,8 @@ const olderPackages = (release: string): FileTable => ({
   ...nodePackageDatabase(release),
 });
 
-/** What its kernel says since then: a finished cluster opens without working that out. */
-const ofLastBoot: FileTable = {
+/** The kernel's state after boot, precomputed so that a finished cluster opens faster. */
+const kernelStateFiles: FileTable = {
   '/proc/modules':
     'br_netfilter 32768 0 -\nbridge 425984 1 br_netfilter,\nstp 16384 1 bridge,\nllc 16384 2 bridge,stp,\noverlay 212992 0 -\n'.replaceAll(
       '\n',
@@ -127,22 +130,22 @@ const ofLastBoot: FileTable = {
 function workstation(world: WorldDefinition): FileTable {
   const files = sampleManifests.map(({ name, text }) => [`/home/learner/${name}`, text] as const);
   return {
-    ...(isWaiting(world) ? {} : { '/home/learner/.kube/config': adminConfig(world) }),
+    ...(startsWithoutCluster(world) ? {} : { '/home/learner/.kube/config': adminConfig(world) }),
     '/home/learner/.ssh/config': 'Host *\n  User root\n',
     '/home/learner/.ssh/id_ed25519.pub': learnerKey,
     ...Object.fromEntries(files),
   };
 }
 
-/** With it the learner gets into the machines. */
+/** The learner's public SSH key. */
 const learnerKey =
   'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIKubariumKubariumKubariumKubariumKubarium0a learner@laptop\n';
 
-/** What a server's installer leaves, of whichever system. */
-const ofServers = (world: WorldDefinition): FileTable => ({
+/** The files that a server installation has on every operating system. */
+const serverFiles = (world: WorldDefinition): FileTable => ({
   '/root/.ssh/authorized_keys': learnerKey,
-  // Guides to building a cluster are written for an ordinary user with sudo.
-  '/home/learner/.ssh/authorized_keys': isWaiting(world) ? learnerKey : '',
+  // Cluster installation guides assume an ordinary user with sudo.
+  '/home/learner/.ssh/authorized_keys': startsWithoutCluster(world) ? learnerKey : '',
   '/etc/sudoers': `root ALL=(ALL) ALL\n%${world.system === 'rocky' ? 'wheel' : 'sudo'} ALL=(ALL) NOPASSWD: ALL\n@includedir /etc/sudoers.d\n`,
   '/etc/sudoers.d/': '',
   '/etc/default/grub': 'GRUB_DEFAULT=0\nGRUB_CMDLINE_LINUX_DEFAULT=""\nGRUB_CMDLINE_LINUX=""\n',
@@ -166,12 +169,12 @@ function node(world: WorldDefinition, { name, role }: DefinedMachine): FileTable
   if (world.setup === 'rig') return rigFiles(serverUrl(world));
   const finished = finishedOf(world);
   const machine = {
-    ...ofPackages,
+    ...packageFiles,
     ...(world.release !== undefined && olderPackages(world.release)),
-    ...ofServers(world),
+    ...serverFiles(world),
   };
   if (world.setup === 'prepared') return machine;
-  const common: FileTable = { ...machine, ...ofLastBoot, ...nodeFiles(name, finished) };
+  const common: FileTable = { ...machine, ...kernelStateFiles, ...nodeFiles(name, finished) };
   if (role !== 'control-plane') return common;
   return {
     ...common,
@@ -182,8 +185,8 @@ function node(world: WorldDefinition, { name, role }: DefinedMachine): FileTable
   };
 }
 
-/** What a table of files cannot say of a node's disk: links, who may write where, and what only root reads. */
-export function giveRights(machine: Machine): void {
+/** Sets the links, owners and modes on a node's disk, which a `FileTable` cannot express. */
+export function setFilePermissions(machine: Machine): void {
   const { files, description } = machine;
   const openTmp = () => files.setAttributes('/tmp', { mode: 0o1777 });
   openTmp();

@@ -1,31 +1,31 @@
 /**
- * The bridge's side in the world: real clients' messages come in as inputs, go to the API server,
- * and what it answers is handed out as it happens. It is at home on the control plane's machine,
- * or the load balancer's, so that real clients need no other one: the laptop can be switched off.
+ * The bridge's end inside the world. Messages of real clients arrive as inputs and go to the API
+ * server, whose responses are passed out. It runs on the control plane or the load balancer, so
+ * real clients still work when the laptop is off.
  */
 import type { Connection, Machine, Process, Program } from '../../host/index.ts';
 import type { ClientMessage, ServerMessage } from '../../k8s/client/wire.ts';
 
-/** Where answers go: outside. Not part of history, which holds only what came in. */
-export type Answer = (client: number, message: ServerMessage) => void;
+/** Passes a response out of the world. Responses are not part of history; only inputs are. */
+export type ApiResponder = (client: number, message: ServerMessage) => void;
 
 const program: Program = { name: 'bridge', start: () => ({}) };
 
 export class ApiPort {
   private readonly machine: Machine;
   private readonly server: { readonly ip: string; readonly port: number };
-  private readonly answer: Answer;
+  private readonly answer: ApiResponder;
   private readonly connections = new Map<number, Connection>();
   private process: Process | undefined;
 
-  constructor(machine: Machine, server: { ip: string; port: number }, answer: Answer) {
+  constructor(machine: Machine, server: { ip: string; port: number }, answer: ApiResponder) {
     this.machine = machine;
     this.server = server;
     this.answer = answer;
     machine.onHalt(() => this.halted());
   }
 
-  /** A message of a client; `null` says that it has gone. */
+  /** Handles a client's message. `null` means that it has disconnected. */
   receive(client: number, message: unknown): void {
     const known = this.connections.get(client);
     if (message === null) {
@@ -34,9 +34,9 @@ export class ApiPort {
       return;
     }
     if (known !== undefined) return known.send(message as ClientMessage);
-    // What belongs to a request went down with its connection.
+    // Other messages belong to a request whose connection is gone.
     if ((message as ClientMessage).type !== 'request') return;
-    if (!this.machine.isOn) return this.answer(client, gone('unreachable'));
+    if (!this.machine.isOn) return this.answer(client, connectionLost('unreachable'));
     this.connect(client).send(message as ClientMessage);
   }
 
@@ -48,7 +48,7 @@ export class ApiPort {
         received: (payload) => this.answer(client, payload as ServerMessage),
         closed: (reason) => {
           if (this.connections.get(client) === connection) this.connections.delete(client);
-          this.answer(client, gone(reason));
+          this.answer(client, connectionLost(reason));
         },
       },
       { detail: 'brief' },
@@ -57,30 +57,32 @@ export class ApiPort {
     return connection;
   }
 
-  /** One process has them all; when somebody has killed it, there is another. */
+  /** Returns the process that owns all connections, and restarts it if it was killed. */
   private owner(): Process {
     if (this.process?.isRunning === true) return this.process;
     const process = this.machine.spawn({ program, args: ['bridge'] });
-    process.onExit(() => this.lose('closed'));
+    process.onExit(() => this.dropConnections('closed'));
     this.process = process;
     return process;
   }
 
-  /** The plug was pulled: nothing is said on the wire, but nothing will come any more. */
+  /** Drops all connections when the machine loses power, which sends no packets. */
   private halted(): void {
     this.process = undefined;
-    this.lose('unreachable');
+    this.dropConnections('unreachable');
   }
 
-  private lose(reason: string): void {
+  private dropConnections(reason: string): void {
     const lost = [...this.connections.keys()];
     this.connections.clear();
-    for (const client of lost) this.answer(client, gone(reason));
+    for (const client of lost) this.answer(client, connectionLost(reason));
   }
 }
 
-/** What the bridge is told when the API server cannot be reached: end of everything asked. */
-const gone = (reason: string): ServerMessage => ({
+/**
+ * Returns the message that tells the bridge that the connection and all its requests have failed.
+ */
+const connectionLost = (reason: string): ServerMessage => ({
   type: 'response',
   id: -1,
   response: { status: 503, body: reason },

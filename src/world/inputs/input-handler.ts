@@ -1,6 +1,6 @@
 /**
- * Inputs from outside: on every site it carries out what the learner does to that machine.
- * Inputs reach it as events of the world outside, so they are part of history like all else.
+ * Applies the learner's inputs to one machine. Inputs arrive as external events, so they are part
+ * of history.
  */
 import {
   type Machine,
@@ -18,20 +18,20 @@ import { homeOf } from '../../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
 import type { Fault, Input } from './input.ts';
 
-/** The handler's receiver on every site; the network card is the first. */
+/** The handler's receiver address on every site. The network card has the first. */
 export const inputAddress = 2;
 
-export type HandEvent =
+export type ExternalEvent =
   { readonly type: 'boot' } | { readonly type: 'input'; readonly input: Input };
 
-/** What people can do to a machine's network card. */
+/** The faults that can be injected into a machine's network card. */
 export interface Cable {
-  /** Names of machines with which nothing is exchanged. */
+  /** The names of the machines that it is partitioned from. */
   readonly blocked: Set<string>;
   cut(isCut: boolean): void;
 }
 
-/** The terminal that the page opens with: on the workstation. */
+/** The terminal that the page opens with, on the workstation. */
 export const mainTerminal = 'console';
 
 export class InputHandler {
@@ -40,11 +40,11 @@ export class InputHandler {
   private readonly cable: Cable;
   private readonly api: ApiPort | undefined;
   private readonly scripts: ScriptRuns;
-  /** Started when it is first wanted. */
+  /** Created on first use. */
   private browser: Browser | undefined;
   private readonly terminals = new Map<string, { terminal: Terminal; shell: Process }>();
   private readonly endedPrograms = new EndedPrograms();
-  private readonly onReaped = (process: Process): void => this.endedPrograms.take(process);
+  private readonly onReaped = (process: Process): void => this.endedPrograms.add(process);
 
   constructor(machine: Machine, cable: Cable, api: ApiPort | undefined) {
     this.machine = machine;
@@ -60,7 +60,7 @@ export class InputHandler {
     machine.onHalt(() => this.terminals.clear());
   }
 
-  receive(event: HandEvent): void {
+  receive(event: ExternalEvent): void {
     if (event.type === 'boot') return this.machine.switchOn();
     const { input } = event;
     switch (input.type) {
@@ -93,7 +93,7 @@ export class InputHandler {
   }
 
   private type(input: Input & { terminal: string }): void {
-    if (!this.machine.isOn) return; // Nobody reads the keyboard.
+    if (!this.machine.isOn) return; // A terminal is opened on its first input.
     const { terminal } = this.terminals.get(input.terminal) ?? this.open(input.terminal);
     if (input.type === 'line') {
       if (terminal.isAtPrompt && input.text.trim() !== '') {
@@ -105,7 +105,7 @@ export class InputHandler {
     else if (input.type === 'resize') terminal.columns = input.columns;
   }
 
-  /** A login shell on a terminal of its own; a new one when it ends. */
+  /** Opens a terminal with a login shell, which is restarted when it exits. */
   private open(name: string): { terminal: Terminal; shell: Process } {
     const { machine } = this;
     const { role } = machine.description;
@@ -114,7 +114,7 @@ export class InputHandler {
     const terminal = new Terminal(
       120,
       (text) => this.site.trace({ type: 'terminal', terminal: name, text }),
-      (isAtPrompt) => this.tellPrompt(name, isAtPrompt, terminal.status, shell),
+      (isAtPrompt) => this.tracePrompt(name, isAtPrompt, terminal.status, shell),
     );
     const program = machine.programs.get('bash');
     assert(program, 'a machine has a shell');
@@ -140,11 +140,11 @@ export class InputHandler {
   }
 
   /**
-   * Tells beside the hash, as an object, with what the command before it ended, and which programs
-   * of that shell have ended since.
+   * Traces a prompt with the last exit status and the programs that have ended since. Those are in
+   * a nested object, which is not hashed.
    */
-  private tellPrompt(terminal: string, isAtPrompt: boolean, status: number, shell: Process): void {
-    const last = { status, programs: isAtPrompt ? this.endedPrograms.of(shell) : [] };
+  private tracePrompt(terminal: string, isAtPrompt: boolean, status: number, shell: Process): void {
+    const last = { status, programs: isAtPrompt ? this.endedPrograms.drain(shell) : [] };
     this.site.trace({ type: 'prompt', terminal, isAtPrompt, last });
   }
 
@@ -158,7 +158,7 @@ export class InputHandler {
     this.site.trace({ type: 'saved', path: at, bytes: text.length });
   }
 
-  /** An editor waits for this; when its program has gone meanwhile there is nothing to do. */
+  /** Passes the saved text to the waiting editor, if its program is still running. */
   private edited(path: string, text: string | undefined): void {
     openFiles(this.machine).get(path)?.push({ text });
   }
@@ -168,29 +168,31 @@ export class InputHandler {
     if ('machine' in fault && fault.machine !== machine.name) return;
     switch (fault.do) {
       case 'power-off':
-        this.tell(`power off ${machine.name}`);
+        this.traceFault(`power off ${machine.name}`);
         return machine.switchOff();
       case 'power-on':
-        this.tell(`power on ${machine.name}`);
+        this.traceFault(`power on ${machine.name}`);
         return machine.powerUp();
       case 'cut-cable':
       case 'mend-cable':
-        this.tell(`${fault.do === 'cut-cable' ? 'cut' : 'mend'} the cable of ${machine.name}`);
+        this.traceFault(
+          `${fault.do === 'cut-cable' ? 'cut' : 'mend'} the cable of ${machine.name}`,
+        );
         return this.cable.cut(fault.do === 'cut-cable');
       case 'partition':
-        this.tell(`part ${machine.name} from ${fault.other}`);
+        this.traceFault(`part ${machine.name} from ${fault.other}`);
         this.cable.blocked.add(fault.other);
         return;
       case 'reunite':
-        this.tell(`reunite ${machine.name} with ${fault.other}`);
+        this.traceFault(`reunite ${machine.name} with ${fault.other}`);
         this.cable.blocked.delete(fault.other);
         return;
       case 'slow-disk':
       case 'mend-disk':
         machine.fsyncMs = 'fsyncMs' in fault && fault.fsyncMs > 1 ? Number(fault.fsyncMs) : 1;
-        return this.tell(`the disk of ${machine.name} takes ${machine.fsyncMs} ms to write`);
+        return this.traceFault(`the disk of ${machine.name} takes ${machine.fsyncMs} ms to write`);
       case 'kill-process':
-        this.tell(`kill -9 ${fault.pid} on ${machine.name}`);
+        this.traceFault(`kill -9 ${fault.pid} on ${machine.name}`);
         machine.processes.get(fault.pid)?.kill('SIGKILL');
         return;
       case 'stop-unit':
@@ -205,7 +207,7 @@ export class InputHandler {
   private unit(verb: string, unit: string): void {
     const program = this.machine.programs.get('systemctl');
     if (program === undefined || !this.machine.isOn) return;
-    this.tell(`systemctl ${verb} ${unit} on ${this.machine.name}`);
+    this.traceFault(`systemctl ${verb} ${unit} on ${this.machine.name}`);
     this.machine.spawn({ program, args: ['systemctl', verb, unit] });
   }
 
@@ -217,7 +219,7 @@ export class InputHandler {
     if (fault.do === 'kill-pause') {
       for (const sandbox of runtime.sandboxes.values()) {
         if (!isOfPod(sandbox.config) || sandbox.pause?.isRunning !== true) continue;
-        this.tell(`kill the pause process of ${fault.pod}`);
+        this.traceFault(`kill the pause process of ${fault.pod}`);
         sandbox.pause.kill('SIGKILL');
         return;
       }
@@ -226,13 +228,13 @@ export class InputHandler {
     for (const container of runtime.containers.values()) {
       if (!isOfPod(container.sandbox.config) || container.config.name !== fault.container) continue;
       if (container.process === undefined || !container.process.isRunning) continue;
-      this.tell(`kill container ${fault.container} of ${fault.pod}`);
+      this.traceFault(`kill container ${fault.container} of ${fault.pod}`);
       container.process.kill('SIGKILL');
       return;
     }
   }
 
-  private tell(what: string): void {
+  private traceFault(what: string): void {
     this.site.trace({ type: 'fault', what });
   }
 }

@@ -40,7 +40,7 @@ export function draftStep(session: SessionFile): string {
 
 function stateAt(session: SessionFile, until: number): ClusterState {
   const cluster = new ClusterState();
-  replay(session, until, { sink: (entry) => void cluster.follow(entry), descriptions });
+  replay(session, until, { sink: (entry) => void cluster.apply(entry), descriptions });
   return cluster;
 }
 

@@ -1,8 +1,8 @@
-/** What people can break and mend, as words: `power-off worker-1`, `kill-pause web-0`. */
+/** Parses faults and repairs from text: `power-off worker-1`, `kill-pause web-0`. */
 import type { Fault } from './input.ts';
 
-/** What each fault names, in order. */
-const named = {
+/** The arguments of each fault, in order. */
+const faultArguments = {
   'power-off': ['machine'],
   'power-on': ['machine'],
   'cut-cable': ['machine'],
@@ -13,18 +13,20 @@ const named = {
   'kill-container': ['pod', 'container'],
 } as const;
 
-/** How each fault is written: `stop-unit MACHINE UNIT`. */
-export const faultForms: readonly string[] = Object.entries(named).map(([what, names]) =>
+/** The syntax of each fault: `stop-unit MACHINE UNIT`. */
+export const faultForms: readonly string[] = Object.entries(faultArguments).map(([what, names]) =>
   [what, ...names.map((name) => name.toUpperCase())].join(' '),
 );
 
-/** @returns the fault that such words ask for; Pods are those of the namespace `default`. */
-export function faultOf(text: string): Fault {
+/** Parses a fault. Pods are in the namespace `default`. Throws if the text is invalid. */
+export function parseFault(text: string): Fault {
   const [what = '', ...given] = text.trim().split(/\s+/);
-  if (!isNamed(what)) {
-    throw new Error(`there is no fault "${what}": there are ${Object.keys(named).join(', ')}`);
+  if (!isFaultName(what)) {
+    throw new Error(
+      `there is no fault "${what}": there are ${Object.keys(faultArguments).join(', ')}`,
+    );
   }
-  const names: readonly string[] = named[what];
+  const names: readonly string[] = faultArguments[what];
   if (given.length !== names.length) {
     const form = [what, ...names.map((name) => name.toUpperCase())].join(' ');
     throw new Error(`"${text.trim()}" is no fault: write ${form}`);
@@ -34,4 +36,5 @@ export function faultOf(text: string): Fault {
   return { do: what, ...place, ...fields } as Fault;
 }
 
-const isNamed = (what: string): what is keyof typeof named => Object.hasOwn(named, what);
+const isFaultName = (what: string): what is keyof typeof faultArguments =>
+  Object.hasOwn(faultArguments, what);

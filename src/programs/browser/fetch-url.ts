@@ -1,4 +1,4 @@
-/** One request of the browser and its answer, over a connection of its own. */
+/** Sends one request of the browser over its own connection, and returns the response. */
 import type { Process } from '../../host/index.ts';
 import { type ExchangeResult, exchange } from '../../host/net/exchange.ts';
 import { type HttpResponse } from '../../host/net/http.ts';
@@ -12,18 +12,18 @@ import {
   isPlainResponseToTls,
 } from '../../shell/commands/net/http-messages.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
-import type { PageProblem, Received } from './record.ts';
+import type { PageProblem, PageResponse } from './record.ts';
 
-export interface Failure {
+export interface FetchFailure {
   readonly url: string;
   readonly problem: PageProblem;
 }
 
-/** What a request is noted as, and the end that it leaves from. */
-export type Asked = (from: string, note: string) => void;
+/** Called when the connection is open, with its local address and the packet's note. */
+export type OnRequest = (from: string, note: string) => void;
 
-/** A server that has taken the request has five minutes. */
-const answerMs = 300_000;
+/** The response timeout: five minutes. */
+const responseTimeoutMs = 300_000;
 
 const headers = {
   connection: 'keep-alive',
@@ -31,26 +31,26 @@ const headers = {
     'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/143.0.0.0 Safari/537.36',
 };
 
-export function* fetched(
+export function* fetchUrl(
   process: Process,
   url: string,
   accept: string,
-  asked: Asked = () => undefined,
-): Coroutine<Received | Failure> {
+  onRequest: OnRequest = () => undefined,
+): Coroutine<PageResponse | FetchFailure> {
   const address = parseUrl(url);
   if (address === undefined) return { url, problem: 'ERR_INVALID_URL' };
   const { host, port, scheme, path } = address;
   if (!/^https?$/.test(scheme)) return { url, problem: 'ERR_UNKNOWN_URL_SCHEME' };
   const outside = yield* fetchOutside(process, address);
-  if (outside !== undefined) return received(url, outside);
+  if (outside !== undefined) return toPageResponse(url, outside);
   const ip = isLoopback(host) ? '127.0.0.1' : yield* resolve(process, host);
   if (ip === undefined) return { url, problem: 'ERR_NAME_NOT_RESOLVED' };
   const note = `GET ${path}`;
   const request = requestTo(address, { method: 'GET', headers: { ...headers, accept } });
   const result = yield* exchange(process, { ip, port }, request, {
     note,
-    timeoutMs: answerMs,
-    opened: (local) => asked(hostPortText(local), note),
+    timeoutMs: responseTimeoutMs,
+    opened: (local) => onRequest(hostPortText(local), note),
   });
   if (result.type === 'failure') return { url, problem: problemOf(result) };
   if (isPlainResponseToTls(address, result.payload))
@@ -59,13 +59,13 @@ export function* fetched(
     return { url, problem: 'ERR_CERT_AUTHORITY_INVALID' };
   const response = responseOf(result.payload);
   if (response === undefined) return { url, problem: 'ERR_INVALID_HTTP_RESPONSE' };
-  return received(url, response);
+  return toPageResponse(url, response);
 }
 
-/** Chromium asks nobody for these names. */
+/** Chromium resolves these names without DNS. */
 const isLoopback = (host: string): boolean => /(^|\.)localhost$/i.test(host);
 
-function received(url: string, response: HttpResponse): Received {
+function toPageResponse(url: string, response: HttpResponse): PageResponse {
   const { status, reason, body } = response;
   const lower = Object.entries(response.headers).map(([name, is]) => [name.toLowerCase(), is]);
   return { url, status, reason, headers: Object.fromEntries(lower), body };

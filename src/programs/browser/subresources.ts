@@ -1,13 +1,15 @@
-/** What a page wants beside its text: the stylesheets and images that its tags name. */
-import type { Part } from './record.ts';
+/** Finds the stylesheets and images that a page's HTML refers to. */
+import type { Subresource } from './record.ts';
 
-/** Comments and scripts hold no tags. */
-const unread = /<!--[\s\S]*?-->|<script\b[\s\S]*?<\/script>/gi;
+/** Comments and scripts are not searched for tags. */
+const commentsAndScripts = /<!--[\s\S]*?-->|<script\b[\s\S]*?<\/script>/gi;
 const tags = /<(img|link)\b((?:[^"'>]|"[^"]*"|'[^']*'){0,4000})>/gi;
 
-export function partsOf(html: string): readonly Pick<Part, 'kind' | 'reference'>[] {
-  const wanted = new Map<string, Pick<Part, 'kind' | 'reference'>>();
-  for (const [, tag = '', attributes = ''] of html.replaceAll(unread, '').matchAll(tags)) {
+export function findSubresources(html: string): readonly Pick<Subresource, 'kind' | 'reference'>[] {
+  const wanted = new Map<string, Pick<Subresource, 'kind' | 'reference'>>();
+  for (const [, tag = '', attributes = ''] of html
+    .replaceAll(commentsAndScripts, '')
+    .matchAll(tags)) {
     const isImage = tag.toLowerCase() === 'img';
     if (!isImage && !/\bstylesheet\b/i.test(attribute(attributes, 'rel'))) continue;
     const reference = attribute(attributes, isImage ? 'src' : 'href');
@@ -17,7 +19,7 @@ export function partsOf(html: string): readonly Pick<Part, 'kind' | 'reference'>
   return [...wanted.values()];
 }
 
-/** An attribute's value; empty when it is not there. */
+/** Returns an attribute's value, or an empty string if it is missing. */
 function attribute(attributes: string, name: string): string {
   const found = new RegExp(
     `(?:^|\\s)${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s"'>]+))`,
