@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { minute } from '../../src/kernel/index.ts';
 import { runChaos } from '../../src/verify/chaos/chaos.ts';
 import { worldByName } from '../../src/world/index.ts';
-import { breachText } from '../../src/verify/invariants/index.ts';
+import { formatViolation } from '../../src/verify/invariants/index.ts';
 
 const { SEED, MINUTES = '2' } = process.env;
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
@@ -34,7 +34,7 @@ describe.each<[string, keyof typeof kinds, number[]]>([
       const definition = worldByName(world)!;
       const forMs = Number(MINUTES) * minute;
       const report = runChaos({ definition, seed, epoch, forMs, calmMs, ...kinds[kind] });
-      expect(report.breaches.map(breachText).join('\n')).toBe('');
+      expect(report.breaches.map(formatViolation).join('\n')).toBe('');
       expect(report.unsettled).toEqual([]);
     },
   );

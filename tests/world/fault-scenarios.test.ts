@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../src/api/types.gen.ts';
 import { Chance, minute } from '../../src/kernel/index.ts';
-import { tidyUp } from '../../src/verify/chaos/outages.ts';
-import { Scripts } from '../../src/verify/chaos/scripts.ts';
+import { cleanUpOutages } from '../../src/verify/chaos/outages.ts';
+import { ScriptTracker } from '../../src/verify/chaos/script-tracker.ts';
 import { type Input, World, worldByName } from '../../src/world/index.ts';
 import { invariants, Watchdog } from '../../src/verify/invariants/index.ts';
 
@@ -32,7 +32,7 @@ test.each<[string, Input]>([
 /** Starts a cluster whose invariants are watched. `run` returns what a script on the laptop printed. */
 function startWatchedCluster() {
   const watchdog = new Watchdog({ invariants, from: definition.openAt });
-  const scripts = new Scripts();
+  const scripts = new ScriptTracker();
   const world = new World({
     definition,
     seed: 1,
@@ -83,7 +83,11 @@ test('two re-created Nodes that swap their Pod ranges break no invariant, and ar
   const staleRoute = '10.244.2.0/24 via';
   expect(run(`ssh ${low} ip route`)).toContain(staleRoute);
 
-  for (const { input } of tidyUp({ view, chance: new Chance(1, 'test'), script: () => 0 })) {
+  for (const { input } of cleanUpOutages({
+    view,
+    chance: new Chance(1, 'test'),
+    script: () => 0,
+  })) {
     if (input.type === 'script') run(input.script);
   }
   const routes = run(`sleep 30; ssh ${low} ip route`);

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { parseDurationMs } from '../../shell/command.ts';
 import { type ChaosOptions, runChaos } from '../../verify/chaos/chaos.ts';
 import type { Input } from '../../world/index.ts';
-import { breachText } from '../../verify/invariants/index.ts';
+import { formatViolation } from '../../verify/invariants/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { worldOf } from '../open-world.ts';
@@ -29,7 +29,7 @@ export async function run(words: ParsedArguments): Promise<number> {
     },
   });
   console.log(`${clock(calmAt)}  everything is mended`);
-  for (const breach of breaches) console.log(`\n${breachText(breach)}`);
+  for (const breach of breaches) console.log(`\n${formatViolation(breach)}`);
   for (const what of unsettled) console.log(`still not settled: ${what}`);
   const isSound = breaches.length + unsettled.length === 0;
   console.log(

@@ -1,55 +1,57 @@
-/** What people do to a cluster: kubectl commands, drawn by lot. */
+/** The user actions of a chaos run: kubectl commands with random arguments. */
 import type { ApiObject } from '../../api/object.ts';
 import type { SeededRandom, Ms } from '../../kernel/index.ts';
-import type { ClusterView } from '../invariants/index.ts';
+import type { InvariantView } from '../invariants/index.ts';
 import type { Input } from '../../world/inputs/input.ts';
 
-/** Something to do, `afterMs` from now. */
-export interface Step {
+/** An input, `afterMs` from now. */
+export interface ChaosStep {
   readonly afterMs: Ms;
   readonly input: Input;
 }
 
-/** What an action may look at. */
-export interface Lot {
+/** The state and the random generator that an action can use. */
+export interface ChaosContext {
   readonly chance: SeededRandom;
-  readonly view: ClusterView;
-  /** A number that no other script of this run has. */
+  readonly view: InvariantView;
+  /** Returns an unused run number for a script. */
   script(): number;
 }
 
 export interface ChaosAction {
   readonly name: string;
   readonly weight: number;
-  /** Nothing, when there is nothing to do it to. */
-  steps(lot: Lot): readonly Step[];
+  /** Returns the action's steps; none if it has no target. */
+  steps(context: ChaosContext): readonly ChaosStep[];
 }
 
 const apps = ['web', 'api', 'shop', 'blog'] as const;
-const patience = ['', ' --grace-period=1', ' --force --grace-period=0'] as const;
+const deleteFlags = ['', ' --grace-period=1', ' --force --grace-period=0'] as const;
 const images = ['nginx:1.27', 'nginx:1.28', 'httpd:2.4'] as const;
 
-/** A shell script on the console's machine, and what it reads. */
-export const script = (lot: Lot, text: string, stdin = ''): Step[] => [
-  { afterMs: 0, input: { type: 'script', run: lot.script(), script: text, stdin } },
+/** Returns a step that runs a shell script on the console's machine. */
+export const script = (context: ChaosContext, text: string, stdin = ''): ChaosStep[] => [
+  { afterMs: 0, input: { type: 'script', run: context.script(), script: text, stdin } },
 ];
 
-const named = (view: ClusterView, kind: string): readonly ApiObject[] =>
+const named = (view: InvariantView, kind: string): readonly ApiObject[] =>
   [...view.of(kind).values()].filter(({ metadata }) => metadata.namespace === 'default');
 
-/** One of the objects of a kind in the default namespace, if there is one. */
-export function someOf({ chance, view }: Lot, kind: string): string | undefined {
+/** Returns the name of a random object of a kind in the default namespace, if there is one. */
+export function randomObjectName({ chance, view }: ChaosContext, kind: string): string | undefined {
   const names = named(view, kind).map(({ metadata }) => metadata.name);
   return names.length === 0 ? undefined : chance.pick(names.toSorted());
 }
 
-/** A command about some object of a kind. */
-const about = (kind: string, command: (name: string, lot: Lot) => string) => (lot: Lot) => {
-  const name = someOf(lot, kind);
-  return name === undefined ? [] : script(lot, command(name, lot));
-};
+/** Returns an action that runs a command on a random object of a kind. */
+const onRandom =
+  (kind: string, command: (name: string, context: ChaosContext) => string) =>
+  (context: ChaosContext) => {
+    const name = randomObjectName(context, kind);
+    return name === undefined ? [] : script(context, command(name, context));
+  };
 
-function manifest({ chance }: Lot): string {
+function manifest({ chance }: ChaosContext): string {
   const app = chance.pick(apps);
   const cpu = chance.pick(['10m', '100m', '250m']);
   const probe =
@@ -82,11 +84,15 @@ spec:
 }
 
 export const actions: readonly ChaosAction[] = [
-  { name: 'apply', weight: 5, steps: (lot) => script(lot, 'kubectl apply -f -', manifest(lot)) },
+  {
+    name: 'apply',
+    weight: 5,
+    steps: (context) => script(context, 'kubectl apply -f -', manifest(context)),
+  },
   {
     name: 'scale',
     weight: 4,
-    steps: about(
+    steps: onRandom(
       'Deployment',
       (name, { chance }) => `kubectl scale deployment ${name} --replicas=${chance.below(8)}`,
     ),
@@ -94,15 +100,15 @@ export const actions: readonly ChaosAction[] = [
   {
     name: 'delete Pod',
     weight: 4,
-    steps: about(
+    steps: onRandom(
       'Pod',
-      (name, { chance }) => `kubectl delete pod ${name} --wait=false${chance.pick(patience)}`,
+      (name, { chance }) => `kubectl delete pod ${name} --wait=false${chance.pick(deleteFlags)}`,
     ),
   },
   {
     name: 'set image',
     weight: 3,
-    steps: about(
+    steps: onRandom(
       'Deployment',
       (name, { chance }) => `kubectl set image deployment ${name} main=${chance.pick(images)}`,
     ),
@@ -110,17 +116,17 @@ export const actions: readonly ChaosAction[] = [
   {
     name: 'restart',
     weight: 2,
-    steps: about('Deployment', (name) => `kubectl rollout restart deployment ${name}`),
+    steps: onRandom('Deployment', (name) => `kubectl rollout restart deployment ${name}`),
   },
   {
     name: 'undo',
     weight: 1,
-    steps: about('Deployment', (name) => `kubectl rollout undo deployment ${name}`),
+    steps: onRandom('Deployment', (name) => `kubectl rollout undo deployment ${name}`),
   },
   {
     name: 'pause and resume',
     weight: 1,
-    steps: about(
+    steps: onRandom(
       'Deployment',
       (name, { chance }) =>
         `kubectl rollout pause deployment ${name}; sleep ${chance.below(20)}; ` +
@@ -130,7 +136,7 @@ export const actions: readonly ChaosAction[] = [
   {
     name: 'relabel a Pod',
     weight: 3,
-    steps: about(
+    steps: onRandom(
       'Pod',
       (name, { chance }) =>
         `kubectl label pod ${name} --overwrite app=${chance.pick([...apps, 'orphan'])}`,
@@ -139,7 +145,7 @@ export const actions: readonly ChaosAction[] = [
   {
     name: 'delete Deployment',
     weight: 2,
-    steps: about(
+    steps: onRandom(
       'Deployment',
       (name, { chance }) =>
         `kubectl delete deployment ${name} --wait=false ` +
@@ -149,34 +155,34 @@ export const actions: readonly ChaosAction[] = [
   {
     name: 'delete ReplicaSet',
     weight: 1,
-    steps: about('ReplicaSet', (name) => `kubectl delete replicaset ${name} --wait=false`),
+    steps: onRandom('ReplicaSet', (name) => `kubectl delete replicaset ${name} --wait=false`),
   },
   {
     name: 'delete Service',
     weight: 1,
-    steps: about('Service', (name) =>
+    steps: onRandom('Service', (name) =>
       name === 'kubernetes' ? 'true' : `kubectl delete service ${name}`,
     ),
   },
   {
     name: 'cordon',
     weight: 1,
-    steps: (lot) => {
-      const node = worker(lot);
+    steps: (context) => {
+      const node = randomWorker(context);
       return node === undefined
         ? []
-        : script(lot, `kubectl cordon ${node}; sleep 30; kubectl uncordon ${node}`);
+        : script(context, `kubectl cordon ${node}; sleep 30; kubectl uncordon ${node}`);
     },
   },
   {
     name: 'drain',
     weight: 1,
-    steps: (lot) => {
-      const node = worker(lot);
+    steps: (context) => {
+      const node = randomWorker(context);
       return node === undefined
         ? []
         : script(
-            lot,
+            context,
             `kubectl drain ${node} --ignore-daemonsets --force --timeout=30s; sleep 10; ` +
               `kubectl uncordon ${node}`,
           );
@@ -184,21 +190,21 @@ export const actions: readonly ChaosAction[] = [
   },
 ];
 
-export function worker({ chance, view }: Lot): string | undefined {
+export function randomWorker({ chance, view }: ChaosContext): string | undefined {
   const names = [...view.machines.values()]
     .filter(({ description }) => description.role === 'worker')
     .map(({ name }) => name);
   return names.length === 0 ? undefined : chance.pick(names);
 }
 
-/** The names of all control planes. */
-export const controlPlanes = ({ view }: Lot): string[] =>
+/** Returns the names of all control planes. */
+export const controlPlanes = ({ view }: ChaosContext): string[] =>
   [...view.machines.values()]
     .filter(({ description }) => description.role === 'control-plane')
     .map(({ name }) => name);
 
-/** One of them. Where there is no choice, chance is not asked. */
-export function controlPlane(lot: Lot): string {
-  const all = controlPlanes(lot);
-  return all.length > 1 ? lot.chance.pick(all) : (all[0] ?? '');
+/** Returns a random control plane. With only one, it draws no random number. */
+export function randomControlPlane(context: ChaosContext): string {
+  const all = controlPlanes(context);
+  return all.length > 1 ? context.chance.pick(all) : (all[0] ?? '');
 }

@@ -1,6 +1,6 @@
 /**
- * Chaos: people's actions and faults at random times on a world whose invariants are watched; then
- * everything is mended, and what must settle is given time to. One seed, one coroutine.
+ * Runs random actions and faults on a world while checking its invariants, then repairs everything
+ * and waits for the cluster to settle. The seed determines the whole run.
  */
 import { isPodActive, isPodReady, isPodScheduled } from '../../api/kinds/pod/facts.ts';
 import type { Pod } from '../../api/types.gen.ts';
@@ -14,8 +14,8 @@ import {
 } from '../../kernel/index.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import {
-  type Breach,
-  type ClusterView,
+  type Violation,
+  type InvariantView,
   Watchdog,
   checkInvariants,
   invariants,
@@ -26,62 +26,65 @@ import type { TimedInput } from '../../world/inputs/input.ts';
 import { World } from '../../world/world.ts';
 import {
   type ChaosAction,
-  type Lot,
-  type Step,
+  type ChaosContext,
+  type ChaosStep,
   actions,
   controlPlanes,
   script,
 } from './actions.ts';
-import { faults, healing } from './faults.ts';
-import { outages, tidyUp } from './outages.ts';
-import { quorumFaults, quorumHealing } from './quorum.ts';
+import { faults, repairSteps } from './faults.ts';
+import { outages, cleanUpOutages } from './outages.ts';
+import { quorumFaults, quorumRepairSteps } from './quorum.ts';
 import { reachScript } from './reach.ts';
-import { Scripts } from './scripts.ts';
+import { ScriptTracker } from './script-tracker.ts';
 import { workloads } from './workloads.ts';
 
 export interface ChaosOptions {
   readonly definition: WorldDefinition;
   readonly seed: number;
   readonly epoch: number;
-  /** How long things are done and broken. */
+  /** How long actions and faults are injected. */
   readonly forMs: Ms;
   /** How long the cluster then has to recover. */
   readonly healMs?: Ms;
-  /** Recovery ends before its time, once all scripts have ended and all has been well for so long. */
+  /**
+   * Ends recovery early, once all scripts have ended and the cluster has been healthy for this
+   * long.
+   */
   readonly calmMs?: Ms;
-  /** False: only people's actions. */
+  /** If false, there are only user actions. */
   readonly withFaults?: boolean;
   /**
-   * Everything that can be done and broken, of which each seed draws a part: what seldom happens
-   * together does so in some run (Groce et al., "Swarm Testing", 2012).
+   * Draws a random subset of all actions and faults for each seed, so that rare combinations occur
+   * in some run (Groce et al., "Swarm Testing", 2012).
    */
   readonly isSwarm?: boolean;
-  /** Told of every input as it is entered. */
+  /** Called with every input as it is entered. */
   readonly entered?: (input: TimedInput) => void;
-  /** Between two actions, at most. */
+  /** The maximum time between two actions. */
   readonly everyMs?: Ms;
   readonly sink?: TraceSink;
 }
 
 export interface ChaosReport {
-  readonly breaches: readonly Breach[];
-  /** What is still not as it must come to be. */
+  readonly breaches: readonly Violation[];
+  /** The liveness problems that remain at the end. */
   readonly unsettled: readonly string[];
-  /** The whole coroutine, to be replayed. */
+  /** The whole run, for replay. */
   readonly session: SessionFile;
   readonly hash: string;
   readonly world: World;
 }
 
 const defaultHealMs = 12 * minute;
-/** Between two looks at whether all has settled. */
-const lookMs = 10_000;
-/** For the questions at the end. */
+/** The interval between checks of whether the cluster has settled. */
+const checkIntervalMs = 10_000;
+/** The time for the final reachability check. */
 const reachMs = 1 * minute;
 
 export function runChaos(options: ChaosOptions): ChaosReport {
   const { definition, seed, epoch, forMs, sink, healMs = defaultHealMs } = options;
-  const scripts = new Scripts();
+  const scripts = new ScriptTracker();
   const watchdog = new Watchdog({ invariants, from: definition.openAt });
   const world = new World({
     definition,
@@ -102,31 +105,31 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     if (input.input.type === 'script') scripts.begin(input.input.run);
   };
   let lastRun = 0;
-  const lot: Lot = { chance, view, script: () => (lastRun += 1) };
-  const enter = (steps: readonly Step[]) =>
+  const context: ChaosContext = { chance, view, script: () => (lastRun += 1) };
+  const enter = (steps: readonly ChaosStep[]) =>
     pending.push(...steps.map((step) => timed(world, step)));
   let pending: TimedInput[] = [];
-  const triesQuorum = controlPlanes(lot).length > 1 && options.withFaults !== false;
-  const choice = [...choiceOf(options, chance), ...(triesQuorum ? quorumFaults : [])];
+  const triesQuorum = controlPlanes(context).length > 1 && options.withFaults !== false;
+  const choice = [...enabledActions(options, chance), ...(triesQuorum ? quorumFaults : [])];
   world.runUntil(definition.openAt);
   const end = world.now + forMs;
   while (world.now < end) {
-    enter(draw(chance, choice).steps(lot));
+    enter(draw(chance, choice).steps(context));
     const next = Math.min(end, world.now + roundTime(chance.between(50, options.everyMs ?? 8_000)));
     pending = play(world, pending, next, note);
   }
   pending = [];
-  enter([...healing(lot), ...(options.isSwarm === true ? tidyUp(lot) : [])]);
-  if (triesQuorum) enter(quorumHealing(lot));
+  enter([...repairSteps(context), ...(options.isSwarm === true ? cleanUpOutages(context) : [])]);
+  if (triesQuorum) enter(quorumRepairSteps(context));
   const healedAt = world.now + healMs;
   for (let calm = 0; world.now < healedAt && calm < (options.calmMs ?? Infinity);) {
-    pending = play(world, pending, Math.min(healedAt, world.now + lookMs), note);
-    const isCalm = scripts.haveEnded && view.isSound && unsettledIn(view).length === 0;
-    calm = isCalm ? calm + lookMs : 0;
+    pending = play(world, pending, Math.min(healedAt, world.now + checkIntervalMs), note);
+    const isCalm = scripts.haveEnded && view.isHealthy && unsettledIn(view).length === 0;
+    calm = isCalm ? calm + checkIntervalMs : 0;
   }
   const unsettled = unsettledIn(view);
   pending = [];
-  enter(script(lot, reachScript(view)));
+  enter(script(context, reachScript(view)));
   play(world, pending, world.now + reachMs, note);
   return {
     breaches: watchdog.breaches,
@@ -137,21 +140,27 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   };
 }
 
-const unsettledIn = (view: ClusterView): string[] => [...checkInvariants(view), ...notReady(view)];
+const unsettledIn = (view: InvariantView): string[] => [
+  ...checkInvariants(view),
+  ...notReady(view),
+];
 
-/** The programs of chaos are healthy: where nothing is broken, every Pod with a node gets Ready. */
-function notReady(view: ClusterView): string[] {
+/**
+ * Returns the scheduled Pods that are not Ready. All chaos workloads are healthy, so none should
+ * be.
+ */
+function notReady(view: InvariantView): string[] {
   return [...view.of<Pod>('Pod').values()]
     .filter((pod) => isPodScheduled(pod) && isPodActive(pod) && !isPodReady(pod))
     .map((pod) => `${nameOf(pod)} is not Ready`);
 }
 
-const timed = ({ now }: World, { afterMs, input }: Step): TimedInput => ({
+const timed = ({ now }: World, { afterMs, input }: ChaosStep): TimedInput => ({
   at: now + roundTime(afterMs) + timeResolution,
   input,
 });
 
-/** Plays to a moment, with the inputs that are due; returns those that are due later. */
+/** Runs until a time, entering the inputs that are due. Returns the remaining inputs. */
 function play(
   world: World,
   pending: readonly TimedInput[],
@@ -167,8 +176,11 @@ function play(
   return pending.filter(({ at }) => at > until);
 }
 
-/** What this run may do. Something to begin with is always there. */
-function choiceOf(
+/**
+ * Returns the actions that this run may use. The first, which creates workloads, is always
+ * included.
+ */
+function enabledActions(
   { isSwarm, withFaults }: ChaosOptions,
   chance: SeededRandom,
 ): readonly ChaosAction[] {

@@ -1,26 +1,36 @@
-/** What breaks in a cluster, drawn by lot; each fault that lasts is mended after a while. */
+/** The random faults of a chaos run. Each lasting fault is repaired after a while. */
 import type { SeededRandom, Ms } from '../../kernel/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { isNode } from '../../world/definition.ts';
 import type { Fault } from '../../world/inputs/input.ts';
-import { type ChaosAction, type Lot, type Step, controlPlane, worker } from './actions.ts';
+import {
+  type ChaosAction,
+  type ChaosContext,
+  type ChaosStep,
+  randomControlPlane,
+  randomWorker,
+} from './actions.ts';
 
-/** A step that breaks or mends something. */
-export const fault = (what: Fault, afterMs: Ms = 0): Step => ({
+/** Returns a step that injects or repairs a fault. */
+export const fault = (what: Fault, afterMs: Ms = 0): ChaosStep => ({
   afterMs,
   input: { type: 'fault', fault: what },
 });
 
-/** How long a fault lasts: mostly short, sometimes long enough to be noticed by the cluster. */
-const lasting = (chance: SeededRandom): Ms => chance.pick([2_000, 15_000, 60_000, 400_000]);
+/** Returns a random duration: mostly short, sometimes long enough for the cluster to notice. */
+const randomDuration = (chance: SeededRandom): Ms => chance.pick([2_000, 15_000, 60_000, 400_000]);
 
-/** Breaks a machine, and mends it. */
-const forAWhile =
-  (broken: 'power-off' | 'cut-cable', mended: 'power-on' | 'mend-cable') =>
-  (lot: Lot): readonly Step[] => {
-    const machine = lot.chance.below(5) === 0 ? controlPlane(lot) : worker(lot);
+/** Returns an action that breaks a random machine, and repairs it later. */
+const temporaryFault =
+  (broken: 'power-off' | 'cut-cable', repair: 'power-on' | 'mend-cable') =>
+  (context: ChaosContext): readonly ChaosStep[] => {
+    const machine =
+      context.chance.below(5) === 0 ? randomControlPlane(context) : randomWorker(context);
     if (machine === undefined) return [];
-    return [fault({ do: broken, machine }), fault({ do: mended, machine }, lasting(lot.chance))];
+    return [
+      fault({ do: broken, machine }),
+      fault({ do: repair, machine }, randomDuration(context.chance)),
+    ];
   };
 
 interface Running {
@@ -29,8 +39,8 @@ interface Running {
   readonly container: string;
 }
 
-/** Some container that runs on some machine. */
-function someContainer({ chance, view }: Lot): Running | undefined {
+/** Returns a random running container. */
+function randomContainer({ chance, view }: ChaosContext): Running | undefined {
   const running: Running[] = [];
   for (const machine of view.machines.values()) {
     for (const { config, sandbox, process } of runtimeOf(machine)?.containers.values() ?? []) {
@@ -46,44 +56,44 @@ export const faults: readonly ChaosAction[] = [
   {
     name: 'kill container',
     weight: 5,
-    steps: (lot) => {
-      const found = someContainer(lot);
+    steps: (context) => {
+      const found = randomContainer(context);
       return found === undefined ? [] : [fault({ do: 'kill-container', ...found })];
     },
   },
   {
     name: 'kill pause',
     weight: 4,
-    steps: (lot) => {
-      const found = someContainer(lot);
+    steps: (context) => {
+      const found = randomContainer(context);
       if (found === undefined) return [];
       return [fault({ do: 'kill-pause', namespace: found.namespace, pod: found.pod })];
     },
   },
-  { name: 'power', weight: 2, steps: forAWhile('power-off', 'power-on') },
-  { name: 'cable', weight: 3, steps: forAWhile('cut-cable', 'mend-cable') },
+  { name: 'power', weight: 2, steps: temporaryFault('power-off', 'power-on') },
+  { name: 'cable', weight: 3, steps: temporaryFault('cut-cable', 'mend-cable') },
   {
     name: 'stop unit',
     weight: 2,
-    steps: (lot) => {
-      const machine = worker(lot);
+    steps: (context) => {
+      const machine = randomWorker(context);
       if (machine === undefined) return [];
-      const unit = lot.chance.pick(['kubelet', 'containerd']);
+      const unit = context.chance.pick(['kubelet', 'containerd']);
       return [
         fault({ do: 'stop-unit', machine, unit }),
-        fault({ do: 'start-unit', machine, unit }, lasting(lot.chance)),
+        fault({ do: 'start-unit', machine, unit }, randomDuration(context.chance)),
       ];
     },
   },
 ];
 
-/** Mends everything that these faults can break. */
-export const healing = ({ view }: Lot): readonly Step[] =>
+/** Returns the steps that repair everything that these faults can break. */
+export const repairSteps = ({ view }: ChaosContext): readonly ChaosStep[] =>
   [...view.machines.values()].flatMap(({ name: machine, description }) => {
-    const mended = [fault({ do: 'power-on', machine }), fault({ do: 'mend-cable', machine })];
-    if (!isNode(description)) return mended;
+    const repair = [fault({ do: 'power-on', machine }), fault({ do: 'mend-cable', machine })];
+    if (!isNode(description)) return repair;
     return [
-      ...mended,
+      ...repair,
       ...['containerd', 'kubelet'].map((unit) => fault({ do: 'start-unit', machine, unit }, 1_000)),
     ];
   });

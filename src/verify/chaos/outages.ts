@@ -1,17 +1,17 @@
-/** What an administrator fears: the control plane's own parts, whole machines, all of them at once. */
+/** Larger outages: control plane components, whole machines, and all machines at once. */
 import type { Process } from '../../host/index.ts';
 import type { Ms } from '../../kernel/index.ts';
 import {
   type ChaosAction,
-  type Lot,
-  type Step,
-  controlPlane,
+  type ChaosContext,
+  type ChaosStep,
+  randomControlPlane,
   controlPlanes,
   script,
-  worker,
+  randomWorker,
 } from './actions.ts';
 
-/** Programs whose end somebody notices: each is started again by systemd or a kubelet. */
+/** The daemons that may be killed. systemd or a kubelet restarts each of them. */
 const daemons: ReadonlySet<string> = new Set([
   'containerd',
   'coredns',
@@ -27,9 +27,9 @@ const daemons: ReadonlySet<string> = new Set([
 const manifests = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 const manifestFolder = '/etc/kubernetes/manifests';
 
-const seconds = ({ chance }: Lot): number => chance.pick([5, 20, 90]);
+const seconds = ({ chance }: ChaosContext): number => chance.pick([5, 20, 90]);
 
-function killDaemon({ chance, view }: Lot): readonly Step[] {
+function killDaemon({ chance, view }: ChaosContext): readonly ChaosStep[] {
   const found: (readonly [machine: string, process: Process])[] = [];
   for (const machine of view.machines.values()) {
     for (const process of machine.processes.values()) {
@@ -41,13 +41,13 @@ function killDaemon({ chance, view }: Lot): readonly Step[] {
   return [{ afterMs: 0, input: { type: 'fault', fault: { do: 'kill-process', machine, pid } } }];
 }
 
-/** Every machine but the laptop loses its power, and gets it back: not all at the same moment. */
-function blackout({ chance, view }: Lot): readonly Step[] {
+/** Powers off every machine but the laptop, and powers them on again at different times. */
+function blackout({ chance, view }: ChaosContext): readonly ChaosStep[] {
   const backMs = chance.pick([1_000, 30_000, 400_000]);
   return [...view.machines.values()]
     .filter(({ description }) => description.role !== 'workstation')
     .flatMap(({ name: machine }) => {
-      const fault = (what: 'power-off' | 'power-on', afterMs: Ms): Step => ({
+      const fault = (what: 'power-off' | 'power-on', afterMs: Ms): ChaosStep => ({
         afterMs,
         input: { type: 'fault', fault: { do: what, machine } },
       });
@@ -55,11 +55,12 @@ function blackout({ chance, view }: Lot): readonly Step[] {
     });
 }
 
-/** Something to do to one of the workers. */
-const onWorker = (text: (node: string, lot: Lot) => string) => (lot: Lot) => {
-  const node = worker(lot);
-  return node === undefined ? [] : script(lot, text(node, lot));
-};
+/** Returns an action that runs a script for a random worker. */
+const onWorker =
+  (text: (node: string, context: ChaosContext) => string) => (context: ChaosContext) => {
+    const node = randomWorker(context);
+    return node === undefined ? [] : script(context, text(node, context));
+  };
 
 export const outages: readonly ChaosAction[] = [
   { name: 'kill a daemon', weight: 5, steps: killDaemon },
@@ -68,27 +69,27 @@ export const outages: readonly ChaosAction[] = [
   {
     name: 'take a manifest away',
     weight: 2,
-    steps: (lot) => {
-      const file = `${lot.chance.pick(manifests)}.yaml`;
+    steps: (context) => {
+      const file = `${context.chance.pick(manifests)}.yaml`;
       const there = `${manifestFolder}/${file}`;
-      const gone = `mv ${there} /root/; sleep ${seconds(lot)}; mv /root/${file} ${there}`;
-      return script(lot, `ssh ${controlPlane(lot)} '${gone}'`);
+      const gone = `mv ${there} /root/; sleep ${seconds(context)}; mv /root/${file} ${there}`;
+      return script(context, `ssh ${randomControlPlane(context)} '${gone}'`);
     },
   },
   {
     name: 'delete a Node',
     weight: 1,
     steps: onWorker(
-      (node, lot) =>
-        `kubectl delete node ${node}; sleep ${seconds(lot)}; ssh ${node} systemctl restart kubelet`,
+      (node, context) =>
+        `kubectl delete node ${node}; sleep ${seconds(context)}; ssh ${node} systemctl restart kubelet`,
     ),
   },
   {
     name: 'delete system Pods',
     weight: 2,
-    steps: (lot) => {
-      const namespace = lot.chance.pick(['kube-system', 'kube-flannel']);
-      return script(lot, `kubectl delete pods --all -n ${namespace} --wait=false`);
+    steps: (context) => {
+      const namespace = context.chance.pick(['kube-system', 'kube-flannel']);
+      return script(context, `kubectl delete pods --all -n ${namespace} --wait=false`);
     },
   },
   {
@@ -98,14 +99,16 @@ export const outages: readonly ChaosAction[] = [
   },
 ];
 
-/** Puts back what the scripts above may have left lying about when their machine lost its power. */
-export const tidyUp = (lot: Lot): readonly Step[] => {
-  const nodes = [...lot.view.machines.values()]
+/**
+ * Returns a script that undoes what the scripts above left unfinished when a machine lost power.
+ */
+export const cleanUpOutages = (context: ChaosContext): readonly ChaosStep[] => {
+  const nodes = [...context.view.machines.values()]
     .filter(({ description }) => description.role === 'worker')
     .map(({ name }) => name)
     .join(' ');
   const text = `sleep 30
-for node in ${controlPlanes(lot).join(' ')}; do ssh $node 'for f in ${manifests.join(' ')}; do
+for node in ${controlPlanes(context).join(' ')}; do ssh $node 'for f in ${manifests.join(' ')}; do
   test -e /root/$f.yaml && mv /root/$f.yaml ${manifestFolder}/
 done'; done
 until kubectl get nodes; do sleep 5; done
@@ -125,5 +128,5 @@ for node in ${nodes}; do
   ip -4 addr show cni0 | grep inet | grep -qv "$FLANNEL_SUBNET" && reboot
   ip route | grep -q "^\${FLANNEL_SUBNET%1/24}0/24 via" && reboot'
 done`;
-  return script(lot, text);
+  return script(context, text);
 };

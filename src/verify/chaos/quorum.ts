@@ -1,45 +1,57 @@
-/** What tries a cluster of several control planes: members die, are parted, or write slowly. */
+/** Faults for several control planes: etcd members are killed, partitioned, or get slow disks. */
 import type { Ms } from '../../kernel/index.ts';
-import { type ChaosAction, type Lot, type Step, controlPlane, controlPlanes } from './actions.ts';
+import {
+  type ChaosAction,
+  type ChaosContext,
+  type ChaosStep,
+  randomControlPlane,
+  controlPlanes,
+} from './actions.ts';
 import { fault } from './faults.ts';
 
-/** From less than an election timeout to more than a Lease of the scheduler lasts. */
-const lasting = ({ chance }: Lot): Ms => chance.pick([700, 1_500, 4_000, 12_000, 30_000]);
+/** Returns a random duration, from below an election timeout to above the scheduler's Lease. */
+const randomDuration = ({ chance }: ChaosContext): Ms =>
+  chance.pick([700, 1_500, 4_000, 12_000, 30_000]);
 
-/** Every other time the leader, whose loss matters most. */
-function victim(lot: Lot): string {
-  const leader = lot.view.raft.furthest?.machine;
-  return leader !== undefined && lot.chance.below(2) === 0 ? leader : controlPlane(lot);
+/** Returns a control plane: half of the time the leader, whose loss matters most. */
+function victim(context: ChaosContext): string {
+  const leader = context.view.raft.furthest?.machine;
+  return leader !== undefined && context.chance.below(2) === 0
+    ? leader
+    : randomControlPlane(context);
 }
 
-function killMember(lot: Lot): readonly Step[] {
-  const machine = victim(lot);
-  return [...(lot.view.machines.get(machine)?.processes.values() ?? [])]
+function killMember(context: ChaosContext): readonly ChaosStep[] {
+  const machine = victim(context);
+  return [...(context.view.machines.get(machine)?.processes.values() ?? [])]
     .filter(({ program }) => program.name === 'etcd')
     .map(({ pid }) => fault({ do: 'kill-process', machine, pid }));
 }
 
-function powerCut(lot: Lot): readonly Step[] {
-  const machine = victim(lot);
-  return [fault({ do: 'power-off', machine }), fault({ do: 'power-on', machine }, lasting(lot))];
+function powerCut(context: ChaosContext): readonly ChaosStep[] {
+  const machine = victim(context);
+  return [
+    fault({ do: 'power-off', machine }),
+    fault({ do: 'power-on', machine }, randomDuration(context)),
+  ];
 }
 
-/** From all of its peers, or from one. Clients still reach it, which a cut cable would prevent. */
-function partition(lot: Lot): readonly Step[] {
-  const machine = victim(lot);
-  const peers = controlPlanes(lot).filter((name) => name !== machine);
-  const ms = lasting(lot);
-  return (lot.chance.below(2) === 0 ? peers : [lot.chance.pick(peers)]).flatMap((other) => [
+/** Partitions a member from one or all peers. Unlike with a cut cable, clients still reach it. */
+function partition(context: ChaosContext): readonly ChaosStep[] {
+  const machine = victim(context);
+  const peers = controlPlanes(context).filter((name) => name !== machine);
+  const ms = randomDuration(context);
+  return (context.chance.below(2) === 0 ? peers : [context.chance.pick(peers)]).flatMap((other) => [
     fault({ do: 'partition', machine, other }),
     fault({ do: 'reunite', machine, other }, ms),
   ]);
 }
 
-function slowDisk(lot: Lot): readonly Step[] {
-  const machine = victim(lot);
+function slowDisk(context: ChaosContext): readonly ChaosStep[] {
+  const machine = victim(context);
   return [
-    fault({ do: 'slow-disk', machine, fsyncMs: lot.chance.pick([30, 400, 2_500]) }),
-    fault({ do: 'mend-disk', machine }, lasting(lot)),
+    fault({ do: 'slow-disk', machine, fsyncMs: context.chance.pick([30, 400, 2_500]) }),
+    fault({ do: 'mend-disk', machine }, randomDuration(context)),
   ];
 }
 
@@ -50,9 +62,9 @@ export const quorumFaults: readonly ChaosAction[] = [
   { name: 'slow disk', weight: 6, steps: slowDisk },
 ];
 
-/** Mends what only these faults break. */
-export const quorumHealing = (lot: Lot): readonly Step[] =>
-  controlPlanes(lot).flatMap((machine, _, all) => [
+/** Returns the steps that repair disks and partitions. */
+export const quorumRepairSteps = (context: ChaosContext): readonly ChaosStep[] =>
+  controlPlanes(context).flatMap((machine, _, all) => [
     fault({ do: 'mend-disk', machine }),
     ...all
       .filter((other) => other !== machine)

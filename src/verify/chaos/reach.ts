@@ -1,16 +1,16 @@
-/** The last question to a cluster that was mended: is every Service reached from every node? */
+/** The final check of a repaired cluster: every node can reach every Service. */
 import { isPodActive, isPodReady } from '../../api/kinds/pod/facts.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
 import { isNode } from '../../world/definition.ts';
-import type { ClusterView } from '../invariants/index.ts';
+import type { InvariantView } from '../invariants/index.ts';
 
-/** A script for the laptop that prints who does not reach whom. */
-export function reachScript(view: ClusterView): string {
+/** Returns a script for the laptop that prints each node that cannot reach a Service. */
+export function reachScript(view: InvariantView): string {
   const nodes = [...view.machines.values()]
     .filter(({ description }) => isNode(description))
     .map(({ name }) => name);
   return [...view.of<Service>('Service').values()]
-    .filter(({ metadata, spec }) => metadata.namespace === 'default' && hasSomebody(view, spec))
+    .filter(({ metadata, spec }) => metadata.namespace === 'default' && hasReadyPods(view, spec))
     .flatMap(({ metadata: { name }, spec }) =>
       nodes.map(
         (node) =>
@@ -21,8 +21,8 @@ export function reachScript(view: ClusterView): string {
     .join('\n');
 }
 
-/** It has an address, and ready Pods that serve. */
-function hasSomebody(view: ClusterView, spec: Service['spec']): boolean {
+/** Whether a Service has a cluster IP and a ready Pod. */
+function hasReadyPods(view: InvariantView, spec: Service['spec']): boolean {
   if (spec?.selector === undefined || spec.clusterIP === 'None') return false;
   const wanted = Object.entries(spec.selector);
   return [...view.of<Pod>('Pod').values()].some(

@@ -1,10 +1,16 @@
-/** Actions with workloads that remember something: StatefulSets, DaemonSets, Jobs. */
-import { type ChaosAction, type Lot, script, someOf, worker } from './actions.ts';
+/** Chaos actions for StatefulSets, DaemonSets, Jobs and taints. */
+import {
+  type ChaosAction,
+  type ChaosContext,
+  script,
+  randomObjectName,
+  randomWorker,
+} from './actions.ts';
 
-const apply = (manifest: (lot: Lot) => string) => (lot: Lot) =>
-  script(lot, 'kubectl apply -f -', manifest(lot));
+const apply = (manifest: (context: ChaosContext) => string) => (context: ChaosContext) =>
+  script(context, 'kubectl apply -f -', manifest(context));
 
-const statefulSet = ({ chance }: Lot): string => {
+const statefulSet = ({ chance }: ChaosContext): string => {
   const name = chance.pick(['db', 'queue']);
   return `apiVersion: v1
 kind: Service
@@ -27,7 +33,7 @@ spec:
 `;
 };
 
-const daemonSet = ({ chance }: Lot): string => `apiVersion: apps/v1
+const daemonSet = ({ chance }: ChaosContext): string => `apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: agent}
 spec:
@@ -39,17 +45,17 @@ spec:
       containers: [{name: main, image: '${chance.pick(['nginx:1.27', 'httpd:2.4'])}'}]
 `;
 
-const job = (lot: Lot): string => `apiVersion: batch/v1
+const job = (context: ChaosContext): string => `apiVersion: batch/v1
 kind: Job
-metadata: {name: job-${lot.chance.below(1000)}}
+metadata: {name: job-${context.chance.below(1000)}}
 spec:
-  completions: ${1 + lot.chance.below(3)}
+  completions: ${1 + context.chance.below(3)}
   parallelism: 2
   backoffLimit: 20
   template:
     spec:
-      restartPolicy: ${lot.chance.pick(['Never', 'OnFailure'])}
-      containers: [{name: main, image: 'busybox:1.36', command: [sleep, '${lot.chance.below(60)}']}]
+      restartPolicy: ${context.chance.pick(['Never', 'OnFailure'])}
+      containers: [{name: main, image: 'busybox:1.36', command: [sleep, '${context.chance.below(60)}']}]
 `;
 
 export const workloads: readonly ChaosAction[] = [
@@ -59,19 +65,24 @@ export const workloads: readonly ChaosAction[] = [
   {
     name: 'restart a StatefulSet',
     weight: 2,
-    steps: (lot) => {
-      const name = someOf(lot, 'StatefulSet');
-      return name === undefined ? [] : script(lot, `kubectl rollout restart statefulset ${name}`);
+    steps: (context) => {
+      const name = randomObjectName(context, 'StatefulSet');
+      return name === undefined
+        ? []
+        : script(context, `kubectl rollout restart statefulset ${name}`);
     },
   },
   {
     name: 'taint',
     weight: 1,
-    steps: (lot) => {
-      const node = worker(lot);
+    steps: (context) => {
+      const node = randomWorker(context);
       if (node === undefined) return [];
       const taint = `kubectl taint nodes ${node} chaos`;
-      return script(lot, `${taint}=1:NoExecute; sleep ${10 + lot.chance.below(60)}; ${taint}-`);
+      return script(
+        context,
+        `${taint}=1:NoExecute; sleep ${10 + context.chance.below(60)}; ${taint}-`,
+      );
     },
   },
 ];

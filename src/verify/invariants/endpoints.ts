@@ -1,10 +1,10 @@
 import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/facts.ts';
 import type { EndpointSlice, Pod, Service } from '../../api/types.gen.ts';
-import { type Liveness, nameOf } from './invariant.ts';
-import type { ClusterView } from './view.ts';
+import { type LivenessInvariant, nameOf } from './invariant.ts';
+import type { InvariantView } from './view.ts';
 
-/** A Service's endpoints are the ready Pods that its selector matches: no more, no fewer. */
-export const endpoints: Liveness = {
+/** A Service's endpoints are exactly the ready Pods that its selector matches. */
+export const endpoints: LivenessInvariant = {
   holds: 'settles',
   name: 'endpoints are the ready Pods',
   withinMs: 30_000,
@@ -25,13 +25,13 @@ export const endpoints: Liveness = {
   },
 };
 
-function stale(view: ClusterView, service: Service, uid: string): string {
+function stale(view: InvariantView, service: Service, uid: string): string {
   const pod = view.objects.get(uid);
   const who = pod === undefined ? `the Pod ${uid}, which is gone` : nameOf(pod);
   return `${nameOf(service)} still has ${who}`;
 }
 
-function readyEndpoints(view: ClusterView, { metadata }: Service): Set<string> {
+function readyEndpoints(view: InvariantView, { metadata }: Service): Set<string> {
   const uids = new Set<string>();
   for (const slice of view.of<EndpointSlice>('EndpointSlice').values()) {
     const { namespace, labels = {} } = slice.metadata;
@@ -45,7 +45,7 @@ function readyEndpoints(view: ClusterView, { metadata }: Service): Set<string> {
 }
 
 function readyPods(
-  view: ClusterView,
+  view: InvariantView,
   { metadata }: Service,
   selector: Readonly<Record<string, string>>,
 ): Map<string, Pod> {

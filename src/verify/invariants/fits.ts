@@ -1,36 +1,36 @@
 import { amountOf, podRequests } from '../../api/kinds/pod/facts.ts';
 import type { Node, Pod, Toleration } from '../../api/types.gen.ts';
-import { type Safety, nameOf } from './invariant.ts';
-import type { ClusterView } from './view.ts';
+import { type SafetyInvariant, nameOf } from './invariant.ts';
+import type { InvariantView } from './view.ts';
 
-/** The scheduler may not yet know what has changed within this time. */
-const newsMs = 1_000;
-/** After an outage of the API server, watches come back within a back-off that grows to this. */
+/** The scheduler may not have seen changes that are newer than this. */
+const propagationMs = 1_000;
+/** The maximum backoff with which watches reconnect after an API server outage. */
 const watchBackoffMs = 60_000;
 
-/** The scheduler binds a Pod only to a node that has room for it, and that lets it in. */
-export const fits: Safety = {
+/** The scheduler binds a Pod only to a node that has room, whose taints and labels it accepts. */
+export const podsFitNodes: SafetyInvariant = {
   holds: 'always',
   name: 'Pods are bound to nodes that they fit',
   check(view, change) {
     if (change.type !== 'write' || change.isGone || change.object.kind !== 'Pod') return [];
     const pod = change.object as Pod;
     const name = pod.spec?.nodeName;
-    // Who names the node at creation does without the scheduler.
+    // A Pod that is created with a nodeName bypasses the scheduler.
     if (name === undefined || change.before === undefined) return [];
     if ((change.before as Pod).spec?.nodeName !== undefined) return [];
     const node = view.find<Node>('Node', name);
-    const isNews =
-      view.now - (view.nodeChangedAt.get(name) ?? 0) < newsMs ||
+    const isRecent =
+      view.now - (view.nodeChangedAt.get(name) ?? 0) < propagationMs ||
       view.now - view.brokenAt < watchBackoffMs;
     if (node === undefined) {
-      return isNews ? [] : [`${nameOf(pod)} is bound to ${name}, which is not there`];
+      return isRecent ? [] : [`${nameOf(pod)} is bound to ${name}, which is not there`];
     }
-    return [...overfull(view, node), ...(isNews ? [] : unwelcome(pod, node))];
+    return [...overcommitted(view, node), ...(isRecent ? [] : constraintViolations(pod, node))];
   },
 };
 
-function overfull(view: ClusterView, node: Node): string[] {
+function overcommitted(view: InvariantView, node: Node): string[] {
   const total: Record<string, number> = {};
   let count = 0;
   for (const pod of view.of<Pod>('Pod').values()) {
@@ -48,7 +48,7 @@ function overfull(view: ClusterView, node: Node): string[] {
   return over.map((name) => `${nameOf(node)} has more ${name} asked of it than it has`);
 }
 
-function unwelcome(pod: Pod, node: Node): string[] {
+function constraintViolations(pod: Pod, node: Node): string[] {
   const wrong: string[] = [];
   const who = `${nameOf(pod)} is bound to ${node.metadata.name}`;
   for (const { key, value = '', effect } of node.spec?.taints ?? []) {

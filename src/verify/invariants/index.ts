@@ -1,12 +1,17 @@
-/** What must hold in every world: a list, and the watchdog that holds a world to it. */
-import { deletedGoes, finalizersHold } from './deletions.ts';
+/** The list of invariants that hold in every world, and the watchdog that checks them. */
+import { deletionsComplete, finalizersHold } from './deletions.ts';
 import { endpoints } from './endpoints.ts';
-import { fits } from './fits.ts';
+import { podsFitNodes } from './fits.ts';
 import type { Invariant } from './invariant.ts';
 import { leasesFresh, nodesReady } from './leases.ts';
 import { namespacesExist, ownersExist } from './owners.ts';
 import { nodeRanges, onePodIp, podAddresses, sandboxAddresses } from './pod-addresses.ts';
-import { offIsOff, podsEndFirst, processesHaveSandboxes, sandboxesHavePods } from './processes.ts';
+import {
+  noProcessesWhenOff,
+  containersStopBeforeRemoval,
+  processesHaveSandboxes,
+  sandboxesHavePods,
+} from './processes.ts';
 import {
   commitsAgree,
   commitsStay,
@@ -21,11 +26,23 @@ import {
   replicaCounts,
   statefulSetsReady,
 } from './replica-counts.ts';
-import type { ClusterView } from './view.ts';
+import type { InvariantView } from './view.ts';
 
-export { type Change, type Invariant, type Liveness, nameOf, type Safety } from './invariant.ts';
-export { ClusterView, type Watched } from './view.ts';
-export { type Breach, breachText, traceLine, Watchdog, type WatchdogOptions } from './watchdog.ts';
+export {
+  type Change,
+  type Invariant,
+  type LivenessInvariant,
+  nameOf,
+  type SafetyInvariant,
+} from './invariant.ts';
+export { InvariantView, type WatchedWorld } from './view.ts';
+export {
+  type Violation,
+  formatViolation,
+  traceLine,
+  Watchdog,
+  type WatchdogOptions,
+} from './watchdog.ts';
 
 export const invariants: readonly Invariant[] = [
   sandboxAddresses,
@@ -36,12 +53,12 @@ export const invariants: readonly Invariant[] = [
   deploymentsObserved,
   statefulSetsReady,
   daemonSetsReady,
-  fits,
+  podsFitNodes,
   endpoints,
   finalizersHold,
-  deletedGoes,
-  offIsOff,
-  podsEndFirst,
+  deletionsComplete,
+  noProcessesWhenOff,
+  containersStopBeforeRemoval,
   processesHaveSandboxes,
   sandboxesHavePods,
   ownersExist,
@@ -56,8 +73,8 @@ export const invariants: readonly Invariant[] = [
   serversListed,
 ];
 
-/** All that is not (yet) as it must come to be, each with its invariant's name. */
-export const checkInvariants = (view: ClusterView): string[] =>
+/** Returns the current violations of all liveness invariants, each with its invariant's name. */
+export const checkInvariants = (view: InvariantView): string[] =>
   invariants.flatMap((invariant) =>
     invariant.holds === 'settles'
       ? invariant.check(view).map((what) => `${invariant.name}: ${what}`)

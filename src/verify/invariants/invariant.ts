@@ -1,47 +1,47 @@
-/** What must hold in every world, whatever is done to it. */
+/** The types of invariants, which must hold in every world whatever is done to it. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { RaftRecord } from '../../trace/records.ts';
-import type { ClusterView } from './view.ts';
+import type { InvariantView } from './view.ts';
 
-/** Something that must never be so, not even for a moment: looked at with every change. */
-export interface Safety {
+/** A property that must hold at all times. It is checked after every change. */
+export interface SafetyInvariant {
   readonly holds: 'always';
   readonly name: string;
-  /** @returns what is wrong, in words that name the objects; the same words each time. */
-  check(view: ClusterView, change: Change): readonly string[];
+  /** Returns a message for each violation. The same violation must always get the same message. */
+  check(view: InvariantView, change: Change): readonly string[];
 }
 
-/** Something that may be so for a while, but must end: looked at time and again. */
-export interface Liveness {
+/** A property that may be false for a while but must become true. It is checked periodically. */
+export interface LivenessInvariant {
   readonly holds: 'settles';
   readonly name: string;
-  /** How long it may be wrong while nothing is broken. */
+  /** How long it may be false while no fault is active. */
   readonly withinMs: Ms;
-  /** It is about what is broken: that is no excuse. */
-  readonly isOfFaults?: true;
-  check(view: ClusterView): readonly string[];
+  /** Set if it must hold even during faults. */
+  readonly holdsDuringFaults?: true;
+  check(view: InvariantView): readonly string[];
 }
 
-export type Invariant = Safety | Liveness;
+export type Invariant = SafetyInvariant | LivenessInvariant;
 
-/** What has just happened: an object was written, or something changed on a machine. */
+/** A change that triggers safety checks: a write, a Raft status, or a sandbox event. */
 export type Change =
   | {
       readonly type: 'write';
-      /** The verb of the request that wrote: `patch`. */
+      /** The verb of the request, such as `patch`. */
       readonly request: string;
-      /** Who asked: `system:node:worker-1`. */
+      /** The user of the request, such as `system:node:worker-1`. */
       readonly user: string;
-      /** As it is now; with `isGone`, as it was at its end. */
+      /** The new version; with `isGone`, the last one. */
       readonly object: ApiObject;
       readonly isGone: boolean;
-      /** Undefined: it is new. */
+      /** The previous version; undefined for a new object. */
       readonly before: ApiObject | undefined;
     }
   | { readonly type: 'raft'; readonly record: RaftRecord; readonly before: RaftRecord | undefined }
   | { readonly type: 'sandbox' };
 
-/** `Pod default/web`. */
+/** Returns an object's kind and name: `Pod default/web`. */
 export const nameOf = ({ kind, metadata: { namespace, name } }: ApiObject): string =>
   namespace === undefined ? `${kind} ${name}` : `${kind} ${namespace}/${name}`;

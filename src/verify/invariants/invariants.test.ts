@@ -3,12 +3,12 @@ import type { ApiObject } from '../../api/object.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { World, worldByName } from '../../world/index.ts';
 import type { RaftRecord } from '../../trace/records.ts';
-import { type Breach, breachText, invariants, Watchdog } from './index.ts';
+import { type Violation, formatViolation, invariants, Watchdog } from './index.ts';
 
 const epoch = Date.UTC(2026, 0, 5, 8, 0, 0);
 const definition = worldByName('one-node')!;
 
-/** Objects of a made-up cluster; what a test does not care about is left out. */
+/** Returns a fake object with only the fields that a test needs. */
 const object = (kind: string, name: string, more: object = {}, metadata: object = {}): ApiObject =>
   ({
     apiVersion: 'v1',
@@ -45,8 +45,8 @@ const needs = (cpu: string) => ({ containers: [{ name: 'a', resources: { request
 const healthyWorld = new World({ definition, seed: 1, epoch });
 beforeAll(() => healthyWorld.runUntil(60_000));
 
-/** Tells a watchdog of writes, and then lets time go by in which nothing happens. */
-class Coroutine {
+/** Feeds writes to a watchdog, and then lets time pass without events. */
+class Scenario {
   readonly watchdog = new Watchdog({ invariants });
   private at = 1_000_000;
 
@@ -75,8 +75,8 @@ class Coroutine {
     return this;
   }
 
-  /** A member of etcd says what it believes: by default, that it follows `a` in term 2. */
-  believe(member: string, belief: Partial<RaftRecord>): this {
+  /** Reports an etcd member's Raft status. By default it follows `a` in term 2. */
+  raftStatus(member: string, status: Partial<RaftRecord>): this {
     const usual = {
       role: 'follower',
       term: 2,
@@ -86,7 +86,7 @@ class Coroutine {
       commitTerm: 2,
       revision: 5,
     };
-    const record = { type: 'raft', machine: member, member, ...usual, ...belief };
+    const record = { type: 'raft', machine: member, member, ...usual, ...status };
     this.watchdog.sink({ at: this.at, site: 0, record });
     return this;
   }
@@ -98,7 +98,7 @@ class Coroutine {
     return this;
   }
 
-  wait(ms: number): readonly Breach[] {
+  wait(ms: number): readonly Violation[] {
     for (const end = this.at + ms; this.at < end; this.at += 1_000) {
       this.watchdog.sink({ at: this.at, site: 0, record: { type: 'flight' } });
     }
@@ -106,8 +106,8 @@ class Coroutine {
   }
 }
 
-const bind = (coroutine: Coroutine, name: string, spec: object, to: string) =>
-  coroutine.write(pod(name, spec)).write(pod(name, { ...spec, nodeName: to }), 'update');
+const bind = (scenario: Scenario, name: string, spec: object, to: string) =>
+  scenario.write(pod(name, spec)).write(pod(name, { ...spec, nodeName: to }), 'update');
 
 it.each<[Partial<RaftRecord>, string]>([
   [{ role: 'leader' }, 'b leads term 2, as a does'],
@@ -116,19 +116,19 @@ it.each<[Partial<RaftRecord>, string]>([
   [{ commitIndex: 6 }, 'b has lost entry 7'],
   [{ leader: '' }, 'b does not'],
   [{}, 'that of b is missing'],
-])("Raft's invariants can be broken: %j", (belief, expected) => {
-  const coroutine = new Coroutine()
-    .believe('b', { commitIndex: 7 })
-    .believe('a', { role: 'leader' });
-  expect(coroutine.believe('b', belief).wait(50_000)[0]?.what).toBe(expected);
+])('detects a Raft violation: %j', (status, expected) => {
+  const scenario = new Scenario()
+    .raftStatus('b', { commitIndex: 7 })
+    .raftStatus('a', { role: 'leader' });
+  expect(scenario.raftStatus('b', status).wait(50_000)[0]?.what).toBe(expected);
 });
 
-describe('each invariant can be broken', () => {
-  it.each<[string, (coroutine: Coroutine) => unknown, string]>([
+describe('each invariant detects a violation', () => {
+  it.each<[string, (scenario: Scenario) => unknown, string]>([
     [
       'two Pods with one address',
-      (coroutine) =>
-        coroutine
+      (scenario) =>
+        scenario
           .write(node('n', { podCIDR: '10.244.0.0/24' }))
           .write(pod('a', onN, { podIP: '10.244.0.9', podIPs: [{ ip: '10.244.0.9' }] }))
           .write(pod('b', onN, { podIP: '10.244.0.9', podIPs: [{ ip: '10.244.0.9' }] })),
@@ -136,87 +136,87 @@ describe('each invariant can be broken', () => {
     ],
     [
       'two Nodes with one Pod range',
-      (coroutine) =>
-        coroutine
+      (scenario) =>
+        scenario
           .write(node('n', { podCIDR: '10.244.9.0/24' }))
           .write(node('m', { podCIDR: '10.244.9.0/24' })),
       'n and m both have 10.244.9.0/24',
     ],
     [
       'two addresses of one Pod',
-      (coroutine) =>
-        coroutine.write(
+      (scenario) =>
+        scenario.write(
           pod('a', {}, { podIP: '10.0.0.1', podIPs: [{ ip: '10.0.0.1' }, { ip: '10.0.0.2' }] }),
         ),
       'also lists 10.0.0.1, 10.0.0.2',
     ],
     [
       'a ReplicaSet without its Pods',
-      (coroutine) =>
-        coroutine.write(
+      (scenario) =>
+        scenario.write(
           object('ReplicaSet', 'web', { spec: { replicas: 1 }, status: { replicas: 0 } }),
         ),
       'ReplicaSet default/web has another number of Pods than it wants',
     ],
     [
       'a Deployment that nobody looks at',
-      (coroutine) =>
-        coroutine.write(
+      (scenario) =>
+        scenario.write(
           object('Deployment', 'web', { status: { observedGeneration: 1 } }, { generation: 2 }),
         ),
       'has not been looked at',
     ],
     [
       'a node that is overfull',
-      (coroutine) => {
-        coroutine.write(node('n'));
-        bind(coroutine, 'a', needs('600m'), 'n');
-        bind(coroutine, 'b', needs('600m'), 'n');
+      (scenario) => {
+        scenario.write(node('n'));
+        bind(scenario, 'a', needs('600m'), 'n');
+        bind(scenario, 'b', needs('600m'), 'n');
       },
       'Node n has more cpu asked of it than it has',
     ],
     [
       'a Pod on a node that it does not tolerate',
-      (coroutine) => {
-        coroutine.write(node('n', { taints: [{ key: 'k', effect: 'NoSchedule' }] })).wait(70_000);
-        bind(coroutine, 'a', {}, 'n');
+      (scenario) => {
+        scenario.write(node('n', { taints: [{ key: 'k', effect: 'NoSchedule' }] })).wait(70_000);
+        bind(scenario, 'a', {}, 'n');
       },
       'whose taint k:NoSchedule it does not tolerate',
     ],
     [
       'a StatefulSet without its Pods',
-      (coroutine) =>
-        coroutine.write(object('StatefulSet', 'db', { spec: { replicas: 1 }, status: {} })),
+      (scenario) =>
+        scenario.write(object('StatefulSet', 'db', { spec: { replicas: 1 }, status: {} })),
       'StatefulSet default/db has not as many ready Pods as it wants',
     ],
     [
       'a DaemonSet that misses a node',
-      (coroutine) =>
-        coroutine.write(
+      (scenario) =>
+        scenario.write(
           object('DaemonSet', 'agent', { status: { desiredNumberScheduled: 2, numberReady: 1 } }),
         ),
       'DaemonSet default/agent is not ready on all its nodes',
     ],
     [
       'a Pod that its kubelet gives up too early',
-      (coroutine) => {
-        const running = pod('a', {}, {}, { uid: coroutine.someUid });
-        coroutine.write(running).write(running, 'delete', true, 'system:node:control-plane');
+      (scenario) => {
+        const running = pod('a', {}, {}, { uid: scenario.someUid });
+        scenario.write(running).write(running, 'delete', true, 'system:node:control-plane');
       },
       'Pod default/a is gone, and its container',
     ],
     [
       'a Pod on a node without the label',
-      (coroutine) => {
-        coroutine.write(node('n')).wait(70_000);
-        bind(coroutine, 'a', { nodeSelector: { disk: 'ssd' } }, 'n');
+      (scenario) => {
+        scenario.write(node('n')).wait(70_000);
+        bind(scenario, 'a', { nodeSelector: { disk: 'ssd' } }, 'n');
       },
       'which is not labelled disk=ssd',
     ],
     [
       'a Service without its ready Pod',
-      (coroutine) =>
-        coroutine.write(object('Service', 'web', { spec: { selector: { app: 'web' } } })).write(
+      (scenario) =>
+        scenario.write(object('Service', 'web', { spec: { selector: { app: 'web' } } })).write(
           pod(
             'a',
             {},
@@ -232,8 +232,8 @@ describe('each invariant can be broken', () => {
     ],
     [
       'an endpoint that is gone',
-      (coroutine) =>
-        coroutine.write(object('Service', 'web', { spec: { selector: { app: 'web' } } })).write(
+      (scenario) =>
+        scenario.write(object('Service', 'web', { spec: { selector: { app: 'web' } } })).write(
           object(
             'EndpointSlice',
             'web-x',
@@ -249,49 +249,47 @@ describe('each invariant can be broken', () => {
     ],
     [
       'an object that goes in spite of a finalizer',
-      (coroutine) =>
-        coroutine
+      (scenario) =>
+        scenario
           .write(object('ConfigMap', 'a', {}, { finalizers: ['x/y'] }))
           .write(object('ConfigMap', 'a', {}, { finalizers: ['x/y'] }), 'delete', true),
       'ConfigMap default/a is gone, although it had the finalizers x/y',
     ],
     [
       'an object that stays although it was deleted',
-      (coroutine) =>
-        coroutine.write(
-          object('ConfigMap', 'a', {}, { deletionTimestamp: '2026-01-05T08:00:00Z' }),
-        ),
+      (scenario) =>
+        scenario.write(object('ConfigMap', 'a', {}, { deletionTimestamp: '2026-01-05T08:00:00Z' })),
       'ConfigMap default/a was deleted and is still there',
     ],
     [
       'an owner that is gone',
-      (coroutine) =>
-        coroutine.write(
+      (scenario) =>
+        scenario.write(
           object('ConfigMap', 'a', {}, { ownerReferences: [{ kind: 'Pod', name: 'p', uid: 'u' }] }),
         ),
       'ConfigMap default/a has only owners that are gone',
     ],
     [
       'a namespace that is gone',
-      (coroutine) => coroutine.write(object('ConfigMap', 'a', {}, { namespace: 'lost' })),
+      (scenario) => scenario.write(object('ConfigMap', 'a', {}, { namespace: 'lost' })),
       'ConfigMap lost/a is in a namespace that is gone',
     ],
     [
       'a Lease that is not renewed',
-      (coroutine) => coroutine.write(node('n')),
+      (scenario) => scenario.write(node('n')),
       'the Lease of n is stale',
     ],
     ['a sandbox that is no Pod’s', () => undefined, "is nobody's"],
-  ])('%s', (_, tell, what) => {
-    const coroutine = new Coroutine();
-    tell(coroutine);
-    const breaches = coroutine.wait(200_000);
+  ])('%s', (_, arrange, what) => {
+    const scenario = new Scenario();
+    arrange(scenario);
+    const breaches = scenario.wait(200_000);
     expect(breaches.map((breach) => breach.what).join('\n')).toContain(what);
   });
 
   it('a node that does not get Ready', () => {
     const broken = { ...node('n'), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
-    const breaches = new Coroutine()
+    const breaches = new Scenario()
       .write(broken as ApiObject)
       .write(lease('n'))
       .wait(200_000);
@@ -302,75 +300,76 @@ describe('each invariant can be broken', () => {
 describe('the watchdog', () => {
   const short = object('ReplicaSet', 'web', { spec: { replicas: 1 }, status: { replicas: 0 } });
   const full = object('ReplicaSet', 'web', { spec: { replicas: 0 }, status: { replicas: 0 } });
-  const ofSets = (breaches: readonly Breach[]) =>
+  const ofSets = (breaches: readonly Violation[]) =>
     breaches.filter(({ invariant }) => invariant.startsWith('ReplicaSets'));
 
-  it('gives what settles its time', () => {
-    const coroutine = new Coroutine().write(short);
-    expect(ofSets(coroutine.wait(50_000))).toEqual([]);
-    coroutine.write(full, 'update');
-    expect(ofSets(coroutine.wait(200_000))).toEqual([]);
+  it('allows a liveness invariant time to settle', () => {
+    const scenario = new Scenario().write(short);
+    expect(ofSets(scenario.wait(50_000))).toEqual([]);
+    scenario.write(full, 'update');
+    expect(ofSets(scenario.wait(200_000))).toEqual([]);
   });
 
-  it('tells each breach once, with its time and what came before', () => {
-    const [breach, ...others] = ofSets(new Coroutine().write(short).wait(200_000));
+  it('reports each violation once, with its time and the preceding trace', () => {
+    const [breach, ...others] = ofSets(new Scenario().write(short).wait(200_000));
     expect(others).toEqual([]);
-    expect(breachText(breach!)).toMatch(/^at 10\d\d\.\d{3} s: ReplicaSets have .*\n {4}1/);
+    expect(formatViolation(breach!)).toMatch(/^at 10\d\d\.\d{3} s: ReplicaSets have .*\n {4}1/);
     expect(breach!.tail.join('\n')).toContain('write ReplicaSet');
   });
 
-  it('promises nothing while something is broken', () => {
-    const coroutine = new Coroutine().write(short);
-    coroutine.watchdog.sink({
+  it('does not check liveness during a fault', () => {
+    const scenario = new Scenario().write(short);
+    scenario.watchdog.sink({
       at: 2e6,
       site: 0,
       record: { type: 'cable', machine: 'laptop', isCut: true },
     });
-    expect(ofSets(coroutine.wait(300_000))).toEqual([]);
+    expect(ofSets(scenario.wait(300_000))).toEqual([]);
   });
 });
 
 /** Each of these is correct behaviour that an invariant once reported as a violation. */
 describe('no false alarms', () => {
-  const messagesOf = (breaches: readonly Breach[]) => breaches.map(({ what }) => what).join('\n');
+  const messagesOf = (breaches: readonly Violation[]) =>
+    breaches.map(({ what }) => what).join('\n');
 
   it('controllers get time for two back-offs when the API server has started twice', () => {
-    const coroutine = new Coroutine().setApiServer(true);
-    coroutine.wait(30_000);
-    coroutine.setApiServer(false).setApiServer(true);
-    coroutine.write(object('ReplicaSet', 'web', { spec: { replicas: 1 }, status: {} }));
-    expect(messagesOf(coroutine.wait(170_000))).not.toContain('ReplicaSet default/web');
-    expect(messagesOf(coroutine.wait(10_000))).toContain('ReplicaSet default/web');
+    const scenario = new Scenario().setApiServer(true);
+    scenario.wait(30_000);
+    scenario.setApiServer(false).setApiServer(true);
+    scenario.write(object('ReplicaSet', 'web', { spec: { replicas: 1 }, status: {} }));
+    expect(messagesOf(scenario.wait(170_000))).not.toContain('ReplicaSet default/web');
+    expect(messagesOf(scenario.wait(10_000))).toContain('ReplicaSet default/web');
   });
 
   it('the scheduler may miss a taint after an API server outage between two health checks', () => {
-    const coroutine = new Coroutine().setApiServer(false).setApiServer(true);
-    coroutine.write(node('n', { taints: [{ key: 'k', effect: 'NoSchedule' }] }));
-    bind(coroutine, 'early', {}, 'n').wait(60_000);
-    const messages = messagesOf(bind(coroutine, 'late', {}, 'n').wait(0));
+    const scenario = new Scenario().setApiServer(false).setApiServer(true);
+    scenario.write(node('n', { taints: [{ key: 'k', effect: 'NoSchedule' }] }));
+    bind(scenario, 'early', {}, 'n').wait(60_000);
+    const messages = messagesOf(bind(scenario, 'late', {}, 'n').wait(0));
     expect(messages).not.toContain('Pod default/early is bound to n');
     expect(messages).toContain('Pod default/late is bound to n');
   });
 
   it('a status patch of the kubelet may complete a forced deletion while containers run', () => {
-    const coroutine = new Coroutine();
-    const running = pod('a', {}, {}, { uid: coroutine.someUid });
-    coroutine.write(running).write(running, 'patch', true, 'system:node:control-plane');
-    expect(messagesOf(coroutine.wait(0))).not.toContain('Pod default/a is gone');
+    const scenario = new Scenario();
+    const running = pod('a', {}, {}, { uid: scenario.someUid });
+    scenario.write(running).write(running, 'patch', true, 'system:node:control-plane');
+    expect(messagesOf(scenario.wait(0))).not.toContain('Pod default/a is gone');
   });
 
   it('a Pod keeps its address when its Node is re-created and another Node gets the old range', () => {
     const status = { podIP: '10.244.1.2', podIPs: [{ ip: '10.244.1.2' }] };
-    const coroutine = new Coroutine()
+    const scenario = new Scenario()
       .write(node('n', { podCIDR: '10.244.2.0/24' }))
       .write(pod('old', onN, status))
       .write(node('m', { podCIDR: '10.244.1.0/24' }))
       .write(pod('new', { nodeName: 'm' }, status));
-    expect(messagesOf(coroutine.wait(60_000))).not.toContain('both have 10.244.1.2');
+    expect(messagesOf(scenario.wait(60_000))).not.toContain('both have 10.244.1.2');
   });
 });
 
-it('finds processes on a machine without power, though that is a fault', () => {
+it('reports processes on a machine without power, even during that fault', () => {
   const watchdog = new Watchdog({ invariants });
   const world = new World({ definition, seed: 1, epoch });
   world.runUntil(5_000);
@@ -380,7 +379,7 @@ it('finds processes on a machine without power, though that is a fault', () => {
   expect(watchdog.breaches).toMatchObject([{ invariant: 'nothing runs on a machine that is off' }]);
 });
 
-it('finds a program that panics, though the world goes on', () => {
+it('reports a program that panics, although the world continues', () => {
   const watchdog = new Watchdog({ invariants });
   const world = new World({ definition, seed: 1, epoch, sink: watchdog.sink });
   watchdog.attach(world);

@@ -1,12 +1,12 @@
 import type { Lease, Node } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
-import type { Liveness } from './invariant.ts';
+import type { LivenessInvariant } from './invariant.ts';
 
 /** Upstream's lease duration; a kubelet renews after a quarter of it. */
 const leaseMs = 40_000;
 
-/** A kubelet that lives and reaches the API server keeps its node's Lease fresh. */
-export const leasesFresh: Liveness = {
+/** A running kubelet that reaches the API server keeps its node's Lease fresh. */
+export const leasesFresh: LivenessInvariant = {
   holds: 'settles',
   name: 'Leases of nodes are fresh',
   withinMs: 20_000,
@@ -21,8 +21,8 @@ export const leasesFresh: Liveness = {
   },
 };
 
-/** A node whose kubelet lives and reaches the API server is Ready. */
-export const nodesReady: Liveness = {
+/** A node whose kubelet runs and reaches the API server is Ready. */
+export const nodesReady: LivenessInvariant = {
   holds: 'settles',
   name: 'nodes are Ready',
   withinMs: 90_000,

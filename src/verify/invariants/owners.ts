@@ -1,7 +1,7 @@
-import { type Liveness, nameOf } from './invariant.ts';
+import { type LivenessInvariant, nameOf } from './invariant.ts';
 
-/** When an owner is gone, so is what it owned: the garbage collector's promise. */
-export const ownersExist: Liveness = {
+/** The garbage collector deletes an object whose owners are all gone. */
+export const ownersExist: LivenessInvariant = {
   holds: 'settles',
   name: 'owner references lead somewhere',
   withinMs: 60_000,
@@ -17,8 +17,8 @@ export const ownersExist: Liveness = {
   },
 };
 
-/** When a namespace is gone, so is what was in it. */
-export const namespacesExist: Liveness = {
+/** No object outlives its namespace. */
+export const namespacesExist: LivenessInvariant = {
   holds: 'settles',
   name: 'namespaces of objects exist',
   withinMs: 60_000,
@@ -27,7 +27,7 @@ export const namespacesExist: Liveness = {
     const wrong: string[] = [];
     for (const object of view.objects.values()) {
       const { namespace } = object.metadata;
-      // Events of a namespace's end are left over for an hour, as in a real cluster.
+      // Events about a namespace's deletion remain for an hour, as in a real cluster.
       if (namespace === undefined || object.kind === 'Event' || names.has(namespace)) continue;
       wrong.push(`${nameOf(object)} is in a namespace that is gone`);
     }

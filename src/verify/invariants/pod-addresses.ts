@@ -1,20 +1,20 @@
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { isInCidr } from '../../host/net/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
-import { type Liveness, type Safety, nameOf } from './invariant.ts';
-import type { ClusterView } from './view.ts';
+import { type LivenessInvariant, type SafetyInvariant, nameOf } from './invariant.ts';
+import type { InvariantView } from './view.ts';
 
 /**
- * Whether an address is of the range that its node has now. What runs on while its Node is made
- * anew does not count: the range that it is from may be another's by now, on real clusters too.
+ * Whether an address is in its node's current Pod range. Pods that outlive the recreation of their
+ * Node do not count: their old range may now be another node's, as in real clusters.
  */
-function isOfNode(view: ClusterView, node: string, ip: string): boolean {
+function isInNodeRange(view: InvariantView, node: string, ip: string): boolean {
   const range = view.find<Node>('Node', node)?.spec.podCIDR;
   return range !== undefined && isInCidr(ip, range);
 }
 
-/** No two sandboxes that live have one address. */
-export const sandboxAddresses: Safety = {
+/** No two live sandboxes have the same address. */
+export const sandboxAddresses: SafetyInvariant = {
   holds: 'always',
   name: 'sandboxes have addresses of their own',
   check(view, change) {
@@ -30,18 +30,18 @@ export const sandboxAddresses: Safety = {
   },
 };
 
-function* addresses(view: ClusterView): Iterable<{ ip: string; who: string }> {
+function* addresses(view: InvariantView): Iterable<{ ip: string; who: string }> {
   for (const machine of view.machines.values()) {
     if (!machine.isOn) continue;
     for (const { ip, config } of runtimeOf(machine)?.sandboxes.values() ?? []) {
-      if (ip === undefined || !isOfNode(view, machine.name, ip)) continue;
+      if (ip === undefined || !isInNodeRange(view, machine.name, ip)) continue;
       yield { ip, who: `${config.namespace}/${config.name} on ${machine.name}` };
     }
   }
 }
 
-/** No two Nodes have one part of the Pod network. */
-export const nodeRanges: Safety = {
+/** No two Nodes have the same Pod range. */
+export const nodeRanges: SafetyInvariant = {
   holds: 'always',
   name: 'Nodes have Pod ranges of their own',
   check(view, change) {
@@ -60,8 +60,8 @@ export const nodeRanges: Safety = {
   },
 };
 
-/** `podIP` is the first of `podIPs`, and there is no other in a cluster of one family. */
-export const onePodIp: Safety = {
+/** `podIPs` contains exactly `podIP`, since the cluster has one IP family. */
+export const onePodIp: SafetyInvariant = {
   holds: 'always',
   name: 'podIPs says what podIP says',
   check(_view, change) {
@@ -74,8 +74,8 @@ export const onePodIp: Safety = {
   },
 };
 
-/** What the API says of addresses may be late, but not for long. */
-export const podAddresses: Liveness = {
+/** No two Pods have the same address in the API, except briefly while a status is outdated. */
+export const podAddresses: LivenessInvariant = {
   holds: 'settles',
   name: 'Pods have addresses of their own',
   withinMs: 30_000,
@@ -86,7 +86,7 @@ export const podAddresses: Liveness = {
       const ip = pod.status?.podIP;
       const isOver = /Succeeded|Failed/.test(pod.status?.phase ?? '');
       if (ip === undefined || isOver || pod.spec?.hostNetwork === true) continue;
-      if (!isOfNode(view, pod.spec.nodeName ?? '', ip)) continue;
+      if (!isInNodeRange(view, pod.spec.nodeName ?? '', ip)) continue;
       const other = owners.get(ip);
       if (other !== undefined) wrong.push(`${other} and ${nameOf(pod)} both have ${ip}`);
       owners.set(ip, nameOf(pod));

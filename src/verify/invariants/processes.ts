@@ -1,9 +1,9 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
-import { type Liveness, nameOf, type Safety } from './invariant.ts';
+import { type LivenessInvariant, nameOf, type SafetyInvariant } from './invariant.ts';
 
-/** Every process of a container belongs to a container and to a sandbox that live. */
-export const processesHaveSandboxes: Liveness = {
+/** Every container process belongs to a container in a live sandbox. */
+export const processesHaveSandboxes: LivenessInvariant = {
   holds: 'settles',
   name: 'processes of containers belong to live sandboxes',
   withinMs: 60_000,
@@ -23,13 +23,13 @@ export const processesHaveSandboxes: Liveness = {
   },
 };
 
-/** A kubelet says that a Pod has gone only when nothing of it runs any more. */
-export const podsEndFirst: Safety = {
+/** A kubelet removes a Pod from the API only after all its containers have stopped. */
+export const containersStopBeforeRemoval: SafetyInvariant = {
   holds: 'always',
   name: 'Pods end before they vanish',
   check(view, change) {
     if (change.type !== 'write' || !change.isGone || change.object.kind !== 'Pod') return [];
-    // A forced deletion is two writes, and whoever updates the Pod between them makes the second.
+    // A forced deletion takes two writes, and an update between them becomes the second.
     if (change.request !== 'delete') return [];
     const [, node = ''] = /^system:node:(.*)$/.exec(change.user) ?? [];
     const machine = view.machines.get(node);
@@ -42,20 +42,20 @@ export const podsEndFirst: Safety = {
   },
 };
 
-/** Without power, nothing runs. */
-export const offIsOff: Liveness = {
+/** No process runs on a machine without power. */
+export const noProcessesWhenOff: LivenessInvariant = {
   holds: 'settles',
   name: 'nothing runs on a machine that is off',
   withinMs: 0,
-  isOfFaults: true,
+  holdsDuringFaults: true,
   check: (view) =>
     [...view.machines.values()]
       .filter(({ isOn, processes }) => !isOn && processes.size > 0)
       .map(({ name }) => `processes run on ${name}, which is off`),
 };
 
-/** Every live sandbox is some Pod's. */
-export const sandboxesHavePods: Liveness = {
+/** Every live sandbox belongs to a Pod. */
+export const sandboxesHavePods: LivenessInvariant = {
   holds: 'settles',
   name: 'sandboxes belong to Pods',
   withinMs: 120_000,

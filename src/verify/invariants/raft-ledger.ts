@@ -1,18 +1,18 @@
-/** What the members of etcd have said so far, to hold their next words against. */
+/** The Raft statuses that etcd's members have reported so far, to check new ones against. */
 import type { RaftRecord } from '../../trace/records.ts';
 
 export class RaftLedger {
   /** The newest record of each machine. */
   readonly members = new Map<string, RaftRecord>();
-  /** Who was the first to lead, by term. */
+  /** The first leader's record of each term. */
   readonly leaders = new Map<number, RaftRecord>();
-  /** Who was the first to have committed so far, by index. */
+  /** The first record with each commit index. */
   readonly commits = new Map<number, RaftRecord>();
-  /** Of those, the one that is furthest. */
+  /** The record with the highest commit index. */
   furthest: RaftRecord | undefined;
 
-  /** @returns what the same member said before. */
-  take(record: RaftRecord): RaftRecord | undefined {
+  /** Adds a record. Returns the same member's previous one. */
+  add(record: RaftRecord): RaftRecord | undefined {
     const { machine, member, role, term, commitIndex } = record;
     const before = this.members.get(machine);
     this.members.set(machine, record);

@@ -1,17 +1,19 @@
 /**
- * What Raft promises (Ongaro and Ousterhout, 2014, figure 3), and what several control planes make
- * of it. A restore from a snapshot begins another history, of which these know nothing.
+ * Raft's guarantees (Ongaro and Ousterhout, 2014, figure 3), and their effect on several control
+ * planes. They do not account for a restore from a snapshot, which starts a new log.
  */
 import type { Endpoints } from '../../api/types.gen.ts';
 import type { RaftRecord } from '../../trace/records.ts';
-import type { Liveness, Safety } from './invariant.ts';
+import type { LivenessInvariant, SafetyInvariant } from './invariant.ts';
 import type { RaftLedger } from './raft-ledger.ts';
 
-/** @param wrong says what is wrong with a member's newest record; false if nothing is. */
-const ofRaft = (
+/**
+ * @param wrong returns a message if a member's newest record violates the invariant, or else false.
+ */
+const raftInvariant = (
   name: string,
   wrong: (now: RaftRecord, ledger: RaftLedger, before: RaftRecord) => string | false,
-): Safety => ({
+): SafetyInvariant => ({
   holds: 'always',
   name,
   check(view, change) {
@@ -21,31 +23,34 @@ const ofRaft = (
   },
 });
 
-export const oneLeader = ofRaft('a term has one leader', (now, { leaders }) => {
+export const oneLeader = raftInvariant('a term has one leader', (now, { leaders }) => {
   const first = leaders.get(now.term) ?? now;
   const isRival = now.role === 'leader' && first.member !== now.member;
   return isRival && `leads term ${now.term}, as ${first.machine} does`;
 });
 
-export const leadersComplete = ofRaft('a leader has all that is committed', (now, ledger) => {
-  const { term, commitIndex } = ledger.furthest ?? now;
-  // Its last entry may be the one with which it has begun its term.
-  const lacks = now.role === 'leader' && now.term > term && now.lastIndex <= commitIndex;
-  return lacks && `leads without entry ${commitIndex}`;
-});
+export const leadersComplete = raftInvariant(
+  'a leader has all that is committed',
+  (now, ledger) => {
+    const { term, commitIndex } = ledger.furthest ?? now;
+    // The leader's last entry may be the empty one that starts its term.
+    const lacks = now.role === 'leader' && now.term > term && now.lastIndex <= commitIndex;
+    return lacks && `leads without entry ${commitIndex}`;
+  },
+);
 
-export const commitsAgree = ofRaft('members commit the same', (now, { commits }) => {
+export const commitsAgree = raftInvariant('members commit the same', (now, { commits }) => {
   const first = commits.get(now.commitIndex) ?? now;
   const differs = first.commitTerm !== now.commitTerm || first.revision !== now.revision;
   return differs && `differs from ${first.machine} at entry ${now.commitIndex}`;
 });
 
-export const commitsStay = ofRaft(
+export const commitsStay = raftInvariant(
   'what is committed stays',
   (now, _, { commitIndex }) => now.commitIndex < commitIndex && `has lost entry ${commitIndex}`,
 );
 
-export const leaderFound: Liveness = {
+export const leaderFound: LivenessInvariant = {
   holds: 'settles',
   name: 'all members of etcd follow one leader',
   withinMs: 15_000,
@@ -56,7 +61,7 @@ export const leaderFound: Liveness = {
   },
 };
 
-export const serversListed: Liveness = {
+export const serversListed: LivenessInvariant = {
   holds: 'settles',
   name: 'the Service kubernetes has all API servers',
   withinMs: 45_000,

@@ -1,10 +1,10 @@
 import { isPodActive } from '../../api/kinds/pod/facts.ts';
 import type { DaemonSet, Deployment, Pod, ReplicaSet, StatefulSet } from '../../api/types.gen.ts';
-import { type Liveness, nameOf } from './invariant.ts';
-import type { ClusterView } from './view.ts';
+import { type LivenessInvariant, nameOf } from './invariant.ts';
+import type { InvariantView } from './view.ts';
 
-/** A ReplicaSet comes back to its count, and says so. */
-export const replicaCounts: Liveness = {
+/** A ReplicaSet returns to its desired number of Pods, and reports it in its status. */
+export const replicaCounts: LivenessInvariant = {
   holds: 'settles',
   name: 'ReplicaSets have as many Pods as they want',
   withinMs: 60_000,
@@ -29,8 +29,8 @@ export const replicaCounts: Liveness = {
   },
 };
 
-/** A Deployment takes notice of every change of its wish. */
-export const deploymentsObserved: Liveness = {
+/** The Deployment controller observes every change of a spec. */
+export const deploymentsObserved: LivenessInvariant = {
   holds: 'settles',
   name: 'Deployments are up to date with their spec',
   withinMs: 60_000,
@@ -40,8 +40,8 @@ export const deploymentsObserved: Liveness = {
       .map((deployment) => `${nameOf(deployment)} has not been looked at since its last change`),
 };
 
-/** A StatefulSet comes back to its count, one after the other. */
-export const statefulSetsReady: Liveness = {
+/** A StatefulSet returns to its desired number of ready Pods. */
+export const statefulSetsReady: LivenessInvariant = {
   holds: 'settles',
   name: 'StatefulSets have all their Pods',
   withinMs: 180_000,
@@ -53,10 +53,11 @@ export const statefulSetsReady: Liveness = {
 };
 
 /**
- * Somebody took a Pod away from it by a label: as long as that one has the name, there is no other,
- * and the controller tries more and more seldom. Nobody tells it when the name is free again.
+ * Whether a Pod was ever orphaned from a StatefulSet by a label change. While that Pod has the
+ * name, no replacement can be created. The controller backs off, and is not notified when the name
+ * is free.
  */
-function isBlocked(view: ClusterView, { metadata, spec }: StatefulSet): boolean {
+function isBlocked(view: InvariantView, { metadata, spec }: StatefulSet): boolean {
   const isTaken = [...view.of<Pod>('Pod').values()].some(
     ({ metadata: { name, namespace, ownerReferences = [] } }) =>
       namespace === metadata.namespace &&
@@ -68,8 +69,8 @@ function isBlocked(view: ClusterView, { metadata, spec }: StatefulSet): boolean 
   return view.relabelled.has(metadata.uid);
 }
 
-/** A DaemonSet has a Pod on every node that it is meant for. */
-export const daemonSetsReady: Liveness = {
+/** A DaemonSet has a ready Pod on every eligible node. */
+export const daemonSetsReady: LivenessInvariant = {
   holds: 'settles',
   name: 'DaemonSets run on all their nodes',
   withinMs: 180_000,

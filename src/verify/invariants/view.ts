@@ -1,4 +1,4 @@
-/** What invariants look at: etcd's objects, as the trace tells of them, and the machines. */
+/** The state that invariants check: etcd's objects according to the trace, and the machines. */
 import type { ApiObject } from '../../api/object.ts';
 import { type Machine, type Process } from '../../host/index.ts';
 import { stackOf } from '../../host/net/stack.ts';
@@ -8,15 +8,15 @@ import { type WriteRecord, recordOf } from '../../trace/records.ts';
 import type { Change } from './invariant.ts';
 import { RaftLedger } from './raft-ledger.ts';
 
-/** What a world must be for its view. */
-export interface Watched {
+/** The parts of a world that the view needs. */
+export interface WatchedWorld {
   readonly machines: ReadonlyMap<string, Machine>;
   readonly plan: { readonly epoch: number };
 }
 
 const nodeDaemons = ['containerd', 'kubelet'];
 const controlPlaneDaemons = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
-/** Without these a machine does not do its job. */
+/** The daemons that each role of machine needs to work. */
 const daemons = {
   workstation: [],
   'load-balancer': ['haproxy'],
@@ -24,27 +24,27 @@ const daemons = {
   'control-plane': [...nodeDaemons, ...controlPlaneDaemons],
 };
 
-/** Who asked for what. */
-interface Asked {
+/** The verb and user of a request. */
+interface RequestOrigin {
   readonly verb: string;
   readonly user: string;
 }
 
-const nobody: Asked = { verb: '', user: '' };
+const unknownOrigin: RequestOrigin = { verb: '', user: '' };
 
-export class ClusterView extends ClusterState {
-  /** When each Node was last changed in what the scheduler goes by. */
+export class InvariantView extends ClusterState {
+  /** When each Node's spec, which the scheduler depends on, last changed. */
   readonly nodeChangedAt = new Map<string, Ms>();
-  /** StatefulSets, by uid, of which a Pod was taken away by a label. */
+  /** The uids of StatefulSets that lost a Pod through a label change. */
   readonly relabelled = new Set<string>();
   readonly raft = new RaftLedger();
-  /** The last moment at which something was broken. */
+  /** The last time at which a fault was active. */
   brokenAt: Ms = 0;
-  /** The requests that are being worked on, by their server's site and their number there. */
-  private readonly requests = new Map<unknown, Asked>();
-  private readonly watched: Watched;
+  /** The requests in progress, by their server's site and their id. */
+  private readonly requests = new Map<unknown, RequestOrigin>();
+  private readonly watched: WatchedWorld;
 
-  constructor(watched: Watched) {
+  constructor(watched: WatchedWorld) {
     super();
     this.watched = watched;
   }
@@ -53,30 +53,30 @@ export class ClusterView extends ClusterState {
     return this.watched.machines;
   }
 
-  /** Simulated ms since 1970. */
+  /** The simulated time, in ms since 1970. */
   get clock(): number {
     return this.watched.plan.epoch + this.now;
   }
 
-  /** Takes one entry of the trace. Returns the change that safety depends on, if it is one. */
-  take(entry: TraceEntry): Change | undefined {
+  /** Applies a trace entry. Returns the change for the safety checks, if it is one. */
+  handleEntry(entry: TraceEntry): Change | undefined {
     const before = this.apply(entry);
     const { at, site, record } = entry;
     if (record.type === 'sandbox') return { type: 'sandbox' };
-    // Health is looked at once a second: a server that is back sooner has ended all watches all the same.
+    // Health is checked once a second, but even a faster restart of the server ends all watches.
     const isServer = record.type === 'daemon' && record['name'] === 'kube-apiserver';
     if (record.type === 'cable' || isServer) this.brokenAt = at;
     if (record.type === 'request') {
       const [verb, user] = [String(record['verb']), String(record['user'])];
       this.requests.set(`${site} ${String(record['id'])}`, { verb, user });
     }
-    // What has failed at the server may still be committed.
+    // A request that failed with a server error may still be committed.
     if (record.type === 'response' && Number(record['status']) < 500) {
       this.requests.delete(`${site} ${String(record['id'])}`);
     }
     const written = recordOf(entry);
     if (written?.type === 'raft') {
-      return { type: 'raft', record: written, before: this.raft.take(written) };
+      return { type: 'raft', record: written, before: this.raft.add(written) };
     }
     return written?.type === 'write' ? this.changeOf(site, written, before) : undefined;
   }
@@ -86,21 +86,21 @@ export class ClusterView extends ClusterState {
     { object, verb, request }: WriteRecord,
     before: ApiObject | undefined,
   ): Change {
-    const asked = this.requests.get(`${site} ${String(request)}`) ?? nobody;
+    const origin = this.requests.get(`${site} ${String(request)}`) ?? unknownOrigin;
     const isGone = verb === 'delete';
     if (object.kind === 'Node' && (isGone || specOf(before) !== specOf(object))) {
       this.nodeChangedAt.set(object.metadata.name, this.now);
     }
-    return { type: 'write', request: asked.verb, user: asked.user, object, isGone, before };
+    return { type: 'write', request: origin.verb, user: origin.user, object, isGone, before };
   }
 
-  /** Remembers the moment if something is broken: then nothing is promised for a while. */
+  /** Records the time if a fault is active. Liveness is not required for a while after that. */
   noteHealth(): void {
-    if (!this.isSound) this.brokenAt = this.now;
+    if (!this.isHealthy) this.brokenAt = this.now;
   }
 
-  /** All machines, cables, disks and daemons work. */
-  get isSound(): boolean {
+  /** Whether all machines, cables, disks and daemons work. */
+  get isHealthy(): boolean {
     if ([...this.hardware.values()].some(({ isCableCut }) => isCableCut)) return false;
     for (const machine of this.machines.values()) {
       const { role } = machine.description;

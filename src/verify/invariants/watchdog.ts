@@ -1,51 +1,54 @@
-/** Watches a world for what must not be, and remembers when it was and what led there. */
+/**
+ * Checks a world's invariants, and records each violation with its time and the trace before it.
+ */
 import type { Ms, TraceEntry, TraceSink } from '../../kernel/index.ts';
-import type { Invariant, Liveness, Safety } from './invariant.ts';
-import { ClusterView, type Watched } from './view.ts';
+import type { Invariant, LivenessInvariant, SafetyInvariant } from './invariant.ts';
+import { InvariantView, type WatchedWorld } from './view.ts';
 
-/** One breach of one invariant. */
-export interface Breach {
+/** One violation of an invariant. */
+export interface Violation {
   readonly at: Ms;
   readonly invariant: string;
   readonly what: string;
-  /** The trace's last lines before it. */
+  /** The last lines of the trace before it. */
   readonly tail: readonly string[];
 }
 
-/** How often what settles is looked at, and how much of the trace is remembered. */
-const lookEveryMs = 1_000;
+/** The interval between liveness checks, and the number of trace lines kept. */
+const checkIntervalMs = 1_000;
 const tailMax = 30;
-/** Records that say little of what led to a breach. */
-const dull: ReadonlySet<string> = new Set(['flight', 'response', 'call', 'probe']);
-/** After so many breaches, more of them say nothing new. */
-const breachesMax = 20;
+/** Record types that do not help to explain a violation. */
+const noisyTypes: ReadonlySet<string> = new Set(['flight', 'response', 'call', 'probe']);
+/** Further violations are not recorded. */
+const maxViolations = 20;
 
 /**
- * A reflector's back-off grows to a minute, and is forgotten only after two. When an API server starts
- * twice in that time, a controller may wait once to watch, hear that it is too late, and wait again to list.
+ * A reflector's backoff grows to a minute, and resets only after two. If an API server starts twice
+ * in that time, a controller may wait once to watch, get "too old resource version", and wait again
+ * to list.
  */
 const backOffMemoryMs = 120_000;
 const twoBackOffsMs = 120_000;
 
 export interface WatchdogOptions {
   readonly invariants: readonly Invariant[];
-  /** Nothing is promised before this moment: the cluster is still coming up. */
+  /** Invariants are not checked before this time, while the cluster starts. */
   readonly from?: Ms;
 }
 
 export class Watchdog {
-  readonly breaches: Breach[] = [];
-  private view: ClusterView | undefined;
-  private readonly safeties: readonly Safety[];
-  private readonly livenesses: readonly Liveness[];
+  readonly breaches: Violation[] = [];
+  private view: InvariantView | undefined;
+  private readonly safeties: readonly SafetyInvariant[];
+  private readonly livenesses: readonly LivenessInvariant[];
   private readonly from: Ms;
-  private readonly told = new Set<string>();
-  /** Since when each thing has been wrong. */
+  private readonly reported = new Set<string>();
+  /** The time since which each liveness problem has existed. */
   private wrongSince = new Map<string, Ms>();
-  /** When each site's API server last started, and by when all controllers see it again. */
+  /** When each site's API server last started, and when all controllers will have reconnected. */
   private readonly serverStarts = new Map<number, Ms>();
   private caughtUpAt: Ms = 0;
-  private nextLookAt: Ms = 0;
+  private nextCheckAt: Ms = 0;
   private readonly recent: TraceEntry[] = [];
 
   constructor({ invariants, from = 0 }: WatchdogOptions) {
@@ -54,27 +57,27 @@ export class Watchdog {
     this.from = from;
   }
 
-  /** The world to watch; its sink must be `watchdog.sink` (or call it). */
-  attach(world: Watched): ClusterView {
-    this.view = new ClusterView(world);
+  /** Sets the world to watch. Its sink must be `watchdog.sink`, or call it. */
+  attach(world: WatchedWorld): InvariantView {
+    this.view = new InvariantView(world);
     return this.view;
   }
 
   readonly sink: TraceSink = (entry) => {
     const { view, recent } = this;
     if (view === undefined) return;
-    if (!dull.has(entry.record.type)) recent.push(entry);
+    if (!noisyTypes.has(entry.record.type)) recent.push(entry);
     if (recent.length > 8 * tailMax) recent.splice(0, recent.length - tailMax);
     if (entry.record.type === 'daemon') this.noteStart(entry);
-    const change = view.take(entry);
-    // The world outlives it, but it is a mistake of ours all the same.
-    if (entry.record.type === 'panic') this.tell({ name: 'no program panics' }, traceLine(entry));
+    const change = view.handleEntry(entry);
+    // The world survives a panic, but it is still a bug.
+    if (entry.record.type === 'panic') this.report({ name: 'no program panics' }, traceLine(entry));
     if (change !== undefined && entry.at >= this.from) {
       for (const safety of this.safeties) {
-        for (const what of safety.check(view, change)) this.tell(safety, what);
+        for (const what of safety.check(view, change)) this.report(safety, what);
       }
     }
-    if (entry.at >= this.nextLookAt) this.look();
+    if (entry.at >= this.nextCheckAt) this.checkLiveness();
   };
 
   private noteStart({ at, site, record }: TraceEntry): void {
@@ -84,11 +87,11 @@ export class Watchdog {
     this.serverStarts.set(site, at);
   }
 
-  /** Looks at everything that must settle. */
-  look(): void {
+  /** Checks all liveness invariants. */
+  checkLiveness(): void {
     const { view } = this;
     if (view === undefined) return;
-    this.nextLookAt = view.now + lookEveryMs;
+    this.nextCheckAt = view.now + checkIntervalMs;
     view.noteHealth();
     if (view.now < this.from) return;
     const wrong = new Map<string, Ms>();
@@ -97,35 +100,35 @@ export class Watchdog {
         const key = `${liveness.name}: ${what}`;
         const since = this.wrongSince.get(key) ?? view.now;
         wrong.set(key, since);
-        const excused = liveness.isOfFaults ? 0 : Math.max(view.brokenAt, this.caughtUpAt);
-        const patience = liveness.withinMs + Math.max(since, excused, this.from);
-        if (view.now > patience) this.tell(liveness, what);
+        const excused = liveness.holdsDuringFaults ? 0 : Math.max(view.brokenAt, this.caughtUpAt);
+        const deadline = liveness.withinMs + Math.max(since, excused, this.from);
+        if (view.now > deadline) this.report(liveness, what);
       }
     }
     this.wrongSince = wrong;
   }
 
-  private tell({ name }: Pick<Invariant, 'name'>, what: string): void {
+  private report({ name }: Pick<Invariant, 'name'>, what: string): void {
     const key = `${name}: ${what}`;
-    if (this.told.has(key) || this.breaches.length >= breachesMax) return;
-    this.told.add(key);
+    if (this.reported.has(key) || this.breaches.length >= maxViolations) return;
+    this.reported.add(key);
     const tail = this.recent.slice(-tailMax).map(traceLine);
     this.breaches.push({ at: this.view?.now ?? 0, invariant: name, what, tail });
   }
 }
 
-/** One line of history, for people. */
+/** Formats a trace entry as one line. */
 export function traceLine({ at, site, record }: TraceEntry): string {
   const { type, object, ...fields } = record;
-  const said = Object.entries(fields)
+  const pairs = Object.entries(fields)
     .filter(([, value]) => typeof value !== 'object')
     .map(([name, value]) => `${name}=${String(value)}`);
   const kind = object === undefined ? '' : ` ${(object as { kind: string }).kind}`;
-  return `${at.toFixed(3)} #${site} ${type}${kind} ${said.join(' ')}`.slice(0, 240);
+  return `${at.toFixed(3)} #${site} ${type}${kind} ${pairs.join(' ')}`.slice(0, 240);
 }
 
-/** A breach as a paragraph. */
-export function breachText({ at, invariant, what, tail }: Breach): string {
+/** Formats a violation with the trace before it. */
+export function formatViolation({ at, invariant, what, tail }: Violation): string {
   const before = tail.map((line) => `    ${line}\n`).join('');
   return `at ${(at / 1000).toFixed(3)} s: ${invariant}: ${what}\n${before}`;
 }

@@ -1,11 +1,11 @@
-/** The scripts of a run of chaos, as the trace tells of them: which still run, and what each printed. */
+/** Tracks the scripts of a chaos run from the trace: which are running, and what each printed. */
 import type { TraceEntry } from '../../kernel/index.ts';
 
-export class Scripts {
+export class ScriptTracker {
   private readonly running = new Set<number>();
   private readonly printed = new Map<number, string>();
 
-  /** None is at work: nothing more will be done to the cluster. */
+  /** Whether all scripts have ended. */
   get haveEnded(): boolean {
     return this.running.size === 0;
   }
@@ -21,7 +21,7 @@ export class Scripts {
     this.printed.set(run, (this.printed.get(run) ?? '') + String(record['text']));
   }
 
-  /** What one of them has printed, without empty lines. */
+  /** Returns the non-empty lines that a script printed. */
   linesOf(run: number): readonly string[] {
     return (this.printed.get(run) ?? '').split('\n').filter((line) => line !== '');
   }
