@@ -35,9 +35,7 @@ export type FileError =
   | 'EBUSY'
   | 'ELOOP';
 
-/**
- * The files of an image or disk: absolute path → text. A path like `/srv/` is an empty directory.
- */
+/** An image's or disk's files: absolute path → text. `/srv/` is an empty directory. */
 export type FileTable = Readonly<Record<string, string>>;
 
 interface Mount {
@@ -120,10 +118,7 @@ export class Files {
     });
   }
 
-  /**
-   * Mounts the path `from` of `files` at `at`.
-   * @param memoryBytes the size limit, for a memory-backed file system.
-   */
+  /** Mounts the path `from` of `files` at `at`. `memoryBytes` is the size of a tmpfs. */
   mount(at: string, files: Files, from = '/', isReadOnly = false, memoryBytes?: number): void {
     this.makeDirectory(at);
     const point = this.follow(this.resolveParents(normalizePath(at)));
@@ -150,9 +145,7 @@ export class Files {
     return this.mounts.toSorted((a, b) => (a.at < b.at ? -1 : 1));
   }
 
-  /**
-   * Translates a path in `files`, which is this tree or mounted into it, to a path in this tree.
-   */
+  /** Translates a path in `files` (this tree or one of its mounts) to a path in this tree. */
   pathOf(files: Files, path: string): string {
     const mount = this.mounts.find((one) => one.files === files);
     return normalizePath(`${mount?.at ?? ''}/${path}`);
@@ -275,9 +268,7 @@ export class Files {
     return undefined;
   }
 
-  /**
-   * Returns the error for writing to an entry, if its mode or a read-only file system forbids it.
-   */
+  /** Returns an error if the entry's mode or a read-only file system forbids writing. */
   private writeError(entry: FileEntry): FileError | undefined {
     if (this.frozen !== undefined && !isProvided(entry)) return this.frozen;
     const isDenied = this.user !== undefined && !isAllowed(entry, this.user, writeBit);
@@ -429,10 +420,7 @@ export class Files {
     return sum;
   }
 
-  /**
-   * Calls back on every change in this tree, except in mounted trees. Returns an unsubscribe
-   * function.
-   */
+  /** Calls back on every change, except in mounted trees. Returns an unsubscribe function. */
   watch(changed: (path: string) => void): () => void {
     this.watchers.add(changed);
     return () => this.watchers.delete(changed);
@@ -491,9 +479,7 @@ const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
 /** Returns a path's parent directory. */
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
-/**
- * A fast check, because most paths are already normalized and nearly every operation normalizes.
- */
+/** A fast path: nearly every operation normalizes, and most paths need no change. */
 const isNormal = (path: string): boolean =>
   path.startsWith('/') &&
   !path.includes('//') &&

@@ -4,7 +4,7 @@ import { CoroutineRunner, assert, blocked } from '../../kernel/index.ts';
 import { formatReason } from '../client/reason.ts';
 import type { ApiRequest, ApiResponse, ServerMessage, WatchEvent } from '../client/wire.ts';
 import { anonymous, authenticate } from './authentication.ts';
-import { handle } from './dispatch.ts';
+import { handleRequest } from './dispatch.ts';
 import {
   type EtcdReply,
   type RequestContext,
@@ -72,7 +72,7 @@ export class ActiveRequest implements StreamPort {
     }
     this.trace();
     this.runner = new CoroutineRunner(
-      handle(context),
+      handleRequest(context),
       (request, runner) => this.serve(request as ServerRequest, runner),
       (result) => {
         if (result !== undefined) this.respond(result as ApiResponse);
@@ -121,7 +121,7 @@ export class ActiveRequest implements StreamPort {
     this.hasResponded = true;
     const { context } = this;
     this.server.site.trace({ type: 'response', id: context.id, status: response.status });
-    this.server.audit?.note(context, 'ResponseComplete', this.startedAt, response);
+    this.server.audit?.record(context, 'ResponseComplete', this.startedAt, response);
     this.connection.send({ type: 'response', id: this.wireId, response });
     this.isOver = true;
     this.cleanUp();
@@ -131,7 +131,7 @@ export class ActiveRequest implements StreamPort {
     if (this.hasResponded || this.isOver) return;
     this.hasResponded = true;
     this.isStream = true;
-    this.server.audit?.note(this.context, 'ResponseStarted', this.startedAt, response);
+    this.server.audit?.record(this.context, 'ResponseStarted', this.startedAt, response);
     this.connection.send({ type: 'response', id: this.wireId, response, isStream: true });
   }
 
@@ -152,7 +152,7 @@ export class ActiveRequest implements StreamPort {
     if (this.isOver) return;
     this.isOver = true;
     this.server.site.trace({ type: 'response', id: this.context.id, status: 200 });
-    this.server.audit?.note(this.context, 'ResponseComplete', this.startedAt, { status: 200 });
+    this.server.audit?.record(this.context, 'ResponseComplete', this.startedAt, { status: 200 });
     if (this.isStream) this.connection.send({ type: 'end', id: this.wireId });
     this.cleanUp();
   }
@@ -172,7 +172,7 @@ export class ActiveRequest implements StreamPort {
       this.server.site.after(request.ms, this.receiver(), { type: 'wake' });
       return blocked;
     }
-    this.etcdRequestId = this.server.etcd.ask(request.ask, (answer, revision) => {
+    this.etcdRequestId = this.server.etcd.request(request.ask, (answer, revision) => {
       this.etcdRequestId = 0;
       runner.resume({ answer, revision } satisfies EtcdReply);
     });
@@ -185,7 +185,7 @@ export class ActiveRequest implements StreamPort {
   }
 
   private stop(): void {
-    if (this.etcdRequestId !== 0) this.server.etcd.forget(this.etcdRequestId);
+    if (this.etcdRequestId !== 0) this.server.etcd.cancel(this.etcdRequestId);
     this.runner?.cancel();
   }
 
@@ -207,6 +207,6 @@ export class ActiveRequest implements StreamPort {
       user: user.name,
       because: formatReason(request.because),
     });
-    this.server.audit?.note(this.context, 'RequestReceived', this.startedAt);
+    this.server.audit?.record(this.context, 'RequestReceived', this.startedAt);
   }
 }

@@ -8,7 +8,7 @@ import type { IPAddress, Service } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { Coroutine, TimerHandle, CoroutineRunner } from '../../kernel/index.ts';
 import type { CacheEvent } from './cacher.ts';
-import { ownContext, ownRunner } from './crd/own-context.ts';
+import { loopbackContext, ownRunner } from './crd/loopback-context.ts';
 import type { Server } from './request-context.ts';
 import { addressResource, allocatorName, dropAddress, recordAddress } from './ip-addresses.ts';
 import type { Resource } from './resource.ts';
@@ -82,7 +82,10 @@ export class AddressRepair {
   private *repairAddress(resource: Resource, ip: string): Coroutine {
     const { server } = this;
     const object = resource.cache.get(resource.key('', ip))?.object as IPAddress | undefined;
-    const context = ownContext(server, resource, { name: ip }, ['{} does not fit its Service', ip]);
+    const context = loopbackContext(server, resource, { name: ip }, [
+      '{} does not fit its Service',
+      ip,
+    ]);
     const service = this.serviceOf(ip);
     if (service === undefined) {
       if (object === undefined || !isManaged(object)) return;
@@ -112,7 +115,7 @@ export class AddressRepair {
   private serviceOf(ip: string): Service | undefined {
     const services = this.server.registry.named('services');
     return services?.cache
-      .under(services.prefix, services.prefixEnd)
+      .range(services.prefix, services.prefixEnd)
       .map(({ object }) => object as Service)
       .find(({ spec }) => spec?.clusterIPs?.includes(ip));
   }

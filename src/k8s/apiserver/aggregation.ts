@@ -1,8 +1,7 @@
 /**
- * Groups that another server serves, for which an APIService names a Service: requests are passed
- * on to one of its endpoints, and the answer comes back as it is. metrics.k8s.io is the one such
- * group that is known here: its discovery is written down, not asked for.
- * Follows kube-aggregator pkg/apiserver/handler_proxy.go and
+ * The aggregation layer: requests for a group whose APIService names a Service are proxied to one
+ * of its endpoints. metrics.k8s.io is the only such group with discovery data here, and that is
+ * hard-coded. Follows kube-aggregator pkg/apiserver/handler_proxy.go and
  * pkg/controllers/status/remote/remote_available_controller.go.
  */
 import type { APIService, EndpointSlice, Service } from '../../api/types.gen.ts';
@@ -15,7 +14,7 @@ import type { Resource } from './resource.ts';
 
 const metricsGroup = 'metrics.k8s.io';
 
-/** What metrics-server serves. */
+/** The resources that metrics-server serves. */
 const metricsResources: readonly Listed[] = [
   { name: 'nodes', kind: 'NodeMetrics', namespaced: false },
   { name: 'pods', kind: 'PodMetrics', namespaced: true },
@@ -34,8 +33,8 @@ const cached = <T>({ registry }: Server, plural: string, key: (resource: Resourc
   return resource?.cache.get(key(resource))?.object as T | undefined;
 };
 
-/** The APIService of a group and version, when it is another server's. */
-export function foreignService(
+/** Returns the APIService of a group and version, if another server serves it. */
+export function aggregatedService(
   server: Server,
   group: string,
   version: string,
@@ -49,25 +48,28 @@ export function foreignService(
 const isAvailable = ({ status }: APIService): boolean =>
   status?.conditions?.some((one) => one.type === 'Available' && one.status === 'True') === true;
 
-/** What discovery lists of other servers' groups. */
+/** Returns the resources of aggregated groups, for discovery. */
 export function foreignResources(server: Server): readonly Listed[] {
-  const service = foreignService(server, metricsGroup, 'v1beta1');
+  const service = aggregatedService(server, metricsGroup, 'v1beta1');
   return service !== undefined && isAvailable(service) ? metricsResources : [];
 }
 
-/** A group and version that another server has, or should have. */
-interface ForeignVersion {
+/** A group version that is registered for another server. */
+interface AggregatedVersion {
   readonly group: string;
   readonly version: string;
   readonly isAvailable: boolean;
 }
 
-/** They are listed whether or not their server answers (kube-aggregator pkg/apiserver/handler_discovery.go). */
-export function foreignVersions({ registry }: Server): readonly ForeignVersion[] {
+/**
+ * Returns all aggregated group versions, available or not (kube-aggregator
+ * pkg/apiserver/handler_discovery.go).
+ */
+export function aggregatedVersions({ registry }: Server): readonly AggregatedVersion[] {
   const resource = registry.named('apiservices.apiregistration.k8s.io');
   if (resource === undefined) return [];
-  const found: ForeignVersion[] = [];
-  for (const { object } of resource.cache.under(resource.prefix, resource.prefixEnd)) {
+  const found: AggregatedVersion[] = [];
+  for (const { object } of resource.cache.range(resource.prefix, resource.prefixEnd)) {
     const service = object as APIService;
     const { group = '', version = '', service: server } = service.spec ?? {};
     if (server !== undefined) found.push({ group, version, isAvailable: isAvailable(service) });
@@ -80,7 +82,7 @@ interface Backend {
   readonly port: number;
 }
 
-/** A condition for an APIService's status: who would answer, or why nobody. */
+/** An APIService's Available condition, with the backend that would serve requests. */
 export interface Availability {
   readonly status: 'True' | 'False';
   readonly reason: string;
@@ -126,7 +128,7 @@ function endpointOf(
   const slices = registry.named('endpointslices.discovery.k8s.io');
   if (slices === undefined) return undefined;
   const scope = slices.scope(namespace);
-  for (const { object } of slices.cache.under(scope, prefixEnd(scope))) {
+  for (const { object } of slices.cache.range(scope, prefixEnd(scope))) {
     const { metadata, endpoints, ports = [] } = object as EndpointSlice;
     if (metadata.labels?.['kubernetes.io/service-name'] !== service) continue;
     const port = ports.find((one) => (one.name ?? '') === portName)?.port;
@@ -137,21 +139,21 @@ function endpointOf(
   return undefined;
 }
 
-/** Passes a request on, if it is of a group that another server serves. */
-export function relayOf(context: RequestContext): Handler | undefined {
-  const service = foreignService(context.server, context.route.group, context.route.version);
+/** Returns a handler that proxies the request, if its group is aggregated. */
+export function aggregatedHandler(context: RequestContext): Handler | undefined {
+  const service = aggregatedService(context.server, context.route.group, context.route.version);
   if (service === undefined) return undefined;
   const { backend } = availabilityOf(context.server, service);
   if (backend === undefined || !isAvailable(service)) return unavailable;
   // oxlint-disable-next-line require-yield -- the answer comes over the stream
   return function* () {
-    relay(context, backend);
+    proxyToBackend(context, backend);
     return undefined;
   };
 }
 
-/** In text, as Go's http.Error says it (handler_proxy.go, proxyError). */
-export const unreachable: ApiResponse = Object.freeze({
+/** A plain text 503, as Go's http.Error writes it (handler_proxy.go, proxyError). */
+export const backendUnavailable: ApiResponse = Object.freeze({
   status: 503,
   headers: Object.freeze({
     'content-type': 'text/plain; charset=utf-8',
@@ -162,10 +164,10 @@ export const unreachable: ApiResponse = Object.freeze({
 
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
 const unavailable: Handler = function* () {
-  return unreachable;
+  return backendUnavailable;
 };
 
-function relay(context: RequestContext, { ip, port }: Backend): void {
+function proxyToBackend(context: RequestContext, { ip, port }: Backend): void {
   const { process } = context.server;
   const { request, stream } = context;
   let isOver = false;
@@ -185,7 +187,7 @@ function relay(context: RequestContext, { ip, port }: Backend): void {
         const message = payload as ServerMessage;
         if (message.type === 'response') finish(() => stream.respond(message.response));
       },
-      closed: () => finish(() => stream.respond(unreachable)),
+      closed: () => finish(() => stream.respond(backendUnavailable)),
     },
     { timeoutMs: 30_000 },
   );

@@ -1,6 +1,6 @@
 /**
- * The APIService objects that the server makes of itself: one for each group and version that is
- * compiled in, and one for each that a definition brings. Follows kube-apiserver's autoregistration
+ * The APIService objects that the server registers for itself: one for each built-in group version,
+ * and one for each that a CustomResourceDefinition adds. Follows kube-apiserver's autoregistration
  * (kube-aggregator pkg/controllers/autoregister, pkg/controlplane/apiserver/aggregator.go and
  * pkg/controlplane/controller/crdregistration) and pkg/controllers/status/local.
  */
@@ -11,7 +11,7 @@ import { virtualResources } from './non-resource/discovery-facts.ts';
 
 const managed = 'kube-aggregator.kubernetes.io/automanaged';
 
-/** The group's and the version's priority, of the groups that are compiled in. */
+/** The group and version priorities of the built-in groups. */
 const priorities: Readonly<Record<string, readonly [group: number, version: number]>> = {
   'v1.': [18_000, 1],
   'v1.apps': [17_800, 15],
@@ -35,7 +35,7 @@ const priorities: Readonly<Record<string, readonly [group: number, version: numb
   'v1.flowcontrol.apiserver.k8s.io': [16_100, 21],
 };
 
-/** The aggregator serves itself: its own group has no object. */
+/** The aggregator's own group, which has no APIService. */
 const own = 'apiregistration.k8s.io';
 
 interface GroupVersion {
@@ -43,8 +43,8 @@ interface GroupVersion {
   readonly version: string;
 }
 
-/** Those that ought to be, in order of their names. */
-export function wantedApiServices(server: Server): readonly JsonObject[] {
+/** Returns the APIServices that should exist, sorted by name. */
+export function desiredApiServices(server: Server): readonly JsonObject[] {
   const { builtIn, all } = server.registry;
   const wanted = new Map<string, JsonObject>();
   const want = ({ group, version }: GroupVersion, label: string) => {
@@ -74,12 +74,12 @@ function apiService(name: string, { group, version }: GroupVersion, label: strin
   };
 }
 
-/** Whether the object stands for a definition that is there no more. */
+/** Whether an auto-managed APIService belongs to a definition that no longer exists. */
 export const isLeftOver = ({ metadata }: APIService, wanted: ReadonlySet<string>): boolean =>
   metadata.labels?.[managed] !== undefined && !wanted.has(metadata.name);
 
-/** Nobody has to be asked whether this server is there. */
-export const isUnjudged = ({ spec, status }: APIService): boolean =>
+/** Whether a local APIService still lacks its Available condition, which needs no check. */
+export const needsLocalCondition = ({ spec, status }: APIService): boolean =>
   spec?.service === undefined &&
   status?.conditions?.some(({ type, status: is }) => type === 'Available' && is === 'True') !==
     true;

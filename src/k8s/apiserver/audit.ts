@@ -1,7 +1,8 @@
 /**
- * `--audit-policy-file` and `--audit-log-path`: who asked for what, a line of JSON for each stage of a
- * request. The first rule that fits decides. Simplified: no webhook, no batches.
- * Upstream: apiserver pkg/audit (policy/checker.go, request.go), plugin/pkg/audit/log.
+ * Audit logging (`--audit-policy-file`, `--audit-log-path`): one line of JSON for each stage of a
+ * request. The first matching rule applies. Simplified: audit events go only to the log file; there
+ * is no webhook backend and no batching. Upstream: apiserver pkg/audit (policy/checker.go,
+ * request.go), plugin/pkg/audit/log.
  */
 import type { Json } from '../../lib/json.ts';
 import type { YamlError } from '../../lib/yaml/index.ts';
@@ -30,16 +31,16 @@ interface Policy {
   readonly omitStages?: readonly string[];
 }
 
-export type Stage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete';
+export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete';
 
-/** What became of a request so far. */
-export interface Outcome {
+/** A request's response so far. */
+export interface AuditedResponse {
   readonly status: number;
   readonly body?: unknown;
 }
 
-/** A policy; a text says why it is none. */
-export function readPolicy(files: Files, path: string): Policy | string {
+/** Reads an audit policy. Returns an error message if it is invalid. */
+export function readAuditPolicy(files: Files, path: string): Policy | string {
   const before = 'loading audit policy file: ';
   try {
     const policy = readYaml(files.read(path) ?? '') as Policy;
@@ -57,7 +58,7 @@ export class AuditLog {
   private readonly path: string;
   private readonly ids = new WeakMap<RequestContext, string>();
 
-  /** @param path of the log; `-` is the standard output. */
+  /** @param path the log file, or `-` for standard output. */
   constructor(process: Process, policy: Policy, path: string) {
     this.process = process;
     this.policy = policy;
@@ -65,10 +66,15 @@ export class AuditLog {
     process.files.makeDirectory(path.slice(0, path.lastIndexOf('/')));
   }
 
-  /** A request has come to a stage. */
-  // oxlint-disable-next-line max-params -- a request, how far it is, and what came of it
-  note(context: RequestContext, stage: Stage, startedAt: number, outcome?: Outcome): void {
-    const rule = this.policy.rules?.find((one) => fits(one, context));
+  /** Logs that a request has reached a stage, if the policy asks for it. */
+  // oxlint-disable-next-line max-params -- the request, its stage, its start time and its response
+  record(
+    context: RequestContext,
+    stage: AuditStage,
+    startedAt: number,
+    outcome?: AuditedResponse,
+  ): void {
+    const rule = this.policy.rules?.find((one) => matchesRule(one, context));
     const omitted = [...(rule?.omitStages ?? []), ...(this.policy.omitStages ?? [])];
     if (rule === undefined || rule.level === 'None' || omitted.includes(stage)) return;
     const line = JSON.stringify(this.event(rule, context, stage, startedAt, outcome));
@@ -79,9 +85,9 @@ export class AuditLog {
   private event(
     { level }: Rule,
     context: RequestContext,
-    stage: Stage,
+    stage: AuditStage,
     startedAt: number,
-    outcome: Outcome | undefined,
+    outcome: AuditedResponse | undefined,
   ): object {
     const { request, route, user } = context;
     const { site } = this.process;
@@ -140,7 +146,7 @@ function objectRef({ route }: RequestContext): Json {
 const isAmong = (list: readonly string[] | undefined, value: string): boolean =>
   list === undefined || list.length === 0 || list.includes(value);
 
-function fits(rule: Rule, context: RequestContext): boolean {
+function matchesRule(rule: Rule, context: RequestContext): boolean {
   const { request, route, user } = context;
   const { userGroups = [], resources = [], namespaces = [], nonResourceURLs = [] } = rule;
   if (!isAmong(rule.users, user.name) || !isAmong(rule.verbs, verbOf(context))) return false;

@@ -1,6 +1,6 @@
 /**
- * Who asks. Follows apiserver pkg/authentication: client certificates (CN is the user, O the
- * groups), tokens of ServiceAccounts, static and bootstrap tokens, or nobody in particular.
+ * Authenticates requests. Follows apiserver pkg/authentication: client certificates (CN is the
+ * user, O the groups), ServiceAccount tokens, static and bootstrap tokens, and anonymous access.
  */
 import { StatusError, unauthorized } from '../../api/status.ts';
 import { klog } from '../client/klog.ts';
@@ -16,10 +16,13 @@ export const anonymous: User = {
   groups: ['system:unauthenticated'],
 };
 
-// Credentials are plain data that a client sends again and again: each is read once.
-const known = new WeakMap<Credential | User, User>();
+// A cache. Clients send the same credential object with every request.
+const userCache = new WeakMap<Credential | User, User>();
 
-/** Throws Unauthorized when a credential is wrong; without one the caller is anonymous. */
+/**
+ * Returns the request's user, who is anonymous without a credential. Throws Unauthorized if it is
+ * invalid.
+ */
 export function authenticate(server: Server, { credential }: ApiRequest): User {
   if (credential === undefined) {
     if (server.options.isAnonymousAllowed) return anonymous;
@@ -28,10 +31,10 @@ export function authenticate(server: Server, { credential }: ApiRequest): User {
   if (credential.type === 'certificate') return fromCertificate(server, credential);
   const user = readToken(server, credential.token);
   if (user === undefined) throw new StatusError(unauthorized());
-  const kept = known.get(user);
-  if (kept !== undefined) return kept;
+  const cached = userCache.get(user);
+  if (cached !== undefined) return cached;
   const whole = { ...user, groups: [...user.groups, authenticated] };
-  known.set(user, whole);
+  userCache.set(user, whole);
   return whole;
 }
 
@@ -46,10 +49,10 @@ function fromCertificate(server: Server, credential: Credential & { type: 'certi
     );
     throw new StatusError(unauthorized());
   }
-  const kept = known.get(credential);
-  if (kept !== undefined) return kept;
+  const cached = userCache.get(credential);
+  if (cached !== undefined) return cached;
   const { commonName, organizations } = credential;
   const user = { name: commonName, groups: [...organizations, authenticated] };
-  known.set(credential, user);
+  userCache.set(credential, user);
   return user;
 }

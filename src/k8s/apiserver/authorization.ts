@@ -1,6 +1,4 @@
-/**
- * Whether the caller may. Follows apiserver pkg/authorization and plugin/pkg/auth/authorizer.
- */
+/** Authorizes requests. Follows apiserver pkg/authorization and plugin/pkg/auth/authorizer. */
 import { StatusError, attemptText, forbiddenAction } from '../../api/status.ts';
 import type { ApiRequest } from '../client/wire.ts';
 import type { RequestContext } from './request-context.ts';
@@ -8,22 +6,22 @@ import { type Verdict, judgeNode } from './node-authorizer.ts';
 import { first } from './paths.ts';
 import { isAllowedByRbac, missingRoles, reasonOfRbac } from './rbac.ts';
 
-/** What somebody wants to do (authorization.k8s.io ResourceAttributes, or a path). */
-export interface Attempted {
+/** The action to authorize: authorization.k8s.io ResourceAttributes, or a non-resource path. */
+export interface AccessAttributes {
   readonly verb: string;
   readonly group: string;
   readonly resource: string;
   readonly subresource: string;
   readonly namespace: string;
   readonly name: string;
-  /** For what is no resource. */
+  /** The path of a non-resource request. */
   readonly path: string | undefined;
 }
 
-/** The superusers' group: no authorizer is asked. */
+/** The superusers' group, which bypasses all authorizers. */
 const masters = 'system:masters';
 
-export function attemptOf({ route, request }: RequestContext): Attempted {
+export function accessAttributesOf({ route, request }: RequestContext): AccessAttributes {
   const isResource = route.plural !== '';
   return {
     verb: route.verb,
@@ -37,30 +35,35 @@ export function attemptOf({ route, request }: RequestContext): Attempted {
   };
 }
 
-/** A list or watch of `metadata.name=x` counts as one of that object. */
+/**
+ * Returns the name in a `metadata.name=x` selector. Such a list or watch is authorized for that
+ * object.
+ */
 function selectedName({ query }: ApiRequest): string {
   const selector = first(query?.['fieldSelector']);
   if (!selector.includes('metadata.name=')) return '';
   return /(?:^|,)metadata\.name==?([^,]+)/.exec(selector)?.[1] ?? '';
 }
 
-/** Yes, or why not (`''`: nobody has an opinion). */
-export function judge(context: RequestContext, attempted: Attempted): Verdict {
+/**
+ * Returns true if the action is allowed, or else the reason (`''` if no authorizer has an opinion).
+ */
+export function decideAccess(context: RequestContext, attempted: AccessAttributes): Verdict {
   if (context.user.groups.includes(masters)) return true;
   const reasons: string[] = [];
   for (const mode of context.server.options.authorizationModes) {
     if (mode === 'AlwaysAllow') return true;
-    const verdict = judgeByMode(context, mode, attempted);
+    const verdict = decideByMode(context, mode, attempted);
     if (verdict === true) return true;
     if (verdict !== '') reasons.push(verdict);
   }
   return reasons.join('\n');
 }
 
-function judgeByMode(
+function decideByMode(
   { server: { registry }, user }: RequestContext,
   mode: string,
-  attempted: Attempted,
+  attempted: AccessAttributes,
 ): Verdict {
   if (mode === 'Node') return judgeNode(registry, user, attempted);
   if (mode !== 'RBAC') return '';
@@ -69,8 +72,8 @@ function judgeByMode(
   );
 }
 
-/** Why it is allowed, where an authorizer says so (`''`: because of who asks, or as all is). */
-export function reasonOf({ user, server }: RequestContext, attempted: Attempted): string {
+/** Returns the reason why an action is allowed. Only RBAC gives one; otherwise it is `''`. */
+export function allowReason({ user, server }: RequestContext, attempted: AccessAttributes): string {
   if (user.groups.includes(masters)) return '';
   for (const mode of server.options.authorizationModes) {
     if (mode === 'AlwaysAllow') return '';
@@ -81,13 +84,13 @@ export function reasonOf({ user, server }: RequestContext, attempted: Attempted)
   return '';
 }
 
-export const isAllowed = (context: RequestContext, attempted: Attempted): boolean =>
-  judge(context, attempted) === true;
+export const isAllowed = (context: RequestContext, attempted: AccessAttributes): boolean =>
+  decideAccess(context, attempted) === true;
 
-/** Throws Forbidden, in upstream's words. */
+/** Throws Forbidden with upstream's message unless the request is allowed. */
 export function authorize(context: RequestContext): void {
-  const attempted = attemptOf(context);
-  const verdict = judge(context, attempted);
+  const attempted = accessAttributesOf(context);
+  const verdict = decideAccess(context, attempted);
   if (verdict === true) return;
   const { group, resource, name, namespace, path, verb, subresource } = attempted;
   const text = attemptText({

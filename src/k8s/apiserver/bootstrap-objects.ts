@@ -1,4 +1,4 @@
-/** The objects that every cluster has from its first moment. See bootstrap.ts. */
+/** The objects that every cluster has from the start. See bootstrap.ts. */
 import type { JsonObject } from '../../lib/json.ts';
 import { Ipv4Range } from './ipv4-range.ts';
 import type { ServerOptions } from './options.ts';
@@ -6,7 +6,7 @@ import roles from './bootstrap-roles.json' with { type: 'json' };
 
 const namespaces = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
-/** Made when they are missing, then left to the users. */
+/** Returns the objects that the server creates if they are missing, but does not update. */
 export function bootstrapObjects(options: ServerOptions): readonly JsonObject[] {
   const isRbac = options.authorizationModes.includes('RBAC');
   return [
@@ -22,7 +22,10 @@ export function bootstrapObjects(options: ServerOptions): readonly JsonObject[] 
   ];
 }
 
-/** pkg/controlplane/controller/defaultservicecidr: what the flag says, as an object. */
+/**
+ * The ServiceCIDR for `--service-cluster-ip-range`
+ * (pkg/controlplane/controller/defaultservicecidr).
+ */
 const serviceCidr = ({ serviceRange }: ServerOptions): JsonObject => ({
   apiVersion: 'networking.k8s.io/v1',
   kind: 'ServiceCIDR',
@@ -52,7 +55,7 @@ function kubernetesService({ serviceRange }: ServerOptions): JsonObject {
   };
 }
 
-/** Where the `kubernetes` Service leads: kept right as long as the server runs. */
+/** Returns the endpoints of the `kubernetes` Service, which the server keeps up to date. */
 export function kubernetesEndpoints(
   { securePort }: ServerOptions,
   addresses: readonly string[],

@@ -1,8 +1,8 @@
 /**
- * What the server makes sure of by itself when it comes up: the system namespaces, the
- * `kubernetes` Service and its endpoints, priority classes, default roles.
- * Follows pkg/controlplane/controller/{systemnamespaces,kubernetesservice}, pkg/registry/rbac/rest
- * and pkg/registry/scheduling/rest.
+ * Creates and maintains the objects that the server itself owns: the system namespaces, the
+ * `kubernetes` Service and its endpoints, priority classes and default roles. Follows
+ * pkg/controlplane/controller/{systemnamespaces,kubernetesservice}, pkg/registry/rbac/rest and
+ * pkg/registry/scheduling/rest.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -13,30 +13,40 @@ import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine, TimerHandle, CoroutineRunner } from '../../kernel/index.ts';
 import type { Reason } from '../client/reason.ts';
 import { availabilityOf } from './aggregation.ts';
-import { isLeftOver, isUnjudged, localCondition, wantedApiServices } from './api-services.ts';
+import {
+  isLeftOver,
+  needsLocalCondition,
+  localCondition,
+  desiredApiServices,
+} from './api-services.ts';
 import { bootstrapObjects, kubernetesEndpoints } from './bootstrap-objects.ts';
-import { ownContext, ownOptions, ownRunner, plainDeletion } from './crd/own-context.ts';
+import {
+  loopbackContext,
+  loopbackOptions,
+  ownRunner,
+  plainDeletion,
+} from './crd/loopback-context.ts';
 import type { RequestContext, Server } from './request-context.ts';
 import { danglingCondition, flowObjects } from './flow-objects.ts';
 import { renewLease, renewalMs } from './master-leases.ts';
 import { decodeObject } from './read-body.ts';
 import { ownConfigMaps } from './own-config-maps.ts';
 import type { Resource } from './resource.ts';
-import { beforeUpdate } from './changes.ts';
+import { beforeUpdate } from './before-update.ts';
 import { createObject } from './creation.ts';
 import { deleteObject } from './deletion.ts';
 import { readEntry } from './storage.ts';
 import { updateObject } from './updating.ts';
 
-/** How often the namespaces and endpoints are looked after, once they are there. */
-const careMs = 60_000;
-/** The same, while there are groups that other servers serve. */
-const foreignCareMs = 5_000;
+/** The interval at which the objects are reconciled. */
+const resyncMs = 60_000;
+/** The shorter interval while aggregated APIs are registered. */
+const aggregatedResyncMs = 5_000;
 
-/** How soon after a change of what is served. */
+/** The delay after a change to the served groups. */
 const soonMs = 50;
 
-/** Whether an object has all that is wanted of it, its metadata aside. */
+/** Whether an object has all the desired fields, ignoring its metadata. */
 const isAsWanted = (object: ApiObject, wanted: JsonObject): boolean =>
   Object.keys(wanted).every(
     (field) =>
@@ -47,20 +57,20 @@ export class Bootstrap {
   isDone = false;
   private readonly server: Server;
   private readonly address: number;
-  private ticket: TimerHandle;
+  private timer: TimerHandle;
   private runner: CoroutineRunner | undefined;
-  private hasForeign = false;
+  private hasAggregatedApis = false;
   private isRunning = false;
   private isStale = false;
 
   constructor(server: Server) {
     this.server = server;
     this.address = server.site.register(this);
-    this.ticket = server.site.after(0, this.address, { type: 'begin' });
+    this.timer = server.site.after(0, this.address, { type: 'begin' });
   }
 
   stop(): void {
-    this.server.site.cancel(this.ticket);
+    this.server.site.cancel(this.timer);
     this.server.site.unregister(this.address);
     this.runner?.cancel();
   }
@@ -68,27 +78,30 @@ export class Bootstrap {
   /** Called by the kernel only. */
   receive({ type }: { readonly type: string }): void {
     if (type === 'renew') return this.renew();
-    if (!this.server.registry.all.every(({ cache }) => cache.isReady)) return this.again(100);
+    if (!this.server.registry.all.every(({ cache }) => cache.isReady))
+      return this.scheduleSync(100);
     this.runner = ownRunner(this.server, this.run(), () => {
       if (!this.isDone) this.renew();
       this.isDone = true;
       this.isRunning = false;
-      this.again(this.isStale ? soonMs : this.hasForeign ? foreignCareMs : careMs);
+      this.scheduleSync(
+        this.isStale ? soonMs : this.hasAggregatedApis ? aggregatedResyncMs : resyncMs,
+      );
     });
     this.isRunning = true;
     this.isStale = false;
     this.runner.start();
   }
 
-  /** Where there may be other servers, the endpoints are looked after more often than the rest. */
+  /** Reconciles the endpoints on their own, shorter interval if there may be other API servers. */
   private renew(): void {
     const { site, etcd } = this.server;
     const later = () => site.after(renewalMs, this.address, { type: 'renew' });
-    if (etcd.hasPeers) ownRunner(this.server, this.keepEndpoints(), later).start();
+    if (etcd.hasPeers) ownRunner(this.server, this.syncEndpoints(), later).start();
     else later();
   }
 
-  private *keepEndpoints(): Coroutine {
+  private *syncEndpoints(): Coroutine {
     const { server } = this;
     const { etcd, options: flags } = server;
     const addresses = etcd.hasPeers ? yield* renewLease(server) : [flags.advertiseAddress];
@@ -96,50 +109,50 @@ export class Bootstrap {
     for (const object of kubernetesEndpoints(flags, addresses)) yield* this.ensure(object, true);
   }
 
-  private again(ms: number): void {
-    this.ticket = this.server.site.after(ms, this.address, { type: 'again' });
+  private scheduleSync(ms: number): void {
+    this.timer = this.server.site.after(ms, this.address, { type: 'again' });
   }
 
   private *run(): Coroutine {
     const { options: flags } = this.server;
     for (const object of bootstrapObjects(flags)) yield* this.ensure(object, false);
     for (const object of ownConfigMaps(this.server.process)) yield* this.ensure(object, false);
-    yield* this.keepEndpoints();
-    yield* this.readyRange();
+    yield* this.syncEndpoints();
+    yield* this.markServiceCidrReady();
     for (const object of flowObjects()) yield* this.ensure(object, false);
-    yield* this.judgeFlows();
-    yield* this.keepApiServices();
-    yield* this.judgeForeign();
+    yield* this.syncFlowSchemaStatus();
+    yield* this.syncApiServices();
+    yield* this.syncAggregatedStatus();
   }
 
-  /** Whether the levels of all flow schemas are there. */
-  private *judgeFlows(): Coroutine {
+  /** Updates the Dangling condition of each FlowSchema. */
+  private *syncFlowSchemaStatus(): Coroutine {
     const { registry, site } = this.server;
     const schemas = registry.named('flowschemas.flowcontrol.apiserver.k8s.io');
     const levels = registry.named('prioritylevelconfigurations.flowcontrol.apiserver.k8s.io');
     if (schemas === undefined || levels === undefined) return;
     const hasLevel = (name: string) => levels.cache.get(levels.key('', name)) !== undefined;
-    for (const { object } of schemas.cache.under(schemas.prefix, schemas.prefixEnd)) {
+    for (const { object } of schemas.cache.range(schemas.prefix, schemas.prefixEnd)) {
       const condition = danglingCondition(object as FlowSchema, hasLevel, formatTime(site.clock));
       if (condition !== undefined)
         yield* this.setStatus(schemas, object, { conditions: [condition] });
     }
   }
 
-  /** One APIService for each group and version that is served, and no more. */
-  private *keepApiServices(): Coroutine {
+  /** Keeps exactly one APIService for each served group version. */
+  private *syncApiServices(): Coroutine {
     const { registry, site } = this.server;
     const resource = registry.named('apiservices.apiregistration.k8s.io');
     if (resource === undefined) return;
-    const wanted = wantedApiServices(this.server);
+    const wanted = desiredApiServices(this.server);
     for (const object of wanted) yield* this.ensure(object, false);
     const names = new Set(wanted.map(({ metadata }) => (metadata as { name: string }).name));
-    for (const { object, key } of resource.cache.under(resource.prefix, resource.prefixEnd)) {
+    for (const { object, key } of resource.cache.range(resource.prefix, resource.prefixEnd)) {
       const service = object as APIService;
       const { name } = service.metadata;
       if (isLeftOver(service, names)) {
         yield* this.drop(resource, key, name);
-      } else if (isUnjudged(service)) {
+      } else if (needsLocalCondition(service)) {
         const conditions = [localCondition(formatTime(site.clock))];
         yield* this.setStatus(resource, service, { conditions });
       }
@@ -159,23 +172,23 @@ export class Bootstrap {
     }
   }
 
-  /** A definition has come or gone: its group is looked after soon. */
+  /** Schedules a reconciliation soon, because a definition was added or removed. */
   definitionsChanged(): void {
     if (!this.isDone || this.isRunning) {
       this.isStale = true;
       return;
     }
-    this.server.site.cancel(this.ticket);
-    this.again(soonMs);
+    this.server.site.cancel(this.timer);
+    this.scheduleSync(soonMs);
   }
 
-  /** Whether another server's group is available is judged as soon as it is registered. */
+  /** Checks the availability of an aggregated API as soon as it is registered. */
   apiServiceChanged(object: ApiObject): void {
     if ((object as APIService).spec?.service !== undefined) this.definitionsChanged();
   }
 
-  /** The default ServiceCIDR is ready, unless somebody has said something else of it. */
-  private *readyRange(): Coroutine {
+  /** Marks the default ServiceCIDR as Ready, unless that condition is already set. */
+  private *markServiceCidrReady(): Coroutine {
     const resource = this.server.registry.named('servicecidrs.networking.k8s.io');
     const range = resource?.cache.get(resource.key('', 'kubernetes'))?.object as
       ServiceCIDR | undefined;
@@ -195,15 +208,15 @@ export class Bootstrap {
     yield* this.setStatus(resource, range, { conditions: [condition] });
   }
 
-  /** Whether the servers of other groups are there. */
-  private *judgeForeign(): Coroutine {
+  /** Updates the Available condition of each aggregated APIService. */
+  private *syncAggregatedStatus(): Coroutine {
     const resource = this.server.registry.named('apiservices.apiregistration.k8s.io');
-    this.hasForeign = false;
+    this.hasAggregatedApis = false;
     if (resource === undefined) return;
-    for (const { object } of resource.cache.under(resource.prefix, resource.prefixEnd)) {
+    for (const { object } of resource.cache.range(resource.prefix, resource.prefixEnd)) {
       const service = object as APIService;
       if (service.spec?.service === undefined) continue;
-      this.hasForeign = true;
+      this.hasAggregatedApis = true;
       const { status, reason, message } = availabilityOf(this.server, service);
       const known = service.status?.conditions?.find(({ type }) => type === 'Available');
       if (known?.status === status && known.reason === reason && known.message === message)
@@ -227,11 +240,17 @@ export class Bootstrap {
         key: resource.key('', name),
         name,
         subresource: 'status',
-        options: ownOptions,
+        options: loopbackOptions,
         change: function* (current) {
           const wanted = { ...current.object, status } as unknown as JsonObject;
-          const decoded = decodeObject(context, resource, wanted, ownOptions);
-          return yield* beforeUpdate(context, resource, decoded as ApiObject, current, ownOptions);
+          const decoded = decodeObject(context, resource, wanted, loopbackOptions);
+          return yield* beforeUpdate(
+            context,
+            resource,
+            decoded as ApiObject,
+            current,
+            loopbackOptions,
+          );
         },
       });
     } catch (problem) {
@@ -239,7 +258,7 @@ export class Bootstrap {
     }
   }
 
-  /** Makes an object that is not there; one that must be so is also set right. */
+  /** Creates an object if it is missing. With `isKept`, also reverts changes to it. */
   private *ensure(object: JsonObject, isKept: boolean): Coroutine {
     const meta = object['metadata'] as { name: string; namespace?: string };
     const resource = this.resourceOf(object);
@@ -251,34 +270,40 @@ export class Bootstrap {
     try {
       const current = cached ?? (yield* readEntry(context, key));
       if (current === undefined) {
-        const body = decodeObject(context, resource, object, ownOptions);
-        yield* createObject(context, resource, body, ownOptions);
+        const body = decodeObject(context, resource, object, loopbackOptions);
+        yield* createObject(context, resource, body, loopbackOptions);
       } else if (isKept) {
-        yield* this.setRight(context, resource, object);
+        yield* this.restore(context, resource, object);
       }
     } catch (problem) {
-      // Another server of the same cluster was faster, or etcd is away: the next round will tell.
+      // Another API server was faster, or etcd is unavailable. The next round retries.
       if (!(problem instanceof StatusError)) throw problem;
     }
   }
 
-  private *setRight(context: RequestContext, resource: Resource, object: JsonObject): Coroutine {
+  private *restore(context: RequestContext, resource: Resource, object: JsonObject): Coroutine {
     const { namespace, name } = context.route;
     yield* updateObject(context, {
       resource,
       key: resource.key(namespace, name),
       name,
       subresource: '',
-      options: ownOptions,
+      options: loopbackOptions,
       change: function* (current) {
         const wanted = { ...current.object, ...object, metadata: current.object.metadata };
         const decoded = decodeObject(
           context,
           resource,
           wanted as unknown as JsonObject,
-          ownOptions,
+          loopbackOptions,
         );
-        return yield* beforeUpdate(context, resource, decoded as ApiObject, current, ownOptions);
+        return yield* beforeUpdate(
+          context,
+          resource,
+          decoded as ApiObject,
+          current,
+          loopbackOptions,
+        );
       },
     });
   }
@@ -294,7 +319,7 @@ export class Bootstrap {
     meta: { name: string; namespace?: string },
   ): RequestContext {
     const because: Reason = ['the API server keeps what every cluster has'];
-    const context = ownContext(this.server, resource, meta, because);
+    const context = loopbackContext(this.server, resource, meta, because);
     return {
       ...context,
       request: { ...context.request, method: 'POST' },

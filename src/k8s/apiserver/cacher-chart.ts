@@ -1,7 +1,7 @@
 /**
- * The life of one resource's watch cache: the reflector of apiserver pkg/storage/cacher. It lists
- * once and then watches; after a break it goes on watching where it was, and lists again only when
- * etcd has compacted what it missed.
+ * The statechart of one resource's watch cache: the reflector of apiserver pkg/storage/cacher. It
+ * lists once and then watches. After a disconnect it resumes the watch, and lists again only if
+ * etcd has compacted the revisions that it missed.
  */
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
@@ -10,7 +10,7 @@ import { Chart } from '../../kernel/index.ts';
  *   disconnected ──connected──▶ listing ──listed──▶ watching ──lost──▶ disconnected
  *         └───────connected, and it has listed before───▲ └──expired──▶ listing
  *
- * Where etcd refuses (it has no leader), `waiting` tries again after a second.
+ * If etcd fails the request (it has no leader), `waiting` retries after a second.
  */
 export const cacherMachine = setup({
   types: {

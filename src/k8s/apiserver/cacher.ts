@@ -1,7 +1,8 @@
 /**
- * One resource's watch cache: the state as of a revision, the changes of late, and who watches.
+ * One resource's watch cache: its state at a revision, its recent changes, and its watchers.
  * Follows apiserver pkg/storage/cacher/{cacher,watch_cache}.go. Simplified: one connection carries
- * all of etcd's events and answers in order, so that any answer's revision is every cache's, too.
+ * all of etcd's events and responses in order, so every watch cache is always as fresh as etcd's
+ * latest response.
  */
 import { Actor, type Site } from '../../kernel/index.ts';
 import type { StoreEvent } from '../etcd/index.ts';
@@ -12,7 +13,9 @@ import type { Resource } from './resource.ts';
 import { type Entry, type EntryReader, atRevision } from './stored.ts';
 import { WatcherIndex } from './watchers.ts';
 
-/** A change as watchers see it. For a DELETED, `entry` is the object as it was, at the deletion. */
+/**
+ * A change as watchers see it. For DELETED, `entry` is the last state at the deletion's revision.
+ */
 export interface CacheEvent {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
   readonly revision: number;
@@ -21,16 +24,16 @@ export interface CacheEvent {
   readonly previous: Entry | undefined;
 }
 
-/** Something that is worked out from the state, and kept as the state is. */
+/** Derived state, such as an index, that is updated together with the cache. */
 export interface CacheListener {
-  kept(entry: Entry, previous: Entry | undefined): void;
-  dropped(entry: Entry): void;
+  onUpsert(entry: Entry, previous: Entry | undefined): void;
+  onDelete(entry: Entry): void;
 }
 
-/** How long changes are kept for watches that begin in the past (upstream's eventFreshDuration). */
+/** How long changes are kept for watches from an older revision (upstream's eventFreshDuration). */
 const freshMs = 75_000;
-/** At least so many are kept, however old (upstream's defaultLowerBoundCapacity). */
-const keptMin = 100;
+/** The minimum number of changes kept, however old (upstream's defaultLowerBoundCapacity). */
+const minHistory = 100;
 
 export class Cacher {
   readonly watchers: WatcherIndex;
@@ -42,13 +45,13 @@ export class Cacher {
   private readonly entries = new Map<string, Entry>();
   private readonly keys = new SortedKeys();
   private history: CacheEvent[] = [];
-  /** Changes at or before it are not in the history. */
-  private forgotten = 0;
+  /** The history has no changes at or before this revision. */
+  private oldestRevision = 0;
   private ownRevision = 0;
   private watch = 0;
-  /** Counts changes of the state: what is worked out from it holds until the count moves. */
+  /** Incremented on every change, so that derived values know when they are stale. */
   changes = 0;
-  /** A controller of the server's own that wants every change. */
+  /** A callback for every change, used by the server's own controllers. */
   listener: ((event: CacheEvent) => void) | undefined;
   index: CacheListener | undefined;
 
@@ -67,7 +70,7 @@ export class Cacher {
     );
   }
 
-  /** Whether it has the state; it may be behind while etcd is away. */
+  /** Whether the initial list is done. The cache may be stale while etcd is unavailable. */
   get isReady(): boolean {
     return this.reflector.context.hasListed;
   }
@@ -86,8 +89,8 @@ export class Cacher {
     return this.entries.get(key);
   }
 
-  /** Entries whose keys begin with `prefix`, in order. */
-  under(prefix: string, end: string): Entry[] {
+  /** Returns the entries with keys from `prefix` up to `end`, in order. */
+  range(prefix: string, end: string): Entry[] {
     const found: Entry[] = [];
     this.keys.walk(prefix, end, (key) => {
       found.push(this.entries.get(key) as Entry);
@@ -96,9 +99,9 @@ export class Cacher {
     return found;
   }
 
-  /** Changes after `revision`; the oldest revision one may ask for when that is too long ago. */
+  /** Returns the changes after `revision` or, if that is too old, the oldest available revision. */
   since(revision: number): readonly CacheEvent[] | number {
-    if (revision < this.forgotten) return this.forgotten;
+    if (revision < this.oldestRevision) return this.oldestRevision;
     let low = 0;
     let high = this.history.length;
     while (low < high) {
@@ -120,16 +123,16 @@ export class Cacher {
 
   private list(): void {
     const { prefix: key, prefixEnd: end } = this.resource;
-    this.etcd.ask({ type: 'range', query: { key, end } }, (answer, revision) => {
+    this.etcd.request({ type: 'range', query: { key, end } }, (answer, revision) => {
       if (answer.type !== 'range') {
         this.reflector.send({ type: 'failed' });
         return;
       }
       this.watchers.endAll();
       for (const { key: each } of [...this.entries.values()]) this.drop(each);
-      for (const kv of answer.result.kvs) this.keep(this.reader.read(kv));
+      for (const kv of answer.result.kvs) this.store(this.reader.read(kv));
       this.history = [];
-      this.forgotten = revision;
+      this.oldestRevision = revision;
       this.ownRevision = revision;
       this.reflector.send({ type: 'listed' });
     });
@@ -138,34 +141,34 @@ export class Cacher {
   private follow(): void {
     const { prefix, prefixEnd } = this.resource;
     this.watch = this.etcd.watch(prefix, prefixEnd, this.ownRevision + 1, {
-      begun: (answer) => {
+      onStart: (answer) => {
         if (answer.type !== 'error') return;
         const type = answer.compactRevision === undefined ? 'failed' : 'expired';
         this.reflector.send({ type });
       },
       events: (events) => {
-        for (const event of events) this.take(event);
+        for (const event of events) this.applyEvent(event);
       },
     });
   }
 
-  private take({ type, kv, previous: before }: StoreEvent): void {
+  private applyEvent({ type, kv, previous: before }: StoreEvent): void {
     this.ownRevision = kv.modRevision;
     const known = this.entries.get(kv.key);
     if (type === 'PUT') {
       const entry = this.reader.read(kv);
-      this.keep(entry);
-      this.tell(known === undefined ? 'ADDED' : 'MODIFIED', entry, known, kv.modRevision);
+      this.store(entry);
+      this.publish(known === undefined ? 'ADDED' : 'MODIFIED', entry, known, kv.modRevision);
       return;
     }
     const last = known ?? (before === undefined ? undefined : this.reader.read(before));
     this.drop(kv.key);
     if (last === undefined) return;
     const object = atRevision(last.object, kv.modRevision);
-    this.tell('DELETED', { ...last, object, modRevision: kv.modRevision }, last, kv.modRevision);
+    this.publish('DELETED', { ...last, object, modRevision: kv.modRevision }, last, kv.modRevision);
   }
 
-  private tell(
+  private publish(
     type: CacheEvent['type'],
     entry: Entry,
     previous: Entry | undefined,
@@ -173,7 +176,8 @@ export class Cacher {
   ): void {
     const event: CacheEvent = { type, revision, at: this.site.now, entry, previous };
     this.history.push(event);
-    if (this.history.length >= 2 * keptMin && this.isStale(this.history.length >> 1)) this.trim();
+    if (this.history.length >= 2 * minHistory && this.isStale(this.history.length >> 1))
+      this.trim();
     this.watchers.publish(event);
     this.listener?.(event);
   }
@@ -184,19 +188,19 @@ export class Cacher {
 
   private trim(): void {
     let count = 0;
-    const limit = this.history.length - keptMin;
+    const limit = this.history.length - minHistory;
     while (count < limit && this.isStale(count)) count += 1;
     if (count === 0) return;
-    this.forgotten = (this.history[count - 1] as CacheEvent).revision;
+    this.oldestRevision = (this.history[count - 1] as CacheEvent).revision;
     this.history = this.history.slice(count);
   }
 
-  private keep(entry: Entry): void {
+  private store(entry: Entry): void {
     this.changes += 1;
     const previous = this.entries.get(entry.key);
     if (previous === undefined) this.keys.add(entry.key);
     this.entries.set(entry.key, entry);
-    this.index?.kept(entry, previous);
+    this.index?.onUpsert(entry, previous);
   }
 
   private drop(key: string): void {
@@ -204,7 +208,7 @@ export class Cacher {
     if (entry === undefined) return;
     this.changes += 1;
     this.entries.delete(key);
-    this.index?.dropped(entry);
+    this.index?.onDelete(entry);
     this.keys.delete(key);
   }
 }

@@ -42,7 +42,7 @@ describe('a new cluster', () => {
     ['/apis/x.io/v1/foos', 404, '404 page not found\n'],
     ['/api/v1/namespaces/default/pods/x', 404, 'pods "x" not found'],
     ['/apis/apps/v1/namespaces/default/deployments/x', 404, 'deployments.apps "x" not found'],
-  ])('answers %s as it should', (path, status, text) => {
+  ])('responds to %s with 404', (path, status, text) => {
     const answer = rig.request({ method: 'GET', path });
     expect([
       answer.status,
@@ -50,7 +50,7 @@ describe('a new cluster', () => {
     ]).toEqual([status, text]);
   });
 
-  it('says who issues tokens', () => {
+  it('serves the OpenID configuration and keys', () => {
     const { body } = rig.request({ method: 'GET', path: '/.well-known/openid-configuration' });
     expect(body).toMatchObject({ jwks_uri: 'https://192.168.56.10:6443/openid/v1/jwks' });
     expect(rig.request({ method: 'GET', path: '/openid/v1/jwks' }).body).toMatchObject({
@@ -66,7 +66,7 @@ describe('a new cluster', () => {
     expect(missing).toEqual(['/logs', '/metrics/slis']);
   });
 
-  it('says which checks cannot be left out', () => {
+  it('warns about health checks that cannot be excluded', () => {
     const query = { verbose: '', exclude: ['etcd', 'nothing'] };
     const { body } = rig.request({ method: 'GET', path: '/livez', query });
     expect(body).toContain('[+]etcd excluded: ok\n');
@@ -76,7 +76,7 @@ describe('a new cluster', () => {
     );
   });
 
-  it('takes no method that it does not know', () => {
+  it('rejects an unsupported method', () => {
     const answer = rig.request({ method: 'POST', path: `${maps}/a`, body: {} });
     expect([answer.status, message(answer)]).toEqual([
       405,
@@ -87,7 +87,7 @@ describe('a new cluster', () => {
 
 describe('services', () => {
   const rig = startRig();
-  it('keep the address that they have, or that they have none', () => {
+  it('cannot change their cluster IP, even from None', () => {
     const ports = [{ port: 80 }];
     rig.create(services, {
       metadata: { name: 'headless' },
@@ -106,7 +106,7 @@ describe('services', () => {
     ]);
   });
 
-  it('get addresses that nobody else has', () => {
+  it('get unique cluster IPs and node ports', () => {
     const ips = new Set<string>();
     for (let i = 0; i < 50; i++) {
       const { spec } = rig.create<Service>(services, {
@@ -134,7 +134,7 @@ describe('services', () => {
       { type: 'NodePort', ports: [{ port: 1, nodePort: 80 }] },
       'spec.ports[0].nodePort: Invalid value: 80: provided port is not in the valid range. The range of valid ports is 30000-32767',
     ],
-  ])('are refused %s', (_, spec, text) => {
+  ])('are rejected with %s', (_, spec, text) => {
     const answer = rig.request({
       method: 'POST',
       path: services,
@@ -143,7 +143,7 @@ describe('services', () => {
     expect(message(answer)).toBe(`Service "x" is invalid: ${text}`);
   });
 
-  it('give their address back', () => {
+  it('release their address when they are deleted', () => {
     const body = (name: string) => ({
       metadata: { name },
       spec: { clusterIP: '10.96.0.77', ports: [{ port: 1 }] },
@@ -169,7 +169,7 @@ describe('RBAC', () => {
   const as = (request: Partial<ApiRequest>): ApiResponse =>
     rig.request({ method: 'GET', path: maps, credential: jane, ...request });
 
-  it("refuses in upstream's words", () => {
+  it("rejects with upstream's messages", () => {
     expect([as({}).status, message(as({}))]).toEqual([
       403,
       'configmaps is forbidden: User "jane" cannot list resource "configmaps" in API group "" in the namespace "default"',
@@ -207,7 +207,7 @@ describe('RBAC', () => {
     expect(review.body).toMatchObject({ status: { allowed: true } });
   });
 
-  it('knows a ServiceAccount by its token', () => {
+  it('authenticates a ServiceAccount by its token', () => {
     const { body } = rig.request({
       method: 'POST',
       path: '/api/v1/namespaces/default/serviceaccounts/default/token',
@@ -265,7 +265,7 @@ describe('RBAC', () => {
     );
   });
 
-  it('lets nobody act as another', () => {
+  it('forbids impersonation without permission', () => {
     expect(message(as({ headers: { 'impersonate-user': 'root' } }))).toBe(
       'users "root" is forbidden: User "jane" cannot impersonate resource "users" in API group "" at the cluster scope',
     );
@@ -273,7 +273,7 @@ describe('RBAC', () => {
 });
 
 describe('etcd', () => {
-  it('keeps all when it is killed, and the server comes back to it', () => {
+  it('keeps its data when it is killed, and the API server reconnects', () => {
     const rig = startRig();
     rig.create(maps, { metadata: { name: 'a' } });
     const watch = rig.watch(maps);
@@ -291,7 +291,7 @@ describe('etcd', () => {
     expect(watch.take()).toEqual(['ADDED a', 'ADDED b']);
   });
 
-  it('makes writers wait, and then fail', () => {
+  it('when it is down, writes time out and cached reads succeed', () => {
     const rig = startRig();
     rig.etcd.kill('SIGKILL');
     rig.run(10);
@@ -305,7 +305,7 @@ describe('etcd', () => {
     );
   });
 
-  it('keeps all when the machine loses power', () => {
+  it('keeps its data when the machine loses power', () => {
     const rig = startRig();
     rig.create(maps, { metadata: { name: 'a' } });
     rig.machine.switchOff();
@@ -328,7 +328,7 @@ describe('etcd', () => {
     expect(answers[0]).toMatchObject({ status: 200, body: { metadata: { name: 'a' } } });
   });
 
-  it('lets Events go after an hour', () => {
+  it('expires Events after an hour', () => {
     const rig = startRig();
     const events = '/api/v1/namespaces/default/events';
     rig.create(events, { metadata: { name: 'e' }, involvedObject: { namespace: 'default' } });
@@ -349,7 +349,7 @@ it('the same seed gives the same history', () => {
   expect(history()).toEqual(history());
 });
 
-it('rights come and go with their bindings', () => {
+it('permissions follow the creation and deletion of a binding', () => {
   const rig = startRig({ apiserverArgs: ['--authorization-mode=RBAC'] });
   const credential: Credential = { type: 'certificate', commonName: 'jim', organizations: [] };
   const status = () => rig.request({ method: 'GET', path: maps, credential }).status;

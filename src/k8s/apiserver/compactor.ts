@@ -1,6 +1,6 @@
 /**
- * Every five minutes the API server has etcd forget what was overwritten before the last five.
- * Follows apiserver pkg/storage/etcd3/compact.go.
+ * Every five minutes, compacts etcd up to the revision of five minutes ago. Follows apiserver
+ * pkg/storage/etcd3/compact.go.
  */
 import type { Site, TimerHandle } from '../../kernel/index.ts';
 import type { EtcdClient } from './etcd-client.ts';
@@ -11,29 +11,29 @@ export class Compactor {
   private readonly site: Site;
   private readonly etcd: EtcdClient;
   private readonly address: number;
-  private ticket: TimerHandle;
+  private timer: TimerHandle;
   private revision = 0;
 
   constructor(site: Site, etcd: EtcdClient) {
     this.site = site;
     this.etcd = etcd;
     this.address = site.register(this);
-    this.ticket = site.after(intervalMs, this.address, { type: 'compact' });
+    this.timer = site.after(intervalMs, this.address, { type: 'compact' });
   }
 
   stop(): void {
-    this.site.cancel(this.ticket);
+    this.site.cancel(this.timer);
     this.site.unregister(this.address);
   }
 
   /** Called by the kernel only. */
   receive(): void {
     const { etcd } = this;
-    // What was current an interval ago; the other servers of a cluster may have been faster.
+    // Compact to the previous interval's revision. Another API server may already have done so.
     if (this.revision > 0 && etcd.isConnected) {
-      etcd.ask({ type: 'compact', revision: this.revision }, () => undefined);
+      etcd.request({ type: 'compact', revision: this.revision }, () => undefined);
     }
     this.revision = etcd.revision;
-    this.ticket = this.site.after(intervalMs, this.address, { type: 'compact' });
+    this.timer = this.site.after(intervalMs, this.address, { type: 'compact' });
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Where the next page of a list begins. Follows apiserver pkg/storage/continue.go: JSON in base64
- * without padding, with the key relative to what is listed.
+ * The continue token of a paged list. Follows apiserver pkg/storage/continue.go: JSON in unpadded
+ * base64, with the start key relative to the list's prefix.
  */
 import type { JsonObject } from '../../lib/json.ts';
 import { StatusError, badRequest } from '../../api/status.ts';
@@ -8,7 +8,7 @@ import { decodeBase64Url, encodeBase64Url } from '../../lib/base64.ts';
 
 interface Position {
   readonly key: string;
-  /** -1: whatever is current. */
+  /** The list's revision, or -1 for the latest. */
   readonly revision: number;
 }
 
@@ -17,7 +17,7 @@ export const encodeContinue = (key: string, scope: string, revision: number): st
     JSON.stringify({ v: 'meta.k8s.io/v1', rv: revision, start: key.slice(scope.length) }),
   );
 
-/** Throws a BadRequest with upstream's words. */
+/** Parses a continue token. Throws a BadRequest with upstream's message if it is invalid. */
 export function decodeContinue(token: string, scope: string): Position {
   const data = read(token);
   const { v, rv, start } = data;

@@ -1,5 +1,5 @@
 /**
- * Creating an object: from a decoded body to a transaction that etcd took. Follows apiserver
+ * Creates an object, from the decoded body to the etcd transaction. Follows apiserver
  * pkg/registry/generic/registry/store.go (Create) and pkg/registry/rest/create.go.
  */
 import { freeze } from '../../api/freeze.ts';
@@ -15,7 +15,7 @@ import {
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { runAdmission, runValidation } from './admission/index.ts';
-import { writeContext } from './changes.ts';
+import { writeContext } from './before-update.ts';
 import { type RequestContext, readRange } from './request-context.ts';
 import { FieldHistory } from './field-history.ts';
 import type { Resource } from './resource.ts';
@@ -23,10 +23,10 @@ import { managedWrite, putEntry, readerOf } from './storage.ts';
 import { type Entry, withoutRevision } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 
-/** How often a generated name may be taken before the client hears of it (upstream, since 1.32). */
+/** How many generated names are tried before the client gets a conflict (upstream, since 1.32). */
 const nameTries = 8;
 
-/** Creates an object; returns it as etcd took it. */
+/** Creates an object and returns the stored entry. */
 export function* createObject(
   context: RequestContext,
   resource: Resource,
@@ -41,7 +41,7 @@ export function* createObject(
     if (entry !== undefined) return entry;
     const { name } = next.metadata;
     const isGenerated = !body.metadata.name;
-    if (!isGenerated) throw new StatusError(yield* taken(context, resource, next));
+    if (!isGenerated) throw new StatusError(yield* alreadyExistsStatus(context, resource, next));
     if (turn === nameTries) throw new StatusError(generateNameConflict(resource.kind, name));
   }
 }
@@ -85,7 +85,7 @@ function* prepareNew(
   return prepared;
 }
 
-/** What only the server sets, in the order in which Go's struct has it. */
+/** Sets the server-owned metadata, in the field order of Go's struct. */
 function newMetadata(
   context: RequestContext,
   resource: Resource,
@@ -101,7 +101,7 @@ function newMetadata(
   metadata['uid'] = site.random.uuid();
   metadata['creationTimestamp'] = formatTime(site.clock);
   for (const key in given) {
-    if (!ownMetadata.has(key)) metadata[key] = given[key as keyof ObjectMeta];
+    if (!serverMetadataFields.has(key)) metadata[key] = given[key as keyof ObjectMeta];
   }
   return metadata as unknown as ObjectMeta;
 }
@@ -112,8 +112,8 @@ function newName(
   base: string,
   isDryRun: boolean,
 ): string {
-  const { random: chance, choices } = context.server.site;
-  const drawn = generateName(base, (bound) => chance.below(bound));
+  const { random: random, choices } = context.server.site;
+  const drawn = generateName(base, (bound) => random.below(bound));
   if (isDryRun) return drawn;
   const what = `name ${kind.kind} ${context.route.namespace}/${base}`;
   const name = choices.choose(what, drawn);
@@ -121,7 +121,7 @@ function newName(
   return name;
 }
 
-const ownMetadata: ReadonlySet<string> = new Set([
+const serverMetadataFields: ReadonlySet<string> = new Set([
   'name',
   'generateName',
   'namespace',
@@ -149,7 +149,10 @@ function* insert(
   return yield* putEntry(context, resource, { key, modRevision: 0 }, { object, history });
 }
 
-/** What the client sent is the client's; what admission and strategy add is nobody's. */
+/**
+ * The client manages the fields that it sent. Fields added by admission or the strategy have no
+ * manager.
+ */
 const firstHistory = (
   context: RequestContext,
   resource: Resource,
@@ -158,7 +161,11 @@ const firstHistory = (
 ): FieldHistory =>
   FieldHistory.after(undefined, undefined, freeze(body), managedWrite(context, resource, options));
 
-function* taken(context: RequestContext, resource: Resource, next: ApiObject): Coroutine<Status> {
+function* alreadyExistsStatus(
+  context: RequestContext,
+  resource: Resource,
+  next: ApiObject,
+): Coroutine<Status> {
   const { name, namespace = '' } = next.metadata;
   const status = alreadyExists(resource.kind, name);
   const { kvs } = yield* readRange({ key: resource.key(namespace, name) });

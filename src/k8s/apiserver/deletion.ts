@@ -1,6 +1,7 @@
 /**
- * What a deletion does to one object. Follows apiserver pkg/registry/rest/delete.go (BeforeDelete)
- * and pkg/registry/generic/registry/store.go (updateForGracefulDeletionAndFinalizers).
+ * Deletes one object, with grace periods and finalizers. Follows apiserver
+ * pkg/registry/rest/delete.go (BeforeDelete) and pkg/registry/generic/registry/store.go
+ * (updateForGracefulDeletionAndFinalizers).
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
@@ -21,28 +22,30 @@ export interface DeleteOptions {
   readonly preconditions: { readonly uid?: string; readonly resourceVersion?: string };
 }
 
-export interface Target {
+export interface DeleteTarget {
   readonly key: string;
   readonly name: string;
 }
 
-export interface Deleted {
-  /** The object as it was last. */
+export interface DeleteResult {
+  /** The object's last state. */
   readonly entry: Entry;
-  /** False when it lingers: a period of grace, or finalizers. */
+  /** False if the object still exists, because of a grace period or finalizers. */
   readonly isGone: boolean;
 }
 
 const orphan = 'orphan';
 const foreground = 'foregroundDeletion';
 
-/** Deletes, or marks as being deleted. Throws NotFound, or Conflict of a precondition. */
+/**
+ * Deletes an object or marks it for deletion. Throws NotFound, or Conflict if a precondition fails.
+ */
 export function* deleteObject(
   context: RequestContext,
   resource: Resource,
-  target: Target,
+  target: DeleteTarget,
   options: DeleteOptions,
-): Coroutine<Deleted> {
+): Coroutine<DeleteResult> {
   let current = resource.cache.get(target.key);
   for (;;) {
     current ??= yield* readEntry(context, target.key);
@@ -56,10 +59,10 @@ export function* deleteObject(
 function* tryDelete(
   context: RequestContext,
   resource: Resource,
-  target: Target,
+  target: DeleteTarget,
   options: DeleteOptions,
   current: Entry,
-): Coroutine<Deleted | 'stale'> {
+): Coroutine<DeleteResult | 'stale'> {
   const latest =
     options.preconditions.uid === undefined && options.preconditions.resourceVersion === undefined
       ? current
@@ -72,7 +75,8 @@ function* tryDelete(
   const isHeld = (object.metadata.finalizers?.length ?? 0) > 0 || isNamespaceHeld(object);
   if (isImmediate && !isHeld) {
     if (options.isDryRun) return { entry: latest, isGone: true };
-    // Who may linger is marked all the same: whoever watches sees that first, then the end.
+    // An object with a grace period is marked first even so. Watchers see the mark, then the
+    // deletion.
     const last =
       object === latest.object
         ? latest
@@ -87,11 +91,11 @@ function* tryDelete(
   };
 }
 
-/** Writes that it is being deleted. */
+/** Stores the object with its deletion mark. */
 function* markObject(
   context: RequestContext,
   resource: Resource,
-  target: Target,
+  target: DeleteTarget,
   options: DeleteOptions,
   latest: Entry,
   next: ApiObject,
@@ -107,13 +111,13 @@ function* markObject(
       validation: 'Ignore',
       isForced: false,
     },
-    change: (now) => remark(context, resource, now, latest, next, options),
+    change: (now) => markAgain(context, resource, now, latest, next, options),
   });
 }
 
-/** The mark again, should the object have changed since. */
+/** Recomputes the deletion mark if the object has changed in the meantime. */
 // oxlint-disable-next-line require-yield -- a change is a coroutine, whether or not it has to wait
-function* remark(
+function* markAgain(
   context: RequestContext,
   resource: Resource,
   now: Entry,
@@ -160,7 +164,10 @@ function checkPreconditions(
 
 type Marked = { readonly object: ApiObject; readonly isImmediate: boolean } | 'pending';
 
-/** Grace and finalizers as the options want them; `pending` when the deletion is on its way. */
+/**
+ * Applies the options' grace period and finalizers. Returns `pending` if a deletion is already
+ * under way.
+ */
 function mark(
   context: RequestContext,
   resource: Resource,
@@ -196,17 +203,21 @@ function withGrace(
     options.gracePeriodSeconds === undefined || options.gracePeriodSeconds >= 0
       ? options.gracePeriodSeconds
       : 1;
-  if (metadata.deletionTimestamp !== undefined) return shorten(context, object, asked);
+  if (metadata.deletionTimestamp !== undefined) return shortenGracePeriod(context, object, asked);
   const natural = kind.gracePeriodSeconds(object);
-  // What runs nowhere has nothing to finish, whatever the caller says.
+  // An object that runs nowhere needs no grace period, whatever the client asked for.
   const seconds = natural === 0 ? 0 : (asked ?? natural);
   const at = formatTime(context.server.site.clock + seconds * 1000);
   const next = withDeletion(object, at, seconds);
   return { object: next, isImmediate: seconds === 0 };
 }
 
-/** Someone comes again: only to make it shorter. */
-function shorten(context: RequestContext, object: ApiObject, asked: number | undefined): Marked {
+/** Handles a repeated deletion, which can only shorten the grace period. */
+function shortenGracePeriod(
+  context: RequestContext,
+  object: ApiObject,
+  asked: number | undefined,
+): Marked {
   const { metadata } = object;
   const before = metadata.deletionGracePeriodSeconds ?? 0;
   if (before === 0) return { object, isImmediate: true };
@@ -240,7 +251,7 @@ function withDeletion(object: ApiObject, at: string, seconds: number): ApiObject
   };
 }
 
-/** No grace, but finalizers to wait for. */
+/** Marks an object that has no grace period but must wait for finalizers. */
 function markAsDeleting(context: RequestContext, object: ApiObject): ApiObject {
   const { metadata } = object;
   const { clock } = context.server.site;
@@ -273,10 +284,10 @@ function withNamespacePhase(object: ApiObject): ApiObject {
   return { ...object, status: { ...status, phase: 'Terminating' } } as ApiObject;
 }
 
-/** Kinds that the garbage collector does not look after (rest.Unsupported and the like). */
+/** Kinds that the garbage collector does not handle (rest.Unsupported and similar). */
 const uncollected = new Set(['Event', 'Namespace']);
 
-/** What the garbage collector shall do before the object goes. */
+/** Returns the finalizers that make the garbage collector apply the propagation policy. */
 function collectorFinalizers(
   { kind }: Resource,
   { finalizers = [] }: ObjectMeta,

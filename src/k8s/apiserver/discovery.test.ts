@@ -31,12 +31,12 @@ const read = (path: string, accept?: string) =>
 const aggregated = (version: string) =>
   `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`;
 
-/** Group versions that 1.33 no longer serves, or serves in another version. */
+/** Filters out the recorded group versions that 1.33 no longer serves. */
 const isServed = ({ path }: Recorded): boolean => read(path).status === 200;
 
 describe('discovery', () => {
   it.each(recorded.filter(isServed).map((one) => [`${one.gv} ${one.resource}`, one] as const))(
-    'tells of %s as a real one does',
+    'describes %s as a real server does',
     (_, { path, resource, kind, namespaced, verbs }) => {
       const { resources } = read(path).body as unknown as { resources: readonly Served[] };
       const found = resources.find(({ name }) => name === resource);
@@ -48,7 +48,7 @@ describe('discovery', () => {
     },
   );
 
-  it.each(['v2', 'v2beta1'])('in one document, %s', (version) => {
+  it.each(['v2', 'v2beta1'])('serves aggregated discovery %s', (version) => {
     const { headers, body } = read('/apis', `${aggregated(version)},application/json`);
     expect(headers?.['content-type']).toBe(aggregated(version));
     expect(body).toMatchObject({
@@ -82,7 +82,7 @@ describe('discovery', () => {
     });
   });
 
-  it('finds the eviction where drain looks for it', () => {
+  it('lists pods/eviction, which kubectl drain needs', () => {
     const { resources } = read('/api/v1').body as unknown as { resources: readonly JsonObject[] };
     expect(resources.find((one) => one['name'] === 'pods/eviction')).toMatchObject({
       group: 'policy',
@@ -108,7 +108,7 @@ describe('discovery', () => {
     );
   });
 
-  it('has one Swagger document for those who ask for no protobuf', () => {
+  it('serves a Swagger document to clients that do not ask for protobuf', () => {
     const { swagger, paths, definitions } = read('/openapi/v2').body as Record<string, any>;
     expect(swagger).toBe('2.0');
     const { get, post } = paths['/api/v1/namespaces/{namespace}/services'];

@@ -1,6 +1,6 @@
 /**
- * The one path of every request: who asks, whether they may, and then the handler of what they ask
- * for. Follows the handler chain of apiserver pkg/server/config.go (DefaultBuildHandlerChain).
+ * The path of every authenticated request: impersonation, authorization, then its handler. Follows
+ * the handler chain of apiserver pkg/server/config.go (DefaultBuildHandlerChain).
  */
 import {
   internalError,
@@ -13,9 +13,9 @@ import {
 import type { Coroutine } from '../../kernel/index.ts';
 import { isPanic } from '../../kernel/panic.ts';
 import type { ApiResponse } from '../client/wire.ts';
-import { relayOf } from './aggregation.ts';
+import { aggregatedHandler } from './aggregation.ts';
 import { authorize } from './authorization.ts';
-import { checkCustom } from './crd/gate.ts';
+import { checkCustomCreate } from './crd/create-check.ts';
 import {
   type RequestContext,
   type Handler,
@@ -31,15 +31,15 @@ import { unserved } from './unserved.ts';
 import { verbs } from './verbs/index.ts';
 import { virtualKinds } from './virtual/index.ts';
 
-/** From a request to its answer; undefined when a stream has been begun instead. */
-export function* handle(context: RequestContext): Coroutine<ApiResponse | undefined> {
+/** Handles a request. Returns its response, or undefined if a stream was started instead. */
+export function* handleRequest(context: RequestContext): Coroutine<ApiResponse | undefined> {
   try {
     handleImpersonation(context);
     authorize(context);
     const deprecated = context.route.resource?.kind.deprecated;
     if (deprecated !== undefined) context.warnings.push(deprecated);
     if (context.route.resource?.kind.custom !== undefined)
-      yield* checkCustom(context, context.route.resource);
+      yield* checkCustomCreate(context, context.route.resource);
     return yield* handlerOf(context)(context);
   } catch (problem) {
     if (!(problem instanceof StatusError) && !isPanic(problem)) throw problem;
@@ -56,57 +56,62 @@ export function* handle(context: RequestContext): Coroutine<ApiResponse | undefi
 function handlerOf(context: RequestContext): Handler {
   const { route } = context;
   if (route.plural === '') return nonResource;
-  // What is read is asked for by GET alone; only proxies pass HEAD on.
+  // Only proxies accept HEAD.
   const isHead = context.request.method === 'HEAD';
-  if (isHead && route.subresource !== 'proxy') return refuse(methodNotAllowed());
+  if (isHead && route.subresource !== 'proxy') return failWith(methodNotAllowed());
   const virtual = virtualKinds[`${route.plural}.${route.group}`];
   if (virtual !== undefined) return virtual;
   const { resource, verb, subresource } = route;
-  if (resource === undefined) return relayOf(context) ?? nowhere;
+  if (resource === undefined) return aggregatedHandler(context) ?? notFoundHandler;
   if (!resource.kind.namespaced && route.namespace !== '' && route.plural !== 'namespaces') {
-    return nowhere;
+    return notFoundHandler;
   }
   const custom =
-    resource.kind.custom === undefined ? undefined : refusalOfCustom(context, resource);
+    resource.kind.custom === undefined ? undefined : customResourceErrorHandler(context, resource);
   if (custom !== undefined) return custom;
   if (subresource === '' && (verb === 'create') === (route.name !== '')) {
-    // Creating wants a collection; all else that could come here without a name wants an object.
-    if (verb === 'create' || needsName.has(verb)) return refuse(methodNotAllowed());
+    // Create needs a collection path, and update and patch need an object's path.
+    if (verb === 'create' || needsName.has(verb)) return failWith(methodNotAllowed());
   }
   if (subresource === '') {
     if (verbs[verb] === undefined || !isServed(resource.kind.verbs, context)) {
-      return refuse(verbs[verb] === undefined ? methodNotAllowed() : notAllowed(context));
+      return failWith(verbs[verb] === undefined ? methodNotAllowed() : notAllowed(context));
     }
     return verbs[verb];
   }
   if (!resource.kind.subresources.includes(subresource as Subresource))
-    return refuse(notFoundPath());
+    return failWith(notFoundPath());
   const handler = subresources[subresource]?.[verb];
-  return handler ?? refuse(methodNotAllowed());
+  return handler ?? failWith(methodNotAllowed());
 }
 
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
-const nowhere: Handler = function* (context) {
+const notFoundHandler: Handler = function* (context) {
   return context.route.resource?.kind.custom === undefined ? unserved(context) : pageNotFound;
 };
 
 /**
- * Custom resources are not routed by go-restful but by one handler, which leaves to those behind it
- * what is in no namespace and ought to be (apiextensions-apiserver
+ * Custom resources are routed by one handler, not by go-restful. It falls through to a 404 if a
+ * namespaced resource is requested without a namespace (apiextensions-apiserver
  * pkg/apiserver/customresource_handler.go, ServeHTTP).
  */
-function refusalOfCustom({ route }: RequestContext, { kind }: Resource): Handler | undefined {
+function customResourceErrorHandler(
+  { route }: RequestContext,
+  { kind }: Resource,
+): Handler | undefined {
   const { verb, subresource } = route;
-  const isOfAll = verb === 'list' || verb === 'watch';
-  if (kind.namespaced && route.namespace === '' && !isOfAll) return nowhere;
+  const isListOrWatch = verb === 'list' || verb === 'watch';
+  if (kind.namespaced && route.namespace === '' && !isListOrWatch) return notFoundHandler;
   if (subresource === '' || kind.subresources.includes(subresource as Subresource))
     return undefined;
-  return refuse(notFound(kind, route.name));
+  return failWith(notFound(kind, route.name));
 }
 
 const needsName = new Set(['update', 'patch']);
 
-/** A namespaced kind's object is changed only through its namespace's path. */
+/**
+ * Whether the verb is served. A namespaced object can be changed only through its namespace's path.
+ */
 function isServed(served: readonly string[], { route }: RequestContext): boolean {
   if (!served.includes(route.verb)) return false;
   if (route.resource?.kind.namespaced !== true || route.namespace !== '') return true;
@@ -120,7 +125,7 @@ function notAllowed({ route }: RequestContext): Status {
 }
 
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
-const refuse = (status: Status): Handler =>
+const failWith = (status: Status): Handler =>
   function* () {
     throw new StatusError(status);
   };

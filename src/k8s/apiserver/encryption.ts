@@ -1,7 +1,8 @@
 /**
- * `--encryption-provider-config`: which resources etcd gets encrypted, and with what. Simplified: what
- * was written can be read with any configuration; KMS plugins are not here.
- * Upstream: apiserver pkg/server/options/encryptionconfig, pkg/apis/apiserver/validation.
+ * Encryption at rest (`--encryption-provider-config`): which resources are encrypted in etcd, and
+ * with which key. Simplified: encrypted data can be read with any configuration, even without its
+ * key, and there are no KMS plugins. Upstream: apiserver pkg/server/options/encryptionconfig,
+ * pkg/apis/apiserver/validation.
  */
 import { bytesOfBase64 } from '../../lib/base64.ts';
 import type { YamlError } from '../../lib/yaml/index.ts';
@@ -20,7 +21,7 @@ interface Configuration {
   }[];
 }
 
-/** What stands before the value of a resource in etcd; undefined for plain values. */
+/** Returns the prefix of a resource's encrypted values in etcd, or undefined if they are plain. */
 export type Encryption = (resource: string, group: string) => string | undefined;
 
 const lengths: Readonly<Record<string, readonly number[]>> = {
@@ -29,7 +30,7 @@ const lengths: Readonly<Record<string, readonly number[]>> = {
   secretbox: [32],
 };
 
-/** What the file says; a text says why it cannot be used. */
+/** Parses an EncryptionConfiguration. Returns an error message if it is invalid. */
 export function readEncryption(text: string): Encryption | string {
   let file: Configuration;
   try {

@@ -1,20 +1,20 @@
 /**
- * Nobody grants what they do not have, unless they may `escalate` roles or `bind` them.
- * Follows pkg/registry/rbac/{role,rolebinding}/policybased and pkg/registry/rbac/validation.
+ * Prevents users from granting permissions that they lack, unless they may `escalate` or `bind` the
+ * role. Follows pkg/registry/rbac/{role,rolebinding}/policybased and pkg/registry/rbac/validation.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { forbiddenAction, notFound, StatusError } from '../../api/status.ts';
 import type { ClusterRole, PolicyRule, RoleBinding } from '../../api/types.gen.ts';
 import type { AdmissionAttributes } from './admission/plugin.ts';
-import { type Attempted, attemptOf, isAllowed } from './authorization.ts';
+import { type AccessAttributes, accessAttributesOf, isAllowed } from './authorization.ts';
 import { isAllowedByRule, roleOf, rulesOf } from './rbac.ts';
 
-/** Throws when a role or a binding that is written gives more than its writer holds. */
+/** Throws Forbidden if a role or binding grants more than the requesting user has. */
 export function checkEscalation(attributes: AdmissionAttributes): void {
   const { context } = attributes;
-  // Administrators may do anything with any role: there is nothing to compare.
-  if (!isAllowed(context, { ...attemptOf(context), verb: '*', resource: '*', name: '' }))
+  // Administrators may do anything with any role, so there is nothing to compare.
+  if (!isAllowed(context, { ...accessAttributesOf(context), verb: '*', resource: '*', name: '' }))
     checkGranted(attributes);
 }
 
@@ -47,7 +47,7 @@ function checkGranted({
     name: context.route.name,
   };
   if (may(binding ? 'bind' : 'escalate', `${roleKind.toLowerCase()}s`, name)) return;
-  // The garbage collector writes owners and finalizers of what it could not grant.
+  // The garbage collector may change the owners and finalizers of roles that it could not grant.
   if (previous && isDeepEqual({ ...object, metadata: {} }, { ...previous, metadata: {} })) return;
   const role = binding ? roleOf(registry, binding, namespace) : (object as ClusterRole);
   if (role === undefined) throw new StatusError(notFound(kind, name));
@@ -55,7 +55,7 @@ function checkGranted({
     new StatusError(forbiddenAction({ group, plural }, object.metadata.name, why));
   const held = rulesOf(registry, user, namespace);
   const missing = (role.rules ?? [])
-    .flatMap(attemptsOf)
+    .flatMap(expandRule)
     .filter((attempted) => !held.some((rule) => isAllowedByRule(rule, attempted)));
   if (missing.length > 0) {
     throw refuse(
@@ -66,14 +66,14 @@ function checkGranted({
     throw refuse('must have cluster-admin privileges to use the aggregationRule');
 }
 
-/** Each single thing that a rule allows. */
-function attemptsOf({
+/** Expands a rule into the individual actions that it allows. */
+function expandRule({
   verbs,
   apiGroups = [],
   resources = [],
   resourceNames = [''],
   nonResourceURLs = [],
-}: PolicyRule): Attempted[] {
+}: PolicyRule): AccessAttributes[] {
   const nothing = {
     group: '',
     resource: '',
@@ -92,8 +92,8 @@ function attemptsOf({
   return [...objects, ...paths].flatMap((target) => verbs.map((verb) => ({ ...target, verb })));
 }
 
-/** A line for each target, with its verbs. */
-function rulesText(attempts: readonly Attempted[]): string {
+/** Formats actions as one line for each target, with its verbs. */
+function rulesText(attempts: readonly AccessAttributes[]): string {
   const verbs = new Map<string, string[]>();
   for (const { verb, group, resource, subresource, name, path } of attempts) {
     const whole = subresource === '' ? resource : `${resource}/${subresource}`;
@@ -110,5 +110,5 @@ function rulesText(attempts: readonly Attempted[]): string {
     .join('\n');
 }
 
-/** `%q` of a list. */
+/** Formats a list like Go's `%q`. */
 const quoted = (words: readonly string[]): string => `[${words.map(goQuote).join(' ')}]`;

@@ -1,7 +1,8 @@
 /**
- * The API server's client of etcd: one connection, many requests and watches at once. The real one
- * is etcd's client/v3 under apiserver pkg/storage/etcd3. Simplified: requests that wait for a
- * connection wait in one queue; those under way when it breaks fail at once.
+ * The API server's etcd client: one connection that carries many requests and watches. Upstream
+ * uses etcd's client/v3 under apiserver pkg/storage/etcd3. Simplified: while etcd is unreachable,
+ * the API server's requests wait in one queue, and requests in flight fail at once when the
+ * connection breaks.
  */
 import type {
   CloseReason,
@@ -24,16 +25,16 @@ import {
 import { klog } from '../client/klog.ts';
 import { etcdLinkChart } from './etcd-link-chart.ts';
 
-/** @param revision the store's when it answered; 0 when no answer came. */
-export type Answered = (answer: EtcdAnswer, revision: number) => void;
+/** @param revision the store's revision at the response, or 0 if there was no response. */
+export type EtcdCallback = (answer: EtcdAnswer, revision: number) => void;
 
 export interface EtcdWatch {
-  /** Watching has begun, or cannot: an `error` then. */
-  readonly begun: Answered;
+  /** Called when the watch has started, or with an `error` if it cannot start. */
+  readonly onStart: EtcdCallback;
   readonly events: (events: readonly StoreEvent[], revision: number) => void;
 }
 
-/** Where etcd is, and what is shown there. */
+/** etcd's address, and the TLS files for connecting to it. */
 export interface EtcdAddress extends Endpoint {
   readonly url: string;
   readonly tls: TlsFiles;
@@ -41,7 +42,7 @@ export interface EtcdAddress extends Endpoint {
 
 interface Outstanding {
   readonly request: EtcdRequest;
-  readonly answered: Answered;
+  readonly answered: EtcdCallback;
 }
 
 const lostAnswer: EtcdAnswer = { type: 'error', message: etcdErrors.timeout };
@@ -53,23 +54,23 @@ export class EtcdClient implements ConnectionHandler {
   private link: Actor<typeof etcdLinkChart.machine> | undefined;
   private connection: Connection | undefined;
   private readonly waiting = new Map<number, Outstanding>();
-  private readonly underWay = new Map<number, Outstanding>();
+  private readonly inFlight = new Map<number, Outstanding>();
   private readonly watches = new Map<number, EtcdWatch>();
   private lastId = 0;
-  private hasSaidHello = false;
-  /** The store's, as of the last message: all watches' events up to it have come. */
+  private hasSentHello = false;
+  /** The store's revision in the last message. All watch events up to it have arrived. */
   revision = 0;
-  /** etcd is one of several members: it may be behind the others, or without a quorum. */
+  /** Whether etcd has several members, so that this one may be behind or without a quorum. */
   hasPeers = false;
 
-  /** @param changed hears when the connection comes and goes; watches end with it. */
+  /** @param changed called on connect and disconnect. A disconnect ends all watches. */
   constructor(process: Process, endpoint: EtcdAddress, changed: (isConnected: boolean) => void) {
     this.process = process;
     this.endpoint = endpoint;
     this.changed = changed;
   }
 
-  /** Dials; from then on it keeps the connection up. */
+  /** Connects, and reconnects whenever the connection is lost. */
   start(): void {
     const { process } = this;
     this.link = new Actor(
@@ -85,31 +86,31 @@ export class EtcdClient implements ConnectionHandler {
     return this.link?.value === 'connected';
   }
 
-  /** Asks; returns a number by which `forget` calls it off. */
-  ask(ask: EtcdRequestBody, answered: Answered): number {
+  /** Sends a request. Returns an id for `cancel`. */
+  request(ask: EtcdRequestBody, callback: EtcdCallback): number {
     const id = (this.lastId += 1);
-    const outstanding = { request: { ...ask, id } as EtcdRequest, answered };
+    const outstanding = { request: { ...ask, id } as EtcdRequest, answered: callback };
     if (this.isConnected) this.send(outstanding);
     else this.waiting.set(id, outstanding);
     return id;
   }
 
-  /** Whoever asked is no longer interested. */
-  forget(id: number): void {
+  /** Discards a request, so that its callback is never called. */
+  cancel(id: number): void {
     this.waiting.delete(id);
-    this.underWay.delete(id);
+    this.inFlight.delete(id);
   }
 
-  /** Only while connected; ends with the connection. */
+  /** Starts a watch. It needs a connection, and ends with it. */
   watch(key: string, end: string, startRevision: number, watch: EtcdWatch): number {
     assert(this.isConnected, 'a watch of etcd needs its connection:', key);
     const id = (this.lastId += 1);
     this.watches.set(id, watch);
-    this.send({ request: { type: 'watch', id, key, end, startRevision }, answered: watch.begun });
+    this.send({ request: { type: 'watch', id, key, end, startRevision }, answered: watch.onStart });
     return id;
   }
 
-  /** Hears no more of it; etcd goes on telling, until the connection ends. */
+  /** Ignores a watch's further events. etcd keeps sending them until the connection ends. */
   unwatch(id: number): void {
     this.watches.delete(id);
   }
@@ -125,15 +126,15 @@ export class EtcdClient implements ConnectionHandler {
 
   received(payload: unknown): void {
     const message = payload as EtcdMessage;
-    if (message.type === 'rejected') return this.tell(message.problem);
+    if (message.type === 'rejected') return this.logDialError(message.problem);
     this.revision = message.revision;
     if (message.type === 'events') {
       this.watches.get(message.id)?.events(message.events, message.revision);
       return;
     }
     this.hasPeers = message.hasPeers;
-    const outstanding = this.underWay.get(message.id);
-    this.underWay.delete(message.id);
+    const outstanding = this.inFlight.get(message.id);
+    this.inFlight.delete(message.id);
     outstanding?.answered(message.answer, message.revision);
   }
 
@@ -141,12 +142,12 @@ export class EtcdClient implements ConnectionHandler {
     const { ip, port } = this.endpoint;
     const why = reason === 'refused' ? 'connect: connection refused' : 'i/o timeout';
     if (!this.isConnected)
-      this.tell(`transport: Error while dialing: dial tcp ${ip}:${port}: ${why}`);
+      this.logDialError(`transport: Error while dialing: dial tcp ${ip}:${port}: ${why}`);
     this.link?.send({ type: 'lost' });
   }
 
-  /** What gRPC writes of a connection that did not come about. */
-  private tell(error: string): void {
+  /** Logs gRPC's warning about a failed connection attempt. */
+  private logDialError(error: string): void {
     const at = `${this.endpoint.ip}:${this.endpoint.port}`;
     klog(
       this.process,
@@ -160,7 +161,7 @@ export class EtcdClient implements ConnectionHandler {
   private perform(effect: 'dial' | 'connected' | 'disconnected'): void {
     if (effect === 'dial') {
       const { ip, port } = this.endpoint;
-      this.hasSaidHello = false;
+      this.hasSentHello = false;
       this.connection = this.process.net.connect(this.process, { ip, port }, this, {
         detail: 'brief',
       });
@@ -170,21 +171,21 @@ export class EtcdClient implements ConnectionHandler {
       for (const outstanding of waiting) this.send(outstanding);
       this.changed(true);
     } else {
-      const lost = [...this.underWay.values()];
-      this.underWay.clear();
+      const lost = [...this.inFlight.values()];
+      this.inFlight.clear();
       this.watches.clear();
       this.changed(false);
-      for (const { answered } of lost) answered(lostAnswer, 0);
+      for (const { answered: callback } of lost) callback(lostAnswer, 0);
     }
   }
 
   private send(outstanding: Outstanding): void {
     const { request } = outstanding;
-    const hello = this.hasSaidHello
+    const hello = this.hasSentHello
       ? undefined
       : clientHelloFor(this.process, this.endpoint.url, this.endpoint.tls);
-    this.hasSaidHello = true;
-    this.underWay.set(request.id, outstanding);
+    this.hasSentHello = true;
+    this.inFlight.set(request.id, outstanding);
     this.connection?.send(hello ? { ...request, hello } : request, request.type);
   }
 }

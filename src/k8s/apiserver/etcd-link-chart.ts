@@ -1,6 +1,6 @@
 /**
- * The connection of an API server to its etcd, as a statechart. The real one is a gRPC channel with
- * a back-off (etcd client/v3); here the wait between two tries is always the same second.
+ * The statechart of the API server's connection to etcd. The real one is a gRPC channel with
+ * backoff (etcd client/v3). Here the delay between attempts is always one second.
  */
 import { emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';

@@ -1,14 +1,14 @@
 /**
- * Events die an hour after their last change: each is written with a lease of etcd. As upstream's
- * lease manager (apiserver pkg/storage/etcd3/lease_manager.go) does, one lease serves all Events of
- * a minute, so that they end a little late rather than cost a lease each.
+ * Events expire an hour after their last change, because each is written with an etcd lease. As in
+ * upstream's lease manager (apiserver pkg/storage/etcd3/lease_manager.go), all Events of one minute
+ * share a lease, so they may expire slightly late.
  */
 import { internalError, StatusError } from '../../api/status.ts';
 import type { Site, Coroutine } from '../../kernel/index.ts';
 import { ask } from './request-context.ts';
 
 const reuseMs = 60_000;
-/** Upstream's limit of keys of one lease. */
+/** Upstream's limit on the number of keys for one lease. */
 const keysMax = 1_000;
 
 export class EventLeases {
@@ -23,7 +23,7 @@ export class EventLeases {
     this.ttlSeconds = ttlSeconds;
   }
 
-  /** A lease for one more key. */
+  /** Returns a lease for one more key. */
   *take(): Coroutine<number> {
     this.keys += 1;
     if (this.site.now - this.grantedAt <= reuseMs && this.keys <= keysMax) return this.lease;

@@ -1,15 +1,14 @@
 /**
- * Who set which fields of an object. The real server works managedFields out on every write
- * (apimachinery pkg/util/managedfields); here a write only records who came, when and with what,
- * and the entries are worked out when somebody asks for them: most never are. They come out the
- * same.
+ * Lazy managedFields. The real server computes them on every write (apimachinery
+ * pkg/util/managedfields). Here a write only records its manager, time and objects, and the entries
+ * are computed when a client asks for them, which is rare. The result is the same.
  */
 import { type ManagedWrite, updateManagedFields } from '../../api/managed-fields.ts';
 import type { ApiObject, ManagedFieldsEntry } from '../../api/object.ts';
 
-export type Entries = readonly ManagedFieldsEntry[];
+export type ManagedFieldsEntries = readonly ManagedFieldsEntry[];
 
-/** So many writes may wait for their working out; then it is done, to let old objects go. */
+/** After this many pending writes the entries are computed, so that old objects can be freed. */
 const pendingMax = 16;
 
 interface Pending {
@@ -20,37 +19,37 @@ interface Pending {
 }
 
 /**
- * A copy for another thread leaves out what is under a symbol, and asks an object's own getters: so
- * it gets the entries, and not the schema of a pending write, which cannot be copied.
+ * Copying to another thread skips symbol keys and calls own getters. So the copy gets the entries,
+ * and not a pending write's schema, which cannot be copied.
  */
-const facts = Symbol('facts');
+const pendingWrite = Symbol('facts');
 const ownEntries = {
   enumerable: true,
-  get(this: FieldHistory): Entries {
-    return this.workOut();
+  get(this: FieldHistory): ManagedFieldsEntries {
+    return this.compute();
   },
 };
 
-/** The facts of one object's writes, up to one of them. */
+/** The writes to one object up to some revision, from which its managedFields are computed. */
 export class FieldHistory {
-  declare readonly entries: Entries;
-  private known: Entries | undefined;
-  declare private [facts]: Pending | undefined;
+  declare readonly entries: ManagedFieldsEntries;
+  private known: ManagedFieldsEntries | undefined;
+  declare private [pendingWrite]: Pending | undefined;
   private readonly depth: number;
 
-  private constructor(known: Entries | undefined, pending: Pending | undefined) {
+  private constructor(known: ManagedFieldsEntries | undefined, pending: Pending | undefined) {
     this.known = known;
-    this[facts] = pending;
+    this[pendingWrite] = pending;
     Object.defineProperty(this, 'entries', ownEntries);
     this.depth = (pending?.before?.waiting ?? 0) + 1;
   }
 
-  /** Entries that are known already: after an apply, or as a client gave them. */
-  static of(entries: Entries): FieldHistory {
+  /** Wraps entries that are already known, from an apply or from the client. */
+  static of(entries: ManagedFieldsEntries): FieldHistory {
     return new FieldHistory(entries, undefined);
   }
 
-  /** After one more ordinary write; `previous` is undefined for a create. */
+  /** Records one more ordinary write. `previous` is undefined for a create. */
   static after(
     before: FieldHistory | undefined,
     previous: ApiObject | undefined,
@@ -58,18 +57,21 @@ export class FieldHistory {
     write: ManagedWrite,
   ): FieldHistory {
     const history = new FieldHistory(undefined, { before, previous, next, write });
-    if (history.depth > pendingMax) history.workOut();
+    if (history.depth > pendingMax) history.compute();
     return history;
   }
 
-  /** One that has come from a member of etcd in another thread has its entries, and no methods. */
-  static revived(history: FieldHistory | undefined): FieldHistory | undefined {
+  /**
+   * Restores a history copied from an etcd member in another thread, which has entries but no
+   * methods.
+   */
+  static revive(history: FieldHistory | undefined): FieldHistory | undefined {
     if (history === undefined || history.constructor === FieldHistory) return history;
     return FieldHistory.of(history.entries);
   }
 
-  /** In a snapshot's file it is its entries, whether or not anybody has asked for them yet. */
-  toJSON(): { readonly entries: Entries } {
+  /** Serializes as its entries, for snapshot files, whether or not they were computed before. */
+  toJSON(): { readonly entries: ManagedFieldsEntries } {
     return { entries: this.entries };
   }
 
@@ -77,20 +79,20 @@ export class FieldHistory {
     return this.known === undefined ? this.depth : 0;
   }
 
-  /** What `entries` gives. */
-  workOut(): Entries {
+  /** Computes the entries, once. */
+  compute(): ManagedFieldsEntries {
     if (this.known !== undefined) return this.known;
-    const { before, previous, next, write } = this[facts] as Pending;
+    const { before, previous, next, write } = this[pendingWrite] as Pending;
     const base =
       previous === undefined ? undefined : withManagedFields(previous, before?.entries ?? []);
     this.known = updateManagedFields(base, next, write).metadata.managedFields ?? [];
-    this[facts] = undefined;
+    this[pendingWrite] = undefined;
     return this.known;
   }
 }
 
-/** The object with these managedFields; none are shown when there are none. */
-export function withManagedFields(object: ApiObject, entries: Entries): ApiObject {
+/** Returns the object with these managedFields. An empty list is omitted. */
+export function withManagedFields(object: ApiObject, entries: ManagedFieldsEntries): ApiObject {
   const { managedFields: _, ...metadata } = object.metadata;
   return {
     ...object,
@@ -100,7 +102,7 @@ export function withManagedFields(object: ApiObject, entries: Entries): ApiObjec
 
 const complete = new WeakMap<ApiObject, ApiObject>();
 
-/** The object with all that is known of its fields, for clients that want to know. */
+/** Returns the object with its managedFields, for clients that want them. */
 export function withHistory(object: ApiObject, history: FieldHistory | undefined): ApiObject {
   if (history === undefined) return object;
   const known = complete.get(object);

@@ -1,7 +1,7 @@
 /**
- * The priority levels and flow schemas that every cluster has: stored and shown; requests are not
- * queued by them. Follows apiserver pkg/apis/flowcontrol/bootstrap/default.go and, for what is said
- * of a schema's level, pkg/util/flowcontrol/apf_controller.go.
+ * The default PriorityLevelConfigurations and FlowSchemas. They are only stored; requests are not
+ * queued by them. Follows apiserver pkg/apis/flowcontrol/bootstrap/default.go and, for the Dangling
+ * condition, pkg/util/flowcontrol/apf_controller.go.
  */
 import type { JsonObject } from '../../lib/json.ts';
 import type { FlowSchema } from '../../api/types.gen.ts';
@@ -13,7 +13,10 @@ const metadata = (name: string): JsonObject => ({
   annotations: { 'apf.kubernetes.io/autoupdate-spec': 'true' },
 });
 
-/** `name shares lendable% queues hand length`; no queues: what is too much is refused. */
+/**
+ * Columns: name, shares, lendable %, queues, hand size, queue length. Without queues, excess is
+ * rejected.
+ */
 const levels = `
 catch-all 5 0
 global-default 20 50 128 6 50
@@ -115,7 +118,7 @@ const probes = {
   nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }],
 };
 
-/** All of them, levels first. */
+/** Returns all default objects, priority levels first. */
 export const flowObjects = (): readonly JsonObject[] => [
   exempt,
   ...levels.trim().split('\n').map(level),
@@ -155,7 +158,7 @@ export const flowObjects = (): readonly JsonObject[] => [
   schema('catch-all', 'catch-all', 10_000, 'ByUser', everyone),
 ];
 
-/** Whether a schema's level is there, as a condition; undefined when that is said already. */
+/** Returns a FlowSchema's Dangling condition, or undefined if it is already up to date. */
 export function danglingCondition(
   { spec, status }: FlowSchema,
   hasLevel: (name: string) => boolean,

@@ -1,4 +1,4 @@
-/** Acting as somebody else (`--as`). Follows apiserver pkg/endpoints/filters/impersonation.go. */
+/** Impersonation (`--as`). Follows apiserver pkg/endpoints/filters/impersonation.go. */
 import { StatusError, attemptText, forbiddenAction, internalError } from '../../api/status.ts';
 import { isAllowed } from './authorization.ts';
 import { type RequestContext, header } from './request-context.ts';
@@ -8,7 +8,9 @@ const authenticated = 'system:authenticated';
 const unauthenticated = 'system:unauthenticated';
 const authentication = 'authentication.k8s.io';
 
-/** Makes the request's user the one whom the headers name, if the caller may be them. */
+/**
+ * Replaces the request's user with the one in the headers, if the caller may impersonate that user.
+ */
 export function handleImpersonation(context: RequestContext): void {
   const name = header(context, 'impersonate-user');
   const groups = valuesOf(context, 'impersonate-group');
@@ -38,21 +40,21 @@ export function handleImpersonation(context: RequestContext): void {
     account === null ? [] : ['system:serviceaccounts', `system:serviceaccounts:${account[1]}`];
   context.user = {
     name,
-    groups: completed(name, groups.length > 0 ? groups : own),
+    groups: withAuthenticationGroup(name, groups.length > 0 ? groups : own),
     ...(uid === '' ? {} : { uid }),
     ...(extras.length === 0 ? {} : { extra }),
   };
 }
 
-/** Everyone is authenticated or is not, unless the caller has said which. */
-function completed(name: string, groups: readonly string[]): readonly string[] {
+/** Adds system:authenticated or system:unauthenticated, unless the caller has specified one. */
+function withAuthenticationGroup(name: string, groups: readonly string[]): readonly string[] {
   const isAnonymous = name === 'system:anonymous';
   const last = isAnonymous ? unauthenticated : authenticated;
-  const isSaid = groups.includes(last) || (!isAnonymous && groups.includes(unauthenticated));
-  return isSaid ? groups : [...groups, last];
+  const isSpecified = groups.includes(last) || (!isAnonymous && groups.includes(unauthenticated));
+  return isSpecified ? groups : [...groups, last];
 }
 
-/** A header that is there several times: one value a line. */
+/** Returns the values of a repeated header, which are stored one to a line. */
 const valuesOf = (context: RequestContext, name: string): readonly string[] =>
   header(context, name).split('\n').filter(Boolean);
 
@@ -73,7 +75,7 @@ function unescaped(key: string): string {
   }
 }
 
-/** Go's `%v` of the references that upstream makes of the headers. */
+/** Returns the error for impersonation without a user, in the format of Go's `%v`. */
 function withoutUser(
   groups: readonly string[],
   extras: readonly (readonly [string, readonly string[]])[],

@@ -8,7 +8,7 @@ import { StatusError } from '../../api/status.ts';
 import type { ServiceCIDR } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Reason } from '../client/reason.ts';
-import { ownContext, ownOptions, plainDeletion } from './crd/own-context.ts';
+import { loopbackContext, loopbackOptions, plainDeletion } from './crd/loopback-context.ts';
 import { createObject } from './creation.ts';
 import { deleteObject } from './deletion.ts';
 import type { RequestContext, Server } from './request-context.ts';
@@ -59,10 +59,10 @@ export function* recordAddress(
   const resource = addressResource(context.server);
   if (resource === undefined) return true;
   const because: Reason = ['{}/{} takes {}', owner.namespace as string, owner.name, ip];
-  const own = ownContext(context.server, resource, { name: ip }, because);
+  const own = loopbackContext(context.server, resource, { name: ip }, because);
   try {
-    const body = decodeObject(own, resource, addressObject(owner, ip), ownOptions);
-    yield* createObject(own, resource, body, ownOptions);
+    const body = decodeObject(own, resource, addressObject(owner, ip), loopbackOptions);
+    yield* createObject(own, resource, body, loopbackOptions);
     return true;
   } catch (problem) {
     if (problem instanceof StatusError && problem.status.reason === 'AlreadyExists') return false;
@@ -74,7 +74,10 @@ export function* recordAddress(
 export function* dropAddress(context: RequestContext, ip: string): Coroutine {
   const resource = addressResource(context.server);
   if (resource === undefined) return;
-  const own = ownContext(context.server, resource, { name: ip }, ['nobody has {} any more', ip]);
+  const own = loopbackContext(context.server, resource, { name: ip }, [
+    'nobody has {} any more',
+    ip,
+  ]);
   const key = resource.key('', ip);
   try {
     yield* deleteObject(own, resource, { key, name: ip }, plainDeletion);
@@ -86,7 +89,7 @@ export function* dropAddress(context: RequestContext, ip: string): Coroutine {
 /** The IPv4 ranges of the ServiceCIDRs that are ready; undefined when there is no ServiceCIDR. */
 export function serviceRanges({ registry }: Server): readonly Ipv4Range[] | undefined {
   const resource = registry.named(rangesName);
-  const all = resource?.cache.under(resource.prefix, resource.prefixEnd) ?? [];
+  const all = resource?.cache.range(resource.prefix, resource.prefixEnd) ?? [];
   if (all.length === 0) return undefined;
   const texts = all
     .map(({ object }) => object as ServiceCIDR)

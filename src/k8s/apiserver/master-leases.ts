@@ -39,5 +39,5 @@ export function* renewLease({ options }: Server): Coroutine<readonly string[]> {
 /** A server that is shut down does not let the others wait for its lease to end. */
 export function giveUpLease({ etcd, options }: Server): void {
   const txn = always({ op: 'delete', key: prefix + options.advertiseAddress });
-  etcd.ask({ type: 'txn', txn }, () => undefined);
+  etcd.request({ type: 'txn', txn }, () => undefined);
 }

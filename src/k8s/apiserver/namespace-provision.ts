@@ -6,7 +6,7 @@ import { StatusError } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Reason } from '../client/reason.ts';
 import { autoProvision } from './admission/index.ts';
-import { ownContext, ownOptions } from './crd/own-context.ts';
+import { loopbackContext, loopbackOptions } from './crd/loopback-context.ts';
 import { createObject } from './creation.ts';
 import { decodeObject } from './read-body.ts';
 import type { RequestContext } from './request-context.ts';
@@ -22,11 +22,11 @@ export function* provideNamespace(
   if (!server.options.enabledPlugins.has(autoProvision) || !kind.namespaced) return;
   if (namespaces === undefined || namespaces.cache.get(namespaces.key('', namespace))) return;
   const because: Reason = ['{} is created in {}', kind.kind, namespace];
-  const own = ownContext(server, namespaces, { name: namespace }, because);
+  const own = loopbackContext(server, namespaces, { name: namespace }, because);
   const object = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
   try {
-    const body = decodeObject(own, namespaces, object, ownOptions);
-    yield* createObject(own, namespaces, body, ownOptions);
+    const body = decodeObject(own, namespaces, object, loopbackOptions);
+    yield* createObject(own, namespaces, body, loopbackOptions);
   } catch (problem) {
     const isThere = problem instanceof StatusError && problem.status.reason === 'AlreadyExists';
     if (!isThere) throw problem;

@@ -5,7 +5,7 @@
  * read off the node's Pods instead of a graph that is kept up to date.
  */
 import type { PolicyRule } from '../../api/types.gen.ts';
-import type { Attempted } from './authorization.ts';
+import type { AccessAttributes } from './authorization.ts';
 import bootstrapRoles from './bootstrap-roles.json' with { type: 'json' };
 import type { User } from './request-context.ts';
 import { isAllowedByRule } from './rbac.ts';
@@ -22,7 +22,7 @@ export type Verdict = true | string;
 export const nodeOf = ({ name, groups }: User): string | undefined =>
   name.startsWith(prefix) && groups.includes(nodesGroup) ? name.slice(prefix.length) : undefined;
 
-export function judgeNode(registry: Registry, user: User, attempted: Attempted): Verdict {
+export function judgeNode(registry: Registry, user: User, attempted: AccessAttributes): Verdict {
   const node = nodeOf(user);
   if (node === undefined) return '';
   if (attempted.path !== undefined) return '';
@@ -50,10 +50,13 @@ export function judgeNode(registry: Registry, user: User, attempted: Attempted):
   }
 }
 
-const judgeVerb = ({ verb, name }: Attempted, verbs: readonly string[], refusal: string): string =>
-  verbs.includes(verb) && name !== '' ? '' : refusal;
+const judgeVerb = (
+  { verb, name }: AccessAttributes,
+  verbs: readonly string[],
+  refusal: string,
+): string => (verbs.includes(verb) && name !== '' ? '' : refusal);
 
-function judgeRead(registry: Registry, node: string, attempted: Attempted): Verdict {
+function judgeRead(registry: Registry, node: string, attempted: AccessAttributes): Verdict {
   const { verb, subresource, namespace } = attempted;
   if (verb !== 'get' && verb !== 'list' && verb !== 'watch')
     return 'can only read resources of this type';
@@ -63,7 +66,7 @@ function judgeRead(registry: Registry, node: string, attempted: Attempted): Verd
 }
 
 /** Leases and CSINodes: a node's own one, by its name. */
-function judgeOwn({ verb, name, namespace }: Attempted, node: string, own: string): Verdict {
+function judgeOwn({ verb, name, namespace }: AccessAttributes, node: string, own: string): Verdict {
   const what = own === '' ? 'CSINode' : 'lease';
   if (!['get', 'create', 'update', 'patch', 'delete'].includes(verb)) {
     return `can only get, create, update, patch, or delete a ${own === '' ? 'CSINode' : 'node lease'}`;
@@ -75,7 +78,7 @@ function judgeOwn({ verb, name, namespace }: Attempted, node: string, own: strin
   return true;
 }
 
-function related(registry: Registry, node: string, attempted: Attempted): Verdict {
+function related(registry: Registry, node: string, attempted: AccessAttributes): Verdict {
   const { resource, namespace, name } = attempted;
   if (name === '') return 'No Object name found';
   for (const pod of registry.nodePods.on(node).values()) {
@@ -85,7 +88,7 @@ function related(registry: Registry, node: string, attempted: Attempted): Verdic
 }
 
 /** The role names no objects: what it says of a verb and a resource is found out once. */
-function isInRole(attempted: Attempted): boolean {
+function isInRole(attempted: AccessAttributes): boolean {
   const { verb, group, resource, subresource } = attempted;
   const key = `${verb} ${group} ${resource} ${subresource}`;
   let verdict = inRole.get(key);

@@ -21,19 +21,19 @@ const namesOn = (pods: NodePods, node: string) =>
 it('indexes Pods by node as they are bound, changed, moved and deleted', () => {
   const pods = new NodePods();
   const waiting = entry('web');
-  pods.kept(waiting, undefined);
+  pods.onUpsert(waiting, undefined);
   expect(namesOn(pods, '')).toEqual([]);
   const bound = entry('web', 'worker-1');
-  pods.kept(bound, waiting);
-  pods.kept(entry('api', 'worker-1'), undefined);
+  pods.onUpsert(bound, waiting);
+  pods.onUpsert(entry('api', 'worker-1'), undefined);
   expect(namesOn(pods, 'worker-1')).toEqual(['web', 'api']);
   expect(namesOn(pods, 'worker-2')).toEqual([]);
   const again = entry('web', 'worker-1');
-  pods.kept(again, bound);
+  pods.onUpsert(again, bound);
   expect(pods.on('worker-1').get(again.key)).toBe(again.object);
   const moved = entry('web', 'worker-2');
-  pods.kept(moved, again);
+  pods.onUpsert(moved, again);
   expect(namesOn(pods, 'worker-1')).toEqual(['api']);
-  pods.dropped(moved);
+  pods.onDelete(moved);
   expect(namesOn(pods, 'worker-2')).toEqual([]);
 });

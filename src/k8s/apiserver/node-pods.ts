@@ -14,7 +14,7 @@ const none: ReadonlyMap<string, Pod> = new Map();
 export class NodePods implements CacheListener {
   private readonly byNode = new Map<string, Map<string, Pod>>();
 
-  kept({ key, object }: Entry, previous: Entry | undefined): void {
+  onUpsert({ key, object }: Entry, previous: Entry | undefined): void {
     const pod = object as Pod;
     const { nodeName = '' } = pod.spec;
     const before = previous === undefined ? '' : nameOf(previous);
@@ -25,7 +25,7 @@ export class NodePods implements CacheListener {
     else pods.set(key, pod);
   }
 
-  dropped(entry: Entry): void {
+  onDelete(entry: Entry): void {
     this.remove(nameOf(entry), entry.key);
   }
 

@@ -16,7 +16,7 @@ export function nodePortGuard(resource: Resource, key: string, service: Service)
   const { cache, prefix, prefixEnd, kind } = resource;
   const wanted = nodePortsOf(service);
   if (!wanted.some(Boolean)) return [];
-  const others = cache.under(prefix, prefixEnd).filter((entry) => entry.key !== key);
+  const others = cache.range(prefix, prefixEnd).filter((entry) => entry.key !== key);
   const taken = new Set(others.flatMap(({ object }) => nodePortsOf(object as Service)));
   for (const [i, port] of wanted.entries()) {
     if (!port || !taken.has(port)) continue;

@@ -5,13 +5,17 @@
 import { aggregateText } from '../../api/field.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import type { PolicyRule, Role, RoleBinding } from '../../api/types.gen.ts';
-import type { Attempted } from './authorization.ts';
+import type { AccessAttributes } from './authorization.ts';
 import type { User } from './request-context.ts';
 import type { Registry, Resource } from './resource.ts';
 
 const group = 'rbac.authorization.k8s.io';
 
-export function isAllowedByRbac(registry: Registry, user: User, attempted: Attempted): boolean {
+export function isAllowedByRbac(
+  registry: Registry,
+  user: User,
+  attempted: AccessAttributes,
+): boolean {
   for (const rule of rulesOf(registry, user, attempted.namespace)) {
     if (isAllowedByRule(rule, attempted)) return true;
   }
@@ -22,7 +26,7 @@ export function isAllowedByRbac(registry: Registry, user: User, attempted: Attem
 export function reasonOfRbac(
   registry: Registry,
   user: User,
-  attempted: Attempted,
+  attempted: AccessAttributes,
 ): string | undefined {
   for (const namespace of attempted.namespace === '' ? [''] : ['', attempted.namespace]) {
     const kind = namespace === '' ? 'ClusterRoleBinding' : 'RoleBinding';
@@ -98,7 +102,7 @@ function bindingsIn(resource: Resource | undefined, namespace: string): readonly
   const scope = resource.scope(namespace);
   // The character after a slash ends the range of all that begin with the scope.
   const end = `${scope.slice(0, -1)}0`;
-  return resource.cache.under(scope, end).map(({ object }) => object as unknown as RoleBinding);
+  return resource.cache.range(scope, end).map(({ object }) => object as unknown as RoleBinding);
 }
 
 interface Subject {
@@ -151,7 +155,7 @@ export function roleOf(
   return entry?.object as Role | undefined;
 }
 
-export function isAllowedByRule(rule: PolicyRule, attempted: Attempted): boolean {
+export function isAllowedByRule(rule: PolicyRule, attempted: AccessAttributes): boolean {
   if (!has(rule.verbs, attempted.verb)) return false;
   if (attempted.path !== undefined) return matchesPath(rule.nonResourceURLs ?? [], attempted.path);
   if (!has(rule.apiGroups ?? [], attempted.group)) return false;
@@ -165,7 +169,7 @@ const has = (list: readonly string[], item: string): boolean =>
 
 function matchesResource(
   resources: readonly string[],
-  { resource, subresource }: Attempted,
+  { resource, subresource }: AccessAttributes,
 ): boolean {
   const full = subresource === '' ? resource : `${resource}/${subresource}`;
   return resources.some(

@@ -17,14 +17,14 @@ import { type Site, assert } from '../../kernel/index.ts';
 import { klog } from '../client/klog.ts';
 import { commandFailed, exitingDaemon, isFlags, parseStartupFlags } from '../client/start-up.ts';
 import { type ClientMessage, describeApiMessage } from '../client/wire.ts';
-import { AuditLog, readPolicy } from './audit.ts';
+import { AuditLog, readAuditPolicy } from './audit.ts';
 import { type Encryption, readEncryption } from './encryption.ts';
 import { AddressRepair } from './address-repair.ts';
 import { Bootstrap } from './bootstrap.ts';
 import { Cacher } from './cacher.ts';
 import { Compactor } from './compactor.ts';
 import { ActiveRequest, type RequestConnection } from './active-request.ts';
-import { Definitions } from './crd/definitions.ts';
+import { CrdController } from './crd/controller.ts';
 import { EtcdClient } from './etcd-client.ts';
 import { EventLeases } from './event-leases.ts';
 import type { Server } from './request-context.ts';
@@ -77,7 +77,7 @@ function encryptionOf({ files }: Process, flags: Flags): Encryption | string | u
 /** Without a policy nothing is written down; with a policy and no place for a log neither. */
 function auditOf(process: Process, flags: Flags): AuditLog | string | undefined {
   const path = flags.get('audit-policy-file') ?? '';
-  const policy = path === '' ? undefined : readPolicy(process.files, path);
+  const policy = path === '' ? undefined : readAuditPolicy(process.files, path);
   const log = flags.get('audit-log-path') ?? '';
   if (policy === undefined || typeof policy === 'string') return policy;
   return log === '' ? undefined : new AuditLog(process, policy, log);
@@ -113,7 +113,7 @@ class ApiServer implements Daemon, Server {
   readonly bootstrap: Bootstrap;
   private readonly repair: AddressRepair;
   private readonly compactor: Compactor;
-  private readonly definitions: Definitions;
+  private readonly definitions: CrdController;
   private readonly waiting = new Set<ActiveRequest>();
   private readonly address: number;
   private readonly prose: () => Descriptions | undefined;
@@ -148,7 +148,7 @@ class ApiServer implements Daemon, Server {
     if (pods !== undefined) pods.cache.index = this.registry.nodePods;
     const services = this.registry.named('services');
     if (services !== undefined) services.cache.listener = (event) => this.addresses.follow(event);
-    this.definitions = new Definitions(this);
+    this.definitions = new CrdController(this);
     this.compactor = new Compactor(this.site, this.etcd);
     this.bootstrap = new Bootstrap(this);
     this.registry.changed = () => this.bootstrap.definitionsChanged();

@@ -93,7 +93,7 @@ export class ServiceAddresses {
   private load({ cache, prefix, prefixEnd }: Resource): void {
     if (this.isLoaded) return;
     this.isLoaded = true;
-    for (const { object } of cache.under(prefix, prefixEnd)) this.note(object as Service);
+    for (const { object } of cache.range(prefix, prefixEnd)) this.note(object as Service);
   }
 
   private *withIp(

@@ -52,7 +52,7 @@ export class EntryReader {
       key: kv.key,
       object: atRevision(this.shown === undefined ? object : this.shown(object), kv.modRevision),
       modRevision: kv.modRevision,
-      history: FieldHistory.revived(history),
+      history: FieldHistory.revive(history),
       ...(cipher === undefined ? {} : { cipher }),
     };
     this.memory[slot] = entry;

@@ -20,7 +20,7 @@ export interface WatchFilter {
 }
 
 export interface Watcher {
-  readonly interest: WatchFilter;
+  readonly filter: WatchFilter;
   /** Receives each matching change, with the event type that applies to this watcher. */
   readonly notify: (type: WatchEvent['type'], entry: Entry) => void;
   /** Ends the watch because the cache was reset. The client must list again. */
@@ -52,7 +52,7 @@ export class WatcherIndex {
   }
 
   add(watcher: Watcher): void {
-    const group = groupOf(watcher.interest);
+    const group = groupOf(watcher.filter);
     const same = this.groups.get(group);
     if (same === undefined) this.groups.set(group, new Set([watcher]));
     else same.add(watcher);
@@ -60,7 +60,7 @@ export class WatcherIndex {
   }
 
   remove(watcher: Watcher): void {
-    const group = groupOf(watcher.interest);
+    const group = groupOf(watcher.filter);
     const same = this.groups.get(group);
     if (same?.delete(watcher) !== true) return;
     if (same.size === 0) this.groups.delete(group);
@@ -98,7 +98,11 @@ export class WatcherIndex {
  * Sends a change to one watcher. An object that starts to match is ADDED, and one that stops is
  * DELETED.
  */
-export function notifyWatcher(kind: Kind, { interest, notify }: Watcher, event: CacheEvent): void {
+export function notifyWatcher(
+  kind: Kind,
+  { filter: interest, notify }: Watcher,
+  event: CacheEvent,
+): void {
   const { type, entry, previous } = event;
   const is = type !== 'DELETED' && matchesFilter(kind, interest, entry.object);
   const was = previous !== undefined && matchesFilter(kind, interest, previous.object);

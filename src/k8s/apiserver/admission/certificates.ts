@@ -11,7 +11,7 @@ import { organizationsOfRequest } from '../../client/certificate-request.ts';
 import { isAllowed } from '../authorization.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { refuse } from './refusal.ts';
+import { forbid } from './forbid.ts';
 
 const clientSigner = 'kubernetes.io/kube-apiserver-client';
 const masters = 'system:masters';
@@ -48,7 +48,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
     if (spec.signerName !== clientSigner) return;
     const text = decodeBase64(spec.request) ?? '';
     if (!organizationsOfRequest(text).includes(masters)) return;
-    refuse(attributes, `use of ${clientSigner} signer with ${masters} group is not allowed`);
+    forbid(attributes, `use of ${clientSigner} signer with ${masters} group is not allowed`);
   },
 };
 
@@ -70,7 +70,7 @@ function checkSigner(attributes: AdmissionAttributes, verb: string, doing: strin
     maySign(attributes.context, verb, `${domain}/*`)
   )
     return;
-  refuse(
+  forbid(
     attributes,
     `user not permitted to ${doing} requests with signerName ${goQuote(signerName)}`,
   );

@@ -6,7 +6,7 @@ import { compareQuantities, parseQuantity } from '../../../api/quantity.ts';
 import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
 import { objectsOf } from './namespace-contents.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { refuse } from './refusal.ts';
+import { forbid } from './forbid.ts';
 import { storageClassOf } from '../../../api/storage.ts';
 
 export const persistentVolumeClaimResize: AdmissionPlugin = {
@@ -22,10 +22,10 @@ export const persistentVolumeClaimResize: AdmissionPlugin = {
     const previous = attributes.previous as PersistentVolumeClaim;
     if (compareQuantities(sizeOf(claim), sizeOf(previous)) <= 0) return;
     if (previous.status?.phase !== 'Bound') {
-      refuse(attributes, 'Only bound persistent volume claims can be expanded');
+      forbid(attributes, 'Only bound persistent volume claims can be expanded');
     }
     if (mayGrow(attributes, claim, previous)) return;
-    refuse(
+    forbid(
       attributes,
       'only dynamically provisioned pvc can be resized and ' +
         'the storageclass that provisions the pvc must support resize',

@@ -15,7 +15,7 @@ import type {
 import { type RequestsAndLimits, limitViolations, podRequestsAndLimits } from './limits.ts';
 import { objectsOf } from './namespace-contents.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { refuse } from './refusal.ts';
+import { forbid } from './forbid.ts';
 
 const annotation = 'kubernetes.io/limit-ranger';
 
@@ -40,7 +40,7 @@ export const limitRanger: AdmissionPlugin = {
       const problems = (range.spec?.limits ?? []).flatMap((item) =>
         problemsOf(item, object as Pod | PersistentVolumeClaim),
       );
-      if (problems.length > 0) refuse(attributes, aggregateText(problems));
+      if (problems.length > 0) forbid(attributes, aggregateText(problems));
     }
   },
 };

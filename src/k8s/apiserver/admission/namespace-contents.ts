@@ -14,9 +14,9 @@ export function entriesOf(server: Server, resource: string, namespace = ''): rea
   const found = server.registry.named(resource);
   // A fast path: the cache is nearly always empty, and this runs for every Pod.
   if (found === undefined || found.cache.size === 0) return none;
-  if (namespace === '') return found.cache.under(found.prefix, found.prefixEnd);
+  if (namespace === '') return found.cache.range(found.prefix, found.prefixEnd);
   const scope = found.scope(namespace);
-  return found.cache.under(scope, prefixEnd(scope));
+  return found.cache.range(scope, prefixEnd(scope));
 }
 
 export const objectsOf = <T extends ApiObject>(

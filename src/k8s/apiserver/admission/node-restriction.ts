@@ -10,7 +10,7 @@ import type { Node, Pod } from '../../../api/types.gen.ts';
 import { nodeOf } from '../node-authorizer.ts';
 import { referencesOf } from './mirror-pod.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { refuse } from './refusal.ts';
+import { forbid } from './forbid.ts';
 
 const mirror = 'kubernetes.io/config.mirror';
 const restricted = 'node-restriction.kubernetes.io';
@@ -42,12 +42,12 @@ function restrict(attributes: AdmissionAttributes, node: string): void {
       return restrictNode(attributes, node);
     case '/PersistentVolumeClaim':
       if (attributes.subresource === 'status') return;
-      return refuse(attributes, 'may only update PVC status');
+      return forbid(attributes, 'may only update PVC status');
     case 'coordination.k8s.io/Lease':
       return restrictLease(attributes, node);
     case 'storage.k8s.io/CSINode':
       if (nameOf(attributes) === node) return;
-      return refuse(
+      return forbid(
         attributes,
         'can only access CSINode with the same name as the requesting node',
       );
@@ -63,7 +63,7 @@ function restrictPod(attributes: AdmissionAttributes, node: string): void {
   const named = goQuote(node);
   if (operation === 'UPDATE') {
     if (subresource !== 'status') {
-      refuse(
+      forbid(
         attributes,
         `unexpected operation "UPDATE", node ${named} can only create and delete mirror pods`,
       );
@@ -75,7 +75,7 @@ function restrictPod(attributes: AdmissionAttributes, node: string): void {
   const entry = pods.cache.get(pods.key(context.route.namespace, context.route.name));
   const pod = (previous ?? entry?.object) as Pod | undefined;
   if (pod === undefined || pod.spec?.nodeName === node) return;
-  refuse(
+  forbid(
     attributes,
     subresource === 'eviction'
       ? `node ${node} can only evict pods with spec.nodeName set to itself`
@@ -86,13 +86,13 @@ function restrictPod(attributes: AdmissionAttributes, node: string): void {
 function restrictStatus(attributes: AdmissionAttributes, node: string): void {
   const { previous, object } = attributes;
   if ((previous as Pod).spec?.nodeName !== node) {
-    refuse(
+    forbid(
       attributes,
       `node ${goQuote(node)} can only update pod status for pods with spec.nodeName set to itself`,
     );
   }
   if (!isDeepEqual(previous?.metadata.labels ?? {}, object?.metadata.labels ?? {})) {
-    refuse(attributes, `node ${goQuote(node)} cannot update labels through pod status`);
+    forbid(attributes, `node ${goQuote(node)} cannot update labels through pod status`);
   }
 }
 
@@ -101,21 +101,21 @@ function restrictNewPod(attributes: AdmissionAttributes, node: string): void {
   const { metadata, spec } = attributes.object as Pod;
   const named = goQuote(node);
   if (metadata.annotations?.[mirror] === undefined) {
-    refuse(
+    forbid(
       attributes,
       `pod does not have ${goQuote(mirror)} annotation, node ${named} can only create mirror pods`,
     );
   }
   if (spec?.nodeName !== node) {
-    refuse(attributes, `node ${named} can only create pods with spec.nodeName set to itself`);
+    forbid(attributes, `node ${named} can only create pods with spec.nodeName set to itself`);
   }
   restrictOwner(attributes, node);
   if (spec.serviceAccountName) {
-    refuse(attributes, `node ${named} can not create pods that reference a service account`);
+    forbid(attributes, `node ${named} can not create pods that reference a service account`);
   }
   const [what] = referencesOf(spec);
   if (what === undefined) return;
-  refuse(attributes, `node ${named} can not create pods that reference ${what}`);
+  forbid(attributes, `node ${named} can not create pods that reference ${what}`);
 }
 
 function restrictOwner(attributes: AdmissionAttributes, node: string): void {
@@ -123,22 +123,22 @@ function restrictOwner(attributes: AdmissionAttributes, node: string): void {
   const owners = attributes.object?.metadata.ownerReferences ?? [];
   const itself = 'owner reference set to itself';
   if (owners.length > 1) {
-    refuse(attributes, `node ${named} can only create pods with a single ${itself}`);
+    forbid(attributes, `node ${named} can only create pods with a single ${itself}`);
   }
   const [owner] = owners;
   if (owner?.apiVersion !== 'v1' || owner.kind !== 'Node' || owner.name !== node) {
-    refuse(attributes, `node ${named} can only create pods with an ${itself}`);
+    forbid(attributes, `node ${named} can only create pods with an ${itself}`);
   }
   if (owner.controller !== true) {
-    refuse(attributes, `node ${named} can only create pods with a controller ${itself}`);
+    forbid(attributes, `node ${named} can only create pods with a controller ${itself}`);
   }
   if (owner.blockOwnerDeletion === true) {
-    refuse(attributes, `node ${named} must not set blockOwnerDeletion on an owner reference`);
+    forbid(attributes, `node ${named} must not set blockOwnerDeletion on an owner reference`);
   }
   const nodes = attributes.context.server.registry.named('nodes');
   const uid = nodes?.cache.get(nodes.key('', node))?.object.metadata.uid;
   if (uid === undefined || uid === owner.uid) return;
-  refuse(attributes, `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`);
+  forbid(attributes, `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`);
 }
 
 function restrictNode(attributes: AdmissionAttributes, node: string): void {
@@ -146,15 +146,15 @@ function restrictNode(attributes: AdmissionAttributes, node: string): void {
   const named = goQuote(node);
   const name = nameOf(attributes);
   if (name !== node) {
-    refuse(attributes, `node ${named} is not allowed to modify node ${goQuote(name)}`);
+    forbid(attributes, `node ${named} is not allowed to modify node ${goQuote(name)}`);
   }
   if (object === undefined) return;
   if (previous !== undefined && !isDeepEqual(taintsOf(object), taintsOf(previous))) {
-    refuse(attributes, `node ${named} is not allowed to modify taints`);
+    forbid(attributes, `node ${named} is not allowed to modify taints`);
   }
   const labels = forbiddenLabels(object.metadata.labels ?? {}, previous?.metadata.labels ?? {});
   if (labels.length === 0) return;
-  refuse(
+  forbid(
     attributes,
     operation === 'CREATE'
       ? `node ${named} is not allowed to set the following labels: ${labels.join(', ')}`
@@ -199,8 +199,8 @@ const isKubeletLabel = (name: string, domain: string): boolean =>
 
 function restrictLease(attributes: AdmissionAttributes, node: string): void {
   if (attributes.context.route.namespace !== 'kube-node-lease') {
-    refuse(attributes, 'can only access leases in the "kube-node-lease" system namespace');
+    forbid(attributes, 'can only access leases in the "kube-node-lease" system namespace');
   }
   if (nameOf(attributes) === node) return;
-  refuse(attributes, 'can only access node lease with the same name as the requesting node');
+  forbid(attributes, 'can only access node lease with the same name as the requesting node');
 }

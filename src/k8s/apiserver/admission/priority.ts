@@ -1,5 +1,5 @@
 /**
- * A Pod's priority is a number that its class gives. Follows plugin/pkg/admission/priority/admission.go.
+ * Sets a Pod's priority from its PriorityClass. Follows plugin/pkg/admission/priority/admission.go.
  */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Pod, PriorityClass } from '../../../api/types.gen.ts';
@@ -7,24 +7,25 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { readEntry } from '../storage.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 import { objectsOf } from './namespace-contents.ts';
-import { refuse, refuseEarly } from './refusal.ts';
+import { forbid, forbidBeforeNaming } from './forbid.ts';
 
 type Preemption = 'Never' | 'PreemptLowerPriority';
 
 export const priority: AdmissionPlugin = {
   name: 'Priority',
   handles: ({ operation, resource: { kind }, subresource = '' }) =>
-    subresource === '' && ((kind.kind === 'Pod' && operation !== 'DELETE') || isOfClass(kind)),
+    subresource === '' &&
+    ((kind.kind === 'Pod' && operation !== 'DELETE') || isPriorityClass(kind)),
   *admit(attributes, object) {
-    if (isOfClass(attributes.resource.kind)) return object;
+    if (isPriorityClass(attributes.resource.kind)) return object;
     const pod = object as Pod;
     if (pod.spec === undefined) return pod;
-    if (attributes.operation === 'UPDATE') return kept(pod, attributes.previous as Pod);
+    if (attributes.operation === 'UPDATE') return keepPriority(pod, attributes.previous as Pod);
     const found = yield* classOf(attributes, pod);
     const value = found?.value ?? 0;
     const { spec } = pod;
     if (spec.priority !== undefined && spec.priority !== null && spec.priority !== value) {
-      refuseEarly(
+      forbidBeforeNaming(
         attributes,
         pod,
         'the integer value of priority (' +
@@ -36,7 +37,7 @@ export const priority: AdmissionPlugin = {
     }
     const policy = (found?.preemptionPolicy ?? 'PreemptLowerPriority') as Preemption;
     if (spec.preemptionPolicy !== undefined && spec.preemptionPolicy !== policy) {
-      refuseEarly(
+      forbidBeforeNaming(
         attributes,
         pod,
         `the string value of PreemptionPolicy (${spec.preemptionPolicy}) ` +
@@ -57,58 +58,58 @@ export const priority: AdmissionPlugin = {
   },
   // oxlint-disable-next-line require-yield -- plugins are coroutines, whether or not they have to wait
   *validate(attributes) {
-    if (!isOfClass(attributes.resource.kind)) return;
+    if (!isPriorityClass(attributes.resource.kind)) return;
     if (attributes.operation !== 'DELETE') checkDefault(attributes);
     else if (/^system-(node|cluster)-critical$/.test(attributes.context.route.name))
-      refuse(attributes, 'this is a system priority class and cannot be deleted');
+      forbid(attributes, 'this is a system priority class and cannot be deleted');
   },
 };
 
-/** What this plugin had set stays: a client that sends a manifest again does not know of it. */
-function kept(pod: Pod, { spec: before }: Pod): Pod {
+/** Keeps the fields that this plugin set, which a client that resends its manifest omits. */
+function keepPriority(pod: Pod, { spec: before }: Pod): Pod {
   const { spec } = pod;
   if (spec === undefined || before === undefined) return pod;
-  const isWhole = (name: 'priority' | 'preemptionPolicy') =>
+  const isComplete = (name: 'priority' | 'preemptionPolicy') =>
     spec[name] !== undefined || before[name] === undefined;
-  if (isWhole('priority') && isWhole('preemptionPolicy')) return pod;
+  if (isComplete('priority') && isComplete('preemptionPolicy')) return pod;
   const { priority: value, preemptionPolicy: policy } = before;
   return {
     ...pod,
     spec: {
       ...spec,
-      ...(isWhole('priority') ? {} : { priority: value }),
-      ...(isWhole('preemptionPolicy') ? {} : { preemptionPolicy: policy }),
+      ...(isComplete('priority') ? {} : { priority: value }),
+      ...(isComplete('preemptionPolicy') ? {} : { preemptionPolicy: policy }),
     },
   } as Pod;
 }
 
-const isOfClass = ({ kind, group }: { kind: string; group: string }): boolean =>
+const isPriorityClass = ({ kind, group }: { kind: string; group: string }): boolean =>
   kind === 'PriorityClass' && group === 'scheduling.k8s.io';
 
-/** One class at most is the default. */
+/** Rejects a second default PriorityClass. */
 function checkDefault(attributes: AdmissionAttributes): void {
   const { globalDefault, metadata } = attributes.object as PriorityClass;
   if (globalDefault !== true) return;
   const classes = objectsOf(attributes.context.server, 'priorityclasses.scheduling.k8s.io');
   const name = defaultClass(classes.map((object) => ({ object })))?.metadata.name;
   if (name === undefined || (attributes.operation === 'UPDATE' && name === metadata.name)) return;
-  refuse(
+  forbid(
     attributes,
     `PriorityClass ${name} is already marked as default. Only one default can exist`,
   );
 }
 
-/** The class that a Pod names, or else the cluster's default one. */
+/** Returns the Pod's PriorityClass, or else the cluster's default. */
 function* classOf(attributes: AdmissionAttributes, pod: Pod): Coroutine<PriorityClass | undefined> {
   const { context } = attributes;
   const classes = context.server.registry.named('priorityclasses.scheduling.k8s.io');
   if (classes === undefined) return undefined;
   const name = pod.spec?.priorityClassName;
-  if (!name) return defaultClass(classes.cache.under(classes.prefix, classes.prefixEnd));
+  if (!name) return defaultClass(classes.cache.range(classes.prefix, classes.prefixEnd));
   const key = classes.key('', name);
   const entry = classes.cache.get(key) ?? (yield* readEntry(context, key));
   if (entry === undefined)
-    refuseEarly(attributes, pod, `no PriorityClass with name ${name} was found`);
+    forbidBeforeNaming(attributes, pod, `no PriorityClass with name ${name} was found`);
   return entry?.object as PriorityClass | undefined;
 }
 

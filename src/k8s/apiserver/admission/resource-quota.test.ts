@@ -1,4 +1,4 @@
-/** Quotas at the API server alone: what `status.hard` says is set by hand. */
+/** Tests quota admission without the quota controller: the tests set `status.hard` themselves. */
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { ResourceQuota } from '../../../api/types.gen.ts';
@@ -28,7 +28,7 @@ const message = (rig: Rig, kind: string, body: object) => {
 };
 
 describe('ResourceQuota', () => {
-  it('says what the recorded server says, and charges what it admits', () => {
+  it('rejects with the recorded messages, and charges the requests that it admits', () => {
     const rig = startRig();
     setQuota(rig, 'q', { pods: '2', 'requests.cpu': '1' }, { pods: '0', 'requests.cpu': '0' });
     expect(message(rig, 'pods', pod('nolimits'))).toBe(
@@ -48,7 +48,7 @@ describe('ResourceQuota', () => {
     );
   });
 
-  it('is not overstepped by a flood', () => {
+  it('is not exceeded by many concurrent requests', () => {
     const rig = startRig();
     setQuota(
       rig,
@@ -65,11 +65,11 @@ describe('ResourceQuota', () => {
     expect(statuses.filter((status) => status === 403)).toHaveLength(120 - 37);
     expect(rig.list(path('pods'))).toHaveLength(37);
     expect(usedOf(rig, 'q')).toEqual({ 'count/configmaps': '0', pods: '37' });
-    // Together, not one by one.
+    // The requests are charged in batches.
     expect(rig.writes.filter((write) => write.includes('resourcequotas')).length).toBeLessThan(20);
   });
 
-  it('refuses while nobody has counted yet', () => {
+  it('rejects a request while the usage is unknown', () => {
     const rig = startRig();
     setQuota(rig, 'q', { configmaps: '5', secrets: '1' }, { secrets: '0' });
     expect(message(rig, 'configmaps', { metadata: { name: 'x' } })).toBe(
@@ -78,7 +78,7 @@ describe('ResourceQuota', () => {
     expect(message(rig, 'secrets', { metadata: { name: 'x' } })).toBe(201);
   });
 
-  it('counts only what is in its scopes', () => {
+  it('counts only the objects in its scopes', () => {
     const rig = startRig();
     setQuota(rig, 'best', { pods: '1' }, { pods: '0' }, { scopes: ['BestEffort'] });
     setQuota(rig, 'timed', { pods: '1' }, { pods: '0' }, { scopes: ['Terminating'] });

@@ -1,8 +1,8 @@
 /**
- * Nothing is created beyond a namespace's quotas. What a request will use is added to the quotas'
- * status first, by compare-and-swap; requests that come meanwhile wait, and are charged together.
- * Follows apiserver pkg/admission/plugin/resourcequota (admission.go, controller.go,
- * resource_access.go). Simplified: nothing is limited by default (kubeadm configures nothing).
+ * Enforces a namespace's ResourceQuotas. A request's usage is first added to the quotas' status by
+ * compare-and-swap. Requests that arrive meanwhile wait and are charged as one batch. Follows
+ * apiserver pkg/admission/plugin/resourcequota (admission.go, controller.go, resource_access.go).
+ * Simplified: no resource requires a quota by default (kubeadm configures no `limitedResources`).
  */
 import { evaluatorOf } from '../../../api/quota/evaluator.ts';
 import { areEqual, readResources, writeResources } from '../../../api/quota/resource-lists.ts';
@@ -18,12 +18,12 @@ import type { Entry } from '../stored.ts';
 import { updateObject } from '../updating.ts';
 import { entriesOf } from './namespace-contents.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { type RunningQuota, charge } from './quota-charge.ts';
+import { type RunningQuota, chargeQuotas } from './quota-charge.ts';
 
 const retriesMax = 3;
-/** How long a request waits for the one before it, at most. */
-const patienceMs = 10_000;
-const lookMs = 1;
+/** The maximum time that a request waits in the queue. */
+const queueTimeoutMs = 10_000;
+const pollMs = 1;
 
 export const resourceQuotaPlugin: AdmissionPlugin = {
   name: 'ResourceQuota',
@@ -46,7 +46,7 @@ export const resourceQuotaPlugin: AdmissionPlugin = {
 
 interface Waiter {
   readonly attributes: AdmissionAttributes;
-  /** Once it is decided. */
+  /** The decision, or undefined while the request is waiting. */
   outcome: 'admitted' | StatusError | undefined;
 }
 
@@ -60,11 +60,11 @@ function queueOf(server: Server, namespace: string): NamespaceQueue {
   return queue;
 }
 
-/** The requests of one namespace, of which one at a time charges for all that wait. */
+/** The waiting requests of one namespace. One of them at a time charges the whole batch. */
 class NamespaceQueue {
   private waiting: Waiter[] = [];
   private isBusy = false;
-  /** Quotas as this server last wrote them: its cache may not have heard yet. */
+  /** The quotas as this server last wrote them, because its cache may be behind. */
   private readonly written = new Map<string, Entry>();
 
   *admit(attributes: AdmissionAttributes): Coroutine {
@@ -80,12 +80,12 @@ class NamespaceQueue {
 
   private *decide(waiter: Waiter): Coroutine {
     const { context } = waiter.attributes;
-    const until = context.server.site.now + patienceMs;
+    const until = context.server.site.now + queueTimeoutMs;
     while (waiter.outcome === undefined) {
       if (context.server.site.now > until) {
         throw new StatusError(internalError('resource quota evaluation timed out'));
       }
-      if (this.isBusy) yield* pause(lookMs);
+      if (this.isBusy) yield* pause(pollMs);
       else yield* this.work(context);
     }
   }
@@ -95,15 +95,15 @@ class NamespaceQueue {
     this.waiting = [];
     this.isBusy = true;
     try {
-      yield* this.chargeAll(context, batch, this.known(context), retriesMax);
+      yield* this.chargeAll(context, batch, this.latestQuotas(context), retriesMax);
     } finally {
       this.isBusy = false;
-      // Whoever charged went away in the middle: the next one begins again.
+      // If this request was cancelled midway, the next one retries the undecided requests.
       this.waiting.unshift(...batch.filter(({ outcome }) => outcome === undefined));
     }
   }
 
-  private known({ server, route }: RequestContext): readonly Entry[] {
+  private latestQuotas({ server, route }: RequestContext): readonly Entry[] {
     return entriesOf(server, 'resourcequotas', route.namespace).map((entry) => {
       const own = this.written.get(entry.key);
       if (own !== undefined && own.modRevision > entry.modRevision) return own;
@@ -132,10 +132,18 @@ class NamespaceQueue {
     if (problem === undefined) for (const waiter of charged) waiter.outcome = 'admitted';
     else if (retries === 0) for (const waiter of charged) waiter.outcome = problem.error;
     else
-      yield* this.chargeAll(context, charged, yield* freshly(context, problem.stale), retries - 1);
+      yield* this.chargeAll(
+        context,
+        charged,
+        yield* rereadQuotas(context, problem.stale),
+        retries - 1,
+      );
   }
 
-  /** Undefined when all could be written; else those that somebody else has written meanwhile. */
+  /**
+   * Writes the changed quotas. On failure, returns the error and the quotas that could not be
+   * written.
+   */
   private *writeChanged(
     context: RequestContext,
     entries: readonly Entry[],
@@ -169,14 +177,16 @@ const runningQuota = ({ object }: Entry): RunningQuota => {
   };
 };
 
-/** The quotas with a request's use added; undefined when it is decided without that. */
+/**
+ * Returns the quotas with a request's usage added, or undefined if it is decided without a write.
+ */
 function tryCharge(
   running: readonly RunningQuota[],
   waiter: Waiter,
 ): readonly RunningQuota[] | undefined {
   const { attributes } = waiter;
   try {
-    const next = charge(running, attributes);
+    const next = chargeQuotas(running, attributes);
     if (attributes.options?.isDryRun !== true && next !== running) return next;
     waiter.outcome = 'admitted';
   } catch (problem) {
@@ -210,8 +220,11 @@ function* writeStatus(
   });
 }
 
-/** The quotas as etcd has them; those that have been deleted forbid nothing any more. */
-function* freshly(context: RequestContext, stale: readonly Entry[]): Coroutine<readonly Entry[]> {
+/** Rereads quotas from etcd. Deleted ones are dropped. */
+function* rereadQuotas(
+  context: RequestContext,
+  stale: readonly Entry[],
+): Coroutine<readonly Entry[]> {
   const found: Entry[] = [];
   for (const { key } of stale) {
     const entry = yield* readEntry(context, key);

@@ -1,6 +1,6 @@
 /**
- * What a Pod's RuntimeClass costs, and where it is found.
- * Follows plugin/pkg/admission/runtimeclass/admission.go.
+ * Applies the overhead and scheduling constraints of a Pod's RuntimeClass. Follows
+ * plugin/pkg/admission/runtimeclass/admission.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { goQuote } from '../../../lib/go/text.ts';
@@ -10,7 +10,7 @@ import type { Pod, RuntimeClass, Toleration } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { readEntry } from '../storage.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { refuse, refuseEarly } from './refusal.ts';
+import { forbid, forbidBeforeNaming } from './forbid.ts';
 
 const mismatch = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 
@@ -29,9 +29,9 @@ export const runtimeClass: AdmissionPlugin = {
     const found = yield* classOf(attributes, pod);
     const fixed = found?.overhead?.podFixed;
     if (fixed !== undefined) {
-      if (!isDeepEqual(canonicalResources(fixed), overhead)) refuse(attributes, mismatch);
+      if (!isDeepEqual(canonicalResources(fixed), overhead)) forbid(attributes, mismatch);
     } else if (overhead !== undefined) {
-      refuse(
+      forbid(
         attributes,
         'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
       );
@@ -48,7 +48,7 @@ function* classOf(attributes: AdmissionAttributes, pod: Pod): Coroutine<RuntimeC
   const key = classes.key('', name);
   const entry = classes.cache.get(key) ?? (yield* readEntry(context, key));
   if (entry === undefined) {
-    refuseEarly(attributes, pod, `pod rejected: RuntimeClass ${goQuote(name)} not found`);
+    forbidBeforeNaming(attributes, pod, `pod rejected: RuntimeClass ${goQuote(name)} not found`);
   }
   return entry.object as RuntimeClass;
 }
@@ -57,7 +57,7 @@ function withOverhead(attributes: AdmissionAttributes, pod: Pod, { overhead }: R
   if (overhead === undefined) return pod;
   const fixed = canonicalResources(overhead.podFixed ?? {});
   const own = pod.spec?.overhead;
-  if (own !== undefined && !isDeepEqual(own, fixed)) refuseEarly(attributes, pod, mismatch);
+  if (own !== undefined && !isDeepEqual(own, fixed)) forbidBeforeNaming(attributes, pod, mismatch);
   return { ...pod, spec: { ...pod.spec, overhead: fixed } } as Pod;
 }
 
@@ -71,14 +71,14 @@ function withScheduling(
   const wanted = scheduling.nodeSelector ?? {};
   for (const [key, value] of Object.entries(wanted)) {
     if (own[key] === undefined || own[key] === value) continue;
-    refuseEarly(
+    forbidBeforeNaming(
       attributes,
       pod,
       `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; ` +
         `pod.spec.nodeSelector[${key}] = ${own[key]}`,
     );
   }
-  const tolerations = merged(pod.spec?.tolerations ?? [], scheduling.tolerations ?? []);
+  const tolerations = mergeTolerations(pod.spec?.tolerations ?? [], scheduling.tolerations ?? []);
   const nodeSelector = { ...own, ...wanted };
   return {
     ...pod,
@@ -90,8 +90,11 @@ function withScheduling(
   } as Pod;
 }
 
-/** Both lists, without what another one of them covers. */
-function merged(a: readonly Toleration[], b: readonly Toleration[]): readonly Toleration[] {
+/** Merges two lists, and drops tolerations that another one covers. */
+function mergeTolerations(
+  a: readonly Toleration[],
+  b: readonly Toleration[],
+): readonly Toleration[] {
   const all = [...a, ...b];
   const kept: Toleration[] = [];
   all.forEach((one, index) => {
@@ -103,7 +106,7 @@ function merged(a: readonly Toleration[], b: readonly Toleration[]): readonly To
   return kept;
 }
 
-/** Whether the first tolerates all that the second does (util/tolerations, isSuperset). */
+/** Whether the first toleration covers the second (util/tolerations, isSuperset). */
 function covers(wide: Toleration, one: Toleration): boolean {
   if (isDeepEqual(wide, one)) return true;
   const { key = '', effect = '', operator = 'Equal', tolerationSeconds: seconds } = wide;

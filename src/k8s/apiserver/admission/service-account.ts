@@ -17,13 +17,13 @@ import type { Entry } from '../stored.ts';
 import { readEntry } from '../storage.ts';
 import { referencesOf } from './mirror-pod.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { refuseEarly } from './refusal.ts';
+import { forbidBeforeNaming } from './forbid.ts';
 
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
-/** Ten looks within half a second: the account of a new namespace may be on its way. */
-const lookMs = 50;
-const looksMax = 10;
+/** Polls ten times in half a second, because a new namespace's account may not exist yet. */
+const pollMs = 50;
+const maxAttempts = 10;
 
 export const serviceAccount: AdmissionPlugin = {
   name: 'ServiceAccount',
@@ -51,19 +51,19 @@ export const serviceAccount: AdmissionPlugin = {
   },
 };
 
-/** A mirror Pod stands for a static one: it may not have rights of its own. */
+/** A mirror Pod represents a static Pod, and may not use ServiceAccounts or Secrets. */
 function checkMirror(attributes: AdmissionAttributes, pod: Pod): void {
   if (pod.spec?.serviceAccountName) {
-    refuseEarly(attributes, pod, 'a mirror pod may not reference service accounts');
+    forbidBeforeNaming(attributes, pod, 'a mirror pod may not reference service accounts');
   }
   if (referencesOf(pod.spec).includes('secrets')) {
-    refuseEarly(attributes, pod, 'a mirror pod may not reference secrets');
+    forbidBeforeNaming(attributes, pod, 'a mirror pod may not reference secrets');
   }
   const projects = ({ projected }: Volume) =>
     projected?.sources?.some((source) => source.serviceAccountToken !== undefined) === true;
   if (pod.spec.volumes?.some(projects) !== true) return;
   const reason = 'a mirror pod may not use ServiceAccountToken volume projections';
-  refuseEarly(attributes, pod, reason);
+  forbidBeforeNaming(attributes, pod, reason);
 }
 
 function* accountOf(
@@ -76,14 +76,14 @@ function* accountOf(
   const namespace = context.route.namespace;
   const key = accounts?.key(namespace, name) ?? '';
   let entry: Entry | undefined = accounts?.cache.get(key);
-  // Only the default account is waited for; it is made with its namespace.
-  const looks = name === 'default' ? looksMax : 1;
-  for (let look = 0; look < looks && entry === undefined; look++) {
-    if (look > 0) yield* pause(lookMs);
+  // Wait only for the default account, which is created with its namespace.
+  const attempts = name === 'default' ? maxAttempts : 1;
+  for (let attempt = 0; attempt < attempts && entry === undefined; attempt++) {
+    if (attempt > 0) yield* pause(pollMs);
     entry = accounts?.cache.get(key) ?? (yield* readEntry(context, key));
   }
   if (entry === undefined) {
-    refuseEarly(
+    forbidBeforeNaming(
       attributes,
       pod,
       `error looking up service account ${namespace}/${name}: ` +
@@ -98,7 +98,7 @@ const withPullSecrets = (spec: PodSpec, { imagePullSecrets = [] }: ServiceAccoun
     ? spec
     : { ...spec, imagePullSecrets };
 
-/** The token volume, mounted wherever nothing else is mounted in its place. */
+/** Adds the token volume, and mounts it in each container that has no other mount at its path. */
 function withToken(spec: PodSpec, suffix: () => string): PodSpec {
   const volumes = spec.volumes ?? [];
   const found = volumes.find(({ name }) => name.startsWith('kube-api-access-'))?.name;

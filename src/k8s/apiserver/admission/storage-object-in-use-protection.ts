@@ -1,6 +1,6 @@
 /**
- * Volumes and claims stay until nobody uses them.
- * Follows plugin/pkg/admission/storage/storageobjectinuseprotection/admission.go.
+ * Adds the finalizers that keep volumes and claims while they are in use. Follows
+ * plugin/pkg/admission/storage/storageobjectinuseprotection/admission.go.
  */
 import type { AdmissionPlugin } from './plugin.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A new Node takes no Pods before it has been seen to be ready.
- * Follows plugin/pkg/admission/nodetaint/admission.go.
+ * Taints a new Node as not ready, so that it gets no Pods until it reports Ready. Follows
+ * plugin/pkg/admission/nodetaint/admission.go.
  */
 import type { Node } from '../../../api/types.gen.ts';
 import type { AdmissionPlugin } from './plugin.ts';

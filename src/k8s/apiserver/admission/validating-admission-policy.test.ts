@@ -21,7 +21,7 @@ interface Options {
   readonly binding?: object;
 }
 
-/** The policy of the documentation: no more than five replicas. */
+/** Starts a server with the documentation's example policy: at most five replicas. */
 function world({ spec = {}, binding = {} }: Options = {}): Rig {
   const rig = startRig();
   rig.create(`${admission}/validatingadmissionpolicies`, {
@@ -59,12 +59,12 @@ const denied =
   `deployments.apps "six" is forbidden: ValidatingAdmissionPolicy 'demo-policy.example.com' ` +
   `with binding 'demo-binding-test.example.com' denied request: `;
 
-describe('what a policy says of requests', () => {
-  it('lets pass what is as it wants', () => {
+describe('ValidatingAdmissionPolicy', () => {
+  it('admits a request that satisfies the expression', () => {
     expect(create(world(), deployment('two', 2)).status).toBe(201);
   });
 
-  it('refuses what is not, in the words of the expression', () => {
+  it('denies a request that fails, and quotes the expression', () => {
     const words = 'failed expression: oldObject != null || object.spec.replicas <= 5';
     const { status, body } = create(world(), deployment('six', 6));
     expect(status).toBe(422);
@@ -82,19 +82,19 @@ describe('what a policy says of requests', () => {
       { messageExpression: `string(object.spec.replicas) + ' is too many'` },
       '6 is too many',
     ],
-  ])('or in those of %s', (_, more, words) => {
+  ])('denies with %s', (_, more, words) => {
     const rig = world({
       spec: { validations: [{ expression: 'object.spec.replicas <= 5', ...more }] },
     });
     expect(message(rig, deployment('six', 6))).toBe(denied + words);
   });
 
-  it('for a reason of its own', () => {
+  it("uses the validation's reason for the status code", () => {
     const validations = [{ expression: 'false', message: 'no', reason: 'Forbidden' }];
     expect(create(world({ spec: { validations } }), deployment('six', 6)).status).toBe(403);
   });
 
-  it('may only warn', () => {
+  it("only warns if the binding's action is Warn", () => {
     const rig = world({ binding: { validationActions: ['Warn'] } });
     const { status, headers } = create(rig, deployment('six', 6));
     expect(status).toBe(201);
@@ -104,14 +104,14 @@ describe('what a policy says of requests', () => {
     );
   });
 
-  it('looks only where it is bound to', () => {
+  it('applies only to the objects that the binding selects', () => {
     const objectSelector = { matchLabels: { strict: 'yes' } };
     const rig = world({ binding: { matchResources: { objectSelector } } });
     expect(message(rig, deployment('free', 6))).toBe('created');
     expect(message(rig, deployment('six', 6, { strict: 'yes' }))).toContain('denied request');
   });
 
-  it('knows variables, the request and the namespace', () => {
+  it('exposes variables, the request and the namespace to expressions', () => {
     const rig = world({
       spec: {
         variables: [{ name: 'n', expression: 'object.spec.replicas' }],
@@ -130,7 +130,7 @@ describe('what a policy says of requests', () => {
     expect(message(rig, deployment('two', 2))).toBe('created');
   });
 
-  it('fails with an expression that fails, unless it does not matter', () => {
+  it('denies if an expression has an error, unless failurePolicy is Ignore', () => {
     const validations = [{ expression: 'object.spec.nothing > 1' }];
     expect(message(world({ spec: { validations } }), deployment('six', 6))).toBe(
       `${denied}expression 'object.spec.nothing > 1' resulted in error: no such key: nothing`,
@@ -139,7 +139,7 @@ describe('what a policy says of requests', () => {
     expect(message(rig, deployment('six', 6))).toBe('created');
   });
 
-  it('judges deletions by what is there', () => {
+  it('validates a deletion against the existing object', () => {
     const rig = world({
       spec: {
         validations: [
@@ -152,7 +152,7 @@ describe('what a policy says of requests', () => {
     expect(body).toMatchObject({ message: `${denied}too big to go` });
   });
 
-  it('takes its bounds from parameters', () => {
+  it("reads parameters from the binding's paramRef", () => {
     const rig = world({
       spec: {
         paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },

@@ -1,8 +1,7 @@
 /**
- * ValidatingAdmissionPolicies: what expressions (CEL) say of a request, where a binding asks them.
- * Follows apiserver pkg/admission/plugin/policy/{validating,generic,matching}. Left out: the
- * authorizer variable, audit annotations (there is no audit log), equivalent versions of a kind,
- * cost limits.
+ * ValidatingAdmissionPolicy: validates requests with CEL expressions, where a binding applies the
+ * policy. Follows apiserver pkg/admission/plugin/policy/{validating,generic,matching}. Left out:
+ * the authorizer variable, audit annotations, equivalent versions of a kind, cost limits.
  */
 import { type CelOutcome, type CelProgram, CelScope, toCel } from '../../../api/cel/index.ts';
 import type { ApiObject } from '../../../api/object.ts';
@@ -18,11 +17,14 @@ import type {
 } from '../../../api/types.gen.ts';
 import type { Resource } from '../resource.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { wants } from './webhooks/matching.ts';
+import { matchesWebhook } from './webhooks/matching.ts';
 
 const group = 'admissionregistration.k8s.io';
 
-/** Never asked about: nobody shall lock themselves out (policy/generic/plugin.go). */
+/**
+ * Policies never apply to these resources, so that users cannot lock themselves out
+ * (policy/generic/plugin.go).
+ */
 const exempt = new Set(
   (
     `validatingadmissionpolicies.${group} validatingadmissionpolicybindings.${group} ` +
@@ -43,19 +45,27 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
   },
   // oxlint-disable-next-line require-yield -- a plugin is a coroutine, whether or not it has to wait
   *validate(attributes) {
-    const denial = judge(attributes);
+    const denial = evaluatePolicies(attributes);
     if (denial !== undefined) throw new StatusError(statusOf(attributes, denial));
   },
 };
 
-/** Whether all conditions of a webhook hold; a text: what is wrong with one, and none is false. */
+/**
+ * Whether all of a webhook's match conditions hold. Returns an error message if one fails to
+ * evaluate and none is false.
+ */
 export function meetsConditions(
   { matchConditions = [] }: Pick<ValidatingWebhook, 'matchConditions'>,
   attributes: AdmissionAttributes,
   object: ApiObject,
 ): boolean | string {
-  const run = new Run(attributes, {} as ValidatingAdmissionPolicy, object, undefined);
-  const outcomes = matchConditions.map(({ expression }) => run.evaluate(expression));
+  const evaluation = new PolicyEvaluation(
+    attributes,
+    {} as ValidatingAdmissionPolicy,
+    object,
+    undefined,
+  );
+  const outcomes = matchConditions.map(({ expression }) => evaluation.evaluate(expression));
   if (outcomes.some(({ value, problem }) => problem === undefined && value !== true)) return false;
   return outcomes.find(({ problem }) => problem !== undefined)?.problem ?? true;
 }
@@ -70,8 +80,8 @@ interface Failure {
   readonly reason?: string | undefined;
 }
 
-/** The first denial of all; warnings are told on the way. */
-function judge(attributes: AdmissionAttributes): Denial | undefined {
+/** Evaluates all policies and returns the first denial. Adds any warnings to the request. */
+function evaluatePolicies(attributes: AdmissionAttributes): Denial | undefined {
   const { context } = attributes;
   let denial: Denial | undefined;
   const object = attributes.object ?? objectOf(attributes);
@@ -79,8 +89,8 @@ function judge(attributes: AdmissionAttributes): Denial | undefined {
   for (const policy of allOf<ValidatingAdmissionPolicy>(attributes, 'policies')) {
     if (!isMatched(policy.spec?.matchConstraints, attributes, object)) continue;
     for (const binding of bindingsOf(attributes, policy)) {
-      const isAsked = isMatched(binding.spec?.matchResources, attributes, object, true);
-      if (!isAsked) continue;
+      const isBound = isMatched(binding.spec?.matchResources, attributes, object, true);
+      if (!isBound) continue;
       const { metadata } = policy;
       const place = `'${metadata.name}' with binding '${binding.metadata.name}'`;
       const { failures, isBroken } = failuresOf(attributes, policy, binding, object);
@@ -102,7 +112,7 @@ function judge(attributes: AdmissionAttributes): Denial | undefined {
   return denial;
 }
 
-/** A deletion is about the object as it is. */
+/** Returns the existing object, which is what a deletion is validated against. */
 const objectOf = ({
   resource,
   context: { route },
@@ -115,7 +125,7 @@ function allOf<T>(
   name: 'policies' | 'policybindings',
 ): readonly T[] {
   const resource = context.server.registry.named(`validatingadmission${name}.${group}`) as Resource;
-  const entries = resource.cache.under(resource.prefix, resource.prefixEnd);
+  const entries = resource.cache.range(resource.prefix, resource.prefixEnd);
   return entries.map(({ object }) => object as unknown as T);
 }
 
@@ -127,7 +137,7 @@ const bindingsOf = (
     ({ spec }) => spec?.policyName === metadata.name,
   );
 
-/** @param isOpen rules that are not there match all (of a binding) */
+/** @param isOpen whether missing rules match everything, as they do in a binding. */
 function isMatched(
   match: MatchResources | undefined,
   attributes: AdmissionAttributes,
@@ -143,7 +153,7 @@ function isMatched(
     resources: ['*/*', '*'],
   };
   const given = resourceRules ?? (isOpen ? [everything] : []);
-  const asked = (rules: NonNullable<MatchResources['resourceRules']>): boolean => {
+  const matchesRules = (rules: NonNullable<MatchResources['resourceRules']>): boolean => {
     const { name } = attributes.context.route;
     const named = rules.filter(
       ({ resourceNames = [] }) =>
@@ -154,39 +164,42 @@ function isMatched(
       objectSelector: objectSelector ?? {},
       namespaceSelector: namespaceSelector ?? {},
     };
-    return named.length > 0 && wants(hook as never, attributes, object);
+    return named.length > 0 && matchesWebhook(hook as never, attributes, object);
   };
-  return asked(given) && !asked(excludeResourceRules);
+  return matchesRules(given) && !matchesRules(excludeResourceRules);
 }
 
-/** `isBroken`: what failed is the policy itself, and its failurePolicy refuses. */
-interface Judgement {
+/**
+ * The failures of one binding. `isBroken` means that it is misconfigured and its failurePolicy
+ * denies.
+ */
+interface BindingResult {
   readonly failures: readonly Failure[];
   readonly isBroken: boolean;
 }
 
-const fine: Judgement = { failures: [], isBroken: false };
+const noFailures: BindingResult = { failures: [], isBroken: false };
 
 function failuresOf(
   attributes: AdmissionAttributes,
   policy: ValidatingAdmissionPolicy,
   binding: ValidatingAdmissionPolicyBinding,
   object: ApiObject,
-): Judgement {
+): BindingResult {
   const isIgnoring = policy.spec?.failurePolicy === 'Ignore';
   const params = paramsOf(attributes, policy, binding);
   if (typeof params === 'string') {
-    if (isIgnoring) return fine;
+    if (isIgnoring) return noFailures;
     return { failures: [{ message: `failed to configure binding: ${params}` }], isBroken: true };
   }
   const failures = params.flatMap((param) => {
-    const run = new Run(attributes, policy, object, param);
-    return run.failures();
+    const evaluation = new PolicyEvaluation(attributes, policy, object, param);
+    return evaluation.failures();
   });
   return { failures, isBroken: false };
 }
 
-/** The objects that a binding parametrizes its policy with, or what is wrong with that. */
+/** Returns a binding's parameter objects, or an error message. */
 function paramsOf(
   { context }: AdmissionAttributes,
   { spec }: ValidatingAdmissionPolicy,
@@ -208,7 +221,7 @@ function paramsOf(
   }
   const scope = resource.scope(resource.kind.namespaced ? namespace : '');
   const found = resource.cache
-    .under(scope, `${scope}\uffff`)
+    .range(scope, `${scope}\uffff`)
     .map(({ object }) => object)
     .filter(({ metadata }) =>
       ref.name === undefined
@@ -231,7 +244,7 @@ const scope = new CelScope(() => ({
 const programs = new Map<string, CelProgram | string>();
 const programsMax = 1_000;
 
-/** A program, or why there is none. */
+/** Compiles an expression, with a cache. Returns an error message if it is invalid. */
 function compiled(expression: string): CelProgram | string {
   const kept = programs.get(expression);
   if (kept !== undefined) return kept;
@@ -242,8 +255,8 @@ function compiled(expression: string): CelProgram | string {
   return result;
 }
 
-/** One policy looks at one request. */
-class Run {
+/** The evaluation of one policy for one request. */
+class PolicyEvaluation {
   private readonly policy: ValidatingAdmissionPolicy;
   private readonly values: Record<string, unknown>;
 
@@ -267,7 +280,7 @@ class Run {
     };
     for (const { name, expression } of policy.spec?.variables ?? []) {
       const { value, problem } = this.evaluate(expression);
-      // One that fails is only missed by whoever asks for it.
+      // A variable that fails causes an error only in expressions that use it.
       if (problem === undefined) variables[name] = value;
     }
   }
@@ -320,7 +333,7 @@ function namespaceOf({ context, resource }: AdmissionAttributes): ApiObject | un
   return namespaces?.cache.get(namespaces.key('', namespace))?.object;
 }
 
-/** AdmissionRequest, as far as expressions see it. */
+/** Returns the AdmissionRequest fields that expressions can read. */
 function requestOf(
   { context, resource, operation, options }: AdmissionAttributes,
   object: ApiObject,

@@ -1,12 +1,12 @@
 /**
- * Groups of the community's own (`*.k8s.io`) say in an annotation who approved their API.
- * Follows apiextensions-apiserver pkg/controller/apiapproval/apiapproval_controller.go.
+ * A definition in a Kubernetes group (`*.k8s.io`) needs an annotation that says who approved its
+ * API. Follows apiextensions-apiserver pkg/controller/apiapproval/apiapproval_controller.go.
  */
 import { approvalOf } from '../../../api/crd/approval.ts';
 import type { CustomResourceDefinition } from '../../../api/types.gen.ts';
 import type { Condition } from './names.ts';
 
-/** Undefined for groups that need no approval. */
+/** Returns the approval condition, or undefined if the group needs no approval. */
 export function approvalCondition(definition: CustomResourceDefinition): Condition | undefined {
   const approval = approvalOf(definition);
   if (approval === undefined) return undefined;

@@ -1,6 +1,6 @@
 /**
- * Deletes all resources of a definition that is going, and waits until they are gone.
- * Follows apiextensions-apiserver pkg/controller/finalizer/crd_finalizer.go (deleteInstances).
+ * Deletes all custom resources of a terminating definition, and waits until they are gone. Follows
+ * apiextensions-apiserver pkg/controller/finalizer/crd_finalizer.go (deleteInstances).
  */
 import { StatusError } from '../../../api/status.ts';
 import type { CustomResourceDefinition } from '../../../api/types.gen.ts';
@@ -12,10 +12,10 @@ import type { Resource } from '../resource.ts';
 import type { Entry } from '../stored.ts';
 import { terminating } from './conditions.ts';
 import type { Condition } from './names.ts';
-import { ownContext } from './own-context.ts';
+import { loopbackContext } from './loopback-context.ts';
 
 const pollMs = 5_000;
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 const options: DeleteOptions = {
   isDryRun: false,
@@ -24,7 +24,7 @@ const options: DeleteOptions = {
   preconditions: {},
 };
 
-/** What there is to say in the end: all gone, or not yet (`True`). */
+/** Returns the resulting Terminating condition, which is `True` if some resources remain. */
 export function* deleteInstances(
   server: Server,
   { metadata }: CustomResourceDefinition,
@@ -37,9 +37,10 @@ export function* deleteInstances(
     for (let waited = 0; ; waited += pollMs) {
       const { length } = yield* listAll(server, resource);
       if (length === 0) break;
-      if (waited >= patienceMs) {
-        const words = 'could not confirm zero CustomResources remaining: context deadline exceeded';
-        return terminating('True', 'InstanceDeletionCheck', words);
+      if (waited >= timeoutMs) {
+        const message =
+          'could not confirm zero CustomResources remaining: context deadline exceeded';
+        return terminating('True', 'InstanceDeletionCheck', message);
       }
       yield* pause(pollMs);
     }
@@ -60,11 +61,11 @@ function* deleteInstance(
 ): Coroutine {
   const { name, namespace = '' } = object.metadata;
   const because: Reason = ['the definition {} is being deleted', definition];
-  const context = ownContext(server, resource, { name, namespace }, because);
+  const context = loopbackContext(server, resource, { name, namespace }, because);
   try {
     yield* deleteObject(context, resource, { key, name }, options);
   } catch (problem) {
-    // Someone else was faster, which is all that was asked for.
+    // An object that is already gone is not an error.
     if (!(problem instanceof StatusError) || problem.status.code !== 404) throw problem;
   }
 }

@@ -1,4 +1,7 @@
-/** Conditions of a definition. Follows apiextensions-apiserver pkg/apihelpers/helpers.go. */
+/**
+ * The conditions of a CustomResourceDefinition. Follows apiextensions-apiserver
+ * pkg/apihelpers/helpers.go.
+ */
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionStatus,
@@ -8,7 +11,10 @@ import type { Condition } from './names.ts';
 /** The finalizer that keeps a definition until its resources are gone. */
 export const cleanupFinalizer = 'customresourcecleanup.apiextensions.k8s.io';
 
-/** A new one comes last; its time moves only with its status. The object itself if all is said. */
+/**
+ * Sets conditions. A new one is appended, and a transition time changes only with the status.
+ * Returns the same object if nothing changes.
+ */
 export function withConditions(
   definition: CustomResourceDefinition,
   conditions: readonly Condition[],

@@ -52,7 +52,7 @@ const crontabs = (versions: readonly object[] = [version('v1')], names: object =
   },
 });
 
-/** A version whose spec is of this schema, and no more. */
+/** Returns a minimal version whose spec has the given schema. */
 const bare = (spec: object) => ({
   name: 'v1',
   served: true,
@@ -67,7 +67,7 @@ const crontab = (name: string, spec: object = {}, v = 'v1') => ({
   spec: { cronSpec: '* * * * */5', ...spec },
 });
 
-/** A server on which the definition is established. */
+/** Starts a server on which the definition is established. */
 function world(definition = crontabs()): Rig {
   const rig = startRig();
   rig.create(definitions, definition);
@@ -81,7 +81,7 @@ const conditionsOf = (rig: Rig, name = `crontabs.${group}`): string[] =>
   );
 
 describe('a definition', () => {
-  it('gets its names, then is established', () => {
+  it('has its names accepted, and is then established', () => {
     const rig = startRig();
     const watch = rig.watch(definitions);
     rig.create(definitions, crontabs());
@@ -102,7 +102,7 @@ describe('a definition', () => {
     ]);
   });
 
-  it('does not get names that another one of its group has, until that one is gone', () => {
+  it('is not established while another definition in its group has one of its names', () => {
     const rig = world();
     const other = {
       ...crontabs([version('v1')], { plural: 'others', kind: 'Other', shortNames: ['ct'] }),
@@ -119,7 +119,7 @@ describe('a definition', () => {
     expect(conditionsOf(rig, `others.${group}`)[1]).toContain('InitialNamesAccepted');
   });
 
-  it('takes its resources with it, and waits for their finalizers', () => {
+  it('deletes its resources when it is deleted, and waits for their finalizers', () => {
     const rig = world();
     const held = { ...crontab('held'), metadata: { name: 'held', finalizers: ['a.b/c'] } };
     rig.create(path, crontab('free'));
@@ -147,7 +147,7 @@ describe('a definition', () => {
     );
   });
 
-  it('survives the server', () => {
+  it('survives a restart of the API server', () => {
     const rig = world();
     rig.create(path, crontab('a'));
     rig.apiserver.kill('SIGKILL');
@@ -166,7 +166,7 @@ it.each([
   ['items that are none', crontabs([bare({ type: 'array', items: 5 })])],
   ['nonsense below items', crontabs([bare({ type: 'array', items: { properties: 5 } })])],
   ['nonsense below anyOf', crontabs([bare({ type: 'object', anyOf: [{ type: 'object' }, 5] })])],
-])('what makes no sense is refused: %s', (_, more) => {
+])('rejects a malformed definition: %s', (_, more) => {
   const rig = startRig();
   const body = { ...crontabs(), ...more } as never;
   expect(rig.request({ method: 'POST', path: definitions, body }).body).toMatchObject({
@@ -176,7 +176,7 @@ it.each([
   expect(rig.request({ method: 'GET', path: '/readyz' }).status).toBe(200);
 });
 
-it('fields may be named like parts of every object', () => {
+it('allows fields named like Object.prototype members', () => {
   const fields = { constructor: { type: 'string', default: 'x' }, toString: { type: 'string' } };
   const schemaOfAll = {
     type: 'object',
@@ -187,8 +187,8 @@ it('fields may be named like parts of every object', () => {
   expect(rig.get(`${path}/a`)).toHaveProperty('spec', { toString: 'y', constructor: 'x' });
 });
 
-describe('its resources', () => {
-  it('are discovered, plain and aggregated', () => {
+describe('custom resources', () => {
+  it('appear in both legacy and aggregated discovery', () => {
     const rig = world();
     expect(rig.request({ method: 'GET', path: `/apis/${group}/v1` }).body).toMatchObject({
       groupVersion: `${group}/v1`,
@@ -201,7 +201,7 @@ describe('its resources', () => {
     const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
     const { body } = rig.request({ method: 'GET', path: '/apis', headers: { accept } });
     const { items } = body as unknown as { items: { metadata: { name: string } }[] };
-    // Groups of definitions come after the server's own.
+    // Custom groups are listed after the built-in ones.
     expect(items.at(-1)?.metadata.name).toBe(group);
   });
 
@@ -232,7 +232,7 @@ describe('its resources', () => {
     expect(hash()).not.toBe(before);
   });
 
-  it('are pruned, completed, checked', () => {
+  it('are pruned, defaulted and validated', () => {
     const rig = world();
     const post = (body: object, fieldValidation = 'Warn') =>
       rig.request({ method: 'POST', path, query: { fieldValidation }, body: body as never });
@@ -260,7 +260,7 @@ describe('its resources', () => {
     );
   });
 
-  it('show their columns', () => {
+  it('have their printer columns in a Table', () => {
     const rig = world();
     rig.create(path, crontab('a'));
     rig.run(5_000);
@@ -279,7 +279,7 @@ describe('its resources', () => {
     expect(table.rows[0]?.cells).toEqual(['a', '* * * * */5', 1, '5s']);
   });
 
-  it('have a status and a scale of their own', () => {
+  it('have status and scale subresources', () => {
     const rig = world();
     rig.create(path, { ...crontab('a'), status: { replicas: 9 } });
     const merge = 'application/merge-patch+json';
@@ -308,7 +308,7 @@ describe('its resources', () => {
     expect(body).toMatchObject({ code: 422 });
   });
 
-  it('are selected by the fields that the definition names', () => {
+  it("can be selected by the definition's selectable fields", () => {
     const rig = world();
     rig.create(path, crontab('a'));
     rig.create(path, crontab('b', { cronSpec: 'other' }));
@@ -324,7 +324,7 @@ describe('its resources', () => {
     expect(names('spec.replicas=1')).toContain('field label not supported: spec.replicas');
   });
 
-  it('take three kinds of patches', () => {
+  it('accept JSON, merge and apply patches, but not strategic merge patches', () => {
     const rig = world();
     rig.create(path, crontab('a'));
     const patch = (type: string, body: unknown) =>
@@ -362,7 +362,7 @@ describe('its resources', () => {
   });
 });
 
-it('versions differ in their name alone; one on its way out says so', () => {
+it('all served versions show the same object, and a deprecated one warns', () => {
   const rig = world(
     crontabs([
       version('v1'),

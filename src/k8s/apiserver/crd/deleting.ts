@@ -1,12 +1,12 @@
 /**
- * The first deletion of a definition only marks it: its resources go first.
+ * Deleting a definition first only marks it, because its resources must be deleted before it.
  * Follows apiextensions-apiserver pkg/registry/customresourcedefinition/etcd.go (Delete).
  */
 import type { ApiObject } from '../../../api/object.ts';
 import type { CustomResourceDefinition } from '../../../api/types.gen.ts';
 import { cleanupFinalizer, terminating, withConditions } from './conditions.ts';
 
-/** Finalizers of an object that is being deleted: a definition gets one more. */
+/** Returns the finalizers for a deletion. A definition gets the cleanup finalizer. */
 export const withCleanup = (
   { kind, metadata }: ApiObject,
   finalizers: readonly string[],
@@ -23,7 +23,7 @@ const pending = terminating(
   'CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon',
 );
 
-/** A definition says that it is on its way out. */
+/** Sets the Terminating condition if the object is a definition. */
 export const asTerminating = (object: ApiObject, time: string): ApiObject =>
   object.kind === 'CustomResourceDefinition'
     ? (withConditions(object as CustomResourceDefinition, [pending], time) as ApiObject)

@@ -1,6 +1,6 @@
 /**
- * Which of the names that a definition asks for it gets: the first to come has them.
- * Follows apiextensions-apiserver pkg/controller/status/naming_controller.go.
+ * Decides which of a definition's names are accepted. The first definition to claim a name keeps
+ * it. Follows apiextensions-apiserver pkg/controller/status/naming_controller.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { aggregateText } from '../../../api/field.ts';
@@ -18,19 +18,19 @@ export interface Naming {
   readonly established: Condition;
 }
 
-const nobody: CustomResourceDefinitionNames = { plural: '', kind: '' };
+const noNames: CustomResourceDefinitionNames = { plural: '', kind: '' };
 
-/** @param others all other definitions; those of other groups do not count */
+/** @param others all other definitions. Those of other groups are ignored. */
 export function nameDefinition(
   definition: CustomResourceDefinition,
   others: readonly CustomResourceDefinition[],
 ): Naming {
-  const asked = definition.spec.names;
-  const had = definition.status?.acceptedNames ?? nobody;
+  const requested = definition.spec.names;
+  const current = definition.status?.acceptedNames ?? noNames;
   const taken = takenBy([definition, ...others], definition.spec.group);
   const draft: {
     -readonly [K in keyof CustomResourceDefinitionNames]: CustomResourceDefinitionNames[K];
-  } = { ...had };
+  } = { ...current };
   let accepted: Condition | undefined;
   const refuse = (reason: string, message: string): void => {
     accepted = { type: 'NamesAccepted', status: 'False', reason, message };
@@ -41,12 +41,12 @@ export function nameDefinition(
     ['kind', 'KindConflict', taken.kinds],
     ['listKind', 'ListKindConflict', taken.kinds],
   ] as const) {
-    const wanted = asked[field] ?? '';
-    if (wanted !== (had[field] ?? '') && used.has(wanted)) refuse(reason, inUse(wanted));
+    const wanted = requested[field] ?? '';
+    if (wanted !== (current[field] ?? '') && used.has(wanted)) refuse(reason, inUse(wanted));
     else draft[field] = wanted;
   }
-  shortNames(asked, had, taken.resources, draft, refuse);
-  if (asked.categories !== undefined) draft.categories = asked.categories;
+  shortNames(requested, current, taken.resources, draft, refuse);
+  if (requested.categories !== undefined) draft.categories = requested.categories;
   else delete draft.categories;
   const outcome = accepted ?? {
     type: 'NamesAccepted',
@@ -60,17 +60,17 @@ export function nameDefinition(
 const inUse = (name: string): string => `${JSON.stringify(name)} is already in use`;
 
 function shortNames(
-  asked: CustomResourceDefinitionNames,
-  had: CustomResourceDefinitionNames,
+  requested: CustomResourceDefinitionNames,
+  current: CustomResourceDefinitionNames,
   taken: ReadonlySet<string>,
   draft: { shortNames?: readonly string[] },
   refuse: (reason: string, message: string) => void,
 ): void {
-  const wanted = asked.shortNames ?? [];
-  if (isDeepEqual(wanted, had.shortNames ?? [])) return;
-  const own = new Set(had.shortNames ?? []);
-  const lost = wanted.filter((name) => !own.has(name) && taken.has(name));
-  if (lost.length > 0) refuse('ShortNamesConflict', aggregateText(lost.map(inUse)));
+  const wanted = requested.shortNames ?? [];
+  if (isDeepEqual(wanted, current.shortNames ?? [])) return;
+  const own = new Set(current.shortNames ?? []);
+  const conflicts = wanted.filter((name) => !own.has(name) && taken.has(name));
+  if (conflicts.length > 0) refuse('ShortNamesConflict', aggregateText(conflicts.map(inUse)));
   else if (wanted.length > 0) draft.shortNames = wanted;
   else delete draft.shortNames;
 }

@@ -1,6 +1,6 @@
 /**
- * One look at one definition: names, establishment, approval, and in the end the clearing away.
- * Follows apiextensions-apiserver pkg/controller/{status,establish,apiapproval,finalizer}.
+ * Reconciles one definition: its names, approval, establishment and, on deletion, cleanup. Follows
+ * apiextensions-apiserver pkg/controller/{status,establish,apiapproval,finalizer}.
  */
 import { isConditionTrue } from '../../../api/crd/custom-kind.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
@@ -16,7 +16,7 @@ import { approvalCondition } from './approval.ts';
 import { deleteInstances } from './cleanup.ts';
 import { cleanupFinalizer, terminating, withConditions, withStatus } from './conditions.ts';
 import { type Condition, established, nameDefinition } from './names.ts';
-import { ownContext, ownOptions } from './own-context.ts';
+import { loopbackContext, loopbackOptions } from './loopback-context.ts';
 
 type Change = (definition: CustomResourceDefinition) => CustomResourceDefinition;
 
@@ -28,22 +28,22 @@ export function* syncDefinition(
 ): Coroutine {
   const write = (because: Reason, change: Change): Coroutine<CustomResourceDefinition> =>
     writeStatus(server, resource, definition.metadata.name, because, change);
-  const say = (because: Reason, ...conditions: readonly Condition[]) =>
+  const setConditions = (because: Reason, ...conditions: readonly Condition[]) =>
     write(because, (current) => withConditions(current, conditions, formatTime(server.site.clock)));
   let current = yield* acceptNames(server, definition, others, write);
   const approval = approvalCondition(current);
-  if (approval !== undefined && !hasSaid(current, approval)) {
-    current = yield* say(['its group is the community’s own'], approval);
+  if (approval !== undefined && !hasCondition(current, approval)) {
+    current = yield* setConditions(['its group is the community’s own'], approval);
   }
   if (isConditionTrue(current, 'NamesAccepted') && !isConditionTrue(current, 'Established')) {
-    current = yield* say(['its names have been accepted'], established);
+    current = yield* setConditions(['its names have been accepted'], established);
   }
   const { deletionTimestamp, finalizers = [] } = current.metadata;
   if (deletionTimestamp === undefined || !finalizers.includes(cleanupFinalizer)) return;
-  yield* cleanUp(server, current, say, write);
+  yield* cleanUp(server, current, setConditions, write);
 }
 
-const hasSaid = ({ status }: CustomResourceDefinition, condition: Condition): boolean =>
+const hasCondition = ({ status }: CustomResourceDefinition, condition: Condition): boolean =>
   status?.conditions?.some(
     ({ type, status: is, reason, message }) =>
       type === condition.type &&
@@ -61,7 +61,7 @@ function* acceptNames(
   if (isDeepEqual(definition.spec.names, definition.status?.acceptedNames)) return definition;
   const naming = nameDefinition(definition, others);
   const isNamed = isDeepEqual(naming.names, definition.status?.acceptedNames);
-  if (isNamed && hasSaid(definition, naming.accepted)) return definition;
+  if (isNamed && hasCondition(definition, naming.accepted)) return definition;
   return yield* write(['names go to the first who asks'], (current) => {
     const { names, accepted, established: state } = nameDefinition(current, others);
     const named = withStatus(current, { ...current.status, acceptedNames: names });
@@ -72,17 +72,17 @@ function* acceptNames(
 function* cleanUp(
   server: Server,
   definition: CustomResourceDefinition,
-  say: (because: Reason, condition: Condition) => Coroutine<CustomResourceDefinition>,
+  setConditions: (because: Reason, condition: Condition) => Coroutine<CustomResourceDefinition>,
   write: (because: Reason, change: Change) => Coroutine<CustomResourceDefinition>,
 ): Coroutine {
   const text = 'CustomResource deletion is in progress';
   const begun = terminating('True', 'InstanceDeletionInProgress', text);
-  if (!hasSaid(definition, begun)) yield* say(['its resources go first'], begun);
+  if (!hasCondition(definition, begun)) yield* setConditions(['its resources go first'], begun);
   const outcome = isConditionTrue(definition, 'Established')
     ? yield* deleteInstances(server, definition)
     : terminating('False', 'NeverEstablished', 'resource was never established');
   if (outcome.status === 'True') {
-    yield* say(['some of its resources are still there'], outcome);
+    yield* setConditions(['some of its resources are still there'], outcome);
     return;
   }
   yield* write(['none of its resources is left'], (current) => {
@@ -103,13 +103,13 @@ function* writeStatus(
   because: Reason,
   change: Change,
 ): Coroutine<CustomResourceDefinition> {
-  const context = ownContext(server, resource, { name }, because, 'status');
+  const context = loopbackContext(server, resource, { name }, because, 'status');
   const entry = yield* updateObject(context, {
     resource,
     key: resource.key('', name),
     name,
     subresource: 'status',
-    options: ownOptions,
+    options: loopbackOptions,
     // oxlint-disable-next-line require-yield -- a change is a coroutine, whether or not it has to wait
     change: function* ({ object }) {
       const next = change(object as CustomResourceDefinition) as ApiObject;

@@ -6,7 +6,7 @@ import { type Kind, apiVersionOf } from '../../../api/kind.ts';
 import { compareVersions } from '../../../api/crd/versions.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { foreignResources, foreignVersions, unreachable } from '../aggregation.ts';
+import { foreignResources, aggregatedVersions, backendUnavailable } from '../aggregation.ts';
 import { type RequestContext, header } from '../request-context.ts';
 import { base64Letters } from '../../../lib/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
@@ -75,7 +75,7 @@ function groupVersions({ server }: RequestContext): readonly GroupVersions[] {
   for (const { group, version } of [
     ...server.registry.all.map(({ kind }) => kind),
     ...virtualResources,
-    ...foreignVersions(server),
+    ...aggregatedVersions(server),
   ]) {
     if (group === '') continue;
     const versions = found.get(group);
@@ -142,7 +142,7 @@ function resourceList(
   version: string,
 ): ApiResponse | undefined {
   const all = listedOf(context, group, version);
-  if (all.length === 0) return isStale(context, group, version) ? unreachable : undefined;
+  if (all.length === 0) return isStale(context, group, version) ? backendUnavailable : undefined;
   const groupVersion = apiVersionOf({ group, version });
   const resources = all.map((one) => ({
     name: one.name,
@@ -169,7 +169,7 @@ function resourceList(
 
 /** Whether its server does not answer: clients are told that they do not see everything. */
 const isStale = ({ server }: RequestContext, group: string, version: string): boolean =>
-  foreignVersions(server).some(
+  aggregatedVersions(server).some(
     (one) => one.group === group && one.version === version && !one.isAvailable,
   );
 

@@ -20,7 +20,7 @@ import { type IncludeObject, buildTable, partialObject } from '../../../api/tabl
 import type { Scale } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { beforeUpdate } from '../changes.ts';
+import { beforeUpdate } from '../before-update.ts';
 import { type RequestContext, answer, header, param } from '../request-context.ts';
 import { formOf } from '../present.ts';
 import { readData } from '../read-body.ts';

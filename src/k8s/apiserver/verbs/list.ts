@@ -82,7 +82,7 @@ export function listCached(resource: Resource, interest: WatchFilter): Listed {
   const { cache } = resource;
   const { kind } = resource.store;
   const scope = resource.scope(interest.namespace);
-  const all = cache.under(scope, prefixEnd(scope));
+  const all = cache.range(scope, prefixEnd(scope));
   const isAll = interest.labels === undefined && interest.fields === undefined;
   const entries = isAll ? all : all.filter(({ object }) => matchesFilter(kind, interest, object));
   return { entries, metadata: { resourceVersion: String(cache.revision) } };

@@ -26,7 +26,7 @@ import { goJsonError } from '../../../lib/go/json-syntax.ts';
 import { goPlain } from '../../../lib/go/text.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { beforeUpdate } from '../changes.ts';
+import { beforeUpdate } from '../before-update.ts';
 import { type RequestContext, answer, header, param } from '../request-context.ts';
 import { FieldHistory, withHistory } from '../field-history.ts';
 import { asServed, present } from '../present.ts';

@@ -3,7 +3,7 @@ import type { ApiObject } from '../../../api/object.ts';
 import { StatusError, conflict } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { beforeUpdate } from '../changes.ts';
+import { beforeUpdate } from '../before-update.ts';
 import { type RequestContext, answer } from '../request-context.ts';
 import { present } from '../present.ts';
 import { readObject } from '../read-body.ts';

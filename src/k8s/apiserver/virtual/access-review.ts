@@ -5,7 +5,7 @@ import { goQuote, goText } from '../../../lib/go/text.ts';
 import { StatusError, badRequest, invalidObject, methodNotAllowed } from '../../../api/status.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type Attempted, judge, reasonOf } from '../authorization.ts';
+import { type AccessAttributes, decideAccess, allowReason } from '../authorization.ts';
 import { type RequestContext, type User, answer } from '../request-context.ts';
 import { readData } from '../read-body.ts';
 
@@ -44,8 +44,8 @@ function review(context: RequestContext, kind: string, userOf: (spec: Spec) => U
     throw new StatusError(invalidObject({ group: 'authorization.k8s.io', kind }, '', errors));
   }
   const asked = { ...context, user: userOf(spec) };
-  const verdict = judge(asked, attemptedOf(spec));
-  const reason = verdict === true ? reasonOf(asked, attemptedOf(spec)) : verdict;
+  const verdict = decideAccess(asked, attemptedOf(spec));
+  const reason = verdict === true ? allowReason(asked, attemptedOf(spec)) : verdict;
   return answer(context, 201, {
     kind,
     apiVersion: 'authorization.k8s.io/v1',
@@ -86,7 +86,7 @@ function problemsOf(kind: string, spec: Spec, namespace: string): readonly Field
 const attributesText = ({ path = '', verb = '' }: { path?: string; verb?: string }) =>
   goText(`authorization.NonResourceAttributes{Path:${goQuote(path)}, Verb:${goQuote(verb)}}`);
 
-function attemptedOf({ resourceAttributes, nonResourceAttributes }: Spec): Attempted {
+function attemptedOf({ resourceAttributes, nonResourceAttributes }: Spec): AccessAttributes {
   const {
     verb = '',
     group = '',

@@ -1,28 +1,28 @@
 /**
- * The baseline level: no known way to more rights, and the ordinary still works. In the order of
- * their ids, which is the order of the refusal's words.
- * Follows pod-security-admission policy/check_*.go.
+ * The checks of the baseline level, which blocks known privilege escalations and allows ordinary
+ * Pods. They run in the order of their ids, which is also the order in the error message. Follows
+ * pod-security-admission policy/check_*.go.
  */
 import { goQuote } from '../../../../lib/go/text.ts';
 import type { SELinuxOptions } from '../../../../api/types.gen.ts';
 import {
   badSetters,
-  type Check,
+  type PodSecurityCheck,
   containersOf,
   containersText,
   distinct,
-  type Finding,
-  namesOf,
+  type PodSecurityViolation,
+  containersWhere,
   plural,
   type PodLike,
   quoted,
 } from './check.ts';
 
-const found = (reason: string, detail: string): Finding => ({ reason, detail });
+const finding = (reason: string, detail: string): PodSecurityViolation => ({ reason, detail });
 
 const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/';
 
-function appArmorProfile(pod: PodLike): Finding | undefined {
+function appArmorProfile(pod: PodLike): PodSecurityViolation | undefined {
   const { text, values } = badSetters(pod, ({ appArmorProfile: profile }) =>
     profile === undefined || ['RuntimeDefault', 'Localhost'].includes(profile.type)
       ? undefined
@@ -44,7 +44,7 @@ function appArmorProfile(pod: PodLike): Finding | undefined {
     ...(text === '' ? [] : [text]),
     ...(annotations.length === 0 ? [] : [plural('annotation', 'annotations', annotations.length)]),
   ];
-  return found(
+  return finding(
     plural('forbidden AppArmor profile', 'forbidden AppArmor profiles', all.length),
     `${setters.join(' and ')} must not set AppArmor profile type to ${quoted(all)}`,
   );
@@ -57,66 +57,69 @@ const defaultCapabilities = new Set(
   ).split(' '),
 );
 
-function capabilities(pod: PodLike): Finding | undefined {
+function capabilities(pod: PodLike): PodSecurityViolation | undefined {
   const added: string[] = [];
-  const names = namesOf(pod, ({ capabilities: own }) => {
+  const names = containersWhere(pod, ({ capabilities: own }) => {
     const bad = (own?.add ?? []).filter((one) => !defaultCapabilities.has(one));
     added.push(...bad);
     return bad.length > 0;
   });
   if (names.length === 0) return undefined;
-  return found(
+  return finding(
     'non-default capabilities',
     `${containersText(names)} must not include ${quoted(distinct(added))} ` +
       'in securityContext.capabilities.add',
   );
 }
 
-function hostNamespaces({ spec }: PodLike): Finding | undefined {
+function hostNamespaces({ spec }: PodLike): PodSecurityViolation | undefined {
   const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((name) => spec[name]);
   if (shared.length === 0) return undefined;
-  return found('host namespaces', shared.map((name) => `${name}=true`).join(', '));
+  return finding('host namespaces', shared.map((name) => `${name}=true`).join(', '));
 }
 
-function hostPathVolumes({ spec }: PodLike): Finding | undefined {
+function hostPathVolumes({ spec }: PodLike): PodSecurityViolation | undefined {
   const names = (spec.volumes ?? []).flatMap(({ name, hostPath }) => (hostPath ? name : []));
   if (names.length === 0) return undefined;
-  return found('hostPath volumes', `${plural('volume', 'volumes', names.length)} ${quoted(names)}`);
+  return finding(
+    'hostPath volumes',
+    `${plural('volume', 'volumes', names.length)} ${quoted(names)}`,
+  );
 }
 
-function hostPorts(pod: PodLike): Finding | undefined {
+function hostPorts(pod: PodLike): PodSecurityViolation | undefined {
   const taken: string[] = [];
-  const names = namesOf(pod, (_, { ports = [] }) => {
+  const names = containersWhere(pod, (_, { ports = [] }) => {
     const own = ports.flatMap(({ hostPort }) => (hostPort ? String(hostPort) : []));
     taken.push(...own);
     return own.length > 0;
   });
   if (names.length === 0) return undefined;
   const all = distinct(taken);
-  return found(
+  return finding(
     'hostPort',
     `${containersText(names)} ${plural('uses', 'use', names.length)} ` +
       `${plural('hostPort', 'hostPorts', all.length)} ${all.join(', ')}`,
   );
 }
 
-function privileged(pod: PodLike): Finding | undefined {
-  const names = namesOf(pod, (context) => context.privileged === true);
+function privileged(pod: PodLike): PodSecurityViolation | undefined {
+  const names = containersWhere(pod, (context) => context.privileged === true);
   if (names.length === 0) return undefined;
-  return found(
+  return finding(
     'privileged',
     `${containersText(names)} must not set securityContext.privileged=true`,
   );
 }
 
-function procMount(pod: PodLike): Finding | undefined {
+function procMount(pod: PodLike): PodSecurityViolation | undefined {
   const kinds: string[] = [];
-  const names = namesOf(pod, ({ procMount: kind = 'Default' }) => {
+  const names = containersWhere(pod, ({ procMount: kind = 'Default' }) => {
     if (kind !== 'Default') kinds.push(kind);
     return kind !== 'Default';
   });
   if (names.length === 0) return undefined;
-  return found(
+  return finding(
     'procMount',
     `${containersText(names)} must not set securityContext.procMount to ` + quoted(distinct(kinds)),
   );
@@ -124,7 +127,7 @@ function procMount(pod: PodLike): Finding | undefined {
 
 const seLinuxTypes = ['', 'container_t', 'container_init_t', 'container_kvm_t'];
 
-function seLinuxOptions(pod: PodLike, minor: number): Finding | undefined {
+function seLinuxOptions(pod: PodLike, minor: number): PodSecurityViolation | undefined {
   const allowed = minor >= 31 ? [...seLinuxTypes, 'container_engine_t'] : seLinuxTypes;
   const bad: SELinuxOptions[] = [];
   const { text } = badSetters(pod, ({ seLinuxOptions: options }) => {
@@ -140,7 +143,7 @@ function seLinuxOptions(pod: PodLike, minor: number): Finding | undefined {
     ...(bad.some(({ user }) => user) ? ['user may not be set'] : []),
     ...(bad.some(({ role }) => role) ? ['role may not be set'] : []),
   ];
-  return found(
+  return finding(
     'seLinuxOptions',
     `${text} set forbidden securityContext.seLinuxOptions: ${parts.join('; ')}`,
   );
@@ -149,8 +152,8 @@ function seLinuxOptions(pod: PodLike, minor: number): Finding | undefined {
 const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod';
 const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** As it was before the field. */
-function seccompAnnotations(pod: PodLike): Finding | undefined {
+/** Checks the seccomp annotations that preceded the `seccompProfile` field. */
+function seccompAnnotations(pod: PodLike): PodSecurityViolation | undefined {
   const names = [seccompPod, ...containersOf(pod).map(({ name }) => seccompContainer + name)];
   const bad = distinct(
     names.flatMap((name) => {
@@ -160,27 +163,27 @@ function seccompAnnotations(pod: PodLike): Finding | undefined {
     }),
   );
   if (bad.length === 0) return undefined;
-  return found(
+  return finding(
     'seccompProfile',
     `forbidden ${plural('annotation', 'annotations', bad.length)} ${bad.join(', ')}`,
   );
 }
 
-/** Profiles that are set, and set to something else than a profile; also for `restricted`. */
-export function badSeccomp(pod: PodLike): Finding | undefined {
+/** Finds seccomp profiles of a forbidden type. The restricted level uses this too. */
+export function badSeccomp(pod: PodLike): PodSecurityViolation | undefined {
   const { text, values } = badSetters(pod, ({ seccompProfile: profile }) =>
     profile === undefined || ['RuntimeDefault', 'Localhost'].includes(profile.type)
       ? undefined
       : profile.type,
   );
   if (text === '') return undefined;
-  return found(
+  return finding(
     'seccompProfile',
     `${text} must not set securityContext.seccompProfile.type to ${quoted(values)}`,
   );
 }
 
-/** Kernel parameters that harm nobody else, by the version that first knew it. */
+/** The safe sysctls, each with the minor version that first allowed it. */
 const sysctlsSince: Readonly<Record<string, number>> = {
   'kernel.shm_rmid_forced': 0,
   'net.ipv4.ip_local_port_range': 0,
@@ -196,26 +199,26 @@ const sysctlsSince: Readonly<Record<string, number>> = {
   'net.ipv4.tcp_wmem': 32,
 };
 
-function sysctls({ spec }: PodLike, minor: number): Finding | undefined {
+function sysctls({ spec }: PodLike, minor: number): PodSecurityViolation | undefined {
   const bad = (spec.securityContext?.sysctls ?? []).flatMap(({ name }) =>
     (sysctlsSince[name] ?? Infinity) <= minor && sysctlsSince[name] !== undefined ? [] : name,
   );
-  return bad.length === 0 ? undefined : found('forbidden sysctls', bad.join(', '));
+  return bad.length === 0 ? undefined : finding('forbidden sysctls', bad.join(', '));
 }
 
-function windowsHostProcess(pod: PodLike): Finding | undefined {
+function windowsHostProcess(pod: PodLike): PodSecurityViolation | undefined {
   const { text } = badSetters(pod, ({ windowsOptions }) =>
     windowsOptions?.hostProcess === true ? '' : undefined,
   );
   if (text === '') return undefined;
-  return found(
+  return finding(
     'hostProcess',
     `${text} must not set securityContext.windowsOptions.hostProcess=true`,
   );
 }
 
-/** By id, in order. */
-export const baselineChecks: Readonly<Record<string, readonly Check[]>> = {
+/** The checks by id, in order. */
+export const baselineChecks: Readonly<Record<string, readonly PodSecurityCheck[]>> = {
   appArmorProfile: [{ since: 0, find: appArmorProfile }],
   capabilities_baseline: [{ since: 0, find: capabilities }],
   hostNamespaces: [{ since: 0, find: hostNamespaces }],

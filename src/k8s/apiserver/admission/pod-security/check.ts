@@ -1,6 +1,6 @@
 /**
- * What a check of the Pod Security Standards is, and how its findings are worded.
- * Follows pod-security-admission policy/checks.go, helpers.go and visitor.go.
+ * The type of a Pod Security Standards check, and helpers to format its findings. Follows
+ * pod-security-admission policy/checks.go, helpers.go and visitor.go.
  */
 import type {
   Container,
@@ -11,34 +11,34 @@ import type {
 } from '../../../../api/types.gen.ts';
 
 /** Why a Pod is not allowed. */
-export interface Finding {
+export interface PodSecurityViolation {
   readonly reason: string;
   readonly detail: string;
 }
 
-/** A Pod, or the template of some. */
+/** A Pod or a Pod template. */
 export interface PodLike {
   readonly annotations: NonNullable<ObjectMeta['annotations']>;
   readonly spec: PodSpec;
 }
 
-export interface Check {
-  /** Minor version of Kubernetes 1 from which on it is made. */
+export interface PodSecurityCheck {
+  /** The first Kubernetes minor version in which the check applies. */
   readonly since: number;
-  /** Minor version from which on it is made no more. */
+  /** The first minor version in which the check no longer applies. */
   readonly until?: number;
-  readonly find: (pod: PodLike, minor: number) => Finding | undefined;
+  readonly find: (pod: PodLike, minor: number) => PodSecurityViolation | undefined;
 }
 
-/** All containers: those for the start first, those for debugging last. */
+/** Returns all containers: init containers first, ephemeral containers last. */
 export const containersOf = ({ spec }: PodLike): readonly Container[] => [
   ...(spec.initContainers ?? []),
   ...(spec.containers ?? []),
   ...((spec.ephemeralContainers ?? []) as readonly Container[]),
 ];
 
-/** Names of the containers with which something is wrong. */
-export const namesOf = (
+/** Returns the names of the containers for which `isBad` is true. */
+export const containersWhere = (
   pod: PodLike,
   isBad: (context: SecurityContext, container: Container) => boolean,
 ): readonly string[] =>
@@ -51,23 +51,21 @@ export const quoted = (items: readonly string[]): string => `"${items.join('", "
 export const plural = (one: string, many: string, count: number): string =>
   count === 1 ? one : many;
 
-/** `container "a"`, `containers "a", "b"`. */
+/** Formats names as `container "a"` or `containers "a", "b"`. */
 export const containersText = (names: readonly string[]): string =>
   `${plural('container', 'containers', names.length)} ${quoted(names)}`;
 
-/** Each once, in order. */
+/** Returns the items sorted and without duplicates. */
 export const distinct = (items: readonly string[]): readonly string[] => [...new Set(items)].sort();
 
-/** The Pod itself and the containers that set something themselves, and set it wrongly. */
+/** The Pod and containers that set a forbidden value, and those values. */
 export interface Setters {
-  /** `pod and containers "a", "b"`; empty if there are none. */
+  /** For example `pod and containers "a", "b"`. Empty if there are none. */
   readonly text: string;
   readonly values: readonly string[];
 }
 
-/**
- * @param problem of a security context: what it sets wrongly, or undefined.
- */
+/** @param problem returns the forbidden value in a security context, if any. */
 export function badSetters(
   pod: PodLike,
   problem: (context: SecurityContext & PodSecurityContext) => string | undefined,
@@ -88,6 +86,6 @@ export function badSetters(
   return { text: parts.join(' and '), values: distinct(values) };
 }
 
-/** Windows has none of these: from 1.25 on they are not asked for there. */
+/** Whether it is a Windows Pod, which is exempt from the Linux-only checks since 1.25. */
 export const isWindows = ({ spec }: PodLike, minor: number): boolean =>
   minor >= 25 && spec.os?.name === 'windows';

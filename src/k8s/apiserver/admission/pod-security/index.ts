@@ -1,8 +1,8 @@
 /**
- * Pod Security admission: a namespace's labels say how much its Pods may. Follows
+ * Pod Security admission: a namespace's labels restrict what its Pods may do. Follows
  * plugin/pkg/admission/security/podsecurity/admission.go and pod-security-admission
- * admission/admission.go. Simplified: no exemptions (kubeadm configures none), no audit log, and
- * no limit of time when the Pods of a namespace are looked through.
+ * admission/admission.go. Simplified: Pod Security admission has no exemptions (kubeadm configures
+ * none), writes no audit annotations, and checks a namespace's existing Pods without a time limit.
  */
 import type { ApiObject } from '../../../../api/object.ts';
 import { StatusError, invalidObject } from '../../../../api/status.ts';
@@ -18,15 +18,15 @@ import type {
 import type { Server } from '../../request-context.ts';
 import { objectsOf } from '../namespace-contents.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../plugin.ts';
-import { refuse } from '../refusal.ts';
+import { forbid } from '../forbid.ts';
 import type { PodLike } from './check.ts';
-import { detailsText, evaluate, reasonsText } from './evaluate.ts';
+import { detailsText, evaluatePod, reasonsText } from './evaluate.ts';
 import {
   compareLevels,
-  isSame,
+  isSameLevel,
   levelText,
   type LevelVersion,
-  type Policy,
+  type PodSecurityPolicyLevels,
   policyOf,
 } from './policy.ts';
 
@@ -42,7 +42,7 @@ const workloads = new Set([
   'CronJob',
 ]);
 const workloadGroups = new Set(['', 'apps', 'batch']);
-/** Of a namespace, so many Pods are looked at. */
+/** The maximum number of existing Pods that are checked in a namespace. */
 const podsMax = 3_000;
 
 export const podSecurity: AdmissionPlugin = {
@@ -75,17 +75,17 @@ function checkPod(attributes: AdmissionAttributes, pod: Pod): void {
   const previous = attributes.previous as Pod | undefined;
   if (previous !== undefined && !isSignificant(pod, previous)) return;
   const subject: PodLike = { annotations: pod.metadata.annotations ?? {}, spec: pod.spec };
-  const findings = evaluate(subject, enforce);
+  const findings = evaluatePod(subject, enforce);
   if (findings.length > 0) {
-    refuse(attributes, `violates PodSecurity "${levelText(enforce)}": ${detailsText(findings)}`);
+    forbid(attributes, `violates PodSecurity "${levelText(enforce)}": ${detailsText(findings)}`);
   }
-  tellOf(attributes, subject, warn);
+  warnAboutViolations(attributes, subject, warn);
 }
 
-const isFullyPrivileged = ({ enforce, audit, warn }: Policy): boolean =>
+const isFullyPrivileged = ({ enforce, audit, warn }: PodSecurityPolicyLevels): boolean =>
   [enforce, audit, warn].every(({ level }) => level === 'privileged');
 
-/** Containers have come, or other images. */
+/** Whether an update adds or removes containers, or changes an image. */
 function isSignificant({ spec }: Pod, { spec: old }: Pod): boolean {
   for (const side of ['containers', 'initContainers'] as const) {
     const [now, before] = [spec[side] ?? [], old[side] ?? []];
@@ -98,7 +98,7 @@ function isSignificant({ spec }: Pod, { spec: old }: Pod): boolean {
   );
 }
 
-/** Workloads are never refused: their Pods will be. */
+/** Only warns about a workload. Its Pods are rejected when they are created. */
 function checkWorkload(attributes: AdmissionAttributes, object: ApiObject): void {
   const { warn } = policyOfNamespace(attributes);
   if (warn.level === 'privileged') return;
@@ -106,7 +106,7 @@ function checkWorkload(attributes: AdmissionAttributes, object: ApiObject): void
   if (template === undefined) return;
   const { metadata, spec } = template;
   if (spec === undefined) return;
-  tellOf(attributes, { annotations: metadata?.annotations ?? {}, spec }, warn);
+  warnAboutViolations(attributes, { annotations: metadata?.annotations ?? {}, spec }, warn);
 }
 
 function templateOf(object: ApiObject): PodTemplateSpec | undefined {
@@ -115,18 +115,24 @@ function templateOf(object: ApiObject): PodTemplateSpec | undefined {
   return (object as Deployment).spec?.template;
 }
 
-function tellOf({ context }: AdmissionAttributes, subject: PodLike, level: LevelVersion): void {
-  const findings = evaluate(subject, level);
+function warnAboutViolations(
+  { context }: AdmissionAttributes,
+  subject: PodLike,
+  level: LevelVersion,
+): void {
+  const findings = evaluatePod(subject, level);
   if (findings.length === 0) return;
   warn(context, `would violate PodSecurity "${levelText(level)}": ${detailsText(findings)}`);
 }
 
-/** A change that is tried again says it once. */
+/** Adds a warning only once, even if the update is retried. */
 function warn({ warnings }: AdmissionAttributes['context'], text: string): void {
   if (!warnings.includes(text)) warnings.push(text);
 }
 
-function policyOfNamespace({ context: { server, route } }: AdmissionAttributes): Policy {
+function policyOfNamespace({
+  context: { server, route },
+}: AdmissionAttributes): PodSecurityPolicyLevels {
   const namespaces = server.registry.named('namespaces');
   const entry = namespaces?.cache.get(namespaces.key('', route.namespace));
   return policyOf(entry?.object.metadata.labels);
@@ -143,25 +149,27 @@ function checkNamespace(
   if (errors.length > 0 && !isDeepEqual(errors, before?.errors)) {
     throw new StatusError(invalidObject(resource.kind, metadata.name, errors));
   }
-  if (before === undefined || isSame(enforce, before.enforce)) return;
-  const isEased =
+  if (before === undefined || isSameLevel(enforce, before.enforce)) return;
+  const isRelaxed =
     enforce.minor === before.enforce.minor &&
     compareLevels(enforce.level, before.enforce.level) < 1;
-  if (enforce.level === 'privileged' || isEased) return;
+  if (enforce.level === 'privileged' || isRelaxed) return;
   for (const text of podWarnings(context.server, metadata.name, enforce)) warn(context, text);
 }
 
-/** Of the Pods that are there and would not be let in again, by what is wrong with them. */
+/** Returns warnings about existing Pods that the new level would reject, grouped by reason. */
 function podWarnings(server: Server, namespace: string, level: LevelVersion): readonly string[] {
   const pods = withDistinctOwnersFirst(objectsOf<Pod>(server, 'pods', namespace));
   const namesByReason = new Map<string, string[]>();
   for (const { metadata, spec } of pods.slice(0, podsMax)) {
-    const findings = evaluate({ annotations: metadata.annotations ?? {}, spec }, level);
+    const findings = evaluatePod({ annotations: metadata.annotations ?? {}, spec }, level);
     if (findings.length === 0) continue;
     const reason = reasonsText(findings);
     namesByReason.set(reason, [...(namesByReason.get(reason) ?? []), metadata.name]);
   }
-  const lines = [...namesByReason].map(([reason, names]) => `${someText(names)}: ${reason}`).sort();
+  const lines = [...namesByReason]
+    .map(([reason, names]) => `${podNamesText(names)}: ${reason}`)
+    .sort();
   return [
     ...(pods.length > podsMax
       ? [
@@ -179,15 +187,15 @@ function podWarnings(server: Server, namespace: string, level: LevelVersion): re
   ];
 }
 
-/** The first by name, and how many others. */
-function someText(names: readonly string[]): string {
+/** Formats the first name in sorted order, and the number of other Pods. */
+function podNamesText(names: readonly string[]): string {
   const first = names.toSorted()[0] ?? '';
   const others = names.length - 1;
   if (others === 0) return first;
   return others === 1 ? `${first} (and 1 other pod)` : `${first} (and ${others} other pods)`;
 }
 
-/** One Pod of each controller before its other ones, which are the same. */
+/** Moves one Pod of each controller to the front, because its other Pods are alike. */
 function withDistinctOwnersFirst(pods: readonly Pod[]): readonly Pod[] {
   const seen = new Set<string>();
   const first: Pod[] = [];

@@ -1,12 +1,12 @@
 /**
- * Words from pod-security-admission's own tests (policy/check_*_test.go); verdicts were compared
- * once with all 3,821 Pods of its test/testdata (v0.33.1).
+ * The messages come from pod-security-admission's own tests (policy/check_*_test.go). The verdicts
+ * were compared once with all 3,821 Pods of its test/testdata (v0.33.1).
  */
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '../../../../lib/json.ts';
 import type { ApiResponse } from '../../../client/wire.ts';
 import { startRig } from '../../testing.ts';
-import { detailsText, evaluate } from './evaluate.ts';
+import { detailsText, evaluatePod } from './evaluate.ts';
 import { levelText, policyOf } from './policy.ts';
 
 const add = (name: string, add: string[], drop?: string[]) => ({
@@ -15,14 +15,14 @@ const add = (name: string, add: string[], drop?: string[]) => ({
 });
 const se = (seLinuxOptions: object) => ({ securityContext: { seLinuxOptions } });
 
-/** What `restricted` would say besides is taken away by this. */
+/** Settings that satisfy the other checks of `restricted`. */
 const hardened = {
   runAsNonRoot: true,
   seccompProfile: { type: 'RuntimeDefault' },
 };
 const sound = { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
 
-describe('a Pod against', () => {
+describe('evaluates a Pod against', () => {
   it.each([
     [
       'baseline:latest',
@@ -125,13 +125,13 @@ describe('a Pod against', () => {
   ])('%s %j', (level, spec, annotations, words) => {
     const [name, version] = level.split(':') as ['baseline' | 'restricted', string];
     const minor = version === 'latest' ? Infinity : Number(version.slice(3));
-    const text = detailsText(evaluate({ spec, annotations } as never, { level: name, minor }));
+    const text = detailsText(evaluatePod({ spec, annotations } as never, { level: name, minor }));
     if (typeof words === 'string') expect(text).toBe(words);
     else expect(text).toMatch(words);
   });
 });
 
-describe("a namespace's labels", () => {
+describe("parses a namespace's labels", () => {
   const key = (name: string) => `pod-security.kubernetes.io/${name}`;
   it.each([
     [{}, 'privileged:latest', 'privileged:latest', 0],
@@ -172,7 +172,7 @@ describe('PodSecurity', () => {
       spec: { containers: [{ name: 'nginx', image: 'nginx' }], ...spec },
     });
 
-  it('tells of Pods that a new level would not let in, and lets the label be', () => {
+  it('warns about existing Pods that violate a new level, and accepts the label', () => {
     expect(pod('plain').status).toBe(201);
     expect(pod('host', { hostNetwork: true }).status).toBe(201);
     rig.run(10);
@@ -185,7 +185,7 @@ describe('PodSecurity', () => {
     rig.run(10);
   });
 
-  it('refuses, and warns of workloads', () => {
+  it('rejects a violating Pod, and warns about a violating workload', () => {
     expect(pod('bad', { hostPID: true }).body).toMatchObject({
       code: 403,
       reason: 'Forbidden',
@@ -218,7 +218,7 @@ describe('PodSecurity', () => {
     );
   });
 
-  it('knows its levels', () => {
+  it('rejects an unknown level', () => {
     expect(label({ 'pod-security.kubernetes.io/enforce': 'strict' }).body).toMatchObject({
       code: 422,
       message:
@@ -227,7 +227,7 @@ describe('PodSecurity', () => {
     });
   });
 
-  it('lets Pods that are there be changed, as long as their images stay', () => {
+  it('allows updates to an existing Pod unless an image changes', () => {
     const path = `${namespaces}/default/pods/host`;
     const headers = { 'content-type': 'application/strategic-merge-patch+json' };
     const patch = (body: JsonObject) =>

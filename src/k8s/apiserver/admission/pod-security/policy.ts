@@ -1,19 +1,19 @@
 /**
- * What a namespace's labels demand of its Pods.
- * Follows pod-security-admission api/helpers.go (PolicyToEvaluate).
+ * Parses the Pod Security policy from a namespace's labels. Follows pod-security-admission
+ * api/helpers.go (PolicyToEvaluate).
  */
 import { type FieldError, at, invalid } from '../../../../api/field.ts';
 
-export type Level = 'privileged' | 'baseline' | 'restricted';
+export type PodSecurityLevel = 'privileged' | 'baseline' | 'restricted';
 
-/** A level as of a minor version of Kubernetes 1; `Infinity` is `latest`. */
+/** A level at a Kubernetes minor version. `Infinity` means `latest`. */
 export interface LevelVersion {
-  readonly level: Level;
+  readonly level: PodSecurityLevel;
   readonly minor: number;
 }
 
-/** What is refused, what only audited, what warned of. */
-export interface Policy {
+/** A namespace's levels for the enforce, audit and warn modes. */
+export interface PodSecurityPolicyLevels {
   readonly enforce: LevelVersion;
   readonly audit: LevelVersion;
   readonly warn: LevelVersion;
@@ -22,27 +22,30 @@ export interface Policy {
 
 type Labels = Readonly<Record<string, string>>;
 
-const levels: readonly Level[] = ['privileged', 'baseline', 'restricted'];
+const levels: readonly PodSecurityLevel[] = ['privileged', 'baseline', 'restricted'];
 const prefix = 'pod-security.kubernetes.io/';
 const latest = Infinity;
 
 const privileged: LevelVersion = Object.freeze({ level: 'privileged', minor: latest });
-const unlimited: Policy = Object.freeze({
+const unlimited: PodSecurityPolicyLevels = Object.freeze({
   enforce: privileged,
   audit: privileged,
   warn: privileged,
   errors: [],
 });
 
-// Labels of stored namespaces are frozen and shared, and every new Pod asks for its namespace's.
-const known = new WeakMap<Labels, Policy>();
+// A cache. The labels of stored namespaces are frozen and shared, and every new Pod needs the
+// policy.
+const policyCache = new WeakMap<Labels, PodSecurityPolicyLevels>();
 
-export function policyOf(labels: Labels | undefined): Policy {
+export function policyOf(labels: Labels | undefined): PodSecurityPolicyLevels {
   if (labels === undefined) return unlimited;
-  let policy = known.get(labels);
+  let policy = policyCache.get(labels);
   if (policy === undefined) {
-    policy = Object.keys(labels).some((name) => name.startsWith(prefix)) ? read(labels) : unlimited;
-    if (Object.isFrozen(labels)) known.set(labels, policy);
+    policy = Object.keys(labels).some((name) => name.startsWith(prefix))
+      ? parsePolicy(labels)
+      : unlimited;
+    if (Object.isFrozen(labels)) policyCache.set(labels, policy);
   }
   return policy;
 }
@@ -51,24 +54,29 @@ export function policyOf(labels: Labels | undefined): Policy {
 export const levelText = ({ level, minor }: LevelVersion): string =>
   `${level}:${minor === latest ? 'latest' : `v1.${minor}`}`;
 
-export const isSame = (a: LevelVersion, b: LevelVersion): boolean =>
+export const isSameLevel = (a: LevelVersion, b: LevelVersion): boolean =>
   a.level === b.level && a.minor === b.minor;
 
-/** Above zero if the first is the stricter one. */
-export const compareLevels = (a: Level, b: Level): number => levels.indexOf(a) - levels.indexOf(b);
+/** Returns a positive number if `a` is stricter than `b`. */
+export const compareLevels = (a: PodSecurityLevel, b: PodSecurityLevel): number =>
+  levels.indexOf(a) - levels.indexOf(b);
 
-/** An error in a level to enforce makes it the strictest; in one to tell of, none. */
-function read(labels: Labels): Policy {
+/**
+ * An invalid `enforce` level counts as restricted, and an invalid `audit` or `warn` level as
+ * privileged.
+ */
+function parsePolicy(labels: Labels): PodSecurityPolicyLevels {
   const errors: FieldError[] = [];
   const enforce = readMode(labels, 'enforce', 'restricted', errors);
   const audit = readMode(labels, 'audit', 'privileged', errors);
   const warn = readMode(labels, 'warn', 'privileged', errors);
-  const hasEnforce = levels.includes(labels[`${prefix}enforce`] as Level);
+  const hasEnforce = levels.includes(labels[`${prefix}enforce`] as PodSecurityLevel);
   const hasWarn = labels[`${prefix}warn`] !== undefined;
   if (hasWarn || !hasEnforce || compareLevels(enforce.level, warn.level) <= 0) {
     return { enforce, audit, warn, errors };
   }
-  // Who enforces a level wants to be warned by it: of workloads, whose Pods would be refused.
+  // `warn` defaults to the enforced level, so that workloads whose Pods would be rejected get a
+  // warning.
   const minor = labels[`${prefix}warn-version`] === undefined ? enforce.minor : warn.minor;
   return { enforce, audit, warn: { level: enforce.level, minor }, errors };
 }
@@ -76,11 +84,11 @@ function read(labels: Labels): Policy {
 function readMode(
   labels: Labels,
   mode: string,
-  otherwise: Level,
+  otherwise: PodSecurityLevel,
   errors: FieldError[],
 ): LevelVersion {
   const levelName = prefix + mode;
-  const level = labels[levelName] as Level | undefined;
+  const level = labels[levelName] as PodSecurityLevel | undefined;
   const isKnown = level === undefined || levels.includes(level);
   if (!isKnown) {
     errors.push(

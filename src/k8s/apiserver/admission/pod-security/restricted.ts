@@ -1,26 +1,26 @@
 /**
- * The restricted level: the baseline, and what hardening asks for besides.
- * Follows pod-security-admission policy/check_*.go. Simplified: Pods in user namespaces get no
- * relief (UserNamespacesPodSecurityStandards is off in 1.33).
+ * The checks that the restricted level adds to the baseline. Follows pod-security-admission
+ * policy/check_*.go. Simplified: the restricted level is not relaxed for Pods in user namespaces
+ * (UserNamespacesPodSecurityStandards is off in 1.33).
  */
 import type { Volume } from '../../../../api/types.gen.ts';
 import { badSeccomp } from './baseline.ts';
 import {
   badSetters,
-  type Check,
+  type PodSecurityCheck,
   containersText,
   distinct,
-  type Finding,
+  type PodSecurityViolation,
   isWindows,
-  namesOf,
+  containersWhere,
   plural,
   type PodLike,
   quoted,
 } from './check.ts';
 
-function allowPrivilegeEscalation(pod: PodLike, minor: number): Finding | undefined {
+function allowPrivilegeEscalation(pod: PodLike, minor: number): PodSecurityViolation | undefined {
   if (isWindows(pod, minor)) return undefined;
-  const names = namesOf(pod, (context) => context.allowPrivilegeEscalation !== false);
+  const names = containersWhere(pod, (context) => context.allowPrivilegeEscalation !== false);
   if (names.length === 0) return undefined;
   return {
     reason: 'allowPrivilegeEscalation != false',
@@ -28,11 +28,14 @@ function allowPrivilegeEscalation(pod: PodLike, minor: number): Finding | undefi
   };
 }
 
-function capabilities(pod: PodLike, minor: number): Finding | undefined {
+function capabilities(pod: PodLike, minor: number): PodSecurityViolation | undefined {
   if (isWindows(pod, minor)) return undefined;
-  const keeping = namesOf(pod, ({ capabilities: own }) => !(own?.drop ?? []).includes('ALL'));
+  const keeping = containersWhere(
+    pod,
+    ({ capabilities: own }) => !(own?.drop ?? []).includes('ALL'),
+  );
   const added: string[] = [];
-  const adding = namesOf(pod, ({ capabilities: own }) => {
+  const adding = containersWhere(pod, ({ capabilities: own }) => {
     const bad = (own?.add ?? []).filter((one) => one !== 'NET_BIND_SERVICE');
     added.push(...bad);
     return bad.length > 0;
@@ -64,14 +67,14 @@ const goodVolumes = [
   'secret',
 ] as const;
 
-/** In the order in which upstream looks for them. */
+/** The forbidden volume types, in the order in which upstream checks them. */
 const badVolumes = (
   'hostPath gcePersistentDisk awsElasticBlockStore gitRepo nfs iscsi glusterfs rbd flexVolume ' +
   'cinder cephfs flocker fc azureFile vsphereVolume quobyte azureDisk photonPersistentDisk ' +
   'portworxVolume scaleIO storageos'
 ).split(' ') as readonly (keyof Volume)[];
 
-function restrictedVolumes({ spec }: PodLike): Finding | undefined {
+function restrictedVolumes({ spec }: PodLike): PodSecurityViolation | undefined {
   const bad = (spec.volumes ?? []).filter(
     (volume) => !goodVolumes.some((name) => volume[name] !== undefined),
   );
@@ -90,14 +93,14 @@ function restrictedVolumes({ spec }: PodLike): Finding | undefined {
   };
 }
 
-function runAsNonRoot(pod: PodLike): Finding | undefined {
+function runAsNonRoot(pod: PodLike): PodSecurityViolation | undefined {
   const reason = 'runAsNonRoot != true';
   const { text } = badSetters(pod, (context) => (context.runAsNonRoot === false ? '' : undefined));
   if (text !== '') {
     return { reason, detail: `${text} must not set securityContext.runAsNonRoot=false` };
   }
   if (pod.spec.securityContext?.runAsNonRoot === true) return undefined;
-  const names = namesOf(pod, (context) => context.runAsNonRoot === undefined);
+  const names = containersWhere(pod, (context) => context.runAsNonRoot === undefined);
   if (names.length === 0) return undefined;
   return {
     reason,
@@ -105,17 +108,17 @@ function runAsNonRoot(pod: PodLike): Finding | undefined {
   };
 }
 
-function runAsUser(pod: PodLike): Finding | undefined {
+function runAsUser(pod: PodLike): PodSecurityViolation | undefined {
   const { text } = badSetters(pod, (context) => (context.runAsUser === 0 ? '' : undefined));
   if (text === '') return undefined;
   return { reason: 'runAsUser=0', detail: `${text} must not set runAsUser=0` };
 }
 
-function seccompProfile(pod: PodLike, minor: number): Finding | undefined {
+function seccompProfile(pod: PodLike, minor: number): PodSecurityViolation | undefined {
   if (isWindows(pod, minor)) return undefined;
   const bad = badSeccomp(pod);
   if (bad !== undefined || pod.spec.securityContext?.seccompProfile !== undefined) return bad;
-  const names = namesOf(pod, (context) => context.seccompProfile === undefined);
+  const names = containersWhere(pod, (context) => context.seccompProfile === undefined);
   if (names.length === 0) return undefined;
   return {
     reason: 'seccompProfile',
@@ -125,12 +128,12 @@ function seccompProfile(pod: PodLike, minor: number): Finding | undefined {
   };
 }
 
-/** A check that takes the place of one of the baseline's. */
-export interface RestrictedCheck extends Check {
+/** A check that may replace one of the baseline's checks. */
+export interface RestrictedCheck extends PodSecurityCheck {
   readonly overrides?: string;
 }
 
-/** By id, in order. */
+/** The checks in the order of their ids. */
 export const restrictedChecks: readonly RestrictedCheck[] = [
   { since: 8, find: allowPrivilegeEscalation },
   { since: 22, find: capabilities, overrides: 'capabilities_baseline' },

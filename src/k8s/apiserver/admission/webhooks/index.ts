@@ -1,8 +1,8 @@
 /**
- * MutatingAdmissionWebhook and ValidatingAdmissionWebhook: programs of the cluster's users that are
- * asked before something is stored. Follows apiserver pkg/admission/plugin/webhook
- * (mutating/dispatcher.go, validating/dispatcher.go). Simplified: validating webhooks are asked one
- * after the other, and of calls that fail and are ignored nothing is logged.
+ * MutatingAdmissionWebhook and ValidatingAdmissionWebhook, which call users' servers before an
+ * object is stored. Follows apiserver pkg/admission/plugin/webhook (mutating/dispatcher.go,
+ * validating/dispatcher.go). Simplified: validating webhooks are called one after another, not in
+ * parallel, and ignored failures are not logged.
  */
 import type { ApiObject } from '../../../../api/object.ts';
 import { goQuote } from '../../../../lib/go/text.ts';
@@ -11,10 +11,10 @@ import type { ValidatingWebhookConfiguration } from '../../../../api/types.gen.t
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { objectsOf } from '../namespace-contents.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../plugin.ts';
-import { refuse } from '../refusal.ts';
+import { forbid } from '../forbid.ts';
 import { meetsConditions } from '../validating-admission-policy.ts';
-import { callProblem } from './calling.ts';
-import { type Webhook, wants } from './matching.ts';
+import { callWebhook } from './client.ts';
+import { type Webhook, matchesWebhook } from './matching.ts';
 
 const group = 'admissionregistration.k8s.io';
 const mutating = `mutatingwebhookconfigurations.${group}`;
@@ -22,12 +22,12 @@ const validating = `validatingwebhookconfigurations.${group}`;
 
 export const mutatingWebhooks: AdmissionPlugin = {
   name: 'MutatingAdmissionWebhook',
-  handles: (attributes) => isConcerned(attributes, mutating),
+  handles: (attributes) => hasWebhooks(attributes, mutating),
   *admit(attributes, object) {
     yield* callAll(attributes, mutating, object);
     return object;
   },
-  // Deletions have nothing to change, and are told of all the same.
+  // Mutating webhooks are also called for deletions, although there is nothing to mutate.
   *validate(attributes) {
     if (attributes.operation !== 'DELETE') return;
     const object = existing(attributes);
@@ -37,15 +37,15 @@ export const mutatingWebhooks: AdmissionPlugin = {
 
 export const validatingWebhooks: AdmissionPlugin = {
   name: 'ValidatingAdmissionWebhook',
-  handles: (attributes) => isConcerned(attributes, validating),
+  handles: (attributes) => hasWebhooks(attributes, validating),
   *validate(attributes) {
     const object = attributes.object ?? existing(attributes);
     if (object !== undefined) yield* callAll(attributes, validating, object);
   },
 };
 
-/** Nobody may lock himself out of the configurations. */
-const isConcerned = (
+/** Webhooks never apply to their own API group, so that users cannot lock themselves out. */
+const hasWebhooks = (
   { context, resource: { kind } }: AdmissionAttributes,
   resource: string,
 ): boolean =>
@@ -62,12 +62,13 @@ function* callAll(attributes: AdmissionAttributes, resource: string, object: Api
     ({ webhooks = [] }) => webhooks as readonly Webhook[],
   );
   for (const hook of hooks) {
-    if (!wants(hook, attributes, object) || !isMeant(hook, attributes, object)) continue;
+    if (!matchesWebhook(hook, attributes, object) || !shouldCall(hook, attributes, object))
+      continue;
     const named = goQuote(hook.name);
     if (options?.isDryRun === true && !['None', 'NoneOnDryRun'].includes(hook.sideEffects)) {
       throw new StatusError(badRequest(`admission webhook ${named} does not support dry run`));
     }
-    const problem = yield* callProblem(context, hook);
+    const problem = yield* callWebhook(context, hook);
     if (hook.failurePolicy === 'Ignore') continue;
     throw new StatusError(
       internalError(`failed calling webhook ${named}: failed to call webhook: ${problem}`),
@@ -75,11 +76,13 @@ function* callAll(attributes: AdmissionAttributes, resource: string, object: Api
   }
 }
 
-/** What its match conditions say; where one cannot be worked out, its failurePolicy decides. */
-function isMeant(hook: Webhook, attributes: AdmissionAttributes, object: ApiObject): boolean {
+/**
+ * Whether a webhook's match conditions hold. If one fails to evaluate, its failurePolicy decides.
+ */
+function shouldCall(hook: Webhook, attributes: AdmissionAttributes, object: ApiObject): boolean {
   if ((hook.matchConditions?.length ?? 0) === 0) return true;
   const outcome = meetsConditions(hook, attributes, object);
   if (typeof outcome === 'boolean') return outcome;
   if (hook.failurePolicy === 'Ignore') return false;
-  return refuse({ ...attributes, object }, outcome);
+  return forbid({ ...attributes, object }, outcome);
 }

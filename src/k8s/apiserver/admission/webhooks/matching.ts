@@ -1,7 +1,7 @@
 /**
- * Which requests a webhook wants to hear of. Follows apiserver pkg/admission/plugin/webhook
- * (predicates/rules/rules.go, generic/webhook.go). Simplified: a kind's other versions do not count
- * as equivalent.
+ * Decides which requests a webhook matches. Follows apiserver pkg/admission/plugin/webhook
+ * (predicates/rules/rules.go, generic/webhook.go). Simplified: a webhook matches only the API
+ * versions that it lists (`matchPolicy: Equivalent` has no effect).
  */
 import type { ApiObject } from '../../../../api/object.ts';
 import { matches, toSelector } from '../../../../api/selectors.ts';
@@ -14,8 +14,12 @@ import type { AdmissionAttributes } from '../plugin.ts';
 
 export type Webhook = MutatingWebhook | ValidatingWebhook;
 
-/** @param object as it is now; for deletions, as it was. */
-export function wants(hook: Webhook, attributes: AdmissionAttributes, object: ApiObject): boolean {
+/** @param object the new object or, for a deletion, the existing one. */
+export function matchesWebhook(
+  hook: Webhook,
+  attributes: AdmissionAttributes,
+  object: ApiObject,
+): boolean {
   if (!(hook.rules ?? []).some((rule) => matchesRule(rule, attributes))) return false;
   const { previous } = attributes;
   const isChosen = [object, previous].some(
@@ -48,7 +52,7 @@ function matchesRule(
   );
 }
 
-/** By the labels of the namespace; a Namespace counts as being in itself. */
+/** Whether the namespaceSelector matches. A Namespace is matched by its own labels. */
 function isInNamespaces(
   { namespaceSelector }: Webhook,
   { resource, context }: AdmissionAttributes,

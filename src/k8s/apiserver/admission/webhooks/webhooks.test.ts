@@ -12,7 +12,7 @@ const rule = {
   resources: ['configmaps'],
 };
 
-/** A server with one webhook, told of ConfigMaps unless it is said otherwise. */
+/** Starts a server with one webhook, which by default matches ConfigMaps. */
 function rigWith(hook: object, kind = configurations) {
   const rig = startRig();
   rig.create(kind, {
@@ -42,13 +42,13 @@ const missing =
   'Post "https://hook.default.svc:443/check?timeout=10s": service "hook" not found';
 
 describe('a webhook', () => {
-  it('without a server lets nothing through', () => {
+  it('without a Service rejects every matching request', () => {
     expect(rigWith({}).create()).toBe(missing);
     const mutating = configurations.replace('validating', 'mutating');
     expect(rigWith({}, mutating).create()).toBe(missing);
   });
 
-  it('is not waited for beyond its time', () => {
+  it('fails after its timeout', () => {
     const { rig, create } = rigWith({ timeoutSeconds: 3 });
     rig.create('/api/v1/namespaces/default/services', {
       metadata: { name: 'hook' },
@@ -56,7 +56,7 @@ describe('a webhook', () => {
     });
     rig.run(10);
     const before = rig.shard.now;
-    // Nobody translates the Service's address on this machine: nothing answers.
+    // This machine has no kube-proxy, so nothing responds at the Service's address.
     expect(create()).toMatch(
       /failed to call webhook: Post "https:\/\/hook\.default\.svc:443\/check\?timeout=3s": /,
     );
@@ -98,12 +98,12 @@ describe('a webhook', () => {
     expect(rigWith(hook).create(maps, metadata)).toBe(expected);
   });
 
-  it('with effects elsewhere takes no dry runs', () => {
+  it('with sideEffects NoneOnDryRun is also called for a dry run', () => {
     const { create } = rigWith({ sideEffects: 'NoneOnDryRun' });
     expect(create(maps, {}, { dryRun: 'All' })).toBe(missing);
   });
 
-  it('hears of deletions, and can itself be deleted', () => {
+  it('is called for deletions, and its configuration can still be deleted', () => {
     const { rig } = rigWith({ failurePolicy: 'Ignore' });
     rig.create(maps, { metadata: { name: 'x' } });
     const hooks = `${configurations}/hooks`;

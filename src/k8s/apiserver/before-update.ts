@@ -1,6 +1,6 @@
 /**
- * What updates and patches have in common: from the object as the client wants it to the object as
- * it may be written. Follows apiserver pkg/registry/rest/update.go (BeforeUpdate).
+ * The steps that updates and patches share, from the client's object to the one that is stored.
+ * Follows apiserver pkg/registry/rest/update.go (BeforeUpdate).
  */
 import type { WriteContext } from '../../api/kind.ts';
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
@@ -14,7 +14,7 @@ import type { Entry } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 import { type Changed } from './updating.ts';
 
-/** Kinds that must not be overwritten blindly (AllowUnconditionalUpdate is false upstream). */
+/** Kinds whose updates need a resourceVersion (AllowUnconditionalUpdate is false upstream). */
 const conditional = new Set([
   'Lease',
   'RuntimeClass',
@@ -30,7 +30,7 @@ const conditional = new Set([
   'CustomResourceDefinition',
 ]);
 
-/** Checks and completes a changed object. `wanted` has been decoded and has its defaults. */
+/** Admits, prepares and validates an update. `wanted` is already decoded and defaulted. */
 export function* beforeUpdate(
   context: RequestContext,
   resource: Resource,
@@ -51,7 +51,10 @@ export function* beforeUpdate(
     previous,
     options,
   });
-  const complete = { ...admitted, metadata: keptMetadata(admitted.metadata, previous.metadata) };
+  const complete = {
+    ...admitted,
+    metadata: withServerMetadata(admitted.metadata, previous.metadata),
+  };
   const allocated =
     subresource === 'status' || !isService(resource)
       ? complete
@@ -69,7 +72,7 @@ export function* beforeUpdate(
   if (errors.length > 0) {
     throw new StatusError(invalidObject(kind, prepared.metadata.name, errors));
   }
-  if (kind.warnings !== undefined && subresource === '' && isWishChanged(prepared, previous))
+  if (kind.warnings !== undefined && subresource === '' && isSpecChanged(prepared, previous))
     context.warnings.push(...kind.warnings(prepared));
   yield* runValidation({
     context,
@@ -85,14 +88,14 @@ export function* beforeUpdate(
 
 const isService = ({ kind }: Resource): boolean => kind.kind === 'Service' && kind.group === '';
 
-/** What strategies may know of the request. */
+/** Returns the request details that a kind's strategy can use. */
 export const writeContext = ({ user, route, server }: RequestContext): WriteContext => ({
   user,
   nowMs: server.site.clock,
   subresource: route.subresource,
 });
 
-/** The client's version must be the one that is there; none at all means "whatever is there". */
+/** Throws a Conflict if the client's resourceVersion is stale. An empty one matches any version. */
 function checkVersion(resource: Resource, wanted: ApiObject, previous: ApiObject): void {
   const { kind } = resource;
   const { name } = previous.metadata;
@@ -111,8 +114,8 @@ function checkVersion(resource: Resource, wanted: ApiObject, previous: ApiObject
   }
 }
 
-/** What the client left out of what only the server may say. */
-function keptMetadata(next: ObjectMeta, previous: ObjectMeta): ObjectMeta {
+/** Copies the server-owned metadata fields from the previous object. */
+function withServerMetadata(next: ObjectMeta, previous: ObjectMeta): ObjectMeta {
   const kept: Record<string, unknown> = {
     ...next,
     uid: next.uid || previous.uid,
@@ -132,6 +135,6 @@ function keptMetadata(next: ObjectMeta, previous: ObjectMeta): ObjectMeta {
   return kept as unknown as ObjectMeta;
 }
 
-/** Who only labels a workload is not warned of its template again. */
-const isWishChanged = ({ metadata: { generation } }: ApiObject, previous: ApiObject): boolean =>
+/** Whether the spec changed. A label change should not repeat the warnings about a template. */
+const isSpecChanged = ({ metadata: { generation } }: ApiObject, previous: ApiObject): boolean =>
   generation === undefined || generation !== previous.metadata.generation;

@@ -1,8 +1,8 @@
 /**
- * Calling a webhook: the Service's address, a connection through the node's network, TLS. Follows
- * apiserver pkg/util/webhook/client.go and aggregator's service resolvers. No program of this
- * simulation has a certificate of its own, so no call comes to an answer: what is listening answers
- * in plain HTTP, which a client of TLS cannot use. That is told as Go tells it.
+ * Calls a webhook: resolves its Service, connects over the node's network, and starts TLS. Follows
+ * apiserver pkg/util/webhook/client.go and the aggregator's service resolvers. Every call fails,
+ * with Go's error text, because no simulated webhook server has a certificate: whatever listens
+ * responds in plain HTTP.
  */
 import type { Service } from '../../../../api/types.gen.ts';
 import type { CloseReason } from '../../../../host/index.ts';
@@ -10,10 +10,10 @@ import type { Coroutine } from '../../../../kernel/index.ts';
 import { type RequestContext, pause } from '../../request-context.ts';
 import type { Webhook } from './matching.ts';
 
-const lookMs = 1;
+const pollMs = 1;
 
-/** Why the call failed, as after `failed to call webhook: `. */
-export function* callProblem(context: RequestContext, hook: Webhook): Coroutine<string> {
+/** Calls the webhook and returns the error text that follows `failed to call webhook: `. */
+export function* callWebhook(context: RequestContext, hook: Webhook): Coroutine<string> {
   const seconds = hook.timeoutSeconds ?? 10;
   const post = (problem: string) => `Post "${urlOf(hook)}?timeout=${seconds}s": ${problem}`;
   const { service } = hook.clientConfig;
@@ -44,7 +44,7 @@ function urlOf({ clientConfig: { service, url = '' } }: Webhook): string {
 
 const hostOf = (url: string): string => /^https:\/\/([^/:]+)/.exec(url)?.[1] ?? url;
 
-const words: Readonly<Record<CloseReason, string>> = {
+const dialErrors: Readonly<Record<CloseReason, string>> = {
   refused: 'connect: connection refused',
   unreachable: 'connect: no route to host',
   reset: 'read: connection reset by peer',
@@ -56,10 +56,10 @@ function* dialProblem(
   context: RequestContext,
   ip: string,
   port: number,
-  patienceMs: number,
+  timeoutMs: number,
 ): Coroutine<string> {
   const { process, site } = context.server;
-  const until = site.now + patienceMs;
+  const until = site.now + timeoutMs;
   let outcome: string | undefined;
   const connection = process.net.connect(
     process,
@@ -67,11 +67,11 @@ function* dialProblem(
     {
       opened: () => (outcome ??= 'http: server gave HTTP response to HTTPS client'),
       received: () => undefined,
-      closed: (reason) => (outcome ??= `dial tcp ${ip}:${port}: ${words[reason]}`),
+      closed: (reason) => (outcome ??= `dial tcp ${ip}:${port}: ${dialErrors[reason]}`),
     },
   );
   try {
-    while (outcome === undefined && site.now < until) yield* pause(lookMs);
+    while (outcome === undefined && site.now < until) yield* pause(pollMs);
   } finally {
     connection.close();
   }

@@ -1,8 +1,9 @@
 /**
- * The server's own table of custom resources, and the controllers of their definitions: names are
- * accepted, a definition is established, its resources are served; when it goes, they go first.
+ * Keeps the served custom resources in line with their definitions, and runs the definitions'
+ * controllers: accept the names, establish, serve, and on deletion remove the resources first.
  * Follows apiextensions-apiserver pkg/controller/{status,establish,apiapproval,finalizer} and
- * pkg/apiserver/customresource_handler.go. Simplified: one queue for the four controllers.
+ * pkg/apiserver/customresource_handler.go. Simplified: the four CustomResourceDefinition
+ * controllers share one work queue.
  */
 import { customKinds, isConditionTrue } from '../../../api/crd/custom-kind.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
@@ -15,7 +16,7 @@ import { Resource } from '../resource.ts';
 import type { Entry } from '../stored.ts';
 import { syncDefinition } from './sync.ts';
 
-/** After something that went wrong, such as etcd away. */
+/** The delay before a retry after an error, such as etcd being unavailable. */
 const retryMs = 1_000;
 
 const resourceName = 'customresourcedefinitions.apiextensions.k8s.io';
@@ -27,7 +28,7 @@ interface Work {
 
 type Wake = { readonly type: 'sync' | 'wake'; readonly name: string };
 
-export class Definitions implements CacheListener {
+export class CrdController implements CacheListener {
   private readonly server: Server;
   private readonly resource: Resource | undefined;
   private readonly address: number;
@@ -48,25 +49,25 @@ export class Definitions implements CacheListener {
     for (const { runner } of this.work.values()) runner.cancel();
   }
 
-  kept({ object }: Entry): void {
+  onUpsert({ object }: Entry): void {
     const definition = object as CustomResourceDefinition;
     this.known.set(definition.metadata.name, definition);
     this.serve(definition);
     this.enqueue(definition.metadata.name);
   }
 
-  dropped({ object }: Entry): void {
+  onDelete({ object }: Entry): void {
     const { metadata, spec } = object as CustomResourceDefinition;
     this.replace(metadata.name, []);
     this.served.delete(metadata.name);
     this.known.delete(metadata.name);
-    // Its names are free: others of the group may get them now.
+    // Its names are now free for other definitions in the group.
     for (const other of this.known.values()) {
       if (other.spec.group === spec.group) this.enqueue(other.metadata.name);
     }
   }
 
-  /** Serves what the definition says, if that is not what is served already. */
+  /** Serves a definition's resources, unless they are already served in this form. */
   private serve(definition: CustomResourceDefinition): void {
     const { name } = definition.metadata;
     const before = this.served.get(name);
@@ -74,7 +75,7 @@ export class Definitions implements CacheListener {
     if (before !== undefined && isServedAlike(before, definition)) {
       if (isConditionTrue(before, 'Terminating') !== isConditionTrue(definition, 'Terminating')) {
         this.served.set(name, definition);
-        this.reword(name, definition, old);
+        this.updateInPlace(name, definition, old);
       }
       return;
     }
@@ -87,8 +88,8 @@ export class Definitions implements CacheListener {
     );
   }
 
-  /** The same resources with other words about them: who watches goes on watching. */
-  private reword(
+  /** Replaces the resources' descriptions but keeps their caches, so that watches continue. */
+  private updateInPlace(
     name: string,
     definition: CustomResourceDefinition,
     old: readonly Resource[],
@@ -127,21 +128,23 @@ export class Definitions implements CacheListener {
       return;
     }
     this.queued.delete(name);
-    if (work === undefined) this.begin(name);
+    if (work === undefined) this.startSync(name);
     else work.isDirty = true;
   }
 
-  private begin(name: string): void {
+  private startSync(name: string): void {
     const { resource, server } = this;
     if (resource === undefined) return;
     const runner = new CoroutineRunner(
-      this.guarded(name, resource),
-      (raw, told) => {
+      this.trySync(name, resource),
+      (raw, blockedRunner) => {
         const request = raw as ServerRequest;
         if (request.op === 'sleep') {
           server.site.after(request.ms, this.address, { type: 'wake', name } satisfies Wake);
         } else {
-          server.etcd.ask(request.ask, (answer, revision) => told.resume({ answer, revision }));
+          server.etcd.request(request.ask, (answer, revision) =>
+            blockedRunner.resume({ answer, revision }),
+          );
         }
         return blocked;
       },
@@ -158,8 +161,8 @@ export class Definitions implements CacheListener {
     runner.start();
   }
 
-  /** Whether it came to its end; what is refused is tried again. */
-  private *guarded(name: string, resource: Resource): Coroutine<boolean> {
+  /** Syncs one definition. Returns false if it failed and must be retried. */
+  private *trySync(name: string, resource: Resource): Coroutine<boolean> {
     const definition = this.known.get(name);
     if (definition === undefined) return true;
     const others = [...this.known.values()].filter(({ metadata }) => metadata.name !== name);
@@ -173,7 +176,7 @@ export class Definitions implements CacheListener {
   }
 }
 
-/** Whether nothing differs for which the resources would have to be served anew. */
+/** Whether two versions of a definition serve their resources identically. */
 function isServedAlike(one: CustomResourceDefinition, other: CustomResourceDefinition): boolean {
   const facts = ({ metadata, spec, status }: CustomResourceDefinition) => [
     metadata.uid,

@@ -1,6 +1,4 @@
-/**
- * A request that the server makes of itself, for its own controllers: upstream's loopback client.
- */
+/** Requests that the server's own controllers make, like upstream's loopback client. */
 import { type Coroutine, CoroutineRunner, blocked } from '../../../kernel/index.ts';
 import type { Reason } from '../../client/reason.ts';
 import type { RequestContext, Server, StreamPort, ServerRequest } from '../request-context.ts';
@@ -25,15 +23,15 @@ export const plainDeletion = {
   preconditions: {},
 } as const;
 
-export const ownOptions: WriteOptions = {
+export const loopbackOptions: WriteOptions = {
   isDryRun: false,
   manager: 'kube-apiserver',
   validation: 'Ignore',
   isForced: false,
 };
 
-/** @param because why, for the trace */
-export function ownContext(
+/** @param because the reason, for the trace. */
+export function loopbackContext(
   server: Server,
   resource: Resource,
   place: { readonly namespace?: string; readonly name: string },
@@ -75,7 +73,7 @@ export const ownRunner = ({ etcd }: Server, work: Coroutine, done: () => void): 
     (raw, runner) => {
       const request = raw as ServerRequest;
       if (request.op !== 'etcd') return undefined;
-      etcd.ask(request.ask, (answer, revision) => runner.resume({ answer, revision }));
+      etcd.request(request.ask, (answer, revision) => runner.resume({ answer, revision }));
       return blocked;
     },
     done,
