@@ -10,7 +10,7 @@ import type { RequestOptions, Context } from './context.ts';
 import { type Resource, resourcePath, resourceOfKind } from './discovery.ts';
 import { ConnectionError, ServerError, cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { kustomized } from './commands/kustomize.ts';
+import { buildKustomization } from './commands/kustomize.ts';
 import { type ReadResult, readManifests } from './manifest/read.ts';
 
 /** The arguments and flags that select a command's objects. */
@@ -241,7 +241,10 @@ function* fromKustomization(
   directory: string,
 ): Coroutine<Sources> {
   if (selection.args.length > 0) throw cmdError(notBoth);
-  const documents = kustomized(context, directory).map((object) => ({ object, source: directory }));
+  const documents = buildKustomization(context, directory).map((object) => ({
+    object,
+    source: directory,
+  }));
   const isSingle = documents.length === 1;
   return yield* fromDocuments(context, selection, { documents, errors: [], isSingle });
 }

@@ -1,5 +1,5 @@
 /**
- * `kubectl apply`: three-way, or by the server. Follows kubectl pkg/cmd/apply/apply.go, patcher.go.
+ * `kubectl apply`, client-side and server-side. Follows kubectl pkg/cmd/apply/apply.go, patcher.go.
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -66,11 +66,11 @@ export const apply = command(
     if (infos.length === 0 && errors.length === 0) throw cmdError('no objects passed to apply');
     const problems: CommandError[] = [...errors];
     const applied: Info[] = [];
-    // A format that there is not is found out when all is applied.
-    const wrong = formatProblem(context, flags);
+    // kubectl reports an invalid output format only after it has applied everything.
+    const formatError = formatProblem(context, flags);
     const reporter = new ResultPrinter(
       context,
-      wrong === undefined ? flags : { ...flags, output: 'json' },
+      formatError === undefined ? flags : { ...flags, output: 'json' },
       applyHelp,
     );
     for (const info of infos) {
@@ -82,7 +82,7 @@ export const apply = command(
       }
     }
     throwIfErrors(problems);
-    if (wrong !== undefined) throw wrong;
+    if (formatError !== undefined) throw formatError;
     if (reporter.showsObject) printApplied(reporter, applied);
     if (flags.prune) yield* prune(context, flags, { applied, prunable });
   },
@@ -132,7 +132,7 @@ function printApplied(reporter: ResultPrinter, applied: readonly Info[]): void {
   reporter.report(first.resource, applied.length === 1 ? first.object : listOf(objects), '');
 }
 
-interface Run {
+interface ApplyRun {
   readonly context: Context;
   readonly flags: ApplyFlags;
   readonly dryRun: DryRun;
@@ -141,7 +141,7 @@ interface Run {
 
 const objectName = ({ resource, name }: Info): string => `${resource.plural}/${name}`;
 
-function* applyOne(run: Run, info: Info): Coroutine<Info> {
+function* applyOne(run: ApplyRun, info: Info): Coroutine<Info> {
   if (info.name === '' && metadataOf(info.object).generateName) {
     throw cmdError(
       `from ${metadataOf(info.object).generateName ?? ''}: cannot use generate name with apply`,
@@ -149,10 +149,10 @@ function* applyOne(run: Run, info: Info): Coroutine<Info> {
   }
   if (run.flags['server-side']) return yield* applyOnServer(run, info);
   const { context, dryRun } = run;
-  // The client refuses before it asks: a path without a name would be the whole collection's.
+  // Fail before the request: a path without a name would address the whole collection.
   if (info.name === '') {
     throw cmdError(
-      `error when retrieving current configuration of:\n${described(info)}\n` +
+      `error when retrieving current configuration of:\n${describeInfo(info)}\n` +
         `from server for: "${info.source}": resource name may not be empty`,
     );
   }
@@ -162,15 +162,15 @@ function* applyOne(run: Run, info: Info): Coroutine<Info> {
   } catch (error) {
     if (isNotFound(error)) return yield* create(run, info);
     throw error instanceof ServerError
-      ? sourced(
+      ? addSourceToError(
           error,
-          `retrieving current configuration of:\n` + `${described(info)}\nfrom server for:`,
+          `retrieving current configuration of:\n` + `${describeInfo(info)}\nfrom server for:`,
           info.source,
         )
       : error;
   }
   const modified = withLastApplied(info.object);
-  if (dryRun === 'client') return tell(run, { ...info, object: current }, 'configured');
+  if (dryRun === 'client') return printResult(run, { ...info, object: current }, 'configured');
   if (metadataOf(current).annotations?.[lastAppliedKey] === undefined) {
     context.printError(
       `Warning: resource ${objectName(info)} is missing the ${lastAppliedKey} ` +
@@ -180,30 +180,33 @@ function* applyOne(run: Run, info: Info): Coroutine<Info> {
     );
   }
   const patch = patchToApply(info.resource, current, modified);
-  if (Object.keys(patch).length === 0) return tell(run, { ...info, object: current }, 'unchanged');
+  if (Object.keys(patch).length === 0)
+    return printResult(run, { ...info, object: current }, 'unchanged');
   const object = yield* applyPatch(context, info, patch, {
     ...query(run, 'kubectl-client-side-apply'),
     current,
     modified,
     force: run.flags.force,
   });
-  warnOfDeletion(run, { ...info, object });
-  return tell(run, { ...info, object }, 'configured');
+  warnIfDeleting(run, { ...info, object });
+  return printResult(run, { ...info, object }, 'configured');
 }
 
-function* create(run: Run, info: Info): Coroutine<Info> {
+function* create(run: ApplyRun, info: Info): Coroutine<Info> {
   const { context, dryRun } = run;
   const body = withoutNulls(withLastApplied(info.object));
-  if (dryRun === 'client') return tell(run, { ...info, object: body }, 'created');
+  if (dryRun === 'client') return printResult(run, { ...info, object: body }, 'created');
   try {
     const object = yield* context.create(info, body, query(run, 'kubectl-client-side-apply').query);
-    return tell(run, { ...info, object }, 'created');
+    return printResult(run, { ...info, object }, 'created');
   } catch (error) {
-    throw error instanceof ServerError ? sourced(error, 'error when creating', info.source) : error;
+    throw error instanceof ServerError
+      ? addSourceToError(error, 'error when creating', info.source)
+      : error;
   }
 }
 
-const query = ({ flags, dryRun }: Run, manager: string) => ({
+const query = ({ flags, dryRun }: ApplyRun, manager: string) => ({
   query: {
     dryRun: dryRun === 'server' ? 'All' : undefined,
     fieldManager: flags.changed.has('field-manager') ? flags['field-manager'] : manager,
@@ -211,25 +214,25 @@ const query = ({ flags, dryRun }: Run, manager: string) => ({
   },
 });
 
-const described = ({ resource, namespace, name }: Info): string =>
+const describeInfo = ({ resource, namespace, name }: Info): string =>
   `${resourceAndKind(resource)}\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace)}`;
 
-/** Says which file an answer is about (cmdutil.AddSourceToErr). */
-export function sourced(error: ServerError, verb: string, source: string): CommandError {
+/** Adds the source file to a server error (cmdutil.AddSourceToErr). */
+export function addSourceToError(error: ServerError, verb: string, source: string): CommandError {
   if (source === '') return error;
   const head = `${verb.startsWith('error') ? verb : `error when ${verb}`} ${JSON.stringify(source)}`;
   if (error.status.reason === 'Invalid' && error.status.details !== undefined) return error;
   return new ServerError({ ...error.status, message: `${head}: ${bareMessage(error)}` });
 }
 
-function warnOfDeletion({ context }: Run, info: Info): void {
+function warnIfDeleting({ context }: ApplyRun, info: Info): void {
   if (metadataOf(info.object).deletionTimestamp === undefined) return;
   context.printError(
     `Warning: Detected changes to resource ${info.name} ` + 'which is currently being deleted.\n',
   );
 }
 
-function tell({ reporter }: Run, info: Info, done: string): Info {
+function printResult({ reporter }: ApplyRun, info: Info, done: string): Info {
   if (!reporter.showsObject) reporter.report(info.resource, info.object, done);
   return info;
 }
@@ -246,7 +249,7 @@ are the ways you can resolve this warning:
   stop managing the field (remove it from their configuration).
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`;
 
-function* applyOnServer(run: Run, info: Info): Coroutine<Info> {
+function* applyOnServer(run: ApplyRun, info: Info): Coroutine<Info> {
   const { context, flags } = run;
   const manager = flags.changed.has('field-manager') ? flags['field-manager'] : 'kubectl';
   const patch = (body: JsonObject, fieldManager: string) =>
@@ -287,11 +290,11 @@ function* applyOnServer(run: Run, info: Info): Coroutine<Info> {
   ) {
     object = yield* patch(info.object, manager);
   }
-  warnOfDeletion(run, { ...info, object });
-  return tell(run, { ...info, object }, 'serverside-applied');
+  warnIfDeleting(run, { ...info, object });
+  return printResult(run, { ...info, object }, 'serverside-applied');
 }
 
-/** Whether someone already owns the annotation by server-side apply. */
+/** Whether a server-side apply manager already owns the annotation. */
 const isMigrated = (object: JsonObject): boolean =>
   (metadataOf(object).managedFields ?? []).some(
     ({ operation, fieldsV1 }) =>

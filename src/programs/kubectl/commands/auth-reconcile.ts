@@ -1,6 +1,6 @@
 /**
- * `kubectl auth reconcile`: makes roles and bindings have at least what the files say.
- * Follows kubectl pkg/cmd/auth/reconcile.go and component-helpers auth/rbac/reconciliation.
+ * `kubectl auth reconcile`: adds the missing rules and subjects to roles and bindings. Follows
+ * kubectl pkg/cmd/auth/reconcile.go and component-helpers auth/rbac/reconciliation.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { JsonObject } from '../../../lib/json.ts';
@@ -32,7 +32,7 @@ interface Subject {
   readonly namespace?: string;
 }
 
-/** What was done to one object, and what it lacked or had too much. */
+/** The operation done on an object, and its missing and extra rules or subjects. */
 interface Result {
   readonly object: JsonObject;
   readonly operation: 'none' | 'create' | 'update' | 'recreate';
@@ -49,7 +49,7 @@ export const reconcile = command(help, function* (context, _words, flags) {
   const dryRun = dryRunStrategy(context, flags['dry-run']);
   if (dryRun === 'server')
     throw cmdError('--dry-run=server for command reconcile is not supported yet');
-  // Objects stand for themselves: a file without a namespace has none.
+  // Read the files locally, so that an object without a namespace gets no default.
   const { infos, errors } = yield* fetchAll(context, {
     args: [],
     isLocal: true,
@@ -65,8 +65,8 @@ export const reconcile = command(help, function* (context, _words, flags) {
       continue;
     const isBinding = info.resource.kind.endsWith('Binding');
     const run = { context, flags, isDry: dryRun === 'client' };
-    const isUnplaced = !info.resource.kind.startsWith('Cluster') && info.namespace === '';
-    if (isUnplaced && !run.isDry) {
+    const lacksNamespace = !info.resource.kind.startsWith('Cluster') && info.namespace === '';
+    if (lacksNamespace && !run.isDry) {
       problems.push(cmdError('resource name may not be empty'));
       continue;
     }
@@ -101,7 +101,7 @@ function resultText(
   );
 }
 
-interface Run {
+interface ReconcileRun {
   readonly context: Context;
   readonly flags: Flags;
   readonly isDry: boolean;
@@ -109,7 +109,7 @@ interface Run {
 
 const optOut = 'rbac.authorization.kubernetes.io/autoupdate';
 
-function* existing({ context }: Run, info: Info): Coroutine<JsonObject | undefined> {
+function* getIfExists({ context }: ReconcileRun, info: Info): Coroutine<JsonObject | undefined> {
   if (!info.resource.kind.startsWith('Cluster') && info.namespace === '') return undefined;
   try {
     return yield* context.get(info.resource, info.namespace, info.name);
@@ -119,7 +119,7 @@ function* existing({ context }: Run, info: Info): Coroutine<JsonObject | undefin
   }
 }
 
-/** Labels and annotations of the file win; others stay. */
+/** Merges the file's labels and annotations over those of the live object. */
 function withFileMetadata(live: JsonObject, wanted: JsonObject): JsonObject {
   const [a, b] = [metadataOf(live), metadataOf(wanted)];
   const merged = (key: 'labels' | 'annotations') =>
@@ -127,7 +127,12 @@ function withFileMetadata(live: JsonObject, wanted: JsonObject): JsonObject {
   return withMetadata(live, { ...merged('labels'), ...merged('annotations') });
 }
 
-function* send(run: Run, info: Info, object: JsonObject, isNew: boolean): Coroutine<JsonObject> {
+function* send(
+  run: ReconcileRun,
+  info: Info,
+  object: JsonObject,
+  isNew: boolean,
+): Coroutine<JsonObject> {
   if (run.isDry) return object;
   const { resource, namespace, name } = info;
   return yield* run.context.request({
@@ -137,9 +142,9 @@ function* send(run: Run, info: Info, object: JsonObject, isNew: boolean): Corout
   });
 }
 
-function* reconcileRole(run: Run, info: Info): Coroutine<Result> {
+function* reconcileRole(run: ReconcileRun, info: Info): Coroutine<Result> {
   const wanted = (info.object['rules'] ?? []) as unknown as readonly Rule[];
-  const live = yield* existing(run, info);
+  const live = yield* getIfExists(run, info);
   if (live === undefined) {
     const object = yield* send(run, info, info.object, true);
     return {
@@ -162,15 +167,15 @@ function* reconcileRole(run: Run, info: Info): Coroutine<Result> {
     (missing.length === 0 &&
       !(removes && extra.length > 0) &&
       isDeepEqual(metadataOf(after), metadataOf(live)));
-  const told = { isProtected, missing: missing.map(ruleText), extra: extra.map(ruleText) };
-  if (isSame) return { object: live, operation: 'none', ...told };
+  const details = { isProtected, missing: missing.map(ruleText), extra: extra.map(ruleText) };
+  if (isSame) return { object: live, operation: 'none', ...details };
   const object = isProtected ? after : yield* send(run, info, after, false);
-  return { object, operation: 'update', ...told };
+  return { object, operation: 'update', ...details };
 }
 
-function* reconcileBinding(run: Run, info: Info): Coroutine<Result> {
+function* reconcileBinding(run: ReconcileRun, info: Info): Coroutine<Result> {
   const wanted = (info.object['subjects'] ?? []) as unknown as readonly Subject[];
-  const live = yield* existing(run, info);
+  const live = yield* getIfExists(run, info);
   if (live === undefined) {
     const object = yield* send(run, info, info.object, true);
     return {
@@ -187,7 +192,7 @@ function* reconcileBinding(run: Run, info: Info): Coroutine<Result> {
     !list.some((other) => subjectText(other) === subjectText(one));
   const missing = wanted.filter((one) => lacks(owned, one));
   const extra = owned.filter((one) => lacks(wanted, one));
-  const told = { isProtected, missing: missing.map(subjectText), extra: extra.map(subjectText) };
+  const details = { isProtected, missing: missing.map(subjectText), extra: extra.map(subjectText) };
   const removes = run.flags['remove-extra-subjects'];
   const subjects = removes && extra.length > 0 ? wanted : [...owned, ...missing];
   if (!isDeepEqual(live['roleRef'], info.object['roleRef'])) {
@@ -201,24 +206,24 @@ function* reconcileBinding(run: Run, info: Info): Coroutine<Result> {
       });
     }
     const object = isProtected ? fresh : yield* send(run, info, fresh, true);
-    return { object, operation: 'recreate', ...told };
+    return { object, operation: 'recreate', ...details };
   }
   const after = { ...withFileMetadata(live, info.object), subjects: subjects as never };
   const hasChanged =
     missing.length > 0 ||
     (removes && extra.length > 0) ||
     !isDeepEqual(metadataOf(after), metadataOf(live));
-  if (!hasChanged) return { object: live, operation: 'none', ...told };
+  if (!hasChanged) return { object: live, operation: 'none', ...details };
   const object = isProtected ? after : yield* send(run, info, after, false);
-  return { object, operation: 'update', ...told };
+  return { object, operation: 'update', ...details };
 }
 
-/** The rules that others do not cover, each as one verb, group and resource. */
+/** Returns the wanted rules that `owned` does not cover, each with one verb, group and resource. */
 function uncovered(owned: readonly Rule[], wanted: readonly Rule[]): readonly Rule[] {
-  return wanted.flatMap(brokenDown).filter((one) => !owned.some((rule) => covers(rule, one)));
+  return wanted.flatMap(breakdownRule).filter((one) => !owned.some((rule) => covers(rule, one)));
 }
 
-const brokenDown = ({
+const breakdownRule = ({
   verbs = [],
   apiGroups = [],
   resources = [],

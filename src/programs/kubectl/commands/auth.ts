@@ -33,7 +33,7 @@ const canI = command(canIHelp, function* (context, { args }, flags) {
     ? { nonResourceAttributes: { verb, path: word } }
     : { resourceAttributes: yield* attributesOf(context, { verb, word }, flags) };
   if (flags['no-headers']) throw cmdError('--no-headers cannot be set without --list specified');
-  const answer = yield* context.request({
+  const response = yield* context.request({
     method: 'POST',
     path: `/apis/${group}/selfsubjectaccessreviews`,
     body: { apiVersion: group, kind: 'SelfSubjectAccessReview', metadata: {}, spec },
@@ -42,7 +42,11 @@ const canI = command(canIHelp, function* (context, { args }, flags) {
     allowed = false,
     reason = '',
     evaluationError = '',
-  } = (answer['status'] ?? {}) as { allowed?: boolean; reason?: string; evaluationError?: string };
+  } = (response['status'] ?? {}) as {
+    allowed?: boolean;
+    reason?: string;
+    evaluationError?: string;
+  };
   if (!flags.quiet) {
     const why =
       (reason === '' ? '' : ` - ${reason}`) +
@@ -71,8 +75,8 @@ const resourceVerbs = new Set([
   'attest',
 ]);
 const urlVerbs = new Set(['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']);
-/** What may be asked about although no server has it. */
-const virtual = new Set(['users', 'groups', 'userextras.authentication.k8s.io']);
+/** Resources that RBAC knows although the server does not serve them. */
+const virtualResources = new Set(['users', 'groups', 'userextras.authentication.k8s.io']);
 
 function checkCanI(args: readonly string[], flags: CanIFlags): void {
   if (flags.list) {
@@ -95,7 +99,7 @@ function* attributesOf(
   const [type = '', inline = ''] = word.split('/');
   const resource =
     type === '*' ? undefined : yield* context.lookUp((resources) => findResource(resources, type));
-  if (resource === undefined && type !== '*' && !virtual.has(type)) {
+  if (resource === undefined && type !== '*' && !virtualResources.has(type)) {
     const [name = '', ...rest] = type.toLowerCase().split('.');
     const place = rest.length === 0 ? '' : ` in group '${rest.join('.')}'`;
     context.printError(`Warning: the server doesn't have a resource type '${name}'${place}\n\n`);
@@ -120,7 +124,7 @@ function* attributesOf(
 }
 
 function* listRules(context: Context, flags: CanIFlags) {
-  const answer = yield* context.request({
+  const response = yield* context.request({
     method: 'POST',
     path: `/apis/${group}/selfsubjectrulesreviews`,
     body: {
@@ -130,7 +134,7 @@ function* listRules(context: Context, flags: CanIFlags) {
       spec: { namespace: context.namespace },
     },
   });
-  const { resourceRules = [], nonResourceRules = [] } = (answer['status'] ?? {}) as unknown as {
+  const { resourceRules = [], nonResourceRules = [] } = (response['status'] ?? {}) as unknown as {
     resourceRules?: readonly PolicyRule[];
     nonResourceRules?: readonly PolicyRule[];
   };
@@ -142,14 +146,14 @@ function* listRules(context: Context, flags: CanIFlags) {
 
 const whoami = command(children.whoami, function* (context, _words, flags) {
   const version = 'authentication.k8s.io/v1';
-  const answer: JsonObject = yield* context.request({
+  const response: JsonObject = yield* context.request({
     method: 'POST',
     path: `/apis/${version}/selfsubjectreviews`,
     body: { apiVersion: version, kind: 'SelfSubjectReview', metadata: {} },
   });
   const printer = printerFor(context, flags, children.whoami, true);
-  if (printer !== undefined) return context.print(printer(answer));
-  const { userInfo = {} } = (answer['status'] ?? {}) as {
+  if (printer !== undefined) return context.print(printer(response));
+  const { userInfo = {} } = (response['status'] ?? {}) as {
     userInfo?: {
       username?: string;
       uid?: string;

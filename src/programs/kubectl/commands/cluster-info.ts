@@ -44,7 +44,7 @@ const lists: readonly (readonly [string, string])[] = [
   ['pods', '/api/v1/namespaces/{}/pods'],
 ];
 
-/** Items of Go's typed lists say nothing of their kind: the server does not send it. */
+/** Removes kind and apiVersion from the items, as in Go's typed lists. */
 const withoutKinds = (list: JsonObject): JsonObject => {
   const { kind, apiVersion, metadata, items } = list;
   const bare = (items as readonly JsonObject[] | undefined)?.map(
@@ -64,7 +64,7 @@ function* namespacesOf(
   return flags.namespaces.length > 0 ? flags.namespaces : ['kube-system', context.namespace];
 }
 
-/** A file below the folder, or standard output. */
+/** Returns a function that writes to a file in the directory, or to standard output. */
 function outputOf({ process }: Context, folder: string): (file: string, text: string) => void {
   if (folder === '' || folder === '-') return (_file, text) => process.print(text);
   return (file, text) => {

@@ -12,7 +12,7 @@ import { parseBool, parseProblem } from '../../../lib/go/strconv.ts';
 
 const { children } = configHelp;
 
-/** Which entry, which of its fields; or the current context. */
+/** A parsed property path: the current context, a list, an entry or an entry's field. */
 type Property =
   | { readonly type: 'current' }
   | { readonly type: 'list'; readonly list: ListName }
@@ -24,8 +24,8 @@ type Property =
       readonly field: string;
     };
 
-/** Names may have dots in them: a name ends before the first word that is a field. */
-function propertyOf(path: string): Property {
+/** Parses a property path. A name may contain dots, so it ends before the first field name. */
+function parseProperty(path: string): Property {
   const [first = '', ...rest] = path.split('.');
   if (first === 'current-context') {
     if (rest.length > 0) throw cmdError(`unable to parse one or more field values of ${path}`);
@@ -95,7 +95,7 @@ export const configSet = command(children.set, function* (context, { args }, fla
   if (text === '') throw cmdError('you cannot use set to unset a property');
   if (path === '') throw cmdError('you must specify a property');
   const config = loadLenient(context);
-  const property = propertyOf(path);
+  const property = parseProperty(path);
   if (property.type === 'current') save(context, config, { currentContext: text });
   else if (property.type === 'field') {
     const wanted = valueOf(property, text, flags['set-raw-bytes']);
@@ -113,7 +113,7 @@ export const configUnset = command(children.unset, function* (context, { args })
   if (path === undefined || args.length > 1) throw helpError(context, children.unset, args);
   if (path === '') throw cmdError('you must specify a property');
   const config = loadLenient(context);
-  const property = propertyOf(path);
+  const property = parseProperty(path);
   switch (property.type) {
     case 'current':
       save(context, config, { currentContext: '' });

@@ -13,8 +13,8 @@ const { children } = configHelp;
 
 type Value = Record<string, Json>;
 
-/** Changes one entry; tells whether it was there before. */
-function change(
+/** Edits or creates an entry. Returns whether it already existed. */
+function editEntry(
   context: Context,
   list: ListName,
   name: string,
@@ -32,7 +32,7 @@ function change(
   return old !== undefined;
 }
 
-/** Copies the flags that were given. */
+/** Copies the flags that were set into an entry. */
 function copy(
   value: Value,
   flags: { readonly changed: ReadonlySet<string> },
@@ -42,7 +42,7 @@ function copy(
   for (const name of names) if (flags.changed.has(name)) value[name] = given[name] ?? null;
 }
 
-/** A path, or with `--embed-certs` what the file holds. */
+/** Sets a file's path, or with `--embed-certs` its contents. */
 function setFile(
   { process }: Context,
   value: Value,
@@ -79,7 +79,7 @@ export const setCluster = command(children['set-cluster'], function* (context, {
     if (path === '') throw cmdError('you must specify a --certificate-authority to embed');
     checkFile(context, 'certificate-authority', path);
   }
-  change(context, 'clusters', name, (value) => {
+  editEntry(context, 'clusters', name, (value) => {
     copy(value, flags, ['server', 'tls-server-name', 'insecure-skip-tls-verify', 'proxy-url']);
     if (flags['insecure-skip-tls-verify']) {
       delete value['certificate-authority'];
@@ -102,7 +102,7 @@ export const setContext = command(children['set-context'], function* (context, {
     throw cmdError('you cannot specify both a context name and --current');
   const name = flags.current ? loadLenient(context).currentContext : given;
   if (name === '') throw cmdError('no current context is set');
-  const isOld = change(context, 'contexts', name, (value) =>
+  const isOld = editEntry(context, 'contexts', name, (value) =>
     copy(value, flags, ['cluster', 'user', 'namespace']),
   );
   context.print(`Context ${JSON.stringify(name)} ${isOld ? 'modified' : 'created'}.\n`);
@@ -116,12 +116,12 @@ export const setCredentials = command(
   function* (context, { args }, flags) {
     const [name] = args;
     const help = children['set-credentials'];
-    const refuse = (message: string) => helpError(context, help, args, message);
-    if (name === undefined || args.length > 1) throw refuse(`unexpected args: [${args.join(' ')}]`);
-    const provider = readPairs(flags['auth-provider-arg'], 'auth-provider-arg', refuse);
-    const env = readPairs(flags['exec-env'], 'exec-env', refuse);
+    const usage = (message: string) => helpError(context, help, args, message);
+    if (name === undefined || args.length > 1) throw usage(`unexpected args: [${args.join(' ')}]`);
+    const provider = readPairs(flags['auth-provider-arg'], 'auth-provider-arg', usage);
+    const env = readPairs(flags['exec-env'], 'exec-env', usage);
     checkCredentials(context, name, flags);
-    change(context, 'users', name, (value) => {
+    editEntry(context, 'users', name, (value) => {
       const embeds = flags['embed-certs'];
       for (const one of ['client-certificate', 'client-key'] as const) {
         if (flags.changed.has(one)) setFile(context, value, one, { path: flags[one], embeds });
@@ -151,7 +151,7 @@ interface Pairs {
 function readPairs(
   words: readonly string[],
   what: string,
-  refuse: (message: string) => Error,
+  usage: (message: string) => Error,
 ): Pairs {
   const set: Record<string, string> = {};
   const remove: string[] = [];
@@ -159,7 +159,7 @@ function readPairs(
     const at = word.indexOf('=');
     if (at > 0) set[word.slice(0, at)] = word.slice(at + 1);
     else if (at < 0 && word.endsWith('-') && word !== '-') remove.push(word.slice(0, -1));
-    else throw refuse(`invalid ${what} format: ${word}`);
+    else throw usage(`invalid ${what} format: ${word}`);
   }
   return { set, remove };
 }

@@ -1,4 +1,4 @@
-/** What the subcommands of `kubectl config` have in common. */
+/** Helpers for the `kubectl config` subcommands. */
 import type { Help } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
@@ -7,15 +7,15 @@ import { type Kubeconfig, loadConfig, shownPath } from '../kubeconfig.ts';
 import { defaultFile } from '../kubeconfig-file.ts';
 import { helpText } from '../usage.ts';
 
-/** The merged config; files may be missing. */
+/** Loads the merged config, allowing missing files. */
 export const loadLenient = ({ process, flags }: Context): Kubeconfig =>
   loadConfig(process, flags.kubeconfig, true);
 
-/** The file that new things go to, as messages name it. */
-export const shownDefault = ({ process, flags: { kubeconfig } }: Context): string =>
+/** Returns the name of the file for new entries, for messages. */
+export const defaultFileName = ({ process, flags: { kubeconfig } }: Context): string =>
   shownPath(process, kubeconfig, defaultFile(process, kubeconfig));
 
-/** Prints the help; the error that may follow it names the arguments. */
+/** Prints the help, and returns an error about the arguments. */
 export function helpError(
   context: Context,
   help: Help,

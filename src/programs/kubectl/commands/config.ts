@@ -1,4 +1,4 @@
-/** `kubectl config`: what the files hold, and which context counts. Follows kubectl pkg/cmd/config. */
+/** `kubectl config`: views and edits kubeconfig files. Follows kubectl pkg/cmd/config. */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normalizePath } from '../../../host/index.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
@@ -20,7 +20,7 @@ import { printerFor } from '../printers/output.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { configSet, configUnset } from './config-property.ts';
 import { setCluster, setContext, setCredentials } from './config-set.ts';
-import { helpError, loadLenient, shownDefault } from './config-shared.ts';
+import { helpError, loadLenient, defaultFileName } from './config-shared.ts';
 
 const { children } = configHelp;
 
@@ -36,7 +36,7 @@ const view = command(children.view, function* (context, { args }, flags) {
   let config = withAbsolutePaths(loadLenient(context));
   if (flags.minify) config = minified(config, context);
   if (flags.flatten) config = flattened(config, context);
-  else if (!flags.raw) config = mapEntries(config, hide);
+  else if (!flags.raw) config = mapEntries(config, redact);
   if (printer !== undefined) context.print(printer(configObject(config)));
 });
 
@@ -62,8 +62,8 @@ const mapEntries = (
   return { ...config, clusters: mapped('clusters'), users: mapped('users') };
 };
 
-/** Secrets and long data are left out unless `--raw` asks for them. */
-const hide = (list: ListName, value: JsonObject): JsonObject =>
+/** Redacts secrets and certificate data, as `view` does without `--raw`. */
+const redact = (list: ListName, value: JsonObject): JsonObject =>
   Object.fromEntries(
     Object.entries(value).map(([name, one]): [string, Json] => {
       if (one === '') return [name, one ?? null];
@@ -72,7 +72,7 @@ const hide = (list: ListName, value: JsonObject): JsonObject =>
     }),
   );
 
-/** Files become data. */
+/** `--flatten`: embeds the referenced files as data. */
 const flattened = (config: Kubeconfig, { process }: Context): Kubeconfig =>
   mapEntries(config, (list, value) => {
     const result: Record<string, Json> = { ...value } as Record<string, Json>;
@@ -164,7 +164,7 @@ const renameContext = command(children['rename-context'], function* (context, { 
     throw helpError(context, children['rename-context'], args);
   }
   const before = loadLenient(context);
-  const file = shownDefault(context);
+  const file = defaultFileName(context);
   const found = before.contexts.find(({ name }) => name === from);
   if (found === undefined)
     throw cmdError(`cannot rename the context ${JSON.stringify(from)}, it's not in ${file}`);
@@ -185,14 +185,14 @@ const renameContext = command(children['rename-context'], function* (context, { 
   context.print(`Context ${JSON.stringify(from)} renamed to ${JSON.stringify(to)}.\n`);
 });
 
-/** Takes an entry out of its file. */
+/** Deletes an entry from its file. */
 function remove(context: Context, list: ListName, name: string, what: string): void {
   const {
     process,
     flags: { kubeconfig },
   } = context;
   const before = loadConfig(process, kubeconfig, true);
-  const file = shownDefault(context);
+  const file = defaultFileName(context);
   if (!before[list].some((entry) => entry.name === name)) {
     throw cmdError(`cannot delete ${what} ${name}, not in ${file}`);
   }

@@ -28,7 +28,7 @@ export const uncordon = command(uncordonHelp, function* (context, { args }, flag
   yield* setSchedulable(context, nodes, { flags, isCordon: false });
 });
 
-/** The nodes that the words or the selector name. */
+/** Fetches the nodes that the arguments or the selector name. */
 export function* findNodes(
   context: Context,
   args: readonly string[],
@@ -50,7 +50,7 @@ export function* findNodes(
   return infos;
 }
 
-/** Marks nodes as (un)schedulable, and says so. */
+/** Marks nodes as unschedulable or schedulable, and prints the result. */
 export function* setSchedulable(
   context: Context,
   nodes: readonly Info[],

@@ -1,6 +1,7 @@
 /**
- * `kubectl cp`: a tar stream through exec, in either direction. Follows kubectl pkg/cmd/cp/cp.go and
- * filespec.go. Simplified: no wildcards in local names, and nothing to retry.
+ * `kubectl cp`: a tar stream over exec, in either direction. Follows kubectl pkg/cmd/cp/cp.go and
+ * filespec.go. Simplified: `kubectl cp` does not expand wildcards in local names, and never needs
+ * to retry.
  */
 import type { Pod } from '../../../api/types.gen.ts';
 import { Inbox, type Process, normalizePath, parentOf } from '../../../host/index.ts';
@@ -19,7 +20,7 @@ import { type IoStreams, execInContainer } from '../streams.ts';
 
 interface FileSpec {
   readonly namespace: string;
-  /** Empty: a file of this machine. */
+  /** Empty for a local file. */
   readonly pod: string;
   readonly path: string;
 }
@@ -32,8 +33,8 @@ interface Options {
 
 export const cp = command(cpHelp, function* (context, { args }, flags) {
   if (args.length !== 2) throw cmdError('source and destination are required');
-  const from = specOf(context, args[0] ?? '');
-  const to = specOf(context, args[1] ?? '');
+  const from = parseFileSpec(context, args[0] ?? '');
+  const to = parseFileSpec(context, args[1] ?? '');
   if (from.pod !== '' && to.pod !== '') {
     throw cmdError('one of src or dest must be a local file specification');
   }
@@ -43,8 +44,8 @@ export const cp = command(cpHelp, function* (context, { args }, flags) {
   throw cmdError('one of src or dest must be a remote file specification');
 });
 
-/** `[[namespace/]pod:]path`. */
-function specOf({ namespace }: Context, word: string): FileSpec {
+/** Parses `[[namespace/]pod:]path`. */
+function parseFileSpec({ namespace }: Context, word: string): FileSpec {
   const colon = word.indexOf(':');
   if (colon < 0) return { namespace, pod: '', path: unslashed(word) };
   const [head, path] = [word.slice(0, colon), unslashed(word.slice(colon + 1))];
@@ -61,7 +62,7 @@ function specOf({ namespace }: Context, word: string): FileSpec {
 const unslashed = (path: string): string =>
   path !== '/' && path.endsWith('/') ? path.slice(0, -1) : path;
 
-// oxlint-disable-next-line max-params -- from here, to there
+// oxlint-disable-next-line max-params -- a source, a destination and options
 function* copyTo(context: Context, from: string, to: FileSpec, options: Options): Coroutine {
   const { process } = context;
   if (process.files.entry(normalizePath(from, process.cwd)) === undefined) {
@@ -74,14 +75,14 @@ function* copyTo(context: Context, from: string, to: FileSpec, options: Options)
   const preserve = options['no-preserve'] ? ['--no-same-permissions', '--no-same-owner'] : [];
   const words = ['tar', ...preserve, '-xmf', '-', '-C', directoryOf(path)];
   yield* run(context, to, options, words, {
-    stdin: piecesOf(writeTar(entries)),
+    stdin: toChunks(writeTar(entries)),
     print: (text) => context.print(text),
     printError: (text) => context.printError(text),
   });
 }
 
-/** A file, or all below a directory; of directories only the empty ones are named themselves. */
-// oxlint-disable-next-line max-params -- a tree, and what it is to be called
+/** Adds a file or a directory tree. Only empty directories get entries of their own. */
+// oxlint-disable-next-line max-params -- a tree and its name in the archive
 function gather(process: Process, path: string, name: string, entries: TarEntry[]): void {
   const entry = process.files.entry(path);
   if (entry === undefined) return;
@@ -99,15 +100,15 @@ function gather(process: Process, path: string, name: string, entries: TarEntry[
   }
 }
 
-/** Bytes as a stream brings them. */
-function piecesOf(bytes: Uint8Array): Inbox<string> {
+/** Splits bytes into the chunks of a stream. */
+function toChunks(bytes: Uint8Array): Inbox<string> {
   const decoder = new ByteDecoder();
 
   const open = new Inbox<string>();
-  for (let at = 0; at < bytes.length; at += pieceBytes) {
+  for (let at = 0; at < bytes.length; at += chunkBytes) {
     const text = decoder.write(
-      bytes.subarray(at, at + pieceBytes),
-      at + pieceBytes >= bytes.length,
+      bytes.subarray(at, at + chunkBytes),
+      at + chunkBytes >= bytes.length,
     );
     if (text !== '') open.push(text);
   }
@@ -115,9 +116,9 @@ function piecesOf(bytes: Uint8Array): Inbox<string> {
   return open;
 }
 
-const pieceBytes = 32 * 1024;
+const chunkBytes = 32 * 1024;
 
-// oxlint-disable-next-line max-params -- from there, to here
+// oxlint-disable-next-line max-params -- a source, a destination and options
 function* copyFrom(context: Context, from: FileSpec, to: string, options: Options): Coroutine {
   let archive = '';
   const direct = ['tar', 'cf', '-', from.path];
@@ -125,7 +126,7 @@ function* copyFrom(context: Context, from: FileSpec, to: string, options: Option
   yield* run(context, from, options, options.retries === 0 ? direct : resumed, {
     stdin: inboxOf(''),
     print: (text) => void (archive += text),
-    // What goes wrong over there is told among the output (cp.go's ErrOut is its Out).
+    // Remote errors go to standard output, because cp.go uses Out as its ErrOut.
     printError: (text) => context.print(text),
   });
   const entries = archive === '' ? [] : readTar(bytesOf(archive));
@@ -133,7 +134,7 @@ function* copyFrom(context: Context, from: FileSpec, to: string, options: Option
   unpack(context, from, to, entries);
 }
 
-// oxlint-disable-next-line max-params -- from there, to here, and what came
+// oxlint-disable-next-line max-params -- a source, a destination and the entries
 function unpack(context: Context, from: FileSpec, to: string, entries: readonly TarEntry[]): void {
   const { process } = context;
   const prefix = withoutShortcuts(clean(from.path.replace(/^[/\\]+/, '')));
@@ -159,7 +160,7 @@ function unpack(context: Context, from: FileSpec, to: string, entries: readonly 
   }
 }
 
-// oxlint-disable-next-line max-params -- what, and where
+// oxlint-disable-next-line max-params -- an entry and its destination
 function save(process: Process, path: string, target: string, entry: TarEntry): void {
   const { files } = process;
   if (entry.type === 'directory') {
@@ -179,31 +180,31 @@ const isBelow = (path: string, directory: string): boolean =>
   path === directory || directory === '/' || path.startsWith(`${directory}/`);
 
 /** Runs a command in the Pod, as `kubectl exec` would. */
-// oxlint-disable-next-line max-params -- where, what, and between which ends
+// oxlint-disable-next-line max-params -- a Pod, a command and local streams
 function* run(
   context: Context,
   spec: FileSpec,
   options: Options,
   words: readonly string[],
-  ends: IoStreams,
+  io: IoStreams,
 ): Coroutine {
   const pod = (yield* context.get(pods, spec.namespace, spec.pod)) as unknown as Pod;
   const { phase } = pod.status ?? {};
   if (phase === 'Succeeded' || phase === 'Failed') {
     throw cmdError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
   }
-  const container = options.container || defaultContainer(ends, pod);
+  const container = options.container || defaultContainer(io, pod);
   const { namespace = '', name } = pod.metadata;
   const hasStdin = words.includes('-xmf');
   yield* execInContainer(
     context,
     { namespace, pod: name, container, hasStdin, isTty: false },
     words,
-    ends,
+    io,
   );
 }
 
-// oxlint-disable-next-line max-params -- where, and what
+// oxlint-disable-next-line max-params -- a Pod and a command
 function* succeeds(
   context: Context,
   spec: FileSpec,

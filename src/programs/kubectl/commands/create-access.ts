@@ -1,4 +1,4 @@
-/** `kubectl create serviceaccount`, `token`, `role`, `rolebinding` and the cluster's. */
+/** `kubectl create serviceaccount`, `token`, `role`, `rolebinding` and their cluster-wide forms. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
@@ -52,7 +52,7 @@ export const createToken = command(children.token, function* (context, { args },
   checkToken(flags);
   const seconds = Math.floor((parseGoDuration(flags.duration) ?? 0) / 1000);
   const bound = boundKinds[flags['bound-object-kind']];
-  const answer: JsonObject = yield* requestWithPrefix(context, 'failed to create token:', {
+  const response: JsonObject = yield* requestWithPrefix(context, 'failed to create token:', {
     method: 'POST',
     path: `/api/v1/namespaces/${context.namespace}/serviceaccounts/${name}/token`,
     body: {
@@ -76,10 +76,10 @@ export const createToken = command(children.token, function* (context, { args },
     },
   });
   const printer = printerFor(context, flags, children.token);
-  const { token = '' } = (answer['status'] ?? {}) as { token?: string };
-  // A script gets the bare token; only on a terminal does a line end after it.
+  const { token = '' } = (response['status'] ?? {}) as { token?: string };
+  // Add a newline only on a terminal, so that a script gets the bare token.
   const end = context.process.tty === undefined ? '' : '\n';
-  context.print(printer === undefined ? `${token}${end}` : printer(answer));
+  context.print(printer === undefined ? `${token}${end}` : printer(response));
 });
 
 const boundKinds: Readonly<Record<string, string>> = { Node: 'v1', Pod: 'v1', Secret: 'v1' };
@@ -141,7 +141,7 @@ const resourceVerbs = new Set([
 ]);
 const urlVerbs = new Set(['*', 'get', 'post', 'put', 'delete', 'patch', 'head', 'options']);
 
-/** Verbs that only some resources know. */
+/** Verbs that are valid only for certain resources. */
 const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   use: ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions'],
   bind: ['roles.rbac.authorization.k8s.io', 'clusterroles.rbac.authorization.k8s.io'],
@@ -149,13 +149,13 @@ const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   impersonate: ['users', 'serviceaccounts', 'groups', 'userextras.authentication.k8s.io'],
 };
 
-function warnOfVerbs(context: Context, verbs: readonly string[]): void {
+function warnOnUnknownVerbs(context: Context, verbs: readonly string[]): void {
   for (const verb of verbs.filter((one) => !resourceVerbs.has(one))) {
     context.printError(`Warning: '${verb}' is not a standard resource verb\n`);
   }
 }
 
-/** `--verb get,list --resource pods,deployments.apps` as rules, one for each API group. */
+/** Converts `--verb get,list --resource pods,deployments.apps` into one rule per API group. */
 function* rulesOf(context: Context, flags: Rules) {
   const verbs = [...new Set(flags.verb)];
   const groups = new Map<string, string[]>();
@@ -194,7 +194,7 @@ function* rulesOf(context: Context, flags: Rules) {
 export const createRole = command(children.role, function* (context, { args }, flags) {
   const name = nameFromArgs(args, 'create role');
   if (flags.verb.length === 0) throw cmdError('at least one verb must be specified');
-  warnOfVerbs(context, flags.verb);
+  warnOnUnknownVerbs(context, flags.verb);
   if (flags.resource.length === 0) throw cmdError('at least one resource must be specified');
   const rules = yield* rulesOf(context, flags);
   yield* createAndPrint(context, {
@@ -243,7 +243,7 @@ export const createClusterRole = command(
     if (flags['aggregation-rule'] === '' && flags.resource.length === 0 && urls.length === 0) {
       throw cmdError('one of resource or nonResourceURL must be specified');
     }
-    if (flags.resource.length > 0) warnOfVerbs(context, flags.verb);
+    if (flags.resource.length > 0) warnOnUnknownVerbs(context, flags.verb);
     const rules = flags.resource.length > 0 ? [...(yield* rulesOf(context, flags))] : [];
     if (urls.length > 0) {
       checkUrls(flags.verb, urls);

@@ -31,14 +31,14 @@ interface Sources {
 
 export const createConfigMap = command(configmap, function* (context, { args }, flags) {
   const name = nameFromArgs(args, 'create configmap');
-  const data = readData(context.process, flags, refusalsOf.configMap(name));
+  const data = readData(context.process, flags, keyErrors.configMap(name));
   yield* createAndPrint(context, {
     resource: configMaps,
     help: configmap,
     flags,
     object: buildObject(configMaps, {
       metadata: metadata(
-        hashed(name, flags, { data, kind: 'ConfigMap', name }),
+        nameWithHash(name, flags, { data, kind: 'ConfigMap', name }),
         explicitNamespace(context),
       ),
       ...(Object.keys(data).length === 0 ? {} : { data }),
@@ -46,21 +46,21 @@ export const createConfigMap = command(configmap, function* (context, { args }, 
   });
 });
 
-/** With `--append-hash`, the name and a digest of the content. */
-const hashed = (
+/** Returns the name, with a hash of the content if `--append-hash` is set. */
+const nameWithHash = (
   name: string,
   flags: { readonly 'append-hash': boolean },
   content: JsonObject,
 ): string => (flags['append-hash'] ? `${name}-${nameHash(compactJson(content))}` : name);
 
-/** How a key is refused: each kind says it in its own way. */
-interface Refusals {
+/** The error messages for keys, which differ between ConfigMap and Secret. */
+interface KeyErrors {
   readonly badKey: (key: string, problems: readonly string[]) => string;
   readonly twice: (key: string) => string;
 }
 
-const refusalsOf = {
-  configMap: (name: string): Refusals => ({
+const keyErrors = {
+  configMap: (name: string): KeyErrors => ({
     badKey: (key, problems) =>
       `${JSON.stringify(key)} is not a valid key name for a ConfigMap: ${problems.join(',')}`,
     twice: (key) =>
@@ -71,15 +71,15 @@ const refusalsOf = {
     badKey: (key, problems) =>
       `${JSON.stringify(key)} is not valid key name for a Secret ${problems.join(';')}`,
     twice: (key) => `cannot add key ${key}, another key by that name already exists`,
-  } satisfies Refusals,
+  } satisfies KeyErrors,
 };
 
-function readData(process: Process, flags: Sources, refusals: Refusals): Labels {
+function readData(process: Process, flags: Sources, messages: KeyErrors): Labels {
   const data: Record<string, string> = {};
   const add = (key: string, value: string) => {
     const problems = isConfigMapKey(key);
-    if (problems.length > 0) throw cmdError(refusals.badKey(key, problems));
-    if (Object.hasOwn(data, key)) throw cmdError(refusals.twice(key));
+    if (problems.length > 0) throw cmdError(messages.badKey(key, problems));
+    if (Object.hasOwn(data, key)) throw cmdError(messages.twice(key));
     data[key] = value;
   };
   if (
@@ -150,14 +150,14 @@ const encoded = (data: Labels): Labels =>
 
 const generic = command(secret.children.generic, function* (context, { args }, flags) {
   const name = nameFromArgs(args, 'create secret generic');
-  const data = encoded(readData(context.process, flags, refusalsOf.secret));
+  const data = encoded(readData(context.process, flags, keyErrors.secret));
   yield* createAndPrint(context, {
     resource: secrets,
     help: secret.children.generic,
     flags,
     object: buildObject(secrets, {
       metadata: metadata(
-        hashed(name, flags, { data, kind: 'Secret', name, type: flags.type }),
+        nameWithHash(name, flags, { data, kind: 'Secret', name, type: flags.type }),
         explicitNamespace(context),
       ),
       ...(Object.keys(data).length === 0 ? {} : { data }),
@@ -182,7 +182,7 @@ const tls = command(secret.children.tls, function* (context, { args }, flags) {
     flags,
     object: buildObject(secrets, {
       metadata: metadata(
-        hashed(name, flags, { data, kind: 'Secret', name, type: 'kubernetes.io/tls' }),
+        nameWithHash(name, flags, { data, kind: 'Secret', name, type: 'kubernetes.io/tls' }),
         explicitNamespace(context),
       ),
       data,
@@ -203,7 +203,7 @@ const dockerRegistry = command(
       flags,
       object: buildObject(secrets, {
         metadata: metadata(
-          hashed(name, flags, { data, kind: 'Secret', name, type }),
+          nameWithHash(name, flags, { data, kind: 'Secret', name, type }),
           explicitNamespace(context),
         ),
         data,

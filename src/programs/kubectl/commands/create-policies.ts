@@ -76,17 +76,17 @@ export const createPdb = command(
   children.poddisruptionbudget,
   function* (context, { args }, flags) {
     const name = nameFromArgs(args, 'create poddisruptionbudget');
-    const [least, most] = [flags['min-available'], flags['max-unavailable']];
+    const [minAvailable, maxUnavailable] = [flags['min-available'], flags['max-unavailable']];
     if (flags.selector === '') throw cmdError('a selector must be specified');
-    if (least === '' && most === '') {
+    if (minAvailable === '' && maxUnavailable === '') {
       throw cmdError('one of min-available or max-unavailable must be specified');
     }
-    if (least !== '' && most !== '') {
+    if (minAvailable !== '' && maxUnavailable !== '') {
       throw cmdError('min-available and max-unavailable cannot be both specified');
     }
     for (const [flag, value] of [
-      ['min-available', least],
-      ['max-unavailable', most],
+      ['min-available', minAvailable],
+      ['max-unavailable', maxUnavailable],
     ]) {
       if (value !== '' && !/^\d+%?$/.test(value ?? ''))
         throw cmdError(`invalid format specified for ${flag}`);
@@ -98,9 +98,9 @@ export const createPdb = command(
       object: buildObject(budgets, {
         metadata: metadata(name, explicitNamespace(context)),
         spec: {
-          ...(least === '' ? {} : { minAvailable: intOrString(least) }),
+          ...(minAvailable === '' ? {} : { minAvailable: intOrString(minAvailable) }),
           selector: parseToLabelSelector(flags.selector) as JsonObject,
-          ...(most === '' ? {} : { maxUnavailable: intOrString(most) }),
+          ...(maxUnavailable === '' ? {} : { maxUnavailable: intOrString(maxUnavailable) }),
         },
         status: { disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 },
       }),
@@ -163,7 +163,7 @@ export const createIngress = command(children.ingress, function* (context, { arg
   });
 });
 
-/** `svc:80` or `svc:http`. */
+/** Parses a backend: `svc:80` or `svc:http`. */
 function backend(text: string): JsonObject {
   const [name = '', port = ''] = text.split(':');
   return {
@@ -171,7 +171,7 @@ function backend(text: string): JsonObject {
   };
 }
 
-/** `foo.com/bar*=svc:80,tls=secret`. */
+/** Parses and adds a rule such as `foo.com/bar*=svc:80,tls=secret`. */
 function addRule(rule: string, hosts: Map<string, Json[]>, tls: Map<string, string>): void {
   const parts = /^([\w*.-]*)(\/.*)=([\w-]+:[\w-]+)(?:,tls=?([\w-]+)?)?/.exec(rule);
   if (parts === null) {

@@ -22,11 +22,11 @@ const deployments = builtInResource('apps/v1', 'Deployment', 'deployments');
 const jobs = builtInResource('batch/v1', 'Job', 'jobs');
 const cronJobs = builtInResource('batch/v1', 'CronJob', 'cronjobs');
 
-/** The name, and the words after `--`. */
+/** Splits the arguments into the name and the command after `--`. */
 function split({ args, dash }: PositionalArgs, path: string) {
   const before = dash < 0 ? args : args.slice(0, dash);
   const after = dash < 0 ? [] : args.slice(dash);
-  // Without dashes the words after the name are the command, too.
+  // Without `--`, the arguments after the name are also the command.
   const [name, ...rest] = before;
   if (name === undefined || (dash >= 0 && rest.length > 0)) nameFromArgs(before, path);
   return { name: name ?? '', typed: [...rest, ...after] };
@@ -65,7 +65,7 @@ export const createDeployment = command(children.deployment, function* (context,
   });
 });
 
-/** `docker.io/library/nginx:1.14@sha256:…` is a container called `nginx`. */
+/** Derives a container name from an image: `nginx` for `docker.io/library/nginx:1.14@sha256:…`. */
 function containerName(image: string): string {
   const last = image.slice(image.lastIndexOf('/') + 1);
   return last
@@ -110,7 +110,7 @@ const template = (
   },
 });
 
-/** A Job as a CronJob would make it now. */
+/** Builds a Job from a CronJob's template. */
 function* jobFrom(context: Context, name: string, from: string) {
   const { infos, errors } = yield* fetchAll(context, { args: [from] });
   throwIfErrors(errors);

@@ -8,7 +8,7 @@ import { usageError } from '../pairs.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { fetchAll } from '../targets.ts';
 import { withLastApplied } from '../three-way.ts';
-import { sourced } from './apply.ts';
+import { addSourceToError } from './apply.ts';
 import {
   createClusterRole,
   createClusterRoleBinding,
@@ -78,7 +78,7 @@ export const create = command(
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
         problems.push(
-          error instanceof ServerError ? sourced(error, 'creating', info.source) : error,
+          error instanceof ServerError ? addSourceToError(error, 'creating', info.source) : error,
         );
       }
     }

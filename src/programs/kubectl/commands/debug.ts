@@ -1,6 +1,6 @@
 /**
- * `kubectl debug`: a container added to a Pod, a changed copy of it, or a Pod on a node.
- * Follows kubectl pkg/cmd/debug/debug.go.
+ * `kubectl debug`: adds an ephemeral container, or creates a Pod copy or a Pod on a node. Follows
+ * kubectl pkg/cmd/debug/debug.go.
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import { createTwoWayPatch, strategicMerge } from '../../../api/patch/index.ts';
@@ -26,10 +26,10 @@ import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 type DebugFlags = FlagsOf<(typeof debugHelp)['flags']>;
 
-interface Debugging {
+interface DebugOptions {
   readonly context: Context;
   readonly flags: DebugFlags;
-  /** What stood after `--`. */
+  /** The arguments after `--`. */
   readonly typed: readonly string[];
   readonly images: ReadonlyMap<string, string>;
   readonly custom: Partial<Container> | undefined;
@@ -46,8 +46,8 @@ export const debug = command(debugHelp, function* (context, { args, dash }: Posi
       return [pair.slice(0, at), pair.slice(at + 1)] as const;
     }),
   );
-  const debugging = { context, flags, typed, images, custom: customOf(context, flags.custom) };
-  check(debugging, names);
+  const options = { context, flags, typed, images, custom: customOf(context, flags.custom) };
+  check(options, names);
   const { infos, errors } = yield* fetchAll(
     context,
     {
@@ -56,7 +56,7 @@ export const debug = command(debugHelp, function* (context, { args, dash }: Posi
     },
     { latest: true },
   );
-  for (const info of infos) yield* debugOne(debugging, info);
+  for (const info of infos) yield* debugOne(options, info);
   if (errors[0] !== undefined) throw errors[0];
 });
 
@@ -79,7 +79,7 @@ function customOf(context: Context, path: string): Partial<Container> | undefine
 }
 
 function check(
-  { context, flags, typed, images, custom }: Debugging,
+  { context, flags, typed, images, custom }: DebugOptions,
   names: readonly string[],
 ): void {
   const { image, container } = flags;
@@ -95,7 +95,7 @@ function check(
   if (copies && typed.length > 0 && container === '' && image === '') {
     throw cmdError('you must specify an existing container or a new image when specifying args.');
   }
-  if (!copies) checkAlone(flags, images);
+  if (!copies) checkWithoutCopy(flags, images);
   checkImages(image, images);
   if (names.length === 0 && flags.filename.length === 0) {
     throw cmdError('NAME or filename is required for debug');
@@ -129,7 +129,7 @@ function check(
   }
 }
 
-function checkAlone(flags: DebugFlags, images: ReadonlyMap<string, string>): void {
+function checkWithoutCopy(flags: DebugFlags, images: ReadonlyMap<string, string>): void {
   const only = (name: string) => cmdError(`--${name} may only be used with --copy-to.`);
   if (flags.replace) throw only('replace');
   if (flags['same-node']) throw only('same-node');
@@ -150,16 +150,16 @@ function checkImages(image: string, images: ReadonlyMap<string, string>): void {
   }
 }
 
-/** The Pod to look into, and the container that was made for it. */
-interface Made {
+/** The Pod to debug, and the name of its debug container. */
+interface DebugTarget {
   readonly pod: Pod;
   readonly container: string;
 }
 
-function* debugOne(debugging: Debugging, { object, resource }: Info): Coroutine {
-  const { context, flags } = debugging;
-  let made: Made;
-  if (resource.kind === 'Node') made = yield* onNode(debugging, object);
+function* debugOne(options: DebugOptions, { object, resource }: Info): Coroutine {
+  const { context, flags } = options;
+  let target: DebugTarget;
+  if (resource.kind === 'Node') target = yield* debugNode(options, object);
   else if (resource.kind !== 'Pod') {
     const { group, version, kind } = resource;
     const apiVersion = `${group}${group === '' ? '' : '/'}${version}`;
@@ -168,14 +168,17 @@ function* debugOne(debugging: Debugging, { object, resource }: Info): Coroutine 
     );
   } else {
     const pod = object as unknown as Pod;
-    made = flags['copy-to'] === '' ? yield* addTo(debugging, pod) : yield* copyOf(debugging, pod);
+    target =
+      flags['copy-to'] === ''
+        ? yield* debugByEphemeralContainer(options, pod)
+        : yield* debugByCopy(options, pod);
   }
   const attaches = flags.attach || (flags.stdin && !flags.changed.has('attach'));
-  if (attaches && made.container !== '') yield* attachWhenReady(context, flags, made);
+  if (attaches && target.container !== '') yield* attachWhenReady(context, flags, target);
 }
 
-/** The container's own part, as flags give it. */
-function containerFor({ flags, typed }: Debugging, name: string): Container {
+/** Builds the debug container from the flags. */
+function containerFor({ flags, typed }: DebugOptions, name: string): Container {
   const env = flags.env.map((pair) => {
     const at = pair.indexOf('=');
     return { name: pair.slice(0, at), value: pair.slice(at + 1) };
@@ -197,9 +200,9 @@ function commandOf(flags: DebugFlags, typed: readonly string[]): Partial<Contain
   return flags['arguments-only'] ? { args: typed } : { command: typed };
 }
 
-/** Profile and custom profile on top of what was put together. */
-function finished(
-  { flags, custom }: Debugging,
+/** Applies the profile, then the custom profile. */
+function applyProfiles(
+  { flags, custom }: DebugOptions,
   pod: Pod,
   container: string,
   style: DebugStyle,
@@ -221,18 +224,18 @@ function finished(
   );
 }
 
-/** An ephemeral container. */
-function* addTo(debugging: Debugging, pod: Pod): Coroutine<Made> {
-  const { context, flags } = debugging;
-  const name = nameFor(debugging, pod);
+/** Adds an ephemeral container. */
+function* debugByEphemeralContainer(options: DebugOptions, pod: Pod): Coroutine<DebugTarget> {
+  const { context, flags } = options;
+  const name = nameFor(options, pod);
   const added = {
-    ...containerFor(debugging, name),
+    ...containerFor(options, name),
     ...(flags.target === '' ? {} : { targetContainerName: flags.target }),
   };
   const { ephemeralContainers = [] } = pod.spec ?? {};
   const spec = { ...pod.spec, ephemeralContainers: [...ephemeralContainers, added] } as PodSpec;
-  const wanted = finished(debugging, { ...pod, spec }, name, 'ephemeral');
-  warnOfUser(context, wanted, name);
+  const wanted = applyProfiles(options, { ...pod, spec }, name, 'ephemeral');
+  warnIfNonRoot(context, wanted, name);
   const { namespace = '' } = pod.metadata;
   const patched = yield* context.request({
     method: 'PATCH',
@@ -247,16 +250,16 @@ function* addTo(debugging: Debugging, pod: Pod): Coroutine<Made> {
   return { pod: patched as unknown as Pod, container: name };
 }
 
-function* copyOf(debugging: Debugging, pod: Pod): Coroutine<Made> {
-  const { context, flags } = debugging;
+function* debugByCopy(options: DebugOptions, pod: Pod): Coroutine<DebugTarget> {
+  const { context, flags } = options;
   const { namespace = '', labels, annotations } = pod.metadata;
-  const { pod: copied, container } = changedCopy(debugging, {
+  const { pod: copied, container } = changedCopy(options, {
     apiVersion: 'v1',
     kind: 'Pod',
     spec: pod.spec,
     metadata: { name: flags['copy-to'], namespace, labels, annotations },
   } as unknown as Pod);
-  warnOfUser(context, copied, container);
+  warnIfNonRoot(context, copied, container);
   const created = yield* context.request({
     method: 'POST',
     path: resourcePath(pods, namespace),
@@ -272,8 +275,8 @@ function* copyOf(debugging: Debugging, pod: Pod): Coroutine<Made> {
   return { pod: created as unknown as Pod, container };
 }
 
-function changedCopy(debugging: Debugging, pod: Pod): Made {
-  const { flags, typed, images } = debugging;
+function changedCopy(options: DebugOptions, pod: Pod): DebugTarget {
+  const { flags, typed, images } = options;
   const { ephemeralContainers: _, nodeName, ...rest } = pod.spec as PodSpec;
   const containers = rest.containers.map((one) => {
     const image = images.get(one.name) ?? images.get('*');
@@ -297,14 +300,14 @@ function changedCopy(debugging: Debugging, pod: Pod): Made {
     if (images.size > 0) return { pod: copied, container: '' };
     throw cmdError('you must specify image when creating new container');
   }
-  const name = known?.name ?? nameFor(debugging, copied);
+  const name = known?.name ?? nameFor(options, copied);
   const {
     image: _image,
     terminationMessagePolicy: __,
     stdin: ___,
     tty: ____,
     ...own
-  } = containerFor(debugging, name);
+  } = containerFor(options, name);
   const change = ({ args, stdin: _5, tty: _6, ...one }: Container): Container => ({
     ...one,
     ...(args === undefined || (typed.length > 0 && !flags['arguments-only']) ? {} : { args }),
@@ -324,11 +327,11 @@ function changedCopy(debugging: Debugging, pod: Pod): Made {
         }
       : copied;
   const wanted = updateContainer(grown as Pod, name, change);
-  return { pod: finished(debugging, wanted, name, 'copy'), container: name };
+  return { pod: applyProfiles(options, wanted, name, 'copy'), container: name };
 }
 
-function* onNode(debugging: Debugging, node: JsonObject): Coroutine<Made> {
-  const { context, flags } = debugging;
+function* debugNode(options: DebugOptions, node: JsonObject): Coroutine<DebugTarget> {
+  const { context, flags } = options;
   const nodeName = String((node['metadata'] as JsonObject)['name']);
   const container = flags.container || 'debugger';
   const name = `node-debugger-${nodeName}-${suffix(context)}`;
@@ -337,14 +340,14 @@ function* onNode(debugging: Debugging, node: JsonObject): Coroutine<Made> {
       `Creating debugging pod ${name} with container ${container} on node ${nodeName}.\n`,
     );
   }
-  const pod = finished(
-    debugging,
+  const pod = applyProfiles(
+    options,
     {
       apiVersion: 'v1',
       kind: 'Pod',
       metadata: { name },
       spec: {
-        containers: [containerFor(debugging, container)],
+        containers: [containerFor(options, container)],
         nodeName,
         restartPolicy: 'Never',
         tolerations: [{ operator: 'Exists' }],
@@ -370,7 +373,7 @@ const suffix = ({
 }: Context): string =>
   Array.from({ length: 5 }, () => letters[chance.below(letters.length)]).join('');
 
-function nameFor({ context, flags }: Debugging, { spec }: Pod): string {
+function nameFor({ context, flags }: DebugOptions, { spec }: Pod): string {
   if (flags.container !== '') return flags.container;
   const { containers = [], initContainers = [], ephemeralContainers = [] } = spec ?? {};
   const taken = [...containers, ...initContainers, ...ephemeralContainers].map(({ name }) => name);
@@ -380,7 +383,7 @@ function nameFor({ context, flags }: Debugging, { spec }: Pod): string {
   return name;
 }
 
-function warnOfUser(context: Context, pod: Pod, name: string): void {
+function warnIfNonRoot(context: Context, pod: Pod, name: string): void {
   const runAsUser = pod.spec?.securityContext?.runAsUser ?? 0;
   const { containers = [], ephemeralContainers = [] } = pod.spec ?? {};
   const own = ([...containers, ...ephemeralContainers] as readonly Container[]).find(
@@ -400,11 +403,11 @@ const statusOf = ({ status }: Pod, name: string): ContainerStatus | undefined =>
     .flatMap((list) => list ?? [])
     .find((one) => one.name === name);
 
-/** Waits until the container runs, and joins it; one that has ended shows its log. */
+/** Waits until the container runs, then attaches. If it has already exited, prints its log. */
 function* attachWhenReady(
   context: Context,
   flags: DebugFlags,
-  { pod, container }: Made,
+  { pod, container }: DebugTarget,
 ): Coroutine {
   const { name, namespace = '' } = pod.metadata;
   let found: Pod | undefined;

@@ -12,7 +12,7 @@ import { deleteHelp } from '../help/delete.gen.ts';
 import { type DryRun, dryRunStrategy } from '../printers/output.ts';
 import { type Info, type Source, findSources, fetchInfos } from '../targets.ts';
 import { watchUntil } from '../watch-until.ts';
-import { sourced } from './apply.ts';
+import { addSourceToError } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 
@@ -37,8 +37,8 @@ export const deleteCommand = command(deleteHelp, function* (context, { args }, f
     selectAll: flags.all,
     allNamespaces: flags['all-namespaces'],
   });
-  const { infos, errors } = yield* named(context, found);
-  if (flags.interactive && !(yield* confirmed(context, infos))) return;
+  const { infos, errors } = yield* resolveSources(context, found);
+  if (flags.interactive && !(yield* confirmDeletion(context, infos))) return;
   const run = {
     context,
     flags,
@@ -53,7 +53,7 @@ export const deleteCommand = command(deleteHelp, function* (context, { args }, f
     try {
       yield* waitForAll(context, flags, deleted);
     } catch (problem) {
-      // Who may delete and not look has done all that was asked.
+      // A user who may delete but not watch has still succeeded.
       if (!(problem instanceof ServerError) || problem.status.reason !== 'Forbidden') throw problem;
     }
   }
@@ -90,8 +90,8 @@ function check(flags: DeleteFlags): void {
   }
 }
 
-/** Names stand for themselves: only lists have to be asked for. */
-function* named(
+/** Resolves sources to objects. Only lists need a request; named objects are not fetched. */
+function* resolveSources(
   context: Context,
   found: { sources: readonly Source[]; errors: readonly CommandError[] },
 ) {
@@ -108,7 +108,7 @@ function* named(
   return { infos, errors };
 }
 
-function* confirmed(context: Context, infos: readonly Info[]): Coroutine<boolean> {
+function* confirmDeletion(context: Context, infos: readonly Info[]): Coroutine<boolean> {
   if (infos.length === 0) {
     context.print('No resources found\n');
     return false;
@@ -124,7 +124,7 @@ function* confirmed(context: Context, infos: readonly Info[]): Coroutine<boolean
   return false;
 }
 
-interface Run {
+interface DeleteRun {
   readonly context: Context;
   readonly flags: DeleteFlags;
   readonly grace: number;
@@ -137,10 +137,10 @@ interface Deleted {
   readonly uid: string | undefined;
 }
 
-function* deleteAll(run: Run, infos: readonly Info[]) {
+function* deleteAll(run: DeleteRun, infos: readonly Info[]) {
   const deleted: Deleted[] = [];
   const problems: CommandError[] = [];
-  warnOfScope(run, infos);
+  warnIfClusterScoped(run, infos);
   for (const info of infos) {
     try {
       deleted.push({ info, uid: yield* deleteOne(run, info) });
@@ -153,7 +153,7 @@ function* deleteAll(run: Run, infos: readonly Info[]) {
   return { deleted, problems };
 }
 
-function warnOfScope({ context, flags }: Run, infos: readonly Info[]): void {
+function warnIfClusterScoped({ context, flags }: DeleteRun, infos: readonly Info[]): void {
   const isScoped = context.settings.isNamespaceGiven && !flags['all-namespaces'];
   if (isScoped && infos.some(({ resource }) => !resource.isNamespaced)) {
     context.printError(
@@ -171,7 +171,7 @@ const policies: Readonly<Record<string, string>> = {
 };
 
 function* deleteOne(
-  { context, flags, grace, dryRun }: Run,
+  { context, flags, grace, dryRun }: DeleteRun,
   info: Info,
 ): Coroutine<string | undefined> {
   const { resource, namespace, name } = info;
@@ -189,7 +189,7 @@ function* deleteOne(
       });
       uid = uidOf(answer);
     } catch (error) {
-      throw error instanceof ServerError ? sourced(error, 'deleting', info.source) : error;
+      throw error instanceof ServerError ? addSourceToError(error, 'deleting', info.source) : error;
     }
   }
   const kind = kindName(resource);
@@ -202,7 +202,7 @@ function* deleteOne(
   return uid;
 }
 
-/** Of what was deleted: the answer is a Status, or the object on its way out. */
+/** Returns the deleted object's UID. The response is a Status, or the terminating object. */
 function uidOf(answer: JsonObject): string | undefined {
   if (answer['kind'] === 'Status') return (answer['details'] as { uid?: string } | undefined)?.uid;
   return (answer['metadata'] as ObjectMeta | undefined)?.uid;

@@ -59,7 +59,7 @@ export const describe = command(describeHelp, function* (context, { args }, flag
   throwIfErrors(problems);
 });
 
-/** A name that is none may be the beginning of some. */
+/** Describes the objects whose names start with a name that was not found. */
 function* describeMatching(
   context: Context,
   type: string,

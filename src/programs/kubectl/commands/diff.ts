@@ -1,6 +1,6 @@
 /**
- * `kubectl diff`: the live objects against what applying the files would make of them, as the
- * `diff -u -N` that kubectl starts shows it. Follows kubectl pkg/cmd/diff/diff.go.
+ * `kubectl diff`: compares the live objects with the result of applying the files, in the format of
+ * the `diff -u -N` that kubectl runs. Follows kubectl pkg/cmd/diff/diff.go.
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
@@ -46,7 +46,7 @@ export const diff = command(diffHelp, function* (context, { args }, flags) {
     const [problem] = errors;
     if (problem !== undefined) throw problem;
   } catch (error) {
-    // 1 is for differences: failures are told apart by a higher code.
+    // Exit code 1 means differences, so failures use a higher code.
     if (!(error instanceof CommandError)) throw error;
     throw new CommandError(
       error.message === '' ? '' : `error: ${bareMessage(error)}`,
@@ -69,7 +69,7 @@ function* diffOne(context: Context, info: Info, flags: DiffFlags): Coroutine<boo
     .filter((part) => part !== '')
     .join('.');
   const clean = (object: JsonObject | undefined) =>
-    object === undefined ? '' : yamlText(shown(object, flags));
+    object === undefined ? '' : yamlText(maskForDiff(object, flags));
   const [before, after] = [clean(live), clean(merged)];
   if (before === after) return false;
   const id = String(1_000_000_000 + (context.nowMs % 3_000_000_000));
@@ -80,7 +80,7 @@ function* diffOne(context: Context, info: Info, flags: DiffFlags): Coroutine<boo
   return true;
 }
 
-/** What the server would make of the file. */
+/** Returns the result of applying the file as a server-side dry run. */
 function* mergedWith(
   context: Context,
   info: Info,
@@ -88,8 +88,8 @@ function* mergedWith(
   flags: DiffFlags,
 ): Coroutine<JsonObject> {
   const { resource, namespace, name, object } = info;
-  const usual = flags['server-side'] ? 'kubectl' : 'kubectl-client-side-apply';
-  const fieldManager = flags.changed.has('field-manager') ? flags['field-manager'] : usual;
+  const defaultManager = flags['server-side'] ? 'kubectl' : 'kubectl-client-side-apply';
+  const fieldManager = flags.changed.has('field-manager') ? flags['field-manager'] : defaultManager;
   const query = { dryRun: 'All', fieldManager };
   if (flags['server-side']) {
     return yield* context.request({
@@ -103,7 +103,7 @@ function* mergedWith(
   if (live === undefined) {
     return yield* context.create(info, withoutNulls(object), query);
   }
-  // What was applied has annotations, be they none: a file without them takes none away.
+  // An applied object always has an annotations map, so a file without one must not remove it.
   const { annotations = {} } = metadataOf(object);
   const patch = patchToApply(resource, live, withMetadata(object, { annotations }));
   if (Object.keys(patch).length === 0) return live;
@@ -116,8 +116,8 @@ function* mergedWith(
   });
 }
 
-/** Without managed fields, and without a Secret's values. */
-function shown(object: JsonObject, flags: DiffFlags): JsonObject {
+/** Removes managed fields and masks a Secret's values. */
+function maskForDiff(object: JsonObject, flags: DiffFlags): JsonObject {
   const clean = flags['show-managed-fields'] ? object : withoutManagedFields(object);
   const data = clean['data'] as JsonObject | undefined;
   if (clean['kind'] !== 'Secret' || data === undefined) return clean;

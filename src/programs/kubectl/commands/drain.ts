@@ -35,7 +35,7 @@ export const drain = command(drainHelp, function* (context, { args }, flags) {
     }
     context.printError(
       `error: unable to drain node ${JSON.stringify(node.name)} due to error: ` +
-        `${together(errors)}, continuing command...\n`,
+        `${aggregateText(errors)}, continuing command...\n`,
     );
     fatal.push(...errors);
     pending.push(node.name);
@@ -44,7 +44,7 @@ export const drain = command(drainHelp, function* (context, { args }, flags) {
   context.printError(
     `There are pending nodes to be drained:\n${pending.map((n) => ` ${n}\n`).join('')}`,
   );
-  // These texts stand alone: kubectl prints an aggregate of them as it is.
+  // kubectl prints these as an aggregate, without the `error: ` prefix.
   throwIfErrors(fatal.map((error) => new CommandError(bareMessage(error))));
 });
 
@@ -57,19 +57,19 @@ function isSelector(text: string): boolean {
   }
 }
 
-interface Run {
+interface DrainRun {
   readonly context: Context;
   readonly flags: DrainFlags;
   readonly dryRun: DryRun;
 }
 
-/** An aggregate's text (Go's errors in brackets). */
-const together = (errors: readonly CommandError[]): string => {
+/** Formats errors as a Go aggregate: several are listed in brackets. */
+const aggregateText = (errors: readonly CommandError[]): string => {
   const texts = [...new Set(errors.map(bareMessage))];
   return texts.length === 1 ? (texts[0] ?? '') : `[${texts.join(', ')}]`;
 };
 
-function* drainNode(run: Run, node: string): Coroutine<readonly CommandError[]> {
+function* drainNode(run: DrainRun, node: string): Coroutine<readonly CommandError[]> {
   const { context, flags, dryRun } = run;
   const found = yield* podsToDelete(run, node);
   if (found.errors.length > 0) return found.errors;
@@ -86,7 +86,7 @@ function* drainNode(run: Run, node: string): Coroutine<readonly CommandError[]> 
   if (left.pods.length > 0) {
     context.printError(
       `There are pending pods in node ${JSON.stringify(node)} when an error ` +
-        `occurred: ${together(errors)}\n${left.pods.map(({ metadata }) => `pod/${metadata.name}\n`).join('')}`,
+        `occurred: ${aggregateText(errors)}\n${left.pods.map(({ metadata }) => `pod/${metadata.name}\n`).join('')}`,
     );
   }
   return errors;
@@ -94,15 +94,15 @@ function* drainNode(run: Run, node: string): Coroutine<readonly CommandError[]> 
 
 const nameOf = ({ metadata }: Pod): string => `${metadata.namespace ?? ''}/${metadata.name}`;
 
-interface Verdict {
+interface PodDeleteStatus {
   readonly isDeleted: boolean;
   readonly warning?: string;
   readonly problem?: string;
 }
 
-const okay: Verdict = { isDeleted: true };
+const okay: PodDeleteStatus = { isDeleted: true };
 
-function* podsToDelete({ context, flags }: Run, node: string) {
+function* podsToDelete({ context, flags }: DrainRun, node: string) {
   const list = yield* context.request({
     path: '/api/v1/pods',
     query: {
@@ -115,7 +115,7 @@ function* podsToDelete({ context, flags }: Run, node: string) {
   const warnings = new Map<string, string[]>();
   const problems = new Map<string, string[]>();
   for (const pod of itemsOf(list) as unknown as readonly Pod[]) {
-    const { isDeleted, warning, problem } = yield* judge(context, flags, pod);
+    const { isDeleted, warning, problem } = yield* filterPod(context, flags, pod);
     if (isDeleted) pods.push(pod);
     if (warning !== undefined)
       warnings.set(warning, [...(warnings.get(warning) ?? []), nameOf(pod)]);
@@ -131,19 +131,19 @@ function* podsToDelete({ context, flags }: Run, node: string) {
   };
 }
 
-/** Applies upstream's filters in order; the last one asked decides. */
-function* judge(context: Context, flags: DrainFlags, pod: Pod): Coroutine<Verdict> {
+/** Applies upstream's drain filters in order. The last one that runs decides. */
+function* filterPod(context: Context, flags: DrainFlags, pod: Pod): Coroutine<PodDeleteStatus> {
   if (isSkipped(context, pod, flags)) return { isDeleted: false };
   const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true);
-  const isOver = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
-  if (owner?.kind === 'DaemonSet' && !isOver) {
-    const verdict = yield* judgeDaemonPod(context, flags, { pod, owner: owner.name });
-    if (!verdict.isDeleted) return verdict;
+  const isFinished = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+  if (owner?.kind === 'DaemonSet' && !isFinished) {
+    const status = yield* filterDaemonSetPod(context, flags, { pod, owner: owner.name });
+    if (!status.isDeleted) return status;
   }
   if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) {
     return { isDeleted: false };
   }
-  if (isOver) return okay;
+  if (isFinished) return okay;
   const hasLocal = (pod.spec?.volumes ?? []).some(({ emptyDir }) => emptyDir !== undefined);
   if (hasLocal && !flags['delete-emptydir-data']) {
     return {
@@ -162,11 +162,11 @@ function* judge(context: Context, flags: DrainFlags, pod: Pod): Coroutine<Verdic
       };
 }
 
-function* judgeDaemonPod(
+function* filterDaemonSetPod(
   context: Context,
   flags: DrainFlags,
   { pod, owner }: { pod: Pod; owner: string },
-): Coroutine<Verdict> {
+): Coroutine<PodDeleteStatus> {
   const path = `/apis/apps/v1/namespaces/${pod.metadata.namespace ?? ''}/daemonsets/${owner}`;
   try {
     yield* context.request({ path });
@@ -185,7 +185,7 @@ function* judgeDaemonPod(
       };
 }
 
-/** Pods whose end is long overdue: `--skip-wait-for-delete-timeout`. */
+/** Whether a Pod has been terminating for longer than `--skip-wait-for-delete-timeout`. */
 function isSkipped({ nowMs }: Context, { metadata }: Pod, flags: DrainFlags): boolean {
   const seconds = flags['skip-wait-for-delete-timeout'];
   const deletedAt = parseTime(metadata.deletionTimestamp ?? '');
@@ -194,12 +194,12 @@ function isSkipped({ nowMs }: Context, { metadata }: Pod, flags: DrainFlags): bo
 
 const retryMs = 5000;
 
-function deleteOptions({ flags }: Run) {
+function deleteOptions({ flags }: DrainRun) {
   const grace = flags['grace-period'];
   return grace >= 0 ? { gracePeriodSeconds: grace } : {};
 }
 
-function* evictPods(run: Run, pods: readonly Pod[]): Coroutine<readonly CommandError[]> {
+function* evictPods(run: DrainRun, pods: readonly Pod[]): Coroutine<readonly CommandError[]> {
   const { context, flags, dryRun } = run;
   const timeoutMs = parseGoDuration(flags.timeout) ?? 0;
   const untilMs = timeoutMs === 0 ? Infinity : context.process.site.now + timeoutMs;
@@ -237,7 +237,7 @@ function* evictPods(run: Run, pods: readonly Pod[]): Coroutine<readonly CommandE
   return [...errors, ...(yield* waitForDelete(run, evicted, { isEviction: true, untilMs }))];
 }
 
-function* evict(run: Run, pod: Pod): Coroutine<'evicted' | 'gone' | 'again' | CommandError> {
+function* evict(run: DrainRun, pod: Pod): Coroutine<'evicted' | 'gone' | 'again' | CommandError> {
   const { context, dryRun } = run;
   const { name, namespace = '' } = pod.metadata;
   try {
@@ -269,7 +269,7 @@ function* evict(run: Run, pod: Pod): Coroutine<'evicted' | 'gone' | 'again' | Co
   }
 }
 
-function* deletePods(run: Run, pods: readonly Pod[]): Coroutine<readonly CommandError[]> {
+function* deletePods(run: DrainRun, pods: readonly Pod[]): Coroutine<readonly CommandError[]> {
   const { context, flags } = run;
   const timeoutMs = parseGoDuration(flags.timeout) ?? 0;
   for (const { metadata } of pods) {
@@ -289,7 +289,7 @@ function* deletePods(run: Run, pods: readonly Pod[]): Coroutine<readonly Command
 }
 
 function* waitForDelete(
-  { context }: Run,
+  { context }: DrainRun,
   pods: readonly Pod[],
   { isEviction, untilMs }: { isEviction: boolean; untilMs: number },
 ): Coroutine<readonly CommandError[]> {
@@ -298,7 +298,7 @@ function* waitForDelete(
     const still: Pod[] = [];
     for (const pod of waiting) {
       const { name, namespace = '', uid } = pod.metadata;
-      if (yield* isThere(context, `/api/v1/namespaces/${namespace}/pods/${name}`, uid))
+      if (yield* podExists(context, `/api/v1/namespaces/${namespace}/pods/${name}`, uid))
         still.push(pod);
       else context.print(`pod/${name} ${isEviction ? 'evicted' : 'deleted'}\n`);
     }
@@ -316,7 +316,7 @@ function* waitForDelete(
   }
 }
 
-function* isThere(context: Context, path: string, uid: string): Coroutine<boolean> {
+function* podExists(context: Context, path: string, uid: string): Coroutine<boolean> {
   try {
     const found = (yield* context.request({ path })) as unknown as Pod;
     return found.metadata.uid === uid;

@@ -69,7 +69,7 @@ function containerOf(
   return named === '' ? defaultContainer(context, pod, isQuiet) : named;
 }
 
-/** A terminal can be had only where there is one. */
+/** Whether to request a TTY. Warns if standard input is not a terminal. */
 function ttyOf(context: Context, hasStdin: boolean, wantsTty: boolean): boolean {
   if (!wantsTty || !hasStdin) return wantsTty;
   if (context.process.tty !== undefined) return true;

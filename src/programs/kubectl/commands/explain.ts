@@ -1,6 +1,6 @@
 /**
- * `kubectl explain`: the server's OpenAPI v3 in plain words.
- * Follows kubectl pkg/explain/v2/templates/plaintext.tmpl.
+ * `kubectl explain`: prints the server's OpenAPI v3 schemas as text. Follows kubectl
+ * pkg/explain/v2/templates/plaintext.tmpl.
  */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -12,7 +12,7 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { explainHelp } from '../help/explain.gen.ts';
 import { compactJson } from '../../../lib/go/json.ts';
 
-/** An OpenAPI schema, as far as it is read here. */
+/** The parts of an OpenAPI schema that `explain` reads. */
 interface Schema {
   readonly $ref?: string;
   readonly type?: string;
@@ -70,12 +70,12 @@ export const explain = command(explainHelp, function* (context, { args }, flags)
   context.print(`${text}\n`);
 });
 
-/** `deployments.apps.spec.replicas`: as much as is a resource's name, and the fields after it. */
+/** Splits `deployments.apps.spec.replicas` into a resource and a field path. */
 function* find(context: Context, word: string, apiVersion: string) {
   const parts = word.replace(/\.$/, '').split('.');
   const [name = '', ...fields] = parts;
   const base = yield* context.lookUp((resources) => findResource(resources, name));
-  // The bare words of the mapper, without the `error: ` that other commands put before them.
+  // kubectl prints the mapper's error here without the `error: ` prefix.
   if (base === undefined) {
     throw new CommandError(`the server doesn't have a resource type ${JSON.stringify(name)}`);
   }
@@ -124,7 +124,7 @@ class Explainer {
     this.isRecursive = isRecursive;
   }
 
-  /** What is said of the field that the path leads to; undefined when there is none. */
+  /** Returns the text for the field at a path, or undefined if there is no such field. */
   output(
     schema: Schema,
     path: readonly string[],
@@ -260,7 +260,7 @@ function wrapLine(line: string, width: number): string {
   for (const [, space = '', word = ''] of line.matchAll(/( *)([^ ]*)/g)) {
     const begin = column + space.length;
     const isTooLong = begin + word.length > width;
-    // Nothing is won by a break before a word that begins its line.
+    // Do not break before the first word of a line.
     if (isTooLong && word !== '' && begin > 1) {
       out += `\n${word}`;
       column = word.length;

@@ -120,7 +120,7 @@ interface FoundPort {
   readonly protocol: string;
 }
 
-/** From the flags, or every port that the object itself names. */
+/** Returns the Service's ports: from the flags, or else all ports that the object declares. */
 function portsOf(object: JsonObject, flags: ExposeFlags): readonly JsonObject[] {
   const found = portsIn(object);
   const target = flags['target-port'];

@@ -83,7 +83,7 @@ function check(context: Context, words: PositionalArgs, flags: GetFlags): void {
   }
 }
 
-/** `--raw` goes without everything that shapes a request or its answer. */
+/** Rejects arguments and flags that conflict with `--raw`. */
 function checkRaw({ args }: PositionalArgs, flags: GetFlags): void {
   if (args.length > 0) throw cmdError('arguments may not be passed when --raw is specified');
   if (flags.watch || flags['watch-only'] || flags.selector !== '') {
@@ -106,7 +106,7 @@ const selectionOf = ({ args }: PositionalArgs, flags: GetFlags) => ({
   isNested: true,
 });
 
-/** A list as `-o json` shows it. */
+/** Wraps objects in a List, as `-o json` prints it. */
 export const listOf = (items: readonly JsonObject[]): JsonObject => ({
   apiVersion: 'v1',
   items,
@@ -123,7 +123,7 @@ const sorted = (
 interface Printable {
   readonly resource: Resource;
   readonly table: Table;
-  /** As the server sent it. */
+  /** The response as the server sent it. */
   readonly body: JsonObject;
 }
 
@@ -141,7 +141,7 @@ function* printTables(context: Context, found: Sources, flags: GetFlags): Corout
     }
   }
   if (flags['sort-by'] !== '' && printables.length > 1) {
-    // kubectl looks for the field in the tables themselves.
+    // kubectl looks for the sort field in the Table objects themselves.
     const bodies = sortObjects(
       printables.map(({ body }) => body),
       flags['sort-by'],
@@ -151,14 +151,18 @@ function* printTables(context: Context, found: Sources, flags: GetFlags): Corout
   const text = tablesText(printables, flags);
   context.print(text);
   const isQuiet = flags['ignore-not-found'] || errors.length > 0;
-  if (text === '' && !isQuiet) context.printError(nothingFound(context, printables, flags));
+  if (text === '' && !isQuiet) context.printError(noResourcesMessage(context, printables, flags));
   throwIfErrors(errors);
 }
 
 export const resourceOf = (source: Source): Resource =>
   source.type === 'file' ? source.info.resource : source.resource;
 
-function nothingFound(context: Context, printables: readonly Printable[], flags: GetFlags): string {
+function noResourcesMessage(
+  context: Context,
+  printables: readonly Printable[],
+  flags: GetFlags,
+): string {
   const isInNamespace =
     !flags['all-namespaces'] && printables.every(({ resource }) => resource.isNamespaced);
   return isInNamespace
@@ -182,11 +186,11 @@ function* tablesOf(
   const bodies =
     source.type === 'list'
       ? yield* listPages(context, source, options)
-      : [yield* single(context, source, flags.subresource, options)];
+      : [yield* getSingle(context, source, flags.subresource, options)];
   return bodies.map((body) => ({ body, table: sortedTable(tableOf(context, body), flags) }));
 }
 
-function* single(
+function* getSingle(
   context: Context,
   source: Source & { type: 'name' | 'file' },
   subresource: string,
@@ -200,7 +204,7 @@ function* single(
   });
 }
 
-/** A server's table, or one of names and ages. */
+/** Returns the server's table, or builds one of names and ages. */
 function tableOf(context: Context, body: JsonObject): Table {
   if (isTable(body)) return readTable(body);
   const objects = body['items'] === undefined ? [body] : itemsOf(body);
@@ -214,7 +218,7 @@ function sortedTable(table: Table, flags: GetFlags): Table {
   try {
     order = sortObjects(objects, flags['sort-by']);
   } catch (error) {
-    // kubectl prints nothing then, and says nothing of why.
+    // In this case kubectl prints no rows and no error.
     if (error instanceof CommandError) return { ...table, rows: [] };
     throw error;
   }
@@ -243,7 +247,7 @@ function tablesText(printables: readonly Printable[], flags: GetFlags): string {
   for (const resource of resources) {
     hasNamespaced ||= resource.isNamespaced;
     const writer = new TabWriter(tableTabs);
-    // The column stays for what comes after namespaced things.
+    // After a namespaced resource, later tables keep the NAMESPACE column.
     const withNamespace = flags['all-namespaces'] && hasNamespaced;
     const options = { ...tableOptions(flags, resource, withKind), withNamespace };
     const printer = new TablePrinter(options);
@@ -311,7 +315,7 @@ function* watchSource(context: Context, source: Source, flags: GetFlags): Corout
     const event = yield* nextEvent(stream);
     if (event === undefined) return;
     if (event.type === 'ERROR') throw new ServerError(event.object as never);
-    // An object named by itself was shown already: its first event tells nothing new.
+    // A named object was already printed, so skip its first ADDED event.
     const isRepeated = isFirst && event.type === 'ADDED';
     isFirst = false;
     if (event.type !== 'BOOKMARK' && !isRepeated) show(event.object, event.type);
@@ -331,7 +335,7 @@ function* firstState(context: Context, source: Source, accept: string | undefine
     };
     return { bodies, version, query };
   }
-  const body = yield* single(context, source, '', accept === undefined ? {} : { accept });
+  const body = yield* getSingle(context, source, '', accept === undefined ? {} : { accept });
   const name = source.type === 'file' ? source.info.name : source.name;
   const object = isTable(body) ? (readTable(body).rows[0]?.object ?? {}) : body;
   const version = metadataOf(object).resourceVersion ?? '0';

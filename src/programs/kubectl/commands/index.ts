@@ -13,7 +13,6 @@ import { expose } from './expose.ts';
 import { get } from './get.ts';
 import { annotate, label } from './label.ts';
 import { logs } from './logs.ts';
-import { others } from './others.ts';
 import { portForward } from './port-forward.ts';
 import { proxy } from './proxy.ts';
 import { rollout } from './rollout.ts';
@@ -22,6 +21,35 @@ import { scale } from './scale.ts';
 import { set } from './set.ts';
 import { taint } from './taint.ts';
 import { version } from './version.ts';
+import { auth } from './auth.ts';
+import { certificate } from './certificate.ts';
+import { config } from './config.ts';
+import { debug } from './debug.ts';
+import { diff } from './diff.ts';
+import { edit } from './edit.ts';
+import { events } from './events.ts';
+import { explain } from './explain.ts';
+import { kustomize } from './kustomize.ts';
+import { patch, replace } from './patch.ts';
+import { miscCommands } from './misc.ts';
+import { wait } from './wait.ts';
+
+/** The remaining kubectl commands. */
+export const otherCommands: readonly Command[] = [
+  certificate,
+  explain,
+  auth,
+  events,
+  diff,
+  patch,
+  replace,
+  wait,
+  kustomize,
+  edit,
+  debug,
+  config,
+  ...miscCommands,
+];
 
 export const commands: readonly Command[] = [
   create,
@@ -49,5 +77,5 @@ export const commands: readonly Command[] = [
   apiResources,
   apiVersions,
   version,
-  ...others,
+  ...otherCommands,
 ];

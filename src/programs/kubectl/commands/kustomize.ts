@@ -19,8 +19,8 @@ export const kustomize = command(kustomizeHelp, function* (context, { args }, fl
         '[LoadRestrictionsRootOnly LoadRestrictionsNone]',
     );
   }
-  const place = { ...placeOf(context), isFree: restrictor === 'LoadRestrictionsNone' };
-  const objects = build(args[0] ?? '.', place);
+  const options = { ...buildOptionsOf(context), isFree: restrictor === 'LoadRestrictionsNone' };
+  const objects = build(args[0] ?? '.', options);
   const text = objects.map((object) => yamlText(object)).join('---\n');
   const { output } = flags;
   if (output === '') return context.print(text);
@@ -35,7 +35,7 @@ export const kustomize = command(kustomizeHelp, function* (context, { args }, fl
   }
 });
 
-/** `default_apps_v1_deployment_web.yaml`: one file for each object. */
+/** Returns an object's output file name: `default_apps_v1_deployment_web.yaml`. */
 function fileNameOf(object: JsonObject): string {
   const { id } = new Resource(object);
   const namespace = id.isClusterScoped ? '' : effectiveNamespace(id);
@@ -43,11 +43,11 @@ function fileNameOf(object: JsonObject): string {
   return `${parts.join('_').toLowerCase()}.yaml`;
 }
 
-/** The objects that `-k` stands for. */
-export const kustomized = (context: Context, directory: string) =>
-  build(directory, placeOf(context));
+/** Builds the kustomization that `-k` names. */
+export const buildKustomization = (context: Context, directory: string) =>
+  build(directory, buildOptionsOf(context));
 
-const placeOf = ({ process, fetchUrl }: Context): Place => ({
+const buildOptionsOf = ({ process, fetchUrl }: Context): Place => ({
   files: process.files,
   cwd: process.cwd,
   fetchUrl,

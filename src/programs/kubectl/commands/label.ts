@@ -17,15 +17,15 @@ import { type Info, fetchInfos, findSources, metadataOf, withMetadata } from '..
 
 type LabelFlags = FlagsOf<(typeof labelHelp)['flags']>;
 
-/** What differs between the two commands. */
-interface Manner {
+/** The differences between `label` and `annotate`. */
+interface Variant {
   readonly what: 'label' | 'annotation';
   readonly field: 'labels' | 'annotations';
   readonly help: typeof labelHelp | typeof annotateHelp;
   readonly manager: string;
 }
 
-const manners = {
+const variants = {
   label: { what: 'label', field: 'labels', help: labelHelp, manager: 'kubectl-label' },
   annotate: {
     what: 'annotation',
@@ -33,14 +33,14 @@ const manners = {
     help: annotateHelp,
     manager: 'kubectl-annotate',
   },
-} as const satisfies Record<string, Manner>;
+} as const satisfies Record<string, Variant>;
 
 export const label = command(labelHelp, function* (context, { args }, flags) {
-  yield* change(context, args, { flags, manner: manners.label });
+  yield* change(context, args, { flags, variant: variants.label });
 });
 
 export const annotate = command(annotateHelp, function* (context, { args }, flags) {
-  yield* change(context, args, { flags, manner: manners.annotate });
+  yield* change(context, args, { flags, variant: variants.annotate });
 });
 
 interface Changes {
@@ -50,13 +50,13 @@ interface Changes {
 
 interface Run {
   readonly flags: LabelFlags | FlagsOf<(typeof annotateHelp)['flags']>;
-  readonly manner: Manner;
+  readonly variant: Variant;
 }
 
 function* change(context: Context, args: readonly string[], run: Run): Coroutine {
-  const { flags, manner } = run;
-  const { resources, pairs } = splitPairs(args, manner.what);
-  const changes = manner.what === 'label' ? readLabels(pairs) : readAnnotations(pairs);
+  const { flags, variant } = run;
+  const { resources, pairs } = splitPairs(args, variant.what);
+  const changes = variant.what === 'label' ? readLabels(pairs) : readAnnotations(pairs);
   check(run, resources, changes);
   const found = yield* findSources(context, {
     args: resources,
@@ -74,11 +74,11 @@ function* change(context: Context, args: readonly string[], run: Run): Coroutine
   }
   const { infos, errors } = yield* fetchInfos(context, found, { latest: !flags.local });
   const problems: CommandError[] = [...errors];
-  const reporter = new ResultPrinter(context, flags, manner.help, { isFresh: true });
+  const reporter = new ResultPrinter(context, flags, variant.help, { isFresh: true });
   for (const info of infos) {
     try {
       const { object, done } = yield* changeOne(context, info, changes, run);
-      if (flags.list) list(context, info, object, { manner, isSingle: found.isSingle });
+      if (flags.list) list(context, info, object, { variant, isSingle: found.isSingle });
       else reporter.report(info.resource, object, done);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
@@ -89,7 +89,7 @@ function* change(context: Context, args: readonly string[], run: Run): Coroutine
 }
 
 function check(
-  { flags, manner }: Run,
+  { flags, variant }: Run,
   resources: readonly string[],
   { set, remove }: Changes,
 ): void {
@@ -116,7 +116,7 @@ function check(
     }
   }
   const isEmpty = Object.keys(set).length === 0 && remove.length === 0;
-  if (isEmpty && !flags.list) throw cmdError(`at least one ${manner.what} update is required`);
+  if (isEmpty && !flags.list) throw cmdError(`at least one ${variant.what} update is required`);
 }
 
 function readLabels(pairs: readonly string[]): Changes {
@@ -159,11 +159,11 @@ function readAnnotations(pairs: readonly string[]): Changes {
 }
 
 function* changeOne(context: Context, info: Info, { set, remove }: Changes, run: Run) {
-  const { flags, manner } = run;
+  const { flags, variant } = run;
   const dryRun = dryRunStrategy(context, flags['dry-run']);
-  const old = metadataOf(info.object)[manner.field] ?? {};
+  const old = metadataOf(info.object)[variant.field] ?? {};
   const isSent = dryRun !== 'client' && !flags.local && !flags.list;
-  if (isSent && manner.what === 'label') {
+  if (isSent && variant.what === 'label') {
     for (const key of remove) {
       if (!Object.hasOwn(old, key)) context.print(`label ${JSON.stringify(key)} not found.\n`);
     }
@@ -173,7 +173,7 @@ function* changeOne(context: Context, info: Info, { set, remove }: Changes, run:
   for (const key of remove) delete next[key];
   const version = flags['resource-version'];
   const after = withMetadata(info.object, {
-    [manner.field]: next,
+    [variant.field]: next,
     ...(version === '' ? {} : { resourceVersion: version }),
   });
   const done = doneText(info.object, after, run);
@@ -186,7 +186,7 @@ function* changeOne(context: Context, info: Info, { set, remove }: Changes, run:
     body: createMergePatch(before, after),
     query: {
       dryRun: dryRun === 'server' ? 'All' : undefined,
-      fieldManager: flags['field-manager'] || manner.manager,
+      fieldManager: flags['field-manager'] || variant.manager,
     },
   });
   return { object, done };
@@ -195,7 +195,7 @@ function* changeOne(context: Context, info: Info, { set, remove }: Changes, run:
 function checkOverwrites(
   old: Readonly<Record<string, string>>,
   set: Changes['set'],
-  { what }: Manner,
+  { what }: Variant,
 ): void {
   if (what === 'label') {
     throwIfErrors(
@@ -218,8 +218,8 @@ function checkOverwrites(
   }
 }
 
-function doneText(before: JsonObject, after: JsonObject, { flags, manner }: Run): string {
-  if (manner.what === 'annotation') return 'annotated';
+function doneText(before: JsonObject, after: JsonObject, { flags, variant }: Run): string {
+  if (variant.what === 'annotation') return 'annotated';
   const [old, next] = [compactJson(before), compactJson(after)];
   if (old === next) return 'not labeled';
   return !flags.overwrite && next.length < old.length ? 'unlabeled' : 'labeled';
@@ -229,11 +229,11 @@ function list(
   context: Context,
   info: Info,
   object: JsonObject,
-  { manner, isSingle }: { manner: Manner; isSingle: boolean },
+  { variant, isSingle }: { variant: Variant; isSingle: boolean },
 ): void {
   const { kind, group } = info.resource;
-  if (!isSingle) context.print(`Listing ${manner.field} for ${kind}.${group}/${info.name}:\n`);
-  const pairs = metadataOf(object)[manner.field] ?? {};
+  if (!isSingle) context.print(`Listing ${variant.field} for ${kind}.${group}/${info.name}:\n`);
+  const pairs = metadataOf(object)[variant.field] ?? {};
   for (const key of Object.keys(pairs).sort()) {
     context.print(`${isSingle ? '' : ' '}${key}=${pairs[key] ?? ''}\n`);
   }

@@ -164,7 +164,7 @@ function* findPods(
   return [pod];
 }
 
-/** An object that is not there is told of in the words of `logs` alone. */
+/** Fetches an object. `logs` has its own message for NotFound. */
 function* getNamed(context: Context, resource: Resource, name: string): Coroutine<JsonObject> {
   try {
     return yield* context.get(resource, context.namespace, name);
@@ -183,7 +183,7 @@ const prefixOf = ({ pod, container }: LogSource): string =>
 const logPath = ({ pod }: LogSource): string =>
   `/api/v1/namespaces/${pod.metadata.namespace ?? ''}/pods/${pod.metadata.name}/log`;
 
-/** Prints a container's log, as long as it goes on. */
+/** Prints a container's log until the stream ends. */
 export function* printLogs(
   context: Context,
   source: LogSource,
@@ -214,7 +214,7 @@ const openLog = (
 const prefixed = (text: string, prefix: string): string =>
   prefix === '' ? text : text.replace(/^(?=.)/gm, prefix);
 
-/** Several logs at once, line by line as they come. */
+/** Follows several logs at once, printing lines as they arrive. */
 function* followAll(
   context: Context,
   sources: readonly LogSource[],

@@ -16,7 +16,7 @@ import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 import { definitionOf, withLastApplied } from '../three-way.ts';
 import { watchUntil } from '../watch-until.ts';
-import { sourced } from './apply.ts';
+import { addSourceToError } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
 import { checkValidate, fieldValidation } from '../validate-flag.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
@@ -56,16 +56,16 @@ export const patch = command(patchHelp, function* (context, { args }, flags) {
     { latest: !flags.local },
   );
   const dryRun = dryRunStrategy(context, flags['dry-run']);
-  // Of a rehearsal on the client's side the real one says nothing.
-  const told = dryRun === 'client' ? { ...flags, 'dry-run': 'none' } : flags;
-  const reporter = new ResultPrinter(context, told, patchHelp, { isFresh: true });
+  // The real kubectl does not mention a client dry run here.
+  const printFlags = dryRun === 'client' ? { ...flags, 'dry-run': 'none' } : flags;
+  const reporter = new ResultPrinter(context, printFlags, patchHelp, { isFresh: true });
   const problems: CommandError[] = [...errors];
   for (const info of infos) {
     try {
-      const isHere = flags.local || dryRun === 'client';
-      if (isHere) checkLocalPatch(typed, flags.type.toLowerCase());
-      const object = isHere
-        ? applied(info, body, flags.type.toLowerCase())
+      const isLocalPatch = flags.local || dryRun === 'client';
+      if (isLocalPatch) checkLocalPatch(typed, flags.type.toLowerCase());
+      const object = isLocalPatch
+        ? patchLocally(info, body, flags.type.toLowerCase())
         : yield* context.request({
             method: 'PATCH',
             body,
@@ -92,18 +92,26 @@ export const patch = command(patchHelp, function* (context, { args }, flags) {
       );
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      problems.push(isUntaken(error) ? untaken(mediaType, info, error) : error);
+      problems.push(
+        isUnsupportedMediaType(error) ? unsupportedPatchError(mediaType, info, error) : error,
+      );
     }
   }
   if (infos.length === 0 && problems.length === 0) throw cmdError('no objects passed to patch');
   throwIfErrors(problems);
 });
 
-const isUntaken = (error: CommandError): boolean =>
+const isUnsupportedMediaType = (error: CommandError): boolean =>
   error instanceof ServerError && error.status.reason === 'UnsupportedMediaType';
 
-/** Custom resources take no strategic merge patches. */
-const untaken = (type: string, { resource }: Info, { message }: CommandError): CommandError => {
+/**
+ * Creates the error for an unsupported patch type: custom resources have no strategic merge patch.
+ */
+const unsupportedPatchError = (
+  type: string,
+  { resource }: Info,
+  { message }: CommandError,
+): CommandError => {
   const words = message.replace(/^Error from server \(\w+\): /, '');
   const kind = `${resource.group}/${resource.version}, Kind=${resource.kind}`;
   return cmdError(`${type} is not supported by ${kind}: ${words}`);
@@ -131,7 +139,7 @@ function patchOf(context: Context, flags: PatchFlags): PatchText {
   return patch;
 }
 
-function applied({ object, resource }: Info, body: Json, type: string): JsonObject {
+function patchLocally({ object, resource }: Info, body: Json, type: string): JsonObject {
   if (type === 'json') return jsonPatch(object, body as never) as JsonObject;
   const definition = definitionOf(resource);
   if (type === 'merge' || definition === undefined) return mergePatch(object, body) as JsonObject;
@@ -147,7 +155,7 @@ export const replace = command(replaceHelp, function* (context, { args }, flags)
     return yield* rawRequest(context, 'PUT', flags.raw, flags.filename[0]);
   }
   const { infos, errors } = yield* fetchAll(context, {
-    // Words count only where something is deleted first.
+    // Resource arguments apply only with --force, which deletes first.
     args: flags.force ? args : [],
     filenames: flags.filename,
     isRecursive: flags.recursive,
@@ -163,7 +171,7 @@ export const replace = command(replaceHelp, function* (context, { args }, flags)
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       problems.push(
-        error instanceof ServerError ? sourced(error, 'replacing', info.source) : error,
+        error instanceof ServerError ? addSourceToError(error, 'replacing', info.source) : error,
       );
     }
   }
@@ -194,7 +202,7 @@ function* replaceOne(context: Context, info: Info, flags: ReplaceFlags): Corouti
     fieldValidation: fieldValidation(flags.validate),
   };
   if (!flags.force) {
-    // Without a version in the file the newest one is meant.
+    // If the file has no resourceVersion, use the current one.
     const version =
       metadataOf(object).resourceVersion ??
       metadataOf(yield* context.get(info.resource, info.namespace, info.name)).resourceVersion;

@@ -1,15 +1,15 @@
-/** `kubectl plugin list`, and `kubectl alpha`, which has nothing in it. */
+/** `kubectl plugin list`. */
 import { type Command, command, commandGroup } from '../command.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { groups } from '../help/groups.gen.ts';
 import { pluginHelp } from '../help/plugin.gen.ts';
 import { findPlugins } from '../plugins.ts';
 
-const own: readonly string[] = groups.flatMap(({ commands }) => [...commands]);
+const builtinCommands: readonly string[] = groups.flatMap(({ commands }) => [...commands]);
 
 // oxlint-disable-next-line require-yield -- files only
 const list = command(pluginHelp.children.list, function* (context, _words, flags) {
-  const { paths, unread, warnings } = findPlugins(context.process, own);
+  const { paths, unread, warnings } = findPlugins(context.process, builtinCommands);
   for (const line of unread) context.printError(line);
   if (paths.length === 0) {
     throw new CommandError('error: unable to find any kubectl plugins in your PATH');

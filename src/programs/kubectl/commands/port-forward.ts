@@ -1,7 +1,7 @@
 /**
- * `kubectl port-forward`: ports of this machine that lead to a Pod's. Follows kubectl
- * pkg/cmd/portforward and client-go tools/portforward. Simplified: this machine has no IPv6, so what
- * is said to listen on ::1 does not; connections carry HTTP or text.
+ * `kubectl port-forward`: forwards local ports to a Pod. Follows kubectl pkg/cmd/portforward and
+ * client-go tools/portforward. Simplified: there is no IPv6, so `kubectl port-forward` reports
+ * listening on ::1 but does not. Forwarded connections carry only HTTP or text.
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
@@ -43,7 +43,7 @@ export const portForward = command(portForwardHelp, function* (context, { args }
   }
   const addresses = parseAddresses(flags.address);
   const ports = texts.map(parseForwardedPort);
-  const stream = yield* opened(context, namespace, name);
+  const stream = yield* openStream(context, namespace, name);
   yield* new Forwarder(context, stream, ports, addresses).run();
 });
 
@@ -59,22 +59,22 @@ function* targetOf(
   return { pod, service: isService ? (object as unknown as Service) : undefined };
 }
 
-/** The stream that all connections share. */
-function* opened(context: Context, namespace: string, name: string): Coroutine<OpenStream> {
+/** Opens the stream that all forwarded connections share. */
+function* openStream(context: Context, namespace: string, name: string): Coroutine<OpenStream> {
   try {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}/portforward`;
     const { open } = yield* openUpgradedStream(context, { path }, 'SPDY/3.1+portforward.k8s.io');
     if (open !== undefined) return open;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    // A text that is no Status is the kubelet's own.
+    // An error that is not a Status comes from the kubelet.
     const { message = '' } = error.status;
     const plain = /^an error on the server \("(.*)"\) has prevented/s.exec(message)?.[1];
-    const told =
+    const reason =
       plain === undefined
         ? message
         : `unable to upgrade connection: ${plain.replaceAll('\\"', '"')}`;
-    throw cmdError(`error upgrading connection: ${told}`);
+    throw cmdError(`error upgrading connection: ${reason}`);
   }
   throw cmdError('error upgrading connection: unable to upgrade connection: EOF');
 }
@@ -90,7 +90,7 @@ class Forwarder {
   private readonly pairs = new Map<number, { connection: Connection; reader: ResponseReader }>();
   private lastPair = -1;
 
-  // oxlint-disable-next-line max-params -- what leads where
+  // oxlint-disable-next-line max-params -- a stream, its ports and addresses
   constructor(
     context: Context,
     stream: OpenStream,
@@ -103,7 +103,7 @@ class Forwarder {
     this.addresses = addresses;
   }
 
-  /** Until Ctrl-C, or until the other end is gone. */
+  /** Forwards until Ctrl-C or until the stream ends. */
   *run(): Coroutine {
     const { process } = this.context;
     const interrupts = new Inbox<'SIGINT'>();
@@ -118,7 +118,7 @@ class Forwarder {
       if (found?.index === 0) return;
       const message = found?.value as ServerMessage | undefined;
       if (message === undefined || message.type === 'end') break;
-      if (message.type === 'data' && !this.take(message.channel, message.text, message.isEnd))
+      if (message.type === 'data' && !this.onData(message.channel, message.text, message.isEnd))
         break;
     }
     throw cmdError('lost connection to pod');
@@ -141,17 +141,17 @@ class Forwarder {
     throw cmdError(`unable to listen on any of the requested ports: [${wanted}]`);
   }
 
-  /** Nothing, or why not. */
+  /** Listens on a port at every address. Returns the errors. */
   private listenOn(port: ForwardedPort): readonly string[] {
     const problems: string[] = [];
     const isFree = port.local === 0;
     for (const address of this.addresses) {
       const shown = address.includes(':') ? `[${address}]` : address;
       const protocol = address.includes(':') ? 'tcp6' : 'tcp4';
-      // What IPv4 has taken is taken: there is no other.
-      const isHeard =
+      // There is no IPv6, so report the same result as for IPv4.
+      const isBound =
         protocol === 'tcp6' ? problems.length === 0 : this.bind(port, address, isFree);
-      if (isHeard) {
+      if (isBound) {
         this.context.print(`Forwarding from ${shown}:${port.local} -> ${port.remote}\n`);
       } else {
         problems.push(
@@ -197,10 +197,10 @@ class Forwarder {
     };
   }
 
-  /** A piece for one of the connections; false when all is over with it. */
-  private take(channel: number, text: string, isEnd = false): boolean {
+  /** Handles data for one connection. Returns false on an error, which ends all forwarding. */
+  private onData(channel: number, text: string, isEnd = false): boolean {
     const id = channel >> 1;
-    if (channel % 2 === 1) return text === '' || this.complain(id, text);
+    if (channel % 2 === 1) return text === '' || this.onError(id, text);
     const pair = this.pairs.get(id);
     for (const payload of pair?.reader.read(text) ?? []) pair?.connection.send(payload);
     if (!isEnd) return true;
@@ -211,7 +211,7 @@ class Forwarder {
     return true;
   }
 
-  private complain(id: number, text: string): false {
+  private onError(id: number, text: string): false {
     const local = this.pairs.get(id)?.connection.local.port ?? 0;
     const remote = this.ports.find((port) => port.local === local)?.remote ?? 0;
     const message = `an error occurred forwarding ${local} -> ${remote}: ${text}`;

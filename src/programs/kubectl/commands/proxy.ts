@@ -1,7 +1,7 @@
 /**
- * `kubectl proxy`: the API on a port of this machine, with the caller's credentials. Follows kubectl
- * pkg/cmd/proxy and pkg/proxy/proxy_server.go. Simplified: an answer comes whole, so a watch is told
- * when it has ended; no unix sockets.
+ * `kubectl proxy`: serves the API on a local port, with the user's credentials. Follows kubectl
+ * pkg/cmd/proxy and pkg/proxy/proxy_server.go. Simplified: `kubectl proxy` buffers each response,
+ * so a watch arrives only when it ends. It does not support Unix sockets.
  */
 import type { Json } from '../../../lib/json.ts';
 import { type Connection, Inbox, normalizePath, select } from '../../../host/index.ts';
@@ -20,13 +20,13 @@ import type { Context } from '../context.ts';
 import { ConnectionError, cmdError } from '../errors.ts';
 import { proxyHelp } from '../help/proxy.gen.ts';
 
-interface Arrival {
+interface IncomingRequest {
   readonly request: HttpRequest;
   readonly connection: Connection;
 }
 
-/** An answer that is still coming. */
-interface Coming extends Arrival {
+/** A request whose response is still streaming in. */
+interface PendingResponse extends IncomingRequest {
   readonly open: OpenStream;
   readonly head: ApiResponse;
   text: string;
@@ -39,7 +39,7 @@ interface Filter {
   readonly rejectMethods: readonly RegExp[];
 }
 
-interface Rules {
+interface ProxyOptions {
   readonly apiPrefix: string;
   readonly filter: Filter | undefined;
   readonly www: string;
@@ -61,7 +61,7 @@ export const proxy = command(proxyHelp, function* (context, _words, flags) {
       'Request filter disabled, your proxy is vulnerable to XSRF attacks, please be cautious',
     );
   }
-  const rules: Rules = {
+  const config: ProxyOptions = {
     apiPrefix: slashed(flags['api-prefix']),
     wwwPrefix: slashed(flags['www-prefix']),
     www: flags.www,
@@ -74,21 +74,21 @@ export const proxy = command(proxyHelp, function* (context, _words, flags) {
           rejectMethods: patterns(flags['reject-methods']),
         },
   };
-  const arrivals = new Inbox<Arrival>();
-  const port = listen(context, flags.address, flags.port, arrivals);
+  const requests = new Inbox<IncomingRequest>();
+  const port = listen(context, flags.address, flags.port, requests);
   context.print(`Starting to serve on ${flags.address}:${port}\n`);
-  yield* serve(context, rules, arrivals);
+  yield* serve(context, config, requests);
 });
 
 const patterns = (text: string): readonly RegExp[] =>
   text === '' ? [] : text.split(',').map((pattern) => linearRegExp(pattern));
 
-// oxlint-disable-next-line max-params -- where, and who takes what comes
+// oxlint-disable-next-line max-params -- an address, a port and the request queue
 function listen(
   { process }: Context,
   address: string,
   wanted: number,
-  arrivals: Inbox<Arrival>,
+  requests: Inbox<IncomingRequest>,
 ): number {
   const options = address === '0.0.0.0' ? {} : { ip: address };
   for (let tries = 0; tries < 100; tries += 1) {
@@ -98,7 +98,7 @@ function listen(
       port,
       () => ({
         received: (payload, connection) => {
-          if (isHttpRequest(payload)) arrivals.push({ request: payload, connection });
+          if (isHttpRequest(payload)) requests.push({ request: payload, connection });
         },
       }),
       options,
@@ -109,23 +109,27 @@ function listen(
   throw cmdError(`listen tcp ${address}:${wanted}: bind: address already in use`);
 }
 
-function* serve(context: Context, rules: Rules, arrivals: Inbox<Arrival>): Coroutine {
-  const coming: Coming[] = [];
+function* serve(
+  context: Context,
+  config: ProxyOptions,
+  requests: Inbox<IncomingRequest>,
+): Coroutine {
+  const pending: PendingResponse[] = [];
   for (;;) {
-    const found = yield* select([arrivals, ...coming.map(({ open }) => open.inbox)]);
+    const found = yield* select([requests, ...pending.map(({ open }) => open.inbox)]);
     if (found === undefined) continue;
-    const one = coming[found.index - 1];
+    const one = pending[found.index - 1];
     if (one === undefined) {
-      const begun = yield* answer(context, rules, found.value as Arrival);
-      if (begun !== undefined) coming.push(begun);
-    } else if (take(one, found.value as ServerMessage | undefined)) {
-      coming.splice(coming.indexOf(one), 1);
+      const started = yield* handleRequest(context, config, found.value as IncomingRequest);
+      if (started !== undefined) pending.push(started);
+    } else if (bufferMessage(one, found.value as ServerMessage | undefined)) {
+      pending.splice(pending.indexOf(one), 1);
     }
   }
 }
 
-/** True when the answer is complete, and sent. */
-function take(one: Coming, message: ServerMessage | undefined): boolean {
+/** Buffers a stream message. At the end of the stream, sends the response and returns true. */
+function bufferMessage(one: PendingResponse, message: ServerMessage | undefined): boolean {
   if (message?.type === 'event') one.text += `${JSON.stringify(message.event)}\n`;
   else if (message?.type === 'data') one.text += message.text;
   else if (message === undefined || message.type === 'end') {
@@ -135,37 +139,41 @@ function take(one: Coming, message: ServerMessage | undefined): boolean {
   return false;
 }
 
-function* answer(context: Context, rules: Rules, arrival: Arrival): Coroutine<Coming | undefined> {
-  const { request } = arrival;
-  const [asked = '/'] = request.path.split('?');
-  if (rules.www !== '' && asked.startsWith(rules.wwwPrefix)) {
-    send(arrival, fileOf(context, rules, asked));
+function* handleRequest(
+  context: Context,
+  config: ProxyOptions,
+  incoming: IncomingRequest,
+): Coroutine<PendingResponse | undefined> {
+  const { request } = incoming;
+  const [requestPath = '/'] = request.path.split('?');
+  if (config.www !== '' && requestPath.startsWith(config.wwwPrefix)) {
+    send(incoming, fileOf(context, config, requestPath));
     return undefined;
   }
-  if (!asked.startsWith(rules.apiPrefix)) {
-    send(arrival, plain(404, '404 page not found\n'));
+  if (!requestPath.startsWith(config.apiPrefix)) {
+    send(incoming, plain(404, '404 page not found\n'));
     return undefined;
   }
-  if (rules.filter !== undefined && !isAccepted(rules.filter, request, asked)) {
-    send(arrival, plain(403, 'Forbidden\n'));
+  if (config.filter !== undefined && !isAccepted(config.filter, request, requestPath)) {
+    send(incoming, plain(403, 'Forbidden\n'));
     return undefined;
   }
-  const isKept = rules.apiPrefix.startsWith('/api') || rules.apiPrefix === '/';
-  const path = isKept ? request.path : `/${request.path.slice(rules.apiPrefix.length)}`;
+  const keepsPrefix = config.apiPrefix.startsWith('/api') || config.apiPrefix === '/';
+  const path = keepsPrefix ? request.path : `/${request.path.slice(config.apiPrefix.length)}`;
   try {
-    const { response, open } = yield* passedOn(context, request, path);
+    const { response, open } = yield* forward(context, request, path);
     const isStream = open !== undefined && response.body === null;
-    if (isStream) return { ...arrival, open, head: response, text: '' };
-    send(arrival, responseOf(response, request));
+    if (isStream) return { ...incoming, open, head: response, text: '' };
+    send(incoming, responseOf(response, request));
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     context.log('E', 'proxy_server.go:147', `Error while proxying request: ${error.message}`);
-    send(arrival, plain(500, `${error.message}\n`));
+    send(incoming, plain(500, `${error.message}\n`));
   }
   return undefined;
 }
 
-function* passedOn(context: Context, request: HttpRequest, path: string): Coroutine<Stream> {
+function* forward(context: Context, request: HttpRequest, path: string): Coroutine<Stream> {
   const [base = '/', search = ''] = path.split(/\?(.*)/s);
   const type = request.headers['content-type'];
   return yield* context.connection.open({
@@ -221,8 +229,14 @@ function isAccepted(filter: Filter, { method, headers }: HttpRequest, path: stri
   );
 }
 
-function fileOf({ process }: Context, { www, wwwPrefix }: Rules, asked: string): HttpResponse {
-  const path = normalizePath(`${normalizePath(www, process.cwd)}/${asked.slice(wwwPrefix.length)}`);
+function fileOf(
+  { process }: Context,
+  { www, wwwPrefix }: ProxyOptions,
+  requestPath: string,
+): HttpResponse {
+  const path = normalizePath(
+    `${normalizePath(www, process.cwd)}/${requestPath.slice(wwwPrefix.length)}`,
+  );
   const text = process.files.read(path) ?? process.files.read(`${path}/index.html`);
   return text === undefined ? plain(404, '404 page not found\n') : plain(200, text);
 }
@@ -230,7 +244,10 @@ function fileOf({ process }: Context, { www, wwwPrefix }: Rules, asked: string):
 const plain = (status: number, text: string): HttpResponse =>
   httpResponse(status, text, { 'Content-Type': 'text/plain; charset=utf-8' });
 
-/** Objects are indented for those who look at them (apiserver: isPrettyPrint). */
+/**
+ * Builds the HTTP response. JSON is indented for curl, wget and browsers (apiserver:
+ * isPrettyPrint).
+ */
 function responseOf({ status, headers, body }: ApiResponse, request: HttpRequest): HttpResponse {
   if (typeof body === 'string') {
     return httpResponse(status, body, { 'Content-Type': 'text/plain', ...headers });
@@ -241,7 +258,7 @@ function responseOf({ status, headers, body }: ApiResponse, request: HttpRequest
   return httpResponse(status, text, { 'Content-Type': 'application/json', ...headers });
 }
 
-function send({ connection, request }: Arrival, response: HttpResponse): void {
+function send({ connection, request }: IncomingRequest, response: HttpResponse): void {
   connection.send(response, `${response.status} ${response.reason}`);
   if (request.headers['connection'] === 'close') connection.close();
 }

@@ -1,4 +1,4 @@
-/** `--raw`: a request to a path as it stands. Follows kubectl pkg/rawhttp/raw.go. */
+/** `--raw`: a request to a literal URL path. Follows kubectl pkg/rawhttp/raw.go. */
 import type { Json } from '../../../lib/json.ts';
 import { inServerFieldOrder } from '../../../api/field-order.ts';
 import { normalizePath } from '../../../host/index.ts';
@@ -8,7 +8,7 @@ import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { readAll } from '../manifest/read.ts';
 
-/** Asks, and prints the answer as the server wrote it. */
+/** Sends the request and prints the response unchanged. */
 export function* rawRequest(
   context: Context,
   method: Method,
@@ -25,25 +25,25 @@ export function* rawRequest(
       return [decodeURIComponent(key), decodeURIComponent(value)] as const;
     });
   const sent = yield* bodyOf(context, filename);
-  const answer = yield* context.rawRequest({
+  const response = yield* context.rawRequest({
     isRaw: true,
     method,
     path,
     query: Object.fromEntries(pairs),
-    // One answer is all that it can take: a stream must not begin for it.
+    // `--raw` reads one response, so the request must not be upgraded to a stream.
     ...(/\/pods\/[^/]+\/(?:exec|attach|portforward)$/.test(path)
       ? { headers: { upgrade: '' } }
       : {}),
     ...(sent === '' ? {} : { body: parsed(sent) }),
   });
-  // The one answer that the server writes over several lines.
-  const text = path === '/version' ? JSON.stringify(answer, undefined, 2) : sentJson(answer);
-  context.print(typeof answer === 'string' ? answer : text);
+  // /version is the only response that the server indents.
+  const text = path === '/version' ? JSON.stringify(response, undefined, 2) : sentJson(response);
+  context.print(typeof response === 'string' ? response : text);
 }
 
-/** As the server wrote it: fields in its order. */
-const sentJson = (answer: Json): string =>
-  JSON.stringify(inServerFieldOrder(answer)).replace(
+/** Formats JSON as the server wrote it, in its field order. */
+const sentJson = (response: Json): string =>
+  JSON.stringify(inServerFieldOrder(response)).replace(
     /[<>&\u2028\u2029]/g,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
@@ -56,7 +56,7 @@ function* bodyOf({ process }: Context, filename: string): Coroutine<string> {
   return text;
 }
 
-/** What is no JSON goes as it is: the server says what it thinks of it. */
+/** Parses a body. Invalid JSON is sent as text, for the server to reject. */
 function parsed(text: string): Json {
   try {
     return JSON.parse(text) as Json;
@@ -73,7 +73,7 @@ function checkPath(path: string): void {
   );
 }
 
-/** What `create`, `replace` and `delete` do not take beside `--raw`. */
+/** Rejects the flags of `create`, `replace` and `delete` that conflict with `--raw`. */
 export function checkRawFlags(
   flags: {
     readonly filename: readonly string[];
@@ -81,10 +81,10 @@ export function checkRawFlags(
     readonly selector?: string;
     readonly output?: string;
   },
-  most = 'single',
+  fileCount = 'single',
 ): void {
   const { filename, recursive, selector = '', output = '' } = flags;
-  if (most === 'single' ? filename.length !== 1 : filename.length > 1) {
+  if (fileCount === 'single' ? filename.length !== 1 : filename.length > 1) {
     throw cmdError('--raw can only use a single local file or stdin');
   }
   if (/^https?:\/\//.test(filename[0] ?? '')) throw cmdError('--raw cannot read from a url');

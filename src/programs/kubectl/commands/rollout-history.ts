@@ -16,7 +16,7 @@ import { fieldAt } from '../pod-spec.ts';
 import { printerFor } from '../printers/output.ts';
 import { TabWriter, describeTabs } from '../../../lib/go/tab-writer.ts';
 import { type Info, itemsOf, metadataOf } from '../targets.ts';
-import { rolledOut } from './rollout-targets.ts';
+import { fetchRolloutTargets } from './rollout-targets.ts';
 
 const help = rolloutHelp.children.history;
 const causeKey = 'kubernetes.io/change-cause';
@@ -31,7 +31,7 @@ export interface Revision {
 
 export const rolloutHistory = command(help, function* (context, { args }, flags) {
   if (flags.revision < 0) throw cmdError(`revision must be a positive integer: ${flags.revision}`);
-  const { infos, errors } = yield* rolledOut(context, args, flags);
+  const { infos, errors } = yield* fetchRolloutTargets(context, args, flags);
   const printer = printerFor(context, flags, help);
   for (const info of infos) {
     const revisions = yield* revisionsOf(context, info);
@@ -54,14 +54,15 @@ export const rolloutHistory = command(help, function* (context, { args }, flags)
 /** The revisions of a Deployment, DaemonSet or StatefulSet, oldest first. */
 export function* revisionsOf(context: Context, info: Info): Coroutine<readonly Revision[]> {
   const { kind, group } = info.resource;
-  if (kind === 'Deployment') return yield* ofDeployment(context, info);
-  if (kind === 'DaemonSet' || kind === 'StatefulSet') return yield* ofRevisions(context, info);
+  if (kind === 'Deployment') return yield* deploymentRevisions(context, info);
+  if (kind === 'DaemonSet' || kind === 'StatefulSet')
+    return yield* controllerRevisions(context, info);
   throw cmdError(
     `no history viewer has been implemented for "${kind}${group === '' ? '' : `.${group}`}"`,
   );
 }
 
-function* ofDeployment(context: Context, { object }: Info): Coroutine<readonly Revision[]> {
+function* deploymentRevisions(context: Context, { object }: Info): Coroutine<readonly Revision[]> {
   const { all } = yield* replicaSetsOf(context, object as unknown as Deployment);
   return all
     .map((set) => {
@@ -76,7 +77,7 @@ function* ofDeployment(context: Context, { object }: Info): Coroutine<readonly R
     .toSorted((a, b) => a.number - b.number);
 }
 
-function* ofRevisions(context: Context, { object, resource, namespace }: Info) {
+function* controllerRevisions(context: Context, { object, resource, namespace }: Info) {
   const list = yield* context.request({
     path: `/apis/apps/v1/namespaces/${namespace}/controllerrevisions`,
     query: { labelSelector: selectorText(fieldAt(object, ['spec', 'selector'])) },
@@ -110,7 +111,7 @@ function historyText(revisions: readonly Revision[]): string {
   return writer.flush();
 }
 
-/** A template as it is printed without columns: kubectl leaves the tabs in. */
+/** Formats a Pod template without aligning its columns: kubectl leaves the tabs in. */
 export function templateText(context: Context, revision: Revision | undefined): string {
   const writer = new DescribeWriter(context.nowMs, false);
   const { template, cause } = revision ?? {};

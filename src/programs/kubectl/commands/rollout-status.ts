@@ -5,12 +5,12 @@ import { command } from '../command.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.gen.ts';
 import { watchUntil } from '../watch-until.ts';
-import { rolledOut } from './rollout-targets.ts';
+import { fetchRolloutTargets } from './rollout-targets.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 const help = rolloutHelp.children.status;
 
-/** What is said of an object, and whether there is more to wait for. */
+/** A status message, and whether the rollout is complete. */
 interface Progress {
   readonly text: string;
   readonly isDone: boolean;
@@ -21,7 +21,7 @@ const done = (text: string): Progress => ({ text: `${text}\n`, isDone: true });
 
 export const rolloutStatus = command(help, function* (context, { args }, flags) {
   if (flags.revision < 0) throw cmdError(`revision must be a positive integer: ${flags.revision}`);
-  const { infos, errors } = yield* rolledOut(context, args, flags);
+  const { infos, errors } = yield* fetchRolloutTargets(context, args, flags);
   if (infos.length === 0) {
     throwIfErrors(errors);
     context.printError(`No resources found in ${context.namespace} namespace.\n`);

@@ -1,11 +1,11 @@
-/** The objects that the subcommands of `kubectl rollout` are about. */
+/** Selects the objects for the `kubectl rollout` subcommands. */
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { type Fetched, fetchAll } from '../targets.ts';
 
 /** Flags that all subcommands have. */
-export interface CommonFlags {
+export interface RolloutFlags {
   readonly filename: readonly string[];
   readonly recursive: boolean;
   readonly kustomize: string;
@@ -13,11 +13,11 @@ export interface CommonFlags {
   readonly 'field-manager': string;
 }
 
-/** The objects of a rollout command, as the server has them. */
-export function* rolledOut(
+/** Fetches the objects of a rollout command from the server. */
+export function* fetchRolloutTargets(
   context: Context,
   args: readonly string[],
-  flags: Omit<CommonFlags, 'field-manager'>,
+  flags: Omit<RolloutFlags, 'field-manager'>,
 ): Coroutine<Fetched> {
   if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
     throw cmdError('required resource not specified');

@@ -12,12 +12,12 @@ import { type DryRun, ResultPrinter, dryRunStrategy } from '../printers/output.t
 import { type Info, metadataOf } from '../targets.ts';
 import { lastAppliedKey } from '../three-way.ts';
 import { type Revision, revisionsOf, templateText } from './rollout-history.ts';
-import { rolledOut } from './rollout-targets.ts';
+import { fetchRolloutTargets } from './rollout-targets.ts';
 
 const help = rolloutHelp.children.undo;
 
 export const rolloutUndo = command(help, function* (context, { args }, flags) {
-  const { infos, errors } = yield* rolledOut(context, args, flags);
+  const { infos, errors } = yield* fetchRolloutTargets(context, args, flags);
   throwIfErrors(errors);
   const dryRun = dryRunStrategy(context, flags['dry-run']);
   const reporter = new ResultPrinter(context, flags, help);
@@ -27,7 +27,7 @@ export const rolloutUndo = command(help, function* (context, { args }, flags) {
   }
 });
 
-const kept = [
+const annotationsToSkip = [
   lastAppliedKey,
   'deployment.kubernetes.io/revision',
   'deployment.kubernetes.io/revision-history',
@@ -88,8 +88,9 @@ function jsonPatch(info: Info, target: Revision, template: JsonObject) {
   const own = metadataOf(info.object).annotations ?? {};
   const old = metadataOf(target.object).annotations ?? {};
   const annotations: Record<string, string> = {};
-  for (const key of kept) if (own[key] !== undefined) annotations[key] = own[key];
-  for (const [key, value] of Object.entries(old)) if (!kept.includes(key)) annotations[key] = value;
+  for (const key of annotationsToSkip) if (own[key] !== undefined) annotations[key] = own[key];
+  for (const [key, value] of Object.entries(old))
+    if (!annotationsToSkip.includes(key)) annotations[key] = value;
   return [
     { op: 'replace', path: '/spec/template', value: template },
     { op: 'replace', path: '/metadata/annotations', value: annotations },
@@ -112,7 +113,7 @@ function targetOf(info: Info, revisions: readonly Revision[], toRevision: number
   );
 }
 
-/** The template without what its controller adds to it. */
+/** Returns the template without its pod-template-hash label. */
 function withoutHash(template: JsonObject): JsonObject {
   const metadata = (template['metadata'] ?? {}) as JsonObject;
   const { 'pod-template-hash': _, ...labels } = (metadata['labels'] ?? {}) as JsonObject;

@@ -15,14 +15,14 @@ import { patchBetween, patchType } from '../three-way.ts';
 import { rolloutHistory } from './rollout-history.ts';
 import { rolloutStatus } from './rollout-status.ts';
 import { rolloutUndo } from './rollout-undo.ts';
-import { type CommonFlags, rolledOut } from './rollout-targets.ts';
+import { type RolloutFlags, fetchRolloutTargets } from './rollout-targets.ts';
 
 const { children } = rolloutHelp;
 
-/** What one of the simple subcommands does to each object. */
+/** The change that `pause`, `resume` or `restart` makes to each object. */
 interface Action {
   readonly done: string;
-  /** What is said when nothing changes. */
+  /** The operation printed if nothing changes. */
   readonly already: string;
   readonly kinds: readonly string[];
   readonly unsupported: string;
@@ -68,12 +68,12 @@ const restartAction: Action = {
       : withField(object, restartedAt, formatTime(context.nowMs)),
 };
 
-function* act(
+function* runAction(
   context: Context,
   args: readonly string[],
-  { flags, action, reporter }: { flags: CommonFlags; action: Action; reporter: ResultPrinter },
+  { flags, action, reporter }: { flags: RolloutFlags; action: Action; reporter: ResultPrinter },
 ): Coroutine {
-  const { infos, errors } = yield* rolledOut(context, args, flags);
+  const { infos, errors } = yield* fetchRolloutTargets(context, args, flags);
   if (infos.length === 0 && errors.length === 0) {
     context.printError(`No resources found in ${context.namespace} namespace.\n`);
     return;
@@ -116,17 +116,17 @@ function* send(context: Context, info: Info, after: JsonObject, fieldManager: st
 
 const pause = command(children.pause, function* (context, { args }, flags) {
   const reporter = new ResultPrinter(context, flags, children.pause);
-  yield* act(context, args, { flags, action: pauseAction, reporter });
+  yield* runAction(context, args, { flags, action: pauseAction, reporter });
 });
 
 const resume = command(children.resume, function* (context, { args }, flags) {
   const reporter = new ResultPrinter(context, flags, children.resume);
-  yield* act(context, args, { flags, action: resumeAction, reporter });
+  yield* runAction(context, args, { flags, action: resumeAction, reporter });
 });
 
 const restart = command(children.restart, function* (context, { args }, flags) {
   const reporter = new ResultPrinter(context, flags, children.restart);
-  yield* act(context, args, { flags, action: restartAction, reporter });
+  yield* runAction(context, args, { flags, action: restartAction, reporter });
 });
 
 export const rollout = commandGroup(rolloutHelp, [

@@ -35,10 +35,10 @@ type RunFlags = FlagsOf<(typeof runHelp)['flags']>;
 export const run = command(runHelp, function* (context, words, flags) {
   requireFlags(flags, 'image');
   const dryRun = dryRunStrategy(context, flags['dry-run']);
-  const name = checked(words, flags, dryRun !== 'none');
-  // The real one asks which resources there are before it makes one.
+  const name = validateArgs(words, flags, dryRun !== 'none');
+  // The real kubectl runs discovery before it creates the Pod.
   yield* context.resources();
-  const pod = overridden(context, podOf(context, name, words, flags), flags);
+  const pod = applyOverrides(context, podOf(context, name, words, flags), flags);
   if (flags.expose) {
     yield* exposePod(context, name, flags);
     // Both kubectl and its printer put a separator here.
@@ -56,12 +56,12 @@ export const run = command(runHelp, function* (context, words, flags) {
     help: runHelp,
     flags: quiet,
     fieldManager: 'kubectl-run',
-    // Overrides are read as a Pod: what that does not have is dropped here already.
+    // kubectl decodes the overrides as a Pod, which already drops unknown fields.
     ...(flags.overrides === '' ? {} : { fieldValidation: 'Ignore' }),
   });
 });
 
-function checked({ args, dash }: PositionalArgs, flags: RunFlags, isDry: boolean): string {
+function validateArgs({ args, dash }: PositionalArgs, flags: RunFlags, isDry: boolean): string {
   const [name] = args;
   if (name === undefined || dash === 0) throw usageError('NAME is required for run', 'run');
   if (!['Always', 'OnFailure', 'Never', ''].includes(flags.restart)) {
@@ -141,7 +141,7 @@ function portOf(text: string): number {
   throw cmdError(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 
-function overridden(context: Context, pod: JsonObject, flags: RunFlags): JsonObject {
+function applyOverrides(context: Context, pod: JsonObject, flags: RunFlags): JsonObject {
   if (flags.overrides === '') return pod;
   const type = flags['override-type'];
   if (!['strategic', 'merge', 'json'].includes(type))
@@ -175,16 +175,16 @@ function* exposePod(context: Context, name: string, flags: RunFlags): Coroutine 
   });
 }
 
-interface Attached {
+interface AttachedRun {
   readonly name: string;
   readonly pod: JsonObject;
   readonly flags: RunFlags;
 }
 
-/** A container that ended before it could be joined has left its log. */
+/** Attaches to the container, or prints its log if attaching fails because it has exited. */
 function* attachOrFollow(
   context: Context,
-  { name, pod, flags }: Omit<Attached, 'pod'> & { readonly pod: Pod },
+  { name, pod, flags }: Omit<AttachedRun, 'pod'> & { readonly pod: Pod },
 ): Coroutine {
   try {
     yield* attachToContainer(context, pod, { ...flags, container: name });
@@ -198,8 +198,8 @@ function* attachOrFollow(
   }
 }
 
-/** Creates the Pod, waits for it, joins its streams, and removes it with `--rm`. */
-function* runAttached(context: Context, { name, pod, flags }: Attached): Coroutine {
+/** Creates the Pod, waits for it, attaches, and deletes it if `--rm` is set. */
+function* runAttached(context: Context, { name, pod, flags }: AttachedRun): Coroutine {
   const { namespace } = context;
   yield* context.request({
     method: 'POST',

@@ -49,7 +49,7 @@ export const scale = command(scaleHelp, function* (context, { args }, flags) {
 });
 
 const retryMs = 1000;
-const retriesMax = 300;
+const maxAttempts = 300;
 
 function* scaleOne(context: Context, info: Info, flags: ScaleFlags, isDry: boolean): Coroutine {
   const path = resourcePath(info.resource, info.namespace, info.name, 'scale');
@@ -59,7 +59,7 @@ function* scaleOne(context: Context, info: Info, flags: ScaleFlags, isDry: boole
       yield* scaleOnce(context, path, flags, query);
       break;
     } catch (error) {
-      if (!isConflict(error) || attempt === retriesMax) throw error;
+      if (!isConflict(error) || attempt === maxAttempts) throw error;
       yield* sleep(retryMs);
     }
   }
@@ -101,7 +101,7 @@ function* scaleOnce(
   yield* context.request({ method: 'PUT', path, query, body: { ...found, spec: { replicas } } });
 }
 
-// oxlint-disable-next-line max-params -- what, how many, how long
+// oxlint-disable-next-line max-params -- a path, a count and a timeout
 function* waitForReplicas(
   context: Context,
   path: string,
@@ -113,7 +113,7 @@ function* waitForReplicas(
     const found: JsonObject = yield* context.request({ path });
     const { replicas: wanted = 0 } = (found['spec'] ?? {}) as { replicas?: number };
     const { replicas: actual = 0 } = (found['status'] ?? {}) as { replicas?: number };
-    // Somebody else scaled in between: there is nothing more to wait for.
+    // If another client has changed the replicas, stop waiting.
     if (wanted !== replicas || actual === replicas) return true;
     if (context.process.site.now >= until) return false;
     yield* sleep(retryMs);
