@@ -1,24 +1,39 @@
-/** The repository checks its own manners: walls, circles, determinism, sizes, names, lists. */
+/** Rules for the source tree. Each rule is one test, which lists everything that breaks it. */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Import, circles, importsOf } from './import-graph.ts';
 
-/** Who may import whom. A folder sees itself and what is listed. */
-const mayImport: Readonly<Record<string, readonly string[]>> = {
-  kernel: [],
-  api: ['kernel'],
-  host: ['kernel'],
-  k8s: ['kernel', 'api', 'host'],
-  images: ['kernel', 'host', 'api', 'k8s/client'],
-  shell: ['kernel', 'host', 'api', 'k8s/client'],
-  world: ['kernel', 'host', 'api', 'k8s', 'images', 'shell'],
-  lesson: ['kernel', 'api', 'world'],
-  worker: ['kernel', 'host', 'api', 'k8s', 'shell', 'world', 'lesson'],
-  scene: ['kernel/fnv', 'worker/protocol'],
+/** The folders of the simulation, lowest first. They must be deterministic. */
+const simulation = [
+  'kernel',
+  'lib',
+  'api',
+  'host',
+  'k8s',
+  'shell',
+  'images',
+  'trace',
+  'addons',
+  'programs',
+  'internet',
+  'world',
+  'session',
+  'verify',
+  'lesson',
+];
+/** All folders of src/, lowest first. A folder never imports a later one. */
+const layers = [...simulation, 'worker', 'scene', 'app', 'cli'];
+const base = ['kernel', 'lib', 'api', 'host'];
+/** Folders that may import only some of the lower ones. */
+const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
+  host: ['kernel', 'lib'],
+  shell: [...base, 'k8s/client'],
+  images: [...base, 'k8s/client'],
+  addons: [...base, 'k8s/client', 'images'],
+  scene: ['lib', 'worker/protocol'],
   app: [
-    'kernel/fnv',
-    'lib/json',
+    'lib',
     'worker/protocol',
     'worker/director.worker',
     'worker/builtins',
@@ -26,134 +41,143 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
     'worker/saved',
     'scene',
   ],
-  cli: ['kernel', 'host', 'api', 'k8s', 'shell', 'world', 'lesson', 'worker'],
-};
-/** Inside k8s programs meet only through the API: the import graph is the architecture diagram. */
-const siblings: Readonly<Record<string, readonly string[]>> = {
-  etcd: [],
-  client: [],
-  apiserver: ['etcd', 'client'],
-  scheduler: ['client'],
-  controllers: ['client'],
-  kubelet: ['client'],
-  'kube-proxy': ['client'],
-  flannel: ['client'],
-  'metrics-server': ['client'],
-  'local-path': ['client'],
-  'ingress-nginx': ['client'],
-  'network-policies': ['client'],
-  coredns: ['client'],
+  cli: [...simulation, 'worker'],
 };
 /** Banned in the simulation, each with what to use instead. */
-const banned: readonly (readonly [RegExp, string])[] = [
+const nondeterministic: readonly (readonly [RegExp, string])[] = [
   [/\bMath\.random\b/, 'site.random'],
   [/\bDate\.now\b|\bnew Date\(/, 'site.now, site.clock and kernel/calendar'],
   [/\basync\b|\bawait\b|\bPromise\b/, 'a coroutine'],
   [/\blocaleCompare\b|\bIntl\./, 'comparison by code units'],
-  [/\bstructuredClone\b/, 'sharing frozen objects'],
+  [/\bstructuredClone\b/, 'shared frozen objects'],
   [/\bsetTimeout\b|\bsetInterval\b|\bqueueMicrotask\b/, 'site.after'],
 ];
-const headless = new Set(['kernel', 'api', 'host', 'k8s', 'images', 'shell', 'world', 'lesson']);
-/** Folders whose every file is named in their index. */
-const listed = [
+/** Folders whose index lists every file. */
+const indexedFolders = [
   'api/kinds',
-  'shell/kubectl/commands',
+  'programs/kubectl/commands',
   'scene/layers',
   'k8s/scheduler/plugins',
   'images',
-  'world/invariants',
+  'verify/invariants',
 ];
-const vague = /^(utils?|helpers?|common|misc|manager)\.(ts|svelte)$/;
 
 const read = (path: string) => readFileSync(path, 'utf8');
-const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
-  .map((name) => name.replaceAll('\\', '/'))
-  .filter((name) => /\.(ts|svelte)$/.test(name) && !name.includes('node_modules'))
-  .toSorted();
-const sources = files.filter((file) => !/(\.test\.ts|\/testing\.ts|\.gen\.ts)$/.test(file));
-const part = (file: string, at: number) => file.split('/')[at] ?? '';
-const within = (file: string, folder: string) => `${file}/`.startsWith(`${folder}/`);
-
-/** What a file imports from src, without extension; types from what they are made of. */
-const imports = (file: string): string[] =>
-  importsOf(`src/${file}`).map(({ path }) => path.replace(/^src\//, '').replace(/\.\w+$/, ''));
-
-describe('walls', () => {
-  it.each(sources)('%s imports downwards only', (file) => {
-    const own = part(file, 0);
-    const allowed = [own, ...(mayImport[own] ?? [])];
-    expect(imports(file).filter((path) => !allowed.some((ok) => within(path, ok)))).toEqual([]);
-  });
-  it.each(sources.filter((file) => within(file, 'k8s')))(
-    '%s meets its siblings through the API',
-    (file) => {
-      const allowed = [part(file, 1), ...(siblings[part(file, 1)] ?? [])];
-      const strangers = imports(file).filter(
-        (path) => within(path, 'k8s') && !allowed.includes(part(path, 1)),
-      );
-      expect(strangers).toEqual([]);
-    },
+const filesUnder = (folder: string) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) =>
+    name.replaceAll('\\', '/'),
   );
-});
+/** Source files without tests and generated code, relative to src/. */
+const sources = filesUnder('src')
+  .filter((name) => /\.(ts|svelte)$/.test(name) && !name.includes('node_modules'))
+  .filter((name) => !/(\.test\.ts|\/testing\.ts|\.gen\.ts)$/.test(name))
+  .toSorted();
+const texts = new Map(sources.map((file) => [file, read(`src/${file}`)]));
+const textOf = (file: string) => texts.get(file) ?? '';
+const segment = (file: string, index: number) => file.split('/')[index] ?? '';
+const isWithin = (file: string, folder: string) => `${file}/`.startsWith(`${folder}/`);
 
-/** As many files as may know each other's types; a shell's interpreter is made of so many. */
-const circleMost = 6;
-
-describe('circles', () => {
-  const graph = (counts: (one: Import) => boolean) =>
-    new Map(
-      sources.map((file): [string, string[]] => [
-        `src/${file}`,
-        importsOf(`src/${file}`)
-          .filter(counts)
-          .map(({ path }) => path),
-      ]),
+describe('imports', () => {
+  const imports = new Map(sources.map((file) => [`src/${file}`, importsOf(`src/${file}`)]));
+  /** Returns the imports that `isAllowed` rejects. It gets paths below src/, without extension. */
+  const forbidden = (isAllowed: (from: string, to: string) => boolean) =>
+    sources.flatMap((from) =>
+      (imports.get(`src/${from}`) ?? [])
+        .map(({ path }) => path.replace(/^src\//, '').replace(/\.\w+$/, ''))
+        .filter((to) => !isAllowed(from, to))
+        .map((to) => `${from} imports ${to}`),
     );
-  it('no two files need each other to be loaded', () => {
-    expect(circles(graph(({ sort }) => sort === 'value'))).toEqual([]);
-  });
-  it('a file can be read without knowing many others that know it', () => {
-    const large = circles(graph(({ sort }) => sort !== 'later')).filter(
-      ({ length }) => length > circleMost,
-    );
-    expect(large).toEqual([]);
-  });
-});
-
-describe('what is there, and what is said to be', () => {
-  const written = (folders: readonly string[]) =>
-    folders.flatMap((folder) =>
-      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
-        (name) => `${folder}/${name.replaceAll('\\', '/')}`,
+  const cycles = (counts: (one: Import) => boolean) =>
+    circles(
+      new Map(
+        [...imports].map(([file, all]) => [file, all.filter(counts).map(({ path }) => path)]),
       ),
     );
+
+  it('every folder of src/ is a layer', () => {
+    expect([...new Set(sources.map((file) => segment(file, 0)))]).toEqual(layers.toSorted());
+  });
+
+  it('no import points to a higher layer', () => {
+    const isAllowed = (from: string, to: string) => {
+      const own = segment(from, 0);
+      const lower = mayImportOnly[own] ?? layers.slice(0, layers.indexOf(own));
+      return [own, ...lower].some((folder) => isWithin(to, folder));
+    };
+    expect(forbidden(isAllowed)).toEqual([]);
+  });
+
+  it('components and add-ons reach each other only through the API', () => {
+    const isAllowed = (from: string, to: string) => {
+      const parent = segment(from, 0);
+      if (!['k8s', 'addons'].includes(parent) || segment(to, 0) !== parent) return true;
+      if (segment(from, 2) === '' || segment(to, 2) === '') return true;
+      const own = segment(from, 1);
+      const allowed = { etcd: [], apiserver: ['etcd', 'client'] }[own] ?? ['client'];
+      return [own, ...allowed].includes(segment(to, 1));
+    };
+    expect(forbidden(isAllowed)).toEqual([]);
+  });
+
+  it('no files import values from each other in a cycle', () => {
+    expect(cycles(({ sort }) => sort === 'value')).toEqual([]);
+  });
+
+  // The shell's interpreter has six.
+  it('a cycle of type imports has at most six files', () => {
+    expect(cycles(({ sort }) => sort !== 'later').filter(({ length }) => length > 6)).toEqual([]);
+  });
+
+  it('the index of a one-file-per-item folder lists every file', () => {
+    const unlisted = indexedFolders.flatMap((folder) => {
+      const files = sources.filter((file) => posix.dirname(file) === folder);
+      // A file that another file of the folder imports need not be in the index itself.
+      const isListed = (file: string) =>
+        files.some((other) => textOf(other).includes(`'./${posix.basename(file)}'`));
+      expect(files, folder).toContain(`${folder}/index.ts`);
+      return files.filter((file) => file !== `${folder}/index.ts` && !isListed(file));
+    });
+    expect(unlisted).toEqual([]);
+  });
+
+  it('addons/index.ts lists every add-on', () => {
+    const unlisted = readdirSync('src/addons')
+      .filter((name) => statSync(`src/addons/${name}`).isDirectory())
+      .filter((name) => !textOf('addons/index.ts').includes(`'./${name}/index.ts'`));
+    expect(unlisted).toEqual([]);
+  });
+});
+
+describe('references to files', () => {
   const all = [
-    ...written(['src', 'tests', 'build', 'tools', 'bin', 'docs', 'lessons', 'public']),
+    ...['src', 'tests', 'build', 'tools', 'bin', 'docs', 'lessons', 'public'].flatMap((folder) =>
+      filesUnder(folder).map((name) => `${folder}/${name}`),
+    ),
     ...readdirSync('.'),
   ];
   const code = all.filter((file) => /\.(ts|svelte|mjs|js|html|css)$/.test(file));
-
-  /** Each path, and what is left of it without its first folders: comments say where they stand. */
-  const ends = new Set(
+  const documents = all.filter((file) => file.endsWith('.md'));
+  /** Every path, also without its first folders, which comments often leave out. */
+  const suffixes = new Set(
     all.flatMap((file) => file.split('/').map((_, i, parts) => parts.slice(i).join('/'))),
   );
 
-  it('each source is used by another file than a test', () => {
+  it('each source file is used by something other than a test', () => {
     const used = new Set<string>();
     for (const file of code.filter((name) => !/^tests\/|\.test\.ts$/.test(name))) {
       for (const [, path = ''] of read(file).matchAll(/['"/](\.{1,2}\/[^'"?]+|src\/[^'"?]+)/g)) {
         used.add(path.startsWith('.') ? posix.join(posix.dirname(file), path) : path);
       }
     }
-    // Declarations are found by the compiler alone.
+    // The compiler finds declaration files without an import.
     const unused = sources.filter((file) => !file.endsWith('.d.ts') && !used.has(`src/${file}`));
     expect(unused).toEqual([]);
   });
 
-  it('comments and documents name files that are there', () => {
-    const isThere = (file: string, path: string) =>
-      ends.has(path) || existsSync(posix.join(posix.dirname(file), path));
-    const missing = [...code, ...all.filter((file) => file.endsWith('.md'))].flatMap((file) => {
+  it('files named in comments and documents exist', () => {
+    const exists = (file: string, path: string) =>
+      suffixes.has(path) || existsSync(posix.join(posix.dirname(file), path));
+    const missing = [...code, ...documents].flatMap((file) => {
       const text = read(file);
       const prose = file.endsWith('.md')
         ? [text]
@@ -161,73 +185,81 @@ describe('what is there, and what is said to be', () => {
       return [
         ...prose.join('\n').matchAll(/(?<![\w/:.@>}-])[\w.][\w./-]*\.(?:ts|svelte|mjs|md)\b/g),
       ]
-        .filter(([path]) => !isThere(file, path))
+        .filter(([path]) => !exists(file, path))
         .map(([path]) => `${file}: ${path}`);
     });
     expect(missing).toEqual([]);
   });
 
-  it('documents name folders that are there', () => {
+  it('folders named in documents exist', () => {
     const isOurs = (path: string) =>
-      ['.', 'src'].some((from) => existsSync(posix.join(from, path.split('/')[0] ?? '')));
-    const missing = all
-      .filter((file) => file.endsWith('.md'))
-      .flatMap((file) =>
-        [...read(file).matchAll(/`((?:[a-z][\w-]*\/)+[\w-]+)\/?`/g)]
-          .map(([, path = '']) => path)
-          .filter((path) => isOurs(path) && !ends.has(path) && !ends.has(`${path}.ts`))
-          .map((path) => `${file}: ${path}`),
-      );
+      ['.', 'src'].some((from) => existsSync(posix.join(from, segment(path, 0))));
+    const missing = documents.flatMap((file) =>
+      [...read(file).matchAll(/`((?:[a-z][\w-]*\/)+[\w-]+)\/?`/g)]
+        .map(([, path = '']) => path)
+        .filter((path) => isOurs(path) && !suffixes.has(path) && !suffixes.has(`${path}.ts`))
+        .map((path) => `${file}: ${path}`),
+    );
     expect(missing).toEqual([]);
   });
 });
 
-describe('determinism', () => {
-  it.each(sources.filter((file) => headless.has(part(file, 0))))('%s', (file) => {
-    const found = banned.filter(([what]) => what.test(read(`src/${file}`)));
-    expect(found.map(([, instead]) => `use ${instead}`)).toEqual([]);
+it('the simulation uses no wall clock, unseeded randomness, promises or locale', () => {
+  const found = sources
+    .filter((file) => simulation.includes(segment(file, 0)))
+    .flatMap((file) =>
+      nondeterministic
+        .filter(([pattern]) => pattern.test(textOf(file)))
+        .map(([, instead]) => `${file}: use ${instead}`),
+    );
+  expect(found).toEqual([]);
+});
+
+describe('names and sizes', () => {
+  it('no file has a name like utils or helpers', () => {
+    const vague = /\/(utils?|helpers?|common|misc|manager)\.(ts|svelte)$/;
+    expect(sources.filter((file) => vague.test(file))).toEqual([]);
+  });
+
+  it('a source file has at most 500 lines, except tables of data and dictionaries', () => {
+    const long = sources
+      .filter((file) => !/words\/|-data\.ts$|facts\.ts$/.test(file))
+      .filter((file) => textOf(file).split('\n').length > 501);
+    expect(long).toEqual([]);
+  });
+
+  it('a class that extends an error has a name that ends in Error', () => {
+    const misnamed = sources.flatMap((file) =>
+      [...textOf(file).matchAll(/\bclass (\w+) extends \w*Error\b/g)]
+        .filter(([, name = '']) => !name.endsWith('Error'))
+        .map(([, name]) => `${file}: ${name}`),
+    );
+    expect(misnamed).toEqual([]);
+  });
+
+  it('no type has a retired or vague name', () => {
+    const retired =
+      /\b(?:class|interface|type) (Teller|Crew|Conductor|Chronicle|Journey|Deed|Door|Way|Witness|Tape|Curtain|Sight|Judge|Mistake|Chance|Story|Told|Kept|Said|Seen|Asked|Look|Place|Call|Words)\b(?= *[<={]| extends)/g;
+    const found = sources.flatMap((file) =>
+      [...textOf(file).matchAll(retired)].map(([, name]) => `${file}: ${name}`),
+    );
+    expect(found).toEqual([]);
+  });
+
+  it('a doc comment starts by naming its subject, not with What, Who, Of or It', () => {
+    const unnamed = /\/\*\*[\s*]*((?:What|Who|Whoever|Of|Somebody|Nobody|It)\b.{0,40})/g;
+    const found = sources.flatMap((file) =>
+      [...textOf(file).matchAll(unnamed)].map(([, start]) => `${file}: ${start}`),
+    );
+    expect(found).toEqual([]);
   });
 });
 
-describe('what one can hold in mind', () => {
-  it.each(sources)('%s', (file) => {
-    expect(part(file, file.split('/').length - 1)).not.toMatch(vague);
-    // Tables of data and dictionaries are exempt.
-    if (/words\/|-data\.ts$|facts\.ts$/.test(file)) return;
-    expect(read(`src/${file}`).split('\n').length).toBeLessThanOrEqual(501);
-  });
-});
-
-describe('lists', () => {
-  it.each(listed)('%s/index.ts names every file', (folder) => {
-    const index = read(`src/${folder}/index.ts`);
-    const needed = readdirSync(`src/${folder}`)
-      .filter((name) => statSync(`src/${folder}/${name}`).isFile())
-      .filter((name) => name.endsWith('.ts') && name !== 'index.ts' && !name.includes('.test.'));
-    expect(
-      needed.filter((name) => !index.includes(`./${name}`) && !isPartOfAnother(folder, name)),
-    ).toEqual([]);
-  });
-});
-
-/** A file that a listed one is made of need not be listed itself. */
-const isPartOfAnother = (folder: string, name: string): boolean =>
-  readdirSync(`src/${folder}`).some(
-    (other) =>
-      other.endsWith('.ts') &&
-      other !== 'index.ts' &&
-      other !== name &&
-      !other.includes('.test.') &&
-      read(`src/${folder}/${other}`).includes(`'./${name}'`),
-  );
-
-it('documents have one title each', () => {
+it('README.md and ARCHITECTURE.md have one title each', () => {
   for (const path of ['README.md', 'src/ARCHITECTURE.md']) {
-    expect(
-      read(path)
-        .replaceAll(/```[\s\S]*?```/g, '')
-        .match(/^# /gm),
-      path,
-    ).toHaveLength(1);
+    const titles = read(path)
+      .replaceAll(/```[\s\S]*?```/g, '')
+      .match(/^# /gm);
+    expect(titles, path).toHaveLength(1);
   }
 });

@@ -3,7 +3,7 @@ import type { Program } from '../host/index.ts';
 import { crictl } from './crictl/index.ts';
 import { haproxy } from './haproxy/haproxy.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
-import { kubectl } from './kubectl/late.ts';
+import { kubectl } from './kubectl/lazy.ts';
 
 /** Programs that the laptop and the servers can run. Disks have them in `/usr/bin`. */
 export const clientPrograms: readonly Program[] = [crictl, kubectl];
