@@ -31,8 +31,9 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
   shell: [...base, 'k8s/client'],
   images: [...base, 'k8s/client'],
   addons: [...base, 'k8s/client', 'images'],
-  scene: ['lib', 'worker/protocol'],
+  scene: ['kernel/fnv', 'lib', 'worker/protocol'],
   app: [
+    'kernel/fnv',
     'lib',
     'worker/protocol',
     'worker/director.worker',

@@ -53,6 +53,7 @@ import { cassandra, cassandraSample } from './cassandra.ts';
 import { crash, goStress, sick, slowStart, stress } from './teaching.ts';
 import { wordpress } from './wordpress.ts';
 
+export { type Component, componentImage } from './component-image.ts';
 export { defineImage, type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
 
 /** Every image that is not part of Kubernetes itself. */

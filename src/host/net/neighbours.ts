@@ -14,7 +14,7 @@ const maxArpRequests = 2;
 const arpTimeoutMs = 1_000;
 
 interface PendingNeighbour {
-  /** The packets that await a reply. Their senders get an error if the neighbour stays silent. */
+  /** The packets that wait for a reply. Their senders get an error if the neighbour stays silent. */
   readonly packets: Packet[];
   requests: number;
   timer?: TimerHandle;
