@@ -1,7 +1,7 @@
 /**
- * openssl, as far as certificates of users and of Ingresses need it: keys, requests, certificates
- * that sign themselves, and a look into one. Keys are letters by chance; a certificate names its
- * subject (lib/x509/certificate.ts).
+ * The parts of openssl that user and Ingress certificates need: keys, certificate requests,
+ * self-signed certificates, and inspection. Keys are random characters; a certificate is a record
+ * of its subject (lib/x509/certificate.ts).
  */
 import { base64Letters, decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { sha256 } from '../../lib/sha256.ts';

@@ -5,7 +5,7 @@ import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { kustomizeHelp } from '../help/kustomize.gen.ts';
-import { type Place, build } from '../kustomize/build.ts';
+import { type BuildOptions, build } from '../kustomize/build.ts';
 import { Resource, effectiveNamespace } from '../kustomize/resource.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 
@@ -47,7 +47,7 @@ function fileNameOf(object: JsonObject): string {
 export const buildKustomization = (context: Context, directory: string) =>
   build(directory, buildOptionsOf(context));
 
-const buildOptionsOf = ({ process, fetchUrl }: Context): Place => ({
+const buildOptionsOf = ({ process, fetchUrl }: Context): BuildOptions => ({
   files: process.files,
   cwd: process.cwd,
   fetchUrl,

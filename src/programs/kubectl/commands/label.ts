@@ -168,7 +168,7 @@ function* changeOne(context: Context, info: Info, { set, remove }: Changes, run:
       if (!Object.hasOwn(old, key)) context.print(`label ${JSON.stringify(key)} not found.\n`);
     }
   }
-  if (!flags.overwrite) checkOverwrites(old, set, manner);
+  if (!flags.overwrite) checkOverwrites(old, set, variant);
   const next: Record<string, string> = { ...old, ...set };
   for (const key of remove) delete next[key];
   const version = flags['resource-version'];

@@ -5,7 +5,7 @@
 import type { ObjectMeta } from '../../../api/object.ts';
 import type { Role, RoleBinding } from '../../../api/types.gen.ts';
 import type { Describer } from './describer.ts';
-import { byText, writeAnnotations, writeLabels } from './metadata.ts';
+import { sortByText, writeAnnotations, writeLabels } from './metadata.ts';
 import type { DescribeWriter } from './writer.ts';
 
 /** A rule of a Role. */
@@ -23,7 +23,7 @@ interface Line {
 
 /** Formats rules as table rows: resources, URLs, names, verbs. */
 export const ruleRows = (rules: readonly PolicyRule[]): readonly string[] =>
-  byText(compact(rules.flatMap(breakdownRule)), sortKey).map(
+  sortByText(compact(rules.flatMap(breakdownRule)), sortKey).map(
     (line) =>
       `${resourceText(line)}\t${list(line.urls)}\t${list(line.names)}\t${list(line.verbs)}\n`,
   );

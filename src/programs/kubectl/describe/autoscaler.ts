@@ -38,7 +38,7 @@ export const describeAutoscaler: Describer = function* (w, subject) {
 
 const unknown = '<unknown>';
 
-/** What is measured, what it is now, and what it should be. */
+/** Formats a metric with its current and target values. */
 function metricText(metric: MetricSpec, now: MetricStatus | undefined): string {
   const { external, pods, object, resource, containerResource } = metric;
   if (external !== undefined) {
@@ -59,7 +59,7 @@ function metricText(metric: MetricSpec, now: MetricStatus | undefined): string {
     const { kind, name } = object.describedObject;
     const isAverage = object.target.type === 'AverageValue';
     const key = isAverage ? 'averageValue' : 'value';
-    // Written in two pieces by the real one; only the first is indented, as here.
+    // kubectl writes this in two pieces and indents only the first, so the result is the same.
     return (
       `"${object.metric.name}" on ${kind}/${name} (target ${isAverage ? 'average ' : ''}value):\t` +
       `${now?.object?.current[key] ?? unknown} / ${object.target[key] ?? '0'}`
@@ -88,7 +88,7 @@ function shareText(target: Target, current: Current | undefined): string {
   const { averageUtilization: share } = current ?? {};
   const { averageUtilization: wanted } = target;
   const now = share === undefined ? unknown : `${share}% (${current?.averageValue ?? '0'})`;
-  // The two spaces are the indentation of the real one's second piece.
+  // The two spaces are the indentation of kubectl's second write.
   return `  (as a percentage of request):\t${now} / ${wanted === undefined ? '<auto>' : `${wanted}%`}`;
 }
 

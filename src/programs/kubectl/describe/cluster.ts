@@ -1,4 +1,4 @@
-/** `describe` of what a cluster hands out: CSINodes, service ranges and addresses, certificates. */
+/** `describe` for CSINode, ServiceCIDR, IPAddress and CertificateSigningRequest. */
 import type {
   CSINode,
   CertificateSigningRequest,

@@ -11,9 +11,9 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { base64Length, decodeBase64 } from '../../../lib/base64.ts';
 import { ServerError } from '../errors.ts';
 import { itemsOf } from '../targets.ts';
-import { type Describer, type Subject, eventsOf, writeHead } from './describer.ts';
+import { type Describer, type DescribeTarget, eventsOf, writeHead } from './describer.ts';
 import { writeEvents } from './events.ts';
-import { byText, writeAnnotations, writeLabels } from './metadata.ts';
+import { sortByText, writeAnnotations, writeLabels } from './metadata.ts';
 import { type DescribeWriter, rfc1123 } from './writer.ts';
 
 export const describeConfigMap: Describer = function* (w, subject) {
@@ -62,7 +62,7 @@ export const describeServiceAccount: Describer = function* (w, subject) {
   writeEvents(w, events);
 };
 
-function* secretsOf({ context, namespace }: Subject, { metadata }: ServiceAccount) {
+function* secretsOf({ context, namespace }: DescribeTarget, { metadata }: ServiceAccount) {
   try {
     const list = yield* context.request({
       path: `/api/v1/namespaces/${namespace}/secrets`,
@@ -115,9 +115,9 @@ export const describeNamespace: Describer = function* (w, subject) {
   }
 };
 
-/** The objects of one kind in the namespace that is described; undefined if not served. */
+/** Lists a resource in the described namespace. Returns undefined if the server refuses. */
 function* listIn<T>(
-  { context, name }: Subject,
+  { context, name }: DescribeTarget,
   plural: string,
 ): Coroutine<readonly T[] | undefined> {
   try {
@@ -127,7 +127,7 @@ function* listIn<T>(
     ) as unknown as readonly T[];
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    // kubectl shows neither quotas nor limits when it cannot find them.
+    // On NotFound the list counts as empty. On other errors kubectl omits the section.
     return error.status.reason === 'NotFound' ? [] : undefined;
   }
 }
@@ -151,7 +151,7 @@ function writeQuotas(w: DescribeWriter, quotas: readonly ResourceQuota[]): void 
     return;
   }
   w.write(0, 'Resource Quotas\n');
-  for (const { metadata, spec, status } of byText(quotas, (quota) => quota.metadata.name)) {
+  for (const { metadata, spec, status } of sortByText(quotas, (quota) => quota.metadata.name)) {
     w.field(1, 'Name', metadata.name);
     writeScopes(w, spec?.scopes, { level: 1, indent: '' });
     w.write(1, 'Resource\tUsed\tHard\n');

@@ -9,16 +9,16 @@ import type {
   ResourceRequirements,
 } from '../../../api/types.gen.ts';
 import { quantityMillis, quantityValue } from '../../../api/quantity.ts';
-import { byText } from './metadata.ts';
+import { sortByText } from './metadata.ts';
 import { type DescribeWriter, orNone, rfc1123, trueFalse } from './writer.ts';
 
 export interface ContainersPart {
   readonly label: string;
   readonly containers: readonly Container[];
   readonly statuses?: readonly ContainerStatus[];
-  /** The Pod that field references are looked up in; templates have none. */
+  /** The Pod for resolving field references. Absent for a template. */
   readonly pod?: Pod;
-  /** `'  '` within a template. */
+  /** The indentation: two spaces inside a template. */
   readonly space: string;
 }
 
@@ -104,7 +104,7 @@ function writeOneState(w: DescribeWriter, title: string, state: ContainerState):
   }
 }
 
-/** Limits and requests, by name. */
+/** Writes limits and requests, sorted by name. */
 export function writeResources(
   w: DescribeWriter,
   resources: ResourceRequirements | undefined,
@@ -234,14 +234,14 @@ function writeMounts(
   { volumeMounts = [], volumeDevices = [] }: Container,
 ): void {
   w.write(2, `Mounts:${volumeMounts.length === 0 ? '\t<none>' : ''}\n`);
-  for (const mount of byText(volumeMounts, ({ mountPath }) => mountPath)) {
+  for (const mount of sortByText(volumeMounts, ({ mountPath }) => mountPath)) {
     const flags = [mount.readOnly === true ? 'ro' : 'rw'];
     if (mount.subPath) flags.push(`path=${JSON.stringify(mount.subPath)}`);
     w.write(3, `${mount.mountPath} from ${mount.name} (${flags.join(',')})\n`);
   }
   if (volumeDevices.length === 0) return;
   w.write(2, `Devices:${volumeMounts.length === 0 ? '\t<none>' : ''}\n`);
-  for (const device of byText(volumeDevices, ({ devicePath }) => devicePath)) {
+  for (const device of sortByText(volumeDevices, ({ devicePath }) => devicePath)) {
     w.write(3, `${device.devicePath} from ${device.name}\n`);
   }
 }

@@ -17,7 +17,7 @@ export const describeDeployment: Describer = function* (w, subject) {
   const deployment = subject.object as unknown as Deployment;
   const { metadata, spec, status } = deployment;
   const events = yield* eventsOf(subject);
-  const { older, newest } = yield* seenReplicaSets(subject.context, deployment);
+  const { older, newest } = yield* tryListReplicaSets(subject.context, deployment);
   w.field(0, 'Name', metadata.name);
   w.field(0, 'Namespace', metadata.namespace);
   w.field(0, 'CreationTimestamp', rfc1123(metadata.creationTimestamp));
@@ -50,8 +50,8 @@ export const describeDeployment: Describer = function* (w, subject) {
   writeEvents(w, events);
 };
 
-/** Who may not list them sees none. */
-function* seenReplicaSets(
+/** Lists the ReplicaSets, or returns none if the user may not list them. */
+function* tryListReplicaSets(
   context: Context,
   deployment: Deployment,
 ): Coroutine<Pick<ReplicaSets, 'older' | 'newest'>> {
@@ -77,7 +77,7 @@ export interface ReplicaSets {
   readonly all: readonly ReplicaSet[];
   /** All but the newest. */
   readonly older: readonly ReplicaSet[];
-  /** The one whose template is the Deployment's own. */
+  /** The ReplicaSet whose template matches the Deployment's. */
   readonly newest: ReplicaSet | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** What describers work with, and what most of them begin with. */
+/** The types and common helpers of describers. */
 import type { ObjectMeta } from '../../../api/object.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Event, Pod } from '../../../api/types.gen.ts';
@@ -11,7 +11,7 @@ import { writeAnnotations, writeLabels } from './metadata.ts';
 import type { DescribeWriter } from './writer.ts';
 
 /** One object to describe. */
-export interface Subject {
+export interface DescribeTarget {
   readonly context: Context;
   readonly resource: Resource;
   readonly namespace: string;
@@ -21,9 +21,9 @@ export interface Subject {
 }
 
 /** Writes a kind's description. */
-export type Describer = (w: DescribeWriter, subject: Subject) => Coroutine;
+export type Describer = (w: DescribeWriter, subject: DescribeTarget) => Coroutine;
 
-/** Name, namespace, labels, annotations. */
+/** Writes the name, namespace, labels and annotations. */
 export function writeHead(
   w: DescribeWriter,
   { name, namespace, labels, annotations }: ObjectMeta,
@@ -34,7 +34,7 @@ export function writeHead(
   writeAnnotations(w, 'Annotations', annotations);
 }
 
-/** The events about the subject itself. */
+/** Fetches the events about the described object. */
 export function* eventsOf({
   context,
   resource,
@@ -42,15 +42,15 @@ export function* eventsOf({
   namespace,
   name,
   showEvents,
-}: Subject): Coroutine<readonly Event[] | undefined> {
+}: DescribeTarget): Coroutine<readonly Event[] | undefined> {
   if (!showEvents) return undefined;
   const { uid } = object['metadata'] as unknown as ObjectMeta;
   return yield* findEvents(context, { kind: resource.kind, name, namespace, uid });
 }
 
-/** How many Pods of a controller are in which phase: `3 Running / 0 Waiting / …`. */
+/** Counts a controller's Pods by phase: `3 Running / 0 Waiting / …`. */
 export function* podsStatus(
-  { context, namespace }: Subject,
+  { context, namespace }: DescribeTarget,
   labelSelector: string,
   uid: string,
 ): Coroutine<string> {

@@ -8,18 +8,18 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { itemsOf } from '../targets.ts';
 import { type DescribeWriter, sinceText } from './writer.ts';
 
-/** Whose events are wanted. */
-export interface Involved {
+/** The object whose events are fetched. */
+export interface InvolvedObject {
   readonly kind?: string;
   readonly name: string;
   readonly namespace: string;
   readonly uid: string | undefined;
 }
 
-/** Events about an object; undefined when they may not be read. */
+/** Fetches the events about an object. Returns none if they cannot be read. */
 export function* findEvents(
   context: Context,
-  { kind, name, namespace, uid }: Involved,
+  { kind, name, namespace, uid }: InvolvedObject,
 ): Coroutine<readonly Event[] | undefined> {
   const fields = [
     `involvedObject.name=${name}`,
@@ -35,7 +35,6 @@ export function* findEvents(
     });
     return itemsOf(list) as unknown as readonly Event[];
   } catch (error) {
-    // Events that may not be seen are none.
     if (error instanceof CommandError) return [];
     throw error;
   }
@@ -60,7 +59,7 @@ export function writeEvents(w: DescribeWriter, events: readonly Event[] | undefi
   }
 }
 
-// The scheduler's events have an event time only: describe puts them first.
+// The scheduler's events have only an eventTime, so describe sorts them first.
 const lastTime = ({ lastTimestamp }: Event): number => parseTime(lastTimestamp ?? '') ?? 0;
 
 /** When an event was last seen, in ms since 1970. */

@@ -1,4 +1,4 @@
-/** `describe` of kinds without a layout of their own: every field, titled by its name. */
+/** The generic describer, for kinds without their own: prints every field under its name. */
 import type { ObjectMeta } from '../../../api/object.ts';
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { type Describer, eventsOf } from './describer.ts';
@@ -15,7 +15,7 @@ const skipped = new Set([
   '.metadata.annotations',
 ]);
 
-export const describeAnything: Describer = function* (w, subject) {
+export const describeGeneric: Describer = function* (w, subject) {
   const { name, namespace, labels, annotations } = subject.object[
     'metadata'
   ] as unknown as ObjectMeta;
@@ -32,14 +32,14 @@ export const describeAnything: Describer = function* (w, subject) {
 function writeContent(w: DescribeWriter, level: number, content: JsonObject, path: string): void {
   for (const field of Object.keys(content).sort()) {
     const value = content[field];
-    const here = `${path}.${field}`;
-    if (value === undefined || skipped.has(here)) continue;
+    const fieldPath = `${path}.${field}`;
+    if (value === undefined || skipped.has(fieldPath)) continue;
     if (isList(value)) {
       w.write(level, `${titleOf(field)}:\n`);
-      for (const item of value) writeItem(w, level + 1, item, here);
+      for (const item of value) writeItem(w, level + 1, item, fieldPath);
     } else if (value !== null && typeof value === 'object') {
       w.write(level, `${titleOf(field)}:\n`);
-      writeContent(w, level + 1, value, here);
+      writeContent(w, level + 1, value, fieldPath);
     } else w.field(level, titleOf(field), goPlain(value));
   }
 }

@@ -1,4 +1,4 @@
-/** Which kind is described how. */
+/** The describer of each kind. */
 import type { Resource } from '../discovery.ts';
 import { describeRole, describeRoleBinding } from './access.ts';
 import { describeAutoscaler } from './autoscaler.ts';
@@ -18,7 +18,7 @@ import {
 } from './configuration.ts';
 import { describeDeployment } from './deployment.ts';
 import type { Describer } from './describer.ts';
-import { describeAnything } from './generic.ts';
+import { describeGeneric } from './generic.ts';
 import { describeIngress, describeIngressClass } from './ingress.ts';
 import { describeCronJob, describeJob } from './jobs.ts';
 import { describeNode } from './node.ts';
@@ -79,6 +79,6 @@ const describers: Readonly<Record<string, Describer>> = {
   'RoleBinding.rbac.authorization.k8s.io': describeRoleBinding,
 };
 
-/** A kind's describer: its own, or the one for anything. */
+/** Returns a kind's describer, or the generic one. */
 export const describerFor = ({ group, kind }: Resource): Describer =>
-  describers[group === '' ? kind : `${kind}.${group}`] ?? describeAnything;
+  describers[group === '' ? kind : `${kind}.${group}`] ?? describeGeneric;

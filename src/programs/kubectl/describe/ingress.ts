@@ -9,7 +9,7 @@ import type {
 import type { Coroutine } from '../../../kernel/index.ts';
 import { ServerError, bareMessage } from '../errors.ts';
 import { itemsOf } from '../targets.ts';
-import { type Describer, type Subject, eventsOf, writeHead } from './describer.ts';
+import { type Describer, type DescribeTarget, eventsOf, writeHead } from './describer.ts';
 import { writeEvents } from './events.ts';
 import { writeAnnotations, writeLabels } from './metadata.ts';
 import { endpointsText } from './service.ts';
@@ -55,8 +55,11 @@ function writeTls(w: DescribeWriter, tls: Ingress['spec']['tls'] = []): void {
   }
 }
 
-/** `web:80 (10.244.1.2:8080)`: the Service, and where its port leads. */
-function* backendText({ context, namespace }: Subject, backend: IngressBackend): Coroutine<string> {
+/** Formats a backend and its endpoints: `web:80 (10.244.1.2:8080)`. */
+function* backendText(
+  { context, namespace }: DescribeTarget,
+  backend: IngressBackend,
+): Coroutine<string> {
   const { service, resource } = backend;
   if (service === undefined) {
     return resource === undefined
@@ -75,11 +78,11 @@ function* backendText({ context, namespace }: Subject, backend: IngressBackend):
       path: `/api/v1/namespaces/${namespace}/services/${name}`,
     });
     const ports = (found as unknown as Service).spec?.ports ?? [];
-    const meant = ports.findLast((one) =>
+    const servicePort = ports.findLast((one) =>
       port?.number ? one.port === port.number : Boolean(port?.name) && one.name === port?.name,
     );
     const slices = itemsOf(list) as unknown as readonly EndpointSlice[];
-    return `${text} (${endpointsText(slices, meant?.name ?? '')})`;
+    return `${text} (${endpointsText(slices, servicePort?.name ?? '')})`;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
     return `${text} (<error: ${bareMessage(error)}>)`;

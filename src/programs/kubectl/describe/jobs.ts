@@ -20,15 +20,15 @@ export const describeJob: Describer = function* (w, subject) {
   writeAnnotations(w, 'Annotations', metadata.annotations);
   const controller = controllerText(metadata);
   if (controller !== undefined) w.field(0, 'Controlled By', controller);
-  const given = (title: string, value: string | number | boolean | undefined) => {
+  const optionalField = (title: string, value: string | number | boolean | undefined) => {
     if (value !== undefined) w.field(0, title, value);
   };
-  given('Parallelism', spec.parallelism);
+  optionalField('Parallelism', spec.parallelism);
   w.field(0, 'Completions', spec.completions ?? '<unset>');
-  given('Completion Mode', spec.completionMode);
-  given('Suspend', spec.suspend);
-  given('Backoff Limit', spec.backoffLimit);
-  given('TTL Seconds After Finished', spec.ttlSecondsAfterFinished);
+  optionalField('Completion Mode', spec.completionMode);
+  optionalField('Suspend', spec.suspend);
+  optionalField('Backoff Limit', spec.backoffLimit);
+  optionalField('TTL Seconds After Finished', spec.ttlSecondsAfterFinished);
   writeTimes(w, job);
   if (spec.activeDeadlineSeconds !== undefined) {
     w.field(0, 'Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);
@@ -59,12 +59,12 @@ function writeTimes(w: DescribeWriter, { status }: Job): void {
   );
 }
 
-const longestIndexes = 50;
+const maxIndexesLength = 50;
 
-/** The list of indexes, cut at the first comma from the 50th character on. */
+/** Truncates a list of indexes at the first comma after 50 characters. */
 function cappedIndexes(indexes: string): string {
   if (indexes === '') return '<none>';
-  const comma = indexes.indexOf(',', longestIndexes);
+  const comma = indexes.indexOf(',', maxIndexesLength);
   return comma < 0 ? indexes : `${indexes.slice(0, comma + 1)}...`;
 }
 

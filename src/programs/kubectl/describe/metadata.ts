@@ -6,7 +6,7 @@ import type { DescribeWriter } from './writer.ts';
 
 type Pairs = Readonly<Record<string, string>> | undefined;
 
-/** `Title:  a=b`, one pair a line, in the order of the keys. */
+/** Writes `Title:  a=b`, one pair per line, sorted by key. */
 export function writeLabels(w: DescribeWriter, title: string, labels: Pairs): void {
   writeLines(
     w,
@@ -17,13 +17,13 @@ export function writeLabels(w: DescribeWriter, title: string, labels: Pairs): vo
   );
 }
 
-/** Lines under one title; later ones are put below the first. */
+/** Writes lines under one title, aligned with the first. */
 export function writeLines(w: DescribeWriter, title: string, lines: readonly string[]): void {
   w.write(0, `${title}:\t${lines[0] ?? '<none>'}\n`);
   for (const line of lines.slice(1)) w.write(0, `\t${line}\n`);
 }
 
-const longest = 140;
+const maxAnnotationLength = 140;
 
 export function writeAnnotations(w: DescribeWriter, title: string, annotations: Pairs): void {
   const keys = Object.keys(annotations ?? {})
@@ -34,13 +34,16 @@ export function writeAnnotations(w: DescribeWriter, title: string, annotations: 
   keys.forEach((key, i) => {
     if (i > 0) w.write(0, '\t');
     const value = (annotations?.[key] ?? '').replace(/\n$/, '');
-    if (value.length + key.length + 2 <= longest && !value.includes('\n')) {
+    if (value.length + key.length + 2 <= maxAnnotationLength && !value.includes('\n')) {
       w.write(0, `${key}: ${value}\n`);
       return;
     }
     w.write(0, `${key}:\n`);
     for (const line of value.split('\n')) {
-      const shown = line.length > longest - 2 ? `${line.slice(0, longest - 2)}...` : line;
+      const shown =
+        line.length > maxAnnotationLength - 2
+          ? `${line.slice(0, maxAnnotationLength - 2)}...`
+          : line;
       w.write(0, `\t  ${shown}\n`);
     }
   });
@@ -51,7 +54,7 @@ export function writeTolerations(
   title: string,
   tolerations: readonly Toleration[] = [],
 ): void {
-  writeLines(w, title, byText(tolerations, ({ key = '' }) => key).map(tolerationText));
+  writeLines(w, title, sortByText(tolerations, ({ key = '' }) => key).map(tolerationText));
 }
 
 function tolerationText({
@@ -70,7 +73,7 @@ function tolerationText({
 }
 
 export function writeTaints(w: DescribeWriter, title: string, taints: readonly Taint[] = []): void {
-  writeLines(w, title, byText(taints, ({ effect, key }) => `${effect},${key}`).map(taintText));
+  writeLines(w, title, sortByText(taints, ({ effect, key }) => `${effect},${key}`).map(taintText));
 }
 
 /** `key=value:Effect`. */
@@ -79,10 +82,10 @@ export function taintText({ key, value = '', effect }: Taint): string {
   return value === '' ? `${key}:${effect}` : `${key}=${value}:${effect}`;
 }
 
-export const byText = <T>(items: readonly T[], textOf: (item: T) => string): readonly T[] =>
+export const sortByText = <T>(items: readonly T[], textOf: (item: T) => string): readonly T[] =>
   items.toSorted((a, b) => (textOf(a) < textOf(b) ? -1 : textOf(a) > textOf(b) ? 1 : 0));
 
-/** `ReplicaSet/web-5d4`; undefined without a controller. */
+/** Formats an object's controller like `ReplicaSet/web-5d4`, or returns undefined. */
 export function controllerText(metadata: {
   readonly ownerReferences?: readonly OwnerReference[];
 }): string | undefined {

@@ -14,7 +14,7 @@ import type { Container, Lease, Node, Pod } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { ServerError } from '../errors.ts';
 import { itemsOf } from '../targets.ts';
-import type { Describer, Subject } from './describer.ts';
+import type { Describer, DescribeTarget } from './describer.ts';
 import { findEvents, writeEvents } from './events.ts';
 import { writeAnnotations, writeLabels, writeTaints } from './metadata.ts';
 import { type DescribeWriter, rfc1123 } from './writer.ts';
@@ -41,7 +41,7 @@ export const describeNode: Describer = function* (w, subject) {
   writeEvents(w, events);
 };
 
-function* podsOn({ context, name }: Subject): Coroutine<readonly Pod[] | undefined> {
+function* podsOn({ context, name }: DescribeTarget): Coroutine<readonly Pod[] | undefined> {
   const fieldSelector = `spec.nodeName=${name},status.phase!=Succeeded,status.phase!=Failed`;
   try {
     const list = yield* context.request({
@@ -55,8 +55,8 @@ function* podsOn({ context, name }: Subject): Coroutine<readonly Pod[] | undefin
   }
 }
 
-/** Controllers name a node by its uid, the kubelet by its name. */
-function* eventsOfNode({ context, name }: Subject, uid: string) {
+/** Fetches a node's events. Controllers refer to a node by its UID, the kubelet by its name. */
+function* eventsOfNode({ context, name }: DescribeTarget, uid: string) {
   const involved = { kind: 'Node', name, namespace: '' };
   const controllers = yield* findEvents(context, { ...involved, uid });
   const kubelet = yield* findEvents(context, { ...involved, uid: name });
@@ -72,7 +72,7 @@ function rolesOf({ metadata: { labels = {} } }: Node): string {
   return roles.length === 0 ? '<none>' : [...new Set(roles)].sort().join(',');
 }
 
-function* writeLease(w: DescribeWriter, { context, name }: Subject): Coroutine {
+function* writeLease(w: DescribeWriter, { context, name }: DescribeTarget): Coroutine {
   try {
     const path = `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`;
     const { spec } = (yield* context.request({ path })) as unknown as Lease;
@@ -201,7 +201,7 @@ function sumOf(list: readonly Amounts[]): Amounts {
   return sum;
 }
 
-/** What a Pod asks for or is limited to (component-helpers resource.PodRequestsAndLimits). */
+/** Returns a Pod's total requests or limits (component-helpers resource.PodRequestsAndLimits). */
 function amountsOf({ spec }: Pod, list: 'requests' | 'limits'): Amounts {
   const own = ({ resources }: Container): Amounts =>
     Object.fromEntries(

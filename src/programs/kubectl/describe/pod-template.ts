@@ -1,8 +1,8 @@
-/** The Pod template within a description of what makes Pods. */
+/** Writes the Pod template in a workload's description. */
 import type { PodTemplateSpec, TopologySpreadConstraint } from '../../../api/types.gen.ts';
 import { formatLabelSelector } from '../../../api/selectors.ts';
 import { writeContainers } from './container.ts';
-import { byText, writeAnnotations, writeLabels, writeTolerations } from './metadata.ts';
+import { sortByText, writeAnnotations, writeLabels, writeTolerations } from './metadata.ts';
 import { writeVolumes } from './volumes.ts';
 import type { DescribeWriter } from './writer.ts';
 
@@ -32,7 +32,7 @@ export function writeSpread(
 ): void {
   if (constraints.length === 0) return;
   w.write(0, `${space}Topology Spread Constraints:\t`);
-  byText(constraints, ({ topologyKey }) => topologyKey).forEach((constraint, i) => {
+  sortByText(constraints, ({ topologyKey }) => topologyKey).forEach((constraint, i) => {
     if (i > 0) w.write(0, `${space}\t`);
     const { topologyKey, whenUnsatisfiable, maxSkew, labelSelector } = constraint;
     const selector =

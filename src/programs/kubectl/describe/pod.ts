@@ -19,7 +19,7 @@ export const describePod: Describer = function* (w, subject) {
   const events = subject.showEvents
     ? yield* findEvents(subject.context, { name: subject.name, namespace: subject.namespace, uid })
     : undefined;
-  writePlace(w, pod);
+  writeOverview(w, pod);
   writeStatus(w, pod);
   writeAddresses(w, pod);
   writeAllContainers(w, pod);
@@ -33,7 +33,7 @@ export const describePod: Describer = function* (w, subject) {
   writeEvents(w, events);
 };
 
-function writePlace(w: DescribeWriter, { metadata, spec, status }: Pod): void {
+function writeOverview(w: DescribeWriter, { metadata, spec, status }: Pod): void {
   w.field(0, 'Name', metadata.name);
   w.field(0, 'Namespace', metadata.namespace);
   if (spec?.priority !== undefined) w.field(0, 'Priority', spec.priority);

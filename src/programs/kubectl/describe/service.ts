@@ -57,7 +57,7 @@ function writePort(w: DescribeWriter, port: ServicePort, slices: readonly Endpoi
   w.field(0, 'Endpoints', endpointsText(slices, port.name ?? ''));
 }
 
-/** The first three ready endpoints of a port, and how many more there are. */
+/** Formats the first three ready endpoints of a port, and the number of others. */
 export function endpointsText(slices: readonly EndpointSlice[], portName: string): string {
   if (slices.length === 0) return '<none>';
   const found = slices.flatMap(({ ports, endpoints }) => {

@@ -12,10 +12,10 @@ import type {
 } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { itemsOf } from '../targets.ts';
-import { type Describer, type Subject, eventsOf } from './describer.ts';
+import { type Describer, type DescribeTarget, eventsOf } from './describer.ts';
 import { writeEvents } from './events.ts';
 import { writeAnnotations, writeLabels, writeLines } from './metadata.ts';
-import { linesOf } from './volumes.ts';
+import { volumeFields } from './volumes.ts';
 import { type DescribeWriter, orNone, rfc1123, trueFalse } from './writer.ts';
 import { storageClassOf, accessModesText } from '../../../api/storage.ts';
 
@@ -77,7 +77,7 @@ function writeAffinity(
 
 function writeSource(w: DescribeWriter, spec: PersistentVolume['spec']): void {
   const { hostPath, nfs, local, csi } = spec;
-  const shared = linesOf({
+  const shared = volumeFields({
     name: '',
     ...(hostPath === undefined ? {} : { hostPath }),
     ...(nfs === undefined ? {} : { nfs }),
@@ -107,7 +107,7 @@ function writeAttributes(
   w.write(2, 'VolumeAttributes:\t');
   if (lines.length === 0) w.write(0, '<none>\n');
   lines.forEach((line, i) => {
-    // The real one indents every piece, the first line's text too.
+    // kubectl indents every write, including the text on the first line.
     if (i > 0) w.write(2, '    \t');
     w.write(2, line.length > 140 ? `${line.slice(0, 140)}...\n` : `${line}\n`);
   });
@@ -141,8 +141,13 @@ export const describePersistentVolumeClaim: Describer = function* (w, subject) {
   writeEvents(w, events);
 };
 
-/** The Pods that mount the claim, and those that own it. */
-function* podsWith({ context, namespace, name, object }: Subject): Coroutine<readonly Pod[]> {
+/** Lists the Pods that mount or own the claim. */
+function* podsWith({
+  context,
+  namespace,
+  name,
+  object,
+}: DescribeTarget): Coroutine<readonly Pod[]> {
   const path = `/api/v1/namespaces/${namespace}/pods`;
   const list = yield* context.request({ path, query: { limit: '500' } });
   const { metadata } = object as unknown as PersistentVolumeClaim;

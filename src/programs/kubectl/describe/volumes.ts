@@ -12,7 +12,7 @@ export function writeVolumes(w: DescribeWriter, volumes: readonly Volume[] = [],
   w.write(0, `${space}Volumes:\n`);
   for (const volume of volumes) {
     w.write(1, `${space === '' ? '' : ' '}${volume.name}:\n`);
-    const lines = linesOf(volume);
+    const lines = volumeFields(volume);
     if (lines === undefined) w.write(1, '<unknown>\n');
     else for (const [title, value] of lines) w.field(2, title, value);
     if (volume.downwardAPI !== undefined) writeItems(w, volume.downwardAPI.items ?? []);
@@ -30,8 +30,8 @@ function writeItems(
   }
 }
 
-/** A volume's kind and where its data are; undefined: of a kind that is not known here. */
-export function linesOf(volume: Volume): Lines | undefined {
+/** Returns the fields that describe a volume, or undefined for an unknown volume type. */
+export function volumeFields(volume: Volume): Lines | undefined {
   const { hostPath, emptyDir, secret, configMap, persistentVolumeClaim: claim, nfs } = volume;
   if (hostPath !== undefined) {
     return [

@@ -1,8 +1,8 @@
 /**
- * `kustomize build`: reads a directory's kustomization with all that it names, and returns the
- * objects that come out. Left out, by name: Helm charts, plugins that are programs, git repositories,
- * transformerAnnotations.
- * Follows kustomize api/krusty/kustomizer.go, api/internal/target/kusttarget.go.
+ * `kustomize build`: reads a directory's kustomization and everything it references, and returns
+ * the resulting objects. Not supported: Helm charts, external plugins, git repositories and
+ * transformerAnnotations. Follows kustomize api/krusty/kustomizer.go and
+ * api/internal/target/kusttarget.go.
  */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Files } from '../../../host/index.ts';
@@ -11,22 +11,26 @@ import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
-import { malformed, readObjects } from './documents.ts';
-import { tablesOfCrds } from './crds.ts';
-import { type Tables, defaultTables, withTables } from './field-tables.ts';
-import { generate } from './generate.ts';
+import { malformedYaml, readObjects } from './documents.ts';
+import { loadConfigFromCrds } from './crds.ts';
+import {
+  type TransformerConfig,
+  defaultTransformerConfig,
+  mergeTransformerConfig,
+} from './field-tables.ts';
+import { generateResource } from './generate.ts';
 import {
   type Kustomization,
   type Var,
   deprecationWarnings,
-  headProblems,
+  typeMetaProblems,
   readKustomization,
 } from './kustomization.ts';
 import { Loader, httpError } from './loader.ts';
 import { fixReferences } from './name-references.ts';
 import { type Schemas, schemasOf } from './openapi.ts';
-import { jsonPatches, mergePatches, onePatch } from './patch.ts';
-import { generatedBy, isInline, runPlugins, validate } from './plugins.ts';
+import { jsonPatches, mergePatches, applyPatchEntry } from './patch.ts';
+import { runGeneratorPlugins, isInline, runPlugins, validate } from './plugins.ts';
 import { replaceFields } from './replace.ts';
 import { Resource } from './resource.ts';
 import { ResMap } from './resources.ts';
@@ -42,20 +46,20 @@ import {
 } from './transform.ts';
 import { bindVar, resolveVars } from './vars.ts';
 
-/** Where a build takes place. */
-export interface Place {
+/** The environment and options of a build. */
+export interface BuildOptions {
   readonly files: Files;
-  /** Absolute. */
+  /** An absolute path. */
   readonly cwd: string;
   readonly fetchUrl: FetchUrl;
-  /** Warnings, a line each. */
+  /** Receives each warning line. */
   readonly warn: (line: string) => void;
   /** `--load-restrictor=LoadRestrictionsNone`. */
   readonly isFree?: boolean;
 }
 
-/** The objects that a directory comes to, in kustomize's order. Throws a CommandError. */
-export function build(directory: string, place: Place): readonly JsonObject[] {
+/** Builds a directory and returns its objects in kustomize's order. Throws a CommandError. */
+export function build(directory: string, place: BuildOptions): readonly JsonObject[] {
   const loader = Loader.at(directory, place, place.isFree);
   const kustomization = readFile(loader, place);
   const top: Target = {
@@ -63,10 +67,10 @@ export function build(directory: string, place: Place): readonly JsonObject[] {
     kustomization,
     place,
     path: '',
-    noted: notes(kustomization),
+    noted: tracksOrigin(kustomization),
     schemas: schemasOf(kustomization.openapi, loader),
   };
-  const { resources, tables, vars } = accumulate(top, empty());
+  const { resources, tables, vars } = accumulate(top, emptyAccumulator());
   addHashes(resources);
   fixReferences(resources, tables.nameReference);
   const unused = vars.length === 0 ? [] : resolveVars(resources, vars, tables.varReference);
@@ -75,12 +79,12 @@ export function build(directory: string, place: Place): readonly JsonObject[] {
   const list = sortResources(resources.list, kustomization.sortOptions).filter(
     ({ annotations }) => (annotations[localConfig] ?? 'false') === 'false',
   );
-  return list.map((resource) => finished(resource, kustomization.buildMetadata ?? []));
+  return list.map((resource) => withBuildMetadata(resource, kustomization.buildMetadata ?? []));
 }
 
 const localConfig = 'config.kubernetes.io/local-config';
 
-function finished(resource: Resource, metadata: readonly string[]): JsonObject {
+function withBuildMetadata(resource: Resource, metadata: readonly string[]): JsonObject {
   const { origin } = resource;
   const annotations: Record<string, string> = {};
   for (const [key, value] of Object.entries(resource.annotations)) annotations[key] = String(value);
@@ -97,31 +101,35 @@ function finished(resource: Resource, metadata: readonly string[]): JsonObject {
   return resource.object;
 }
 
-/** What has come together so far. */
-interface Sum {
+/** The resources, configuration and vars accumulated so far. */
+interface Accumulator {
   resources: ResMap;
-  tables: Tables;
+  tables: TransformerConfig;
   vars: readonly Var[];
 }
 
-const empty = (): Sum => ({ resources: new ResMap(), tables: defaultTables, vars: [] });
+const emptyAccumulator = (): Accumulator => ({
+  resources: new ResMap(),
+  tables: defaultTransformerConfig,
+  vars: [],
+});
 
-/** One kustomization on the way. */
+/** A kustomization being built. */
 interface Target {
   readonly loader: Loader;
   readonly kustomization: Kustomization;
-  readonly place: Place;
-  /** From the top directory, for notes of origin. */
+  readonly place: BuildOptions;
+  /** The path from the top directory, for origin annotations. */
   readonly path: string;
   readonly noted: boolean;
   readonly schemas: Schemas | undefined;
 }
 
-const notes = ({ buildMetadata = [] }: Kustomization): boolean => buildMetadata.length > 0;
+const tracksOrigin = ({ buildMetadata = [] }: Kustomization): boolean => buildMetadata.length > 0;
 
 const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
-function readFile(loader: Loader, { warn }: Place): Kustomization {
+function readFile(loader: Loader, { warn }: BuildOptions): Kustomization {
   const found = fileNames.flatMap((name) => loader.find(name) ?? []);
   const [text] = found;
   if (text === undefined) {
@@ -136,7 +144,7 @@ function readFile(loader: Loader, { warn }: Place): Kustomization {
   for (const line of deprecationWarnings(kustomization)) warn(line);
   const { kind: _, apiVersion: __, ...content } = kustomization;
   if (Object.keys(content).length === 0) throw cmdError('kustomization.yaml is empty');
-  const problems = headProblems(kustomization);
+  const problems = typeMetaProblems(kustomization);
   if (problems.length > 0) {
     throw cmdError(
       `Failed to read kustomization file under ${loader.root}:\n${problems.join('\n')}`,
@@ -150,8 +158,8 @@ function readFile(loader: Loader, { warn }: Place): Kustomization {
   };
 }
 
-/** Puts words before an error's own. */
-function prefixed<T>(prefix: string | ((message: string) => string), work: () => T): T {
+/** Runs `work` and adds a prefix to any error message. */
+function withErrorPrefix<T>(prefix: string | ((message: string) => string), work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -161,22 +169,25 @@ function prefixed<T>(prefix: string | ((message: string) => string), work: () =>
   }
 }
 
-function accumulate(target: Target, sum: Sum): Sum {
+function accumulate(target: Target, accumulator: Accumulator): Accumulator {
   const { kustomization, loader } = target;
-  prefixed('accumulating resources', () => {
-    for (const path of kustomization.resources ?? []) addResource(target, path, sum);
+  withErrorPrefix('accumulating resources', () => {
+    for (const path of kustomization.resources ?? []) addResource(target, path, accumulator);
   });
-  sum.tables = (kustomization.configurations ?? []).reduce(
-    (tables, path) => withTables(tables, configuration(loader.load(path))),
-    sum.tables,
+  accumulator.tables = (kustomization.configurations ?? []).reduce(
+    (tables, path) => mergeTransformerConfig(tables, configuration(loader.load(path))),
+    accumulator.tables,
   );
   if (kustomization.crds !== undefined) {
-    sum.tables = withTables(sum.tables, tablesOfCrds(kustomization.crds, loader));
+    accumulator.tables = mergeTransformerConfig(
+      accumulator.tables,
+      loadConfigFromCrds(kustomization.crds, loader),
+    );
   }
-  sum.resources.schemas = target.schemas;
-  runGenerators(target, sum);
-  let whole = sum;
-  prefixed('accumulating components', () => {
+  accumulator.resources.schemas = target.schemas;
+  runGenerators(target, accumulator);
+  let whole = accumulator;
+  withErrorPrefix('accumulating components', () => {
     for (const path of kustomization.components ?? []) whole = addComponent(target, path, whole);
   });
   runTransformers(target, whole);
@@ -188,40 +199,43 @@ function accumulate(target: Target, sum: Sum): Sum {
   return whole;
 }
 
-const configuration = (text: string): Partial<Tables> =>
-  (decodeYaml(text).value ?? {}) as Partial<Tables>;
+const configuration = (text: string): Partial<TransformerConfig> =>
+  (decodeYaml(text).value ?? {}) as Partial<TransformerConfig>;
 
-/** A path is a file, or else a directory; when it is neither, both errors are told. */
-function addResource(target: Target, path: string, sum: Sum): void {
-  const fileError = failure(() => addFile(target, path, sum));
+/** Adds a path as a file, or else as a directory. If both fail, reports both errors. */
+function addResource(target: Target, path: string, accumulator: Accumulator): void {
+  const fileError = catchError(() => addFile(target, path, accumulator));
   if (fileError === undefined) return;
   const message = bareMessage(fileError);
   if (message.includes(httpError)) throw fileError;
   const both = (other: string) => `accumulation err='${message}': ${other}`;
   let loader: Loader;
   try {
-    loader = target.loader.below(path);
+    loader = target.loader.child(path);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    throw message.includes(malformed) ? fileError : cmdError(both(bareMessage(error)));
+    throw message.includes(malformedYaml) ? fileError : cmdError(both(bareMessage(error)));
   }
-  prefixed(both, () => {
+  withErrorPrefix(both, () => {
     const below = open(target, loader, path);
     if (below.kustomization.kind === 'Component') {
       throw cmdError(`expected kind != 'Component' for path '${loader.root}'`);
     }
-    const found = prefixed(`recursed accumulation of path '${loader.root}'`, () =>
-      accumulate(below, empty()),
+    const found = withErrorPrefix(`recursed accumulation of path '${loader.root}'`, () =>
+      accumulate(below, emptyAccumulator()),
     );
-    prefixed(`recursed merging from path '${loader.root}'`, () =>
-      sum.resources.addAll(found.resources.list),
+    withErrorPrefix(`recursed merging from path '${loader.root}'`, () =>
+      accumulator.resources.addAll(found.resources.list),
     );
-    sum.tables = found.tables === defaultTables ? sum.tables : withTables(sum.tables, found.tables);
-    sum.vars = [...sum.vars, ...found.vars];
+    accumulator.tables =
+      found.tables === defaultTransformerConfig
+        ? accumulator.tables
+        : mergeTransformerConfig(accumulator.tables, found.tables);
+    accumulator.vars = [...accumulator.vars, ...found.vars];
   });
 }
 
-function failure(work: () => void): CommandError | undefined {
+function catchError(work: () => void): CommandError | undefined {
   try {
     work();
     return undefined;
@@ -232,7 +246,7 @@ function failure(work: () => void): CommandError | undefined {
 }
 
 function open(target: Target, loader: Loader, path: string): Target {
-  const kustomization = prefixed(`couldn't make target for path '${loader.root}'`, () =>
+  const kustomization = withErrorPrefix(`couldn't make target for path '${loader.root}'`, () =>
     readFile(loader, target.place),
   );
   return { ...target, loader, kustomization, path: joined(target.path, path) };
@@ -247,80 +261,90 @@ const joined = (a: string, b: string): string => {
   return parts.join('/');
 };
 
-function addFile({ loader, path: at, noted }: Target, path: string, { resources }: Sum): void {
-  const objects = prefixed(`accumulating resources from '${path}'`, () => {
+function addFile(
+  { loader, path: at, noted }: Target,
+  path: string,
+  { resources }: Accumulator,
+): void {
+  const objects = withErrorPrefix(`accumulating resources from '${path}'`, () => {
     const text = loader.load(path);
-    return named(path, () => readObjects(text));
+    return withFileName(path, () => readObjects(text));
   });
   const list = objects.map((object) => new Resource(object));
   const origin = noted ? `path: ${joined(at, path)}\n` : undefined;
   for (const resource of list) resource.origin = origin;
   const own = new ResMap(list);
   const before = [...resources.list];
-  const problem = failure(() => resources.addAll(own.list));
+  const problem = catchError(() => resources.addAll(own.list));
   if (problem === undefined) return;
   resources.list = before;
   throw cmdError(`merging resources from '${path}': ${bareMessage(problem)}`);
 }
 
-/** Says in which file the YAML is broken. */
-const named = <T>(path: string, read: () => T): T =>
-  prefixed(
-    (message) => (message.startsWith(malformed) ? `${message} in File: ${path}` : message),
+/** Runs `read` and adds the file name to any YAML error. */
+const withFileName = <T>(path: string, read: () => T): T =>
+  withErrorPrefix(
+    (message) => (message.startsWith(malformedYaml) ? `${message} in File: ${path}` : message),
     read,
   );
 
-function addComponent(target: Target, path: string, sum: Sum): Sum {
+function addComponent(target: Target, path: string, accumulator: Accumulator): Accumulator {
   const quoted = (what: string) => (message: string) => `${what}${JSON.stringify(message)}`;
-  const loader = prefixed(quoted('loader.New '), () => target.loader.below(path));
-  return prefixed(quoted('accumulateDirectory: '), () => {
+  const loader = withErrorPrefix(quoted('loader.New '), () => target.loader.child(path));
+  return withErrorPrefix(quoted('accumulateDirectory: '), () => {
     const below = open(target, loader, path);
     const { kind = 'Kustomization' } = below.kustomization;
     if (kind !== 'Component') {
       throw cmdError(`expected kind 'Component' for path '${loader.root}' but got '${kind}'`);
     }
-    return prefixed(`recursed accumulation of path '${loader.root}'`, () => accumulate(below, sum));
+    return withErrorPrefix(`recursed accumulation of path '${loader.root}'`, () =>
+      accumulate(below, accumulator),
+    );
   });
 }
 
-function runGenerators(target: Target, { resources, tables }: Sum): void {
+function runGenerators(target: Target, { resources, tables }: Accumulator): void {
   const { kustomization, loader, path, noted } = target;
   const { configMapGenerator = [], secretGenerator = [], generatorOptions } = kustomization;
   const all = [
     ...configMapGenerator.map((args) => ['ConfigMap', args] as const),
     ...secretGenerator.map((args) => ['Secret', args] as const),
   ];
-  refuseCharts(kustomization);
+  rejectHelmCharts(kustomization);
   for (const [kind, args] of all) {
-    const resource = generate(kind, args, generatorOptions, loader);
+    const resource = generateResource(kind, args, generatorOptions, loader);
     if (noted) {
       resource.origin =
         `configuredIn: ${joined(path, 'kustomization.yaml')}\nconfiguredBy:\n` +
         `  apiVersion: builtin\n  kind: ${kind}Generator\n`;
     }
-    // The real one shows where its generator lies in memory.
-    prefixed('merging from generator &{0xc000000000 <nil>}', () => resources.absorb(resource));
+    // kustomize prints the memory address of its generator here.
+    withErrorPrefix('merging from generator &{0xc000000000 <nil>}', () =>
+      resources.absorb(resource),
+    );
   }
-  prefixed('loading generator plugins', () => {
+  withErrorPrefix('loading generator plugins', () => {
     const configs = plugins(target, 'generators');
-    prefixed('failed to load generator', () => {
-      for (const resource of generatedBy(configs, loader, tables)) resources.absorb(resource);
+    withErrorPrefix('failed to load generator', () => {
+      for (const resource of runGeneratorPlugins(configs, loader, tables))
+        resources.absorb(resource);
     });
   });
 }
 
-/** The objects that configure plugins: in files, directories, or between the lines. */
+/** Loads plugin configurations from files, directories or inline YAML. */
 function plugins(target: Target, field: 'generators' | 'transformers' | 'validators'): ResMap {
-  const sum = empty();
+  const accumulator = emptyAccumulator();
   const entries = target.kustomization[field] ?? [];
   for (const entry of entries.filter(isInline)) {
-    sum.resources.addAll(readObjects(entry).map((object) => new Resource(object)));
+    accumulator.resources.addAll(readObjects(entry).map((object) => new Resource(object)));
   }
-  for (const entry of entries.filter((one) => !isInline(one))) addResource(target, entry, sum);
-  return sum.resources;
+  for (const entry of entries.filter((one) => !isInline(one)))
+    addResource(target, entry, accumulator);
+  return accumulator.resources;
 }
 
-function refuseCharts(kustomization: Kustomization): void {
+function rejectHelmCharts(kustomization: Kustomization): void {
   const [chart] = [
     ...(kustomization.helmCharts ?? []),
     ...(kustomization.helmChartInflationGenerator ?? []),
@@ -333,11 +357,14 @@ function refuseCharts(kustomization: Kustomization): void {
   }
 }
 
-function runTransformers({ kustomization, loader }: Target, { resources, tables }: Sum): void {
+function runTransformers(
+  { kustomization, loader }: Target,
+  { resources, tables }: Accumulator,
+): void {
   const { namespace = '', namePrefix = '', nameSuffix = '' } = kustomization;
   mergePatches(resources, kustomization, loader);
   for (const entry of kustomization.patches ?? []) {
-    onePatch(resources, entry, loader);
+    applyPatchEntry(resources, entry, loader);
     resources.dropEmpty();
   }
   if (namespace !== '') setNamespace(resources, namespace, tables.namespace);

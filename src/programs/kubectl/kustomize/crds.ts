@@ -8,10 +8,10 @@ import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import type { FieldSpec } from './field-spec.ts';
-import type { NameReference, Tables } from './field-tables.ts';
+import type { NameReference, TransformerConfig } from './field-tables.ts';
 import type { Loader } from './loader.ts';
 
-interface Found {
+interface CrdFieldSpecs {
   readonly nameReference: NameReference[];
   readonly commonLabels: FieldSpec[];
   readonly commonAnnotations: FieldSpec[];
@@ -20,16 +20,19 @@ interface Found {
 
 type Types = Readonly<Record<string, { readonly Schema?: JsonObject }>>;
 
-/** What the files of `crds` add to the tables. */
-export function tablesOfCrds(paths: readonly string[], loader: Loader): Partial<Tables> {
-  const found: Found = {
+/** Reads the field specs that the `crds` files add to the transformer configuration. */
+export function loadConfigFromCrds(
+  paths: readonly string[],
+  loader: Loader,
+): Partial<TransformerConfig> {
+  const found: CrdFieldSpecs = {
     nameReference: [],
     commonLabels: [],
     commonAnnotations: [],
     namePrefix: [],
   };
   for (const path of paths) {
-    const types = (decodeYaml(loaded(path, paths, loader)).value ?? {}) as Types;
+    const types = (decodeYaml(loadCrdFile(path, paths, loader)).value ?? {}) as Types;
     for (const [name, { Schema: schema }] of Object.entries(types)) {
       const properties = propertiesOf(schema);
       if (!['apiVersion', 'kind', 'metadata'].every((field) => field in properties)) continue;
@@ -39,7 +42,7 @@ export function tablesOfCrds(paths: readonly string[], loader: Loader): Partial<
   return found;
 }
 
-function loaded(path: string, paths: readonly string[], loader: Loader): string {
+function loadCrdFile(path: string, paths: readonly string[], loader: Loader): string {
   try {
     return loader.load(path);
   } catch (error) {
@@ -54,7 +57,7 @@ const propertiesOf = (schema: JsonObject | undefined) =>
 interface Walk {
   readonly types: Types;
   readonly kind: string;
-  readonly found: Found;
+  readonly found: CrdFieldSpecs;
 }
 
 function walk(where: Walk, schema: JsonObject | undefined, path: readonly string[]): void {
@@ -73,7 +76,7 @@ function walk(where: Walk, schema: JsonObject | undefined, path: readonly string
       found.nameReference.push({ kind: other, version, fieldSpecs });
     }
     const reference = property['$ref'];
-    // Types that hold themselves end where they begin again.
+    // The depth limit stops recursive types.
     if (typeof reference === 'string' && at.length < 20) walk(where, types[reference]?.Schema, at);
   }
 }

@@ -1,44 +1,44 @@
 /**
- * The objects of a resource file: YAML as go-yaml v3 reads it (`yes` is a text), lists taken
- * apart. Follows kustomize api/resource/factory.go, kyaml/kio/byteio_reader.go.
+ * Reads the objects of a resource file, with go-yaml v3's rules (`yes` is a string), and flattens
+ * lists. Follows kustomize api/resource/factory.go and kyaml/kio/byteio_reader.go.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { type Scalar, readYaml, scalarOf, YamlError } from '../../../lib/yaml/index.ts';
 import { cmdError } from '../errors.ts';
 
-/** Said of files that are no YAML; they are not tried as directories. */
-export const malformed = 'MalformedYAMLError';
+/** The error prefix for invalid YAML. Such a path is not retried as a directory. */
+export const malformedYaml = 'MalformedYAMLError';
 
-/** Every object of a text. Throws what is wrong with the first bad one. */
+/** Parses all objects of a text. Throws at the first invalid one. */
 export function readObjects(text: string): readonly JsonObject[] {
   return text.split(/^---(?=\s|$).*\n?/m).flatMap((part) => {
-    const value = readScalars(part);
+    const value = readYaml12(part);
     if (value === null) return [];
     if (typeof value !== 'object' || isList(value)) {
       throw cmdError('missing Resource metadata');
     }
-    return Object.keys(value).length === 0 ? [] : taken(value);
+    return Object.keys(value).length === 0 ? [] : flattenAndValidate(value);
   });
 }
 
-/** YAML without the words that only older readers take for booleans. Throws what is wrong with it. */
-export function readScalars(text: string): Json {
+/** Parses YAML 1.2, where only `true` and `false` are booleans. Throws if it is invalid. */
+export function readYaml12(text: string): Json {
   try {
-    return readYaml(text, { scalarOf: newerScalarOf });
+    return readYaml(text, { scalarOf: resolveYaml12Scalar });
   } catch (problem) {
     if (!(problem instanceof YamlError)) throw problem;
-    throw cmdError(`${malformed}: ${problem.message}`);
+    throw cmdError(`${malformedYaml}: ${problem.message}`);
   }
 }
 
-/** What a plain text stands for. */
-export function newerScalarOf(text: string): Scalar {
+/** Resolves a plain scalar by the rules of YAML 1.2. */
+export function resolveYaml12Scalar(text: string): Scalar {
   const scalar = scalarOf(text);
   const isOlder = scalar.type === 'bool' && !/^(?:true|false)$/i.test(text);
   return isOlder ? { type: 'str', value: text } : scalar;
 }
 
-function taken(object: JsonObject): readonly JsonObject[] {
+function flattenAndValidate(object: JsonObject): readonly JsonObject[] {
   const { kind, apiVersion = '', items } = object;
   const metadata = (object['metadata'] ?? {}) as Readonly<Record<string, Json | undefined>>;
   const goName =
@@ -47,7 +47,7 @@ function taken(object: JsonObject): readonly JsonObject[] {
   if (typeof kind !== 'string' || kind === '') throw cmdError(`missing kind in object ${goName}`);
   if (kind.endsWith('List')) {
     if (items === undefined) return [object];
-    return isList(items) ? items.flatMap((item) => taken(item as JsonObject)) : [];
+    return isList(items) ? items.flatMap((item) => flattenAndValidate(item as JsonObject)) : [];
   }
   if (!metadata['name']) throw cmdError(`missing metadata.name in object ${goName}`);
   return [object];

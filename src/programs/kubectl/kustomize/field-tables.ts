@@ -1,18 +1,18 @@
 /**
- * Which fields hold names, labels, annotations, images and variables: kustomize's own tables, put
- * together from the places where a kind keeps its Pod template.
- * Follows kustomize api/internal/konfig/builtinpluginconsts.
+ * kustomize's default transformer configuration: the fields that hold names, labels, annotations,
+ * images and vars. Built from the Pod template path of each kind. Follows kustomize
+ * api/internal/konfig/builtinpluginconsts.
  */
 import type { FieldSpec } from './field-spec.ts';
 import type { Gvk } from './resource.ts';
 
-/** Where the names of one kind are used. */
+/** The fields that refer to objects of one kind by name. */
 export interface NameReference extends Partial<Gvk> {
   readonly fieldSpecs: readonly FieldSpec[];
 }
 
-/** What `configurations` may add to. */
-export interface Tables {
+/** The field specs of each transformer. `configurations` can add to them. */
+export interface TransformerConfig {
   readonly nameReference: readonly NameReference[];
   readonly namePrefix: readonly FieldSpec[];
   readonly nameSuffix: readonly FieldSpec[];
@@ -257,7 +257,7 @@ const varReference: readonly FieldSpec[] = [
   { path: 'metadata/annotations' },
 ];
 
-export const defaultTables: Tables = {
+export const defaultTransformerConfig: TransformerConfig = {
   nameReference,
   namePrefix: [{ path: 'metadata/name' }],
   nameSuffix: [{ path: 'metadata/name' }],
@@ -294,11 +294,14 @@ export const defaultTables: Tables = {
   })),
 };
 
-/** The tables with those of a configuration file added. */
-export function withTables(tables: Tables, more: Partial<Tables>): Tables {
+/** Returns the configuration with that of a file added. */
+export function mergeTransformerConfig(
+  tables: TransformerConfig,
+  more: Partial<TransformerConfig>,
+): TransformerConfig {
   const merged: Record<string, readonly unknown[]> = {};
-  for (const key of Object.keys(tables) as (keyof Tables)[]) {
+  for (const key of Object.keys(tables) as (keyof TransformerConfig)[]) {
     merged[key] = [...tables[key], ...(more[key] ?? [])];
   }
-  return merged as unknown as Tables;
+  return merged as unknown as TransformerConfig;
 }

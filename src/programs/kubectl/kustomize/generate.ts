@@ -1,6 +1,6 @@
 /**
- * ConfigMaps and Secrets made of literals, files and environment files.
- * Follows kustomize api/internal/generators, api/kv/kv.go.
+ * Generates ConfigMaps and Secrets from literals, files and env files. Follows kustomize
+ * api/internal/generators and api/kv/kv.go.
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { isConfigMapKey } from '../../../api/name-rules.ts';
@@ -15,8 +15,8 @@ import { compactJson } from '../../../lib/go/json.ts';
 type Pair = readonly [key: string, value: string];
 type Texts = Readonly<Record<string, string>>;
 
-/** Makes one object; its options are those of the whole file where it has none of its own. */
-export function generate(
+/** Generates one object. `common` provides the defaults for its options. */
+export function generateResource(
   kind: 'ConfigMap' | 'Secret',
   args: Generator,
   common: GeneratorOptions | undefined,
@@ -52,7 +52,7 @@ const mapValues = (map: Texts, change: (text: string) => string): Texts =>
 const some = (key: string, map: Texts | undefined): Readonly<Record<string, Json>> =>
   map === undefined || Object.keys(map).length === 0 ? {} : { [key]: map };
 
-/** Base64 in lines of 70. */
+/** Encodes base64 in lines of 70 characters. */
 function wrapped(text: string): string {
   const encoded = encodeBase64(text);
   const lines = encoded.match(/.{1,70}/g) ?? [];
@@ -137,7 +137,10 @@ function fromFile(source: string): Pair {
   return [key, path];
 }
 
-/** What the name's hash is made of: kustomize asks for a name and never finds it. */
+/**
+ * Returns the text that is hashed for the name suffix. kustomize's lookup of `name` is always
+ * empty.
+ */
 export function hashedText({ kind, object }: Resource): string {
   const field = (key: string): Json => object[key] ?? '';
   const more = (key: string): JsonObject =>

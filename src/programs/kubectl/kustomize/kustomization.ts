@@ -8,7 +8,7 @@ import { decodeYaml } from '../manifest/decode.ts';
 import type { FieldSpec } from './field-spec.ts';
 import type { Gvk } from './resource.ts';
 
-/** What a patch's or a replacement's target is chosen by. */
+/** Selects the target of a patch or a replacement. */
 export interface Selector extends Partial<Gvk> {
   readonly name?: string;
   readonly namespace?: string;
@@ -121,11 +121,11 @@ export interface Kustomization {
   readonly openapi?: Readonly<Record<string, string>>;
 }
 
-/** A type of Go's: a word, a list, a map, or a struct by its name. */
-type Shape = string | readonly [Shape] | { readonly mapOf: Shape } | Struct;
+/** A Go type: a basic type's name, a list, a map or a struct. */
+type GoType = string | readonly [GoType] | { readonly mapOf: GoType } | Struct;
 interface Struct {
   readonly go: string;
-  readonly fields: Readonly<Record<string, Shape>>;
+  readonly fields: Readonly<Record<string, GoType>>;
 }
 
 const strings = ['string'] as const;
@@ -276,11 +276,11 @@ const kustomizationShape: Struct = {
   },
 };
 
-/** Reads a kustomization file. Throws what Go's decoder says first. */
+/** Parses a kustomization file. Throws the first error that Go's decoder would report. */
 export function readKustomization(text: string): Kustomization {
   const { value, problem } = decodeYaml(text);
   if (problem !== undefined) throw cmdError(`invalid Kustomization: ${problem}`);
-  const found = checked(value ?? {}, kustomizationShape, { struct: 'Kustomization', path: [] });
+  const found = decodeValue(value ?? {}, kustomizationShape, { struct: 'Kustomization', path: [] });
   return found as Kustomization;
 }
 
@@ -289,32 +289,32 @@ interface Where {
   readonly path: readonly string[];
 }
 
-/** The value with its fields under the names that they have (Go takes any case). */
-function checked(value: Json, shape: Shape, where: Where): Json {
+/** Validates a value and normalizes the case of its field names, which Go matches in any case. */
+function decodeValue(value: Json, shape: GoType, where: Where): Json {
   if (value === null || shape === 'any') return value;
   if (typeof shape === 'string') {
     const fits = shape === 'bool' ? 'boolean' : shape.startsWith('int') ? 'number' : 'string';
-    if (typeof value !== fits) throw unfit(value, shape, where);
+    if (typeof value !== fits) throw unmarshalError(value, shape, where);
     return value;
   }
   if ('mapOf' in shape || 'go' in shape) {
-    if (typeof value !== 'object' || isList(value)) throw unfit(value, shape, where);
+    if (typeof value !== 'object' || isList(value)) throw unmarshalError(value, shape, where);
     return 'mapOf' in shape
-      ? checkedMap(value, shape.mapOf, where)
-      : checkedStruct(value, shape, where);
+      ? decodeMap(value, shape.mapOf, where)
+      : decodeStruct(value, shape, where);
   }
-  if (!isList(value)) throw unfit(value, shape, where);
-  return value.map((item) => checked(item, shape[0], where));
+  if (!isList(value)) throw unmarshalError(value, shape, where);
+  return value.map((item) => decodeValue(item, shape[0], where));
 }
 
-const checkedMap = (value: JsonObject, shape: Shape, where: Where): JsonObject =>
+const decodeMap = (value: JsonObject, shape: GoType, where: Where): JsonObject =>
   Object.fromEntries(
     Object.keys(value)
       .sort()
-      .map((key) => [key, checked(value[key] ?? null, shape, where)]),
+      .map((key) => [key, decodeValue(value[key] ?? null, shape, where)]),
   );
 
-function checkedStruct(value: JsonObject, { go, fields }: Struct, { path }: Where): JsonObject {
+function decodeStruct(value: JsonObject, { go, fields }: Struct, { path }: Where): JsonObject {
   const result: Record<string, Json> = {};
   for (const key of Object.keys(value).sort()) {
     const name = Object.keys(fields).find(
@@ -324,13 +324,13 @@ function checkedStruct(value: JsonObject, { go, fields }: Struct, { path }: Wher
     if (name === undefined || shape === undefined) {
       throw cmdError(`invalid Kustomization: json: unknown field ${JSON.stringify(key)}`);
     }
-    const below = checked(value[key] ?? null, shape, { struct: go, path: [...path, name] });
+    const below = decodeValue(value[key] ?? null, shape, { struct: go, path: [...path, name] });
     if (below !== null) result[name] = below;
   }
   return result;
 }
 
-function unfit(value: Json, shape: Shape, { struct, path }: Where) {
+function unmarshalError(value: Json, shape: GoType, { struct, path }: Where) {
   const found = isList(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
   const field = path.length === 0 ? '' : `Go struct field ${struct}.${path.join('.')}`;
   return cmdError(
@@ -339,7 +339,7 @@ function unfit(value: Json, shape: Shape, { struct, path }: Where) {
   );
 }
 
-function goType(shape: Shape): string {
+function goType(shape: GoType): string {
   if (typeof shape === 'string') return shape;
   if ('mapOf' in shape) return `map[string]${goType(shape.mapOf)}`;
   return 'go' in shape ? `types.${shape.go}` : `[]${goType(shape[0])}`;
@@ -355,7 +355,7 @@ const deprecated = [
   ['vars', 'replacements', '[EXPERIMENTAL] '],
 ] as const;
 
-/** What is said of fields that are going out of use. */
+/** Returns the warnings for deprecated fields. */
 export const deprecationWarnings = (kustomization: Kustomization): readonly string[] =>
   deprecated
     .filter(([field]) => kustomization[field] !== undefined)
@@ -364,8 +364,8 @@ export const deprecationWarnings = (kustomization: Kustomization): readonly stri
         `# Warning: '${field}' is deprecated. Please use '${instead}' instead. ${note}${fix}`,
     );
 
-/** What is wrong with the file's own kind and version. */
-export function headProblems({
+/** Validates the file's kind and apiVersion. Returns the errors. */
+export function typeMetaProblems({
   kind = 'Kustomization',
   apiVersion,
 }: Kustomization): readonly string[] {

@@ -1,12 +1,12 @@
 /**
- * Files as a kustomization may see them: those in or below its own directory, and addresses of
- * the web. Follows kustomize api/internal/loader/fileloader.go, kyaml/filesys.
+ * Loads the files that a kustomization may read: those in or below its directory, and URLs. Follows
+ * kustomize api/internal/loader/fileloader.go and kyaml/filesys.
  */
 import { type Files, normalizePath } from '../../../host/index.ts';
 import type { FetchUrl } from '../context.ts';
 import { cmdError } from '../errors.ts';
 
-/** An error that ends the search for other meanings of a path. */
+/** The prefix of an HTTP error. Such a path is not retried as a directory. */
 export const httpError = 'HTTP Error';
 
 export class Loader {
@@ -17,7 +17,7 @@ export class Loader {
   /** `--load-restrictor=LoadRestrictionsNone`. */
   private readonly isFree: boolean;
 
-  // oxlint-disable-next-line max-params -- a place in a tree
+  // oxlint-disable-next-line max-params -- a root, its sources and its parent
   private constructor(
     root: string,
     files: Files,
@@ -32,26 +32,26 @@ export class Loader {
     this.parent = parent;
   }
 
-  /** At a directory as typed. */
+  /** Creates a loader for a directory from the command line. */
   static at(
     typed: string,
     place: { readonly files: Files; readonly cwd: string; readonly fetchUrl: FetchUrl },
     isFree = false,
   ): Loader {
     const { files, cwd, fetchUrl } = place;
-    if (isRepository(typed)) throw notCloned();
+    if (isRepository(typed)) throw noGitError();
     return new Loader(directory(files, typed, normalizePath(typed, cwd)), files, fetchUrl, isFree);
   }
 
-  /** Its root, and those of the kustomizations that led here. */
+  /** The roots of this loader and its ancestors. */
   private get visited(): readonly string[] {
     return [this.root, ...(this.parent?.visited ?? [])];
   }
 
-  /** At a directory that a kustomization names. */
-  below(path: string): Loader {
+  /** Creates a loader for a directory that a kustomization references. */
+  child(path: string): Loader {
     if (path === '') throw cmdError('new root cannot be empty');
-    if (isRepository(path)) throw notCloned();
+    if (isRepository(path)) throw noGitError();
     if (path.startsWith('/')) throw cmdError(`new root '${path}' cannot be absolute`);
     const at = normalizePath(path, this.root);
     const root = directory(this.files, at, at);
@@ -62,7 +62,7 @@ export class Loader {
     return new Loader(root, this.files, this.fetchUrl, this.isFree, this);
   }
 
-  /** A file's text. */
+  /** Reads a file or URL. Throws if it is missing or outside the root. */
   load(path: string): string {
     if (/^https?:\/\//.test(path)) {
       const text = this.fetchUrl(path);
@@ -80,7 +80,7 @@ export class Loader {
     return entry.text;
   }
 
-  /** Undefined when there is no such file. */
+  /** Reads a file in the root. Returns undefined if there is none. */
   find(name: string): string | undefined {
     return this.files.read(`${this.root}/${name}`);
   }
@@ -94,8 +94,8 @@ const isRepository = (path: string): boolean =>
     path,
   );
 
-/** There is no git here, as on most machines of a cluster. */
-const notCloned = () =>
+/** Creates the error for a git URL. As on most cluster machines, git is not installed. */
+const noGitError = () =>
   cmdError(`no 'git' program on path: exec: "git": executable file not found in $PATH`);
 
 function directory(files: Files, shown: string, at: string): string {

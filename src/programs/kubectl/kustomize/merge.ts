@@ -1,7 +1,7 @@
 /**
- * Strategic merge as kustomize does it: lists with merge keys put the patch's items first, nulls
- * and `$patch: delete` take away. Differs from the API server's in the order of lists.
- * Follows kustomize kyaml/yaml/merge2, kyaml/yaml/walk.
+ * kustomize's strategic merge. In lists with merge keys the patch's items come first, which differs
+ * from the API server. Null and `$patch: delete` remove a value. Follows kustomize
+ * kyaml/yaml/merge2 and kyaml/yaml/walk.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { type Schema, childOf } from '../../../api/schema.ts';
@@ -11,7 +11,7 @@ import { yamlText } from '../../../lib/yaml/print.ts';
 type List = readonly Json[];
 const directiveKey = '$patch';
 
-/** The value with the patch on it; undefined when the patch takes it away. */
+/** Returns the patched value, or undefined if the patch deletes it. */
 export function mergeInto(
   value: Json | undefined,
   patch: Json | undefined,
@@ -74,20 +74,20 @@ function mergeList(
   return mergeItems(before, items, { keys, item: schema.item });
 }
 
-/** An item that is a directive for the whole list. */
+/** Returns the directive if the item is a `$patch` for the whole list. */
 function directiveOf(item: Json): string | undefined {
   if (item === null || typeof item !== 'object' || isList(item)) return undefined;
   return Object.keys(item).length === 1 ? (item[directiveKey] as string | undefined) : undefined;
 }
 
-interface Merging {
+interface ListMergeOptions {
   readonly keys: readonly string[];
   readonly item: Schema | undefined;
 }
 
-function mergeItems(before: List, patch: List, { keys, item }: Merging): List {
+function mergeItems(before: List, patch: List, { keys, item }: ListMergeOptions): List {
   const maps = [...patch, ...before] as readonly JsonObject[];
-  // Keys that no item has tell nothing apart: ports without a protocol.
+  // Ignore merge keys that no item has, such as the protocol of ports.
   const used = keys.filter((key) => maps.some((one) => one[key] !== undefined));
   const isSame = (a: Json, b: Json): boolean => {
     let isShared = false;
@@ -107,7 +107,7 @@ function mergeItems(before: List, patch: List, { keys, item }: Merging): List {
     const merged = mergeInto(before[at], change, item);
     if (at >= 0) delete rest[at];
     if (merged === undefined) continue;
-    // Items with two keys that are there already keep their places.
+    // With two merge keys, existing items keep their positions.
     if (at >= 0 && used.length > 1) placed.set(at, merged);
     else first.push(merged);
   }

@@ -1,7 +1,7 @@
 /**
- * Names change; what refers to them follows. A reference still has an old name: the object meant
- * is the one that once was called so, in the same namespace, with the same prefixes.
- * Follows kustomize api/filters/nameref/nameref.go.
+ * Updates references after objects are renamed. A reference still has an old name. Its target is
+ * the object that had that name, in the same namespace and with the same prefixes. Follows
+ * kustomize api/filters/nameref/nameref.go.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { cmdError } from '../errors.ts';
@@ -18,7 +18,7 @@ import {
 } from './resource.ts';
 import type { ResMap } from './resources.ts';
 
-/** Corrects all references. */
+/** Updates all name references. */
 export function fixReferences({ list }: ResMap, tables: readonly NameReference[]): void {
   for (const referrer of list) {
     const candidates = visibleFrom(referrer, list);
@@ -60,12 +60,13 @@ function visibleFrom(referrer: Resource, list: readonly Resource[]): readonly Re
 
 function correct(value: Json, search: Search): Json {
   if (isList(value)) return value.map((item) => correct(item, search));
-  if (typeof value === 'string') return meant(value, search, search.candidates)?.name ?? value;
+  if (typeof value === 'string')
+    return selectReferral(value, search, search.candidates)?.name ?? value;
   if (value === null || typeof value !== 'object') return value;
   return correctPair(value, search);
 }
 
-/** A reference that has a namespace beside the name. */
+/** Updates a reference that has both a name and a namespace. */
 function correctPair(value: JsonObject, search: Search): Json {
   const { name, namespace } = value;
   if (typeof name !== 'string') throw cmdError("path config error; no 'name' field in node");
@@ -75,7 +76,7 @@ function correctPair(value: JsonObject, search: Search): Json {
     candidates =
       was.length > 0 ? was : candidates.filter(({ id }) => effectiveNamespace(id) === namespace);
   }
-  const found = meant(name, search, candidates, true);
+  const found = selectReferral(name, search, candidates, true);
   if (found === undefined || (found.name === name && found.namespace === '')) return value;
   return {
     ...value,
@@ -84,8 +85,8 @@ function correctPair(value: JsonObject, search: Search): Json {
   };
 }
 
-// oxlint-disable-next-line max-params -- a name, and among whom it is looked for
-function meant(
+// oxlint-disable-next-line max-params -- a name and the candidates for it
+function selectReferral(
   name: string,
   { referrer, target, path }: Search,
   candidates: readonly Resource[],
@@ -106,8 +107,8 @@ function meant(
     );
   });
   if (found.length === 1) return found[0];
-  found = found.filter((one) => hasSameEnds(one, referrer, true));
-  if (found.length > 1) found = found.filter((one) => hasSameEnds(one, referrer, false));
+  found = found.filter((one) => hasSameAffixes(one, referrer, true));
+  if (found.length > 1) found = found.filter((one) => hasSameAffixes(one, referrer, false));
   const [first] = found;
   const isOne = found.every(
     (one) => one.name === first?.name && (!withNamespace || one.namespace === first.namespace),
@@ -126,7 +127,7 @@ function roleOf({ object }: Resource): Partial<Gvk> {
   return typeof apiGroup === 'string' && typeof kind === 'string' ? { group: apiGroup, kind } : {};
 }
 
-function hasSameEnds(a: Resource, b: Resource, allowsNone: boolean): boolean {
+function hasSameAffixes(a: Resource, b: Resource, allowsNone: boolean): boolean {
   const isSame = (x: readonly string[], y: readonly string[]): boolean => {
     const [short, long] = x.length < y.length ? [x, y] : [y, x];
     if (short.length === 0) return allowsNone || long.length === 0;

@@ -1,6 +1,6 @@
 /**
- * A schema of one's own (`openapi: {path}`): merge keys of custom resources. It takes the place of
- * the built-in ones, as in the real one. Follows kustomize kyaml/openapi/openapi.go.
+ * A custom schema (`openapi: {path}`) with the merge keys of custom resources. As in kustomize, it
+ * replaces the built-in schemas. Follows kustomize kyaml/openapi/openapi.go.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import type { Definition, Schema } from '../../../api/schema.ts';
@@ -9,12 +9,12 @@ import { decodeYaml } from '../manifest/decode.ts';
 import type { Loader } from './loader.ts';
 import type { Gvk } from './resource.ts';
 
-/** The schema of a kind; undefined where there is none. */
+/** Returns the schema of a kind, or undefined. */
 export type Schemas = (gvk: Gvk) => Schema | undefined;
 
 const builtInVersion = 'v1.21.2';
 
-/** What a kustomization's `openapi` says; undefined: the built-in schemas. */
+/** Loads the schemas that `openapi` names. Returns undefined for the built-in ones. */
 export function schemasOf(
   openapi: Readonly<Record<string, string>> | undefined,
   loader: Loader,

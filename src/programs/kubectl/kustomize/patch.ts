@@ -8,14 +8,14 @@ import { hasDefinition, schemaOf } from '../../../api/schema.ts';
 import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
-import { readObjects, readScalars } from './documents.ts';
+import { readObjects, readYaml12 } from './documents.ts';
 import type { Kustomization, Patch, Selector } from './kustomization.ts';
 import type { Loader } from './loader.ts';
 import { mergeInto } from './merge.ts';
 import { Resource, idText } from './resource.ts';
 import type { ResMap } from './resources.ts';
 
-/** `patchesStrategicMerge`: texts, or files. */
+/** Applies `patchesStrategicMerge`. Each entry is inline YAML or a file. */
 export function mergePatches(
   resources: ResMap,
   { patchesStrategicMerge = [] }: Kustomization,
@@ -36,7 +36,7 @@ export function mergePatches(
   }
 }
 
-/** `patchesJson6902`. */
+/** Applies `patchesJson6902`. */
 export function jsonPatches(
   resources: ResMap,
   { patchesJson6902 = [] }: Kustomization,
@@ -44,16 +44,17 @@ export function jsonPatches(
 ): void {
   for (const { target = {}, path, patch } of patchesJson6902) {
     const text = path === undefined ? (patch ?? '') : loader.load(path);
-    const operations = readScalars(text) as Json;
-    for (const resource of resources.select(target)) operate(resource, operations);
+    const operations = readYaml12(text) as Json;
+    for (const resource of resources.select(target)) applyJsonPatch(resource, operations);
   }
 }
 
-/** One entry of `patches`, of either kind. */
-export function onePatch(resources: ResMap, entry: Patch, loader: Loader): void {
+/** Applies one entry of `patches`: a strategic merge patch or a JSON patch. */
+export function applyPatchEntry(resources: ResMap, entry: Patch, loader: Loader): void {
   const { text, source } = read(entry, loader);
-  const { objects, operations } = understood(text, source);
-  if (objects === undefined) return operateAll(resources, operations ?? null, { entry, source });
+  const { objects, operations } = parsePatch(text, source);
+  if (objects === undefined)
+    return applyJsonPatchToTargets(resources, operations ?? null, { entry, source });
   const { target, options = {} } = entry;
   const patches = objects.map((object) => {
     const patch = new Resource(object);
@@ -88,13 +89,13 @@ function match(resources: ResMap, patch: Resource): Resource {
   }
 }
 
-interface Read {
+interface PatchSource {
   readonly text: string;
-  /** As errors name it. */
+  /** The patch's description in error messages. */
   readonly source: string;
 }
 
-function read(entry: Patch, loader: Loader): Read {
+function read(entry: Patch, loader: Loader): PatchSource {
   const patch = entry.patch?.trim() ?? '';
   const path = entry.path ?? '';
   if (patch === '' && path === '')
@@ -124,7 +125,7 @@ function read(entry: Patch, loader: Loader): Read {
   }
 }
 
-function understood(
+function parsePatch(
   text: string,
   source: string,
 ): {
@@ -148,19 +149,19 @@ function understood(
 
 function readOrNothing(text: string): Json | undefined {
   try {
-    return readScalars(text);
+    return readYaml12(text);
   } catch {
     return undefined;
   }
 }
 
-/** The entry again, out of what errors call it. */
+/** Reconstructs the entry from its description. */
 function configOf(source: string): JsonObject {
   const [, key = 'patch', quoted = '""'] = /^\[(path|patch): (.*)\]$/s.exec(source) ?? [];
   return { [key]: JSON.parse(quoted) as string };
 }
 
-function operateAll(
+function applyJsonPatchToTargets(
   resources: ResMap,
   operations: Json,
   { entry, source }: { entry: Patch; source: string },
@@ -169,12 +170,12 @@ function operateAll(
   if (target === undefined) throw cmdError(`must specify a target for JSON patch ${source}`);
   for (const resource of resources.select(target)) {
     resource.storePreviousId();
-    operate(resource, operations);
+    applyJsonPatch(resource, operations);
   }
 }
 
-/** The library that kustomize uses takes a `replace` of what is not there for an `add`. */
-function operate(resource: Resource, operations: Json): void {
+/** Applies a JSON patch. kustomize's library treats `replace` of a missing field as `add`. */
+function applyJsonPatch(resource: Resource, operations: Json): void {
   const lenient = (operations as readonly JsonObject[]).map((one): Json =>
     one['op'] === 'replace' && !/\/(?:\d+|-)$/.test(String(one['path']))
       ? { ...one, op: 'add' }
@@ -188,7 +189,7 @@ function operate(resource: Resource, operations: Json): void {
   }
 }
 
-/** Merges a patch into an object, whose name, kind and namespace stay unless they may change. */
+/** Merges a patch into an object. It keeps its namespace, and its name and kind unless allowed. */
 function apply(resource: Resource, patch: Resource, { schemas }: ResMap): void {
   const { name, namespace, kind, object } = resource;
   const { group, version } = resource.gvk;

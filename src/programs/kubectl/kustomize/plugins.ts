@@ -1,18 +1,18 @@
 /**
- * `transformers`, `generators` and `validators`: kustomize's built-in plugins, each configured by a
- * file of its own. Left out, by name: charts, IAMPolicyGenerator, ValueAddTransformer, and plugins
- * that are programs. Follows kustomize api/internal/plugins/loader, api/internal/builtins.
+ * `transformers`, `generators` and `validators`: kustomize's built-in plugins, each configured by
+ * its own file. Not supported: Helm charts, IAMPolicyGenerator, ValueAddTransformer and external
+ * plugins. Follows kustomize api/internal/plugins/loader and api/internal/builtins.
  */
 import type { Json } from '../../../lib/json.ts';
 import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import type { FieldSpec } from './field-spec.ts';
-import type { Tables } from './field-tables.ts';
-import { generate } from './generate.ts';
+import type { TransformerConfig } from './field-tables.ts';
+import { generateResource } from './generate.ts';
 import type { Generator, ImageChange, Kustomization, Patch, Selector } from './kustomization.ts';
 import type { Loader } from './loader.ts';
-import { mergePatches, onePatch } from './patch.ts';
+import { mergePatches, applyPatchEntry } from './patch.ts';
 import { replaceFields } from './replace.ts';
 import { type Resource, gvkText, idText } from './resource.ts';
 import { ResMap } from './resources.ts';
@@ -48,31 +48,31 @@ interface Config extends Generator, Omit<Patch, 'options'> {
   readonly target?: Selector;
 }
 
-/** What a plugin works on. */
-export interface Work {
+/** The resources, loader and configuration that a plugin uses. */
+export interface PluginContext {
   readonly resources: ResMap;
   readonly loader: Loader;
-  readonly tables: Tables;
+  readonly tables: TransformerConfig;
 }
 
-type Transform = (work: Work, config: Config) => void;
+type Transform = (work: PluginContext, config: Config) => void;
 
 const specsOf = ({ fieldSpecs }: Config): readonly FieldSpec[] => {
   if (fieldSpecs === undefined) throw misconfigured('fieldSpecs is not expected to be nil');
   return fieldSpecs;
 };
 
-class Misconfigured extends CommandError {}
-const misconfigured = (why: string) => new Misconfigured(why, 1);
+class PluginConfigError extends CommandError {}
+const misconfigured = (why: string) => new PluginConfigError(why, 1);
 
-function names(work: Work, config: Config): void {
+function names(work: PluginContext, config: Config): void {
   const specs = specsOf(config);
   if (config.prefix) addToNames(work.resources, config.prefix, 'prefixes', specs);
   if (config.suffix) addToNames(work.resources, config.suffix, 'suffixes', specs);
 }
 
 function namespaced(
-  { resources, tables }: Work,
+  { resources, tables }: PluginContext,
   { metadata, fieldSpecs, unsetOnly }: Config,
 ): void {
   const { namespace = '' } = metadata ?? {};
@@ -85,14 +85,14 @@ function namespaced(
 }
 
 function patched(
-  { resources, loader }: Work,
+  { resources, loader }: PluginContext,
   { path = '', patch = '', target, options }: Config,
 ): void {
   if (path === '' && patch === '') throw misconfigured('must specify one of patch and path in\n');
   if (path !== '' && patch !== '') {
     throw misconfigured("patch and path can't be set at the same time\n");
   }
-  onePatch(
+  applyPatchEntry(
     resources,
     {
       ...(path === '' ? { patch } : { path }),
@@ -140,22 +140,22 @@ const generated = { ConfigMapGenerator: 'ConfigMap', SecretGenerator: 'Secret' }
 const isGenerator = (kind: string): kind is keyof typeof generated => kind in generated;
 
 /** Runs the plugins of `transformers`. */
-export function runPlugins(configs: ResMap, work: Work): void {
+export function runPlugins(configs: ResMap, work: PluginContext): void {
   for (const config of configs.list) {
-    const transform = known(config);
+    const transform = findTransform(config);
     if (transform === undefined) throw cmdError(`plugin ${idText(config.id)} not a transformer`);
-    configured(config, () => transform(work, config.object as unknown as Config));
+    withConfigErrors(config, () => transform(work, config.object as unknown as Config));
   }
 }
 
-/** What the plugins of `generators` make, one after the other. */
-export function* generatedBy(
+/** Yields the objects that the plugins of `generators` produce. */
+export function* runGeneratorPlugins(
   configs: ResMap,
   loader: Loader,
-  tables: Tables,
+  tables: TransformerConfig,
 ): IterableIterator<Resource> {
   for (const config of configs.list) {
-    const transform = known(config);
+    const transform = findTransform(config);
     const { metadata, ...rest } = config.object as unknown as Config;
     if (isGenerator(config.kind)) {
       const args = {
@@ -163,32 +163,36 @@ export function* generatedBy(
         name: rest.name || (metadata?.name ?? ''),
         namespace: rest.namespace || (metadata?.namespace ?? ''),
       };
-      yield generate(generated[config.kind], args, undefined, loader);
+      yield generateResource(generated[config.kind], args, undefined, loader);
     } else if (transform !== undefined) {
       const work = { resources: new ResMap(), loader, tables };
-      configured(config, () => transform(work, config.object as unknown as Config));
+      withConfigErrors(config, () => transform(work, config.object as unknown as Config));
       throw cmdError(`plugin ${idText(config.id)} not a generator`);
     }
   }
 }
 
-/** Runs the plugins of `validators`, which may complain but must not change anything. */
-export function validate(configs: ResMap, work: Work): void {
+/** Runs the plugins of `validators`, which may fail but must not change any object. */
+export function validate(configs: ResMap, work: PluginContext): void {
   const { resources } = work;
   const before = resources.list.map((one) => ({ id: one.id, object: one.object }));
   runPlugins(configs, work);
   for (const { id, object } of before) {
     const after = resources.list.find((one) => idText(one.id) === idText(id));
-    const complain = (why: string) =>
+    const modifiedError = (why: string) =>
       cmdError(`validator shouldn't modify the resource map: ${why}`);
-    if (after === undefined) throw complain(`id in self missing from other; id: ${idText(id)}`);
+    if (after === undefined)
+      throw modifiedError(`id in self missing from other; id: ${idText(id)}`);
     const [old, now] = [object, after.object].map((one) => compactJson(one));
-    if (old !== now) throw complain(`nodes unequal: \n -- ${old},\n -- ${now}\n`);
+    if (old !== now) throw modifiedError(`nodes unequal: \n -- ${old},\n -- ${now}\n`);
   }
 }
 
-/** Undefined for generators. Throws when nobody knows the plugin. */
-function known(config: Resource): Transform | undefined {
+/**
+ * Returns a plugin's transform function, or undefined for a generator. Throws for an unknown
+ * plugin.
+ */
+function findTransform(config: Resource): Transform | undefined {
   const { group, version } = config.gvk;
   if (group !== '' || version !== 'builtin') {
     throw cmdError(`external plugins disabled; unable to load external plugin '${config.kind}'`);
@@ -200,17 +204,17 @@ function known(config: Resource): Transform | undefined {
   return transform;
 }
 
-/** Errors of a plugin's configuration name the plugin. */
-function configured(config: Resource, work: () => void): void {
+/** Runs `work` and adds the plugin's name to any configuration error. */
+function withConfigErrors(config: Resource, work: () => void): void {
   try {
     work();
   } catch (error) {
-    if (!(error instanceof Misconfigured)) throw error;
+    if (!(error instanceof PluginConfigError)) throw error;
     const why = bareMessage(error);
     const text = why.endsWith('\n') ? yamlText(config.object as Json) : '';
     throw cmdError(`plugin ${idText(config.id)} fails configuration: ${why}${text}`);
   }
 }
 
-/** An entry is a path, or YAML itself where it has several lines. */
+/** Whether an entry is inline YAML rather than a path: it has several lines. */
 export const isInline = (entry: string): boolean => entry.includes('\n');

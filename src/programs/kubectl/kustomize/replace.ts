@@ -1,25 +1,25 @@
 /**
- * `replacements`: a field's value copied into other fields.
- * Follows kustomize api/filters/replacement/replacement.go, kyaml/yaml/match.go.
+ * `replacements`: copies a field's value into other fields. Follows kustomize
+ * api/filters/replacement/replacement.go and kyaml/yaml/match.go.
  */
 import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { matches, parseSelector } from '../../../api/selectors.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { newerScalarOf, readScalars } from './documents.ts';
+import { resolveYaml12Scalar, readYaml12 } from './documents.ts';
 import type { FieldOptions, Kustomization, Replacement, Selector } from './kustomization.ts';
 import type { Loader } from './loader.ts';
 import { type ResId, type Resource, effectiveNamespace, idText, isSelected } from './resource.ts';
 import type { ResMap } from './resources.ts';
 
-/** Does them all. */
+/** Applies all replacements. */
 export function replaceFields(
   { list }: ResMap,
   { replacements = [] }: Kustomization,
   loader: Loader,
 ): void {
-  for (const one of replacements.flatMap((entry) => loaded(entry, loader))) {
+  for (const one of replacements.flatMap((entry) => loadReplacements(entry, loader))) {
     const { source, targets } = one;
     if (source === undefined || targets === undefined) {
       throw cmdError('replacements must specify a source and at least one target');
@@ -37,13 +37,13 @@ export function replaceFields(
   }
 }
 
-function loaded(entry: Replacement, loader: Loader): readonly Replacement[] {
+function loadReplacements(entry: Replacement, loader: Loader): readonly Replacement[] {
   const { path = '', source, targets = [] } = entry;
   if (path === '') return [entry];
   if (source !== undefined || targets.length > 0) {
     throw cmdError('cannot specify both path and inline replacement');
   }
-  const value = readScalars(loader.load(path));
+  const value = readYaml12(loader.load(path));
   return (isList(value) ? value : [value]) as unknown as readonly Replacement[];
 }
 
@@ -103,7 +103,7 @@ function lookUp(value: Json | undefined, path: readonly string[]): Json | undefi
   );
 }
 
-/** `spec.containers.[name=web].image`; `\.` is a dot, and so are those within brackets. */
+/** Splits `spec.containers.[name=web].image` at dots, except `\.` and dots inside brackets. */
 export function splitFieldPath(path: string): readonly string[] {
   const parts = path.replaceAll('\\.', '\0').match(/\[[^\]]*\]|[^.]+/g) ?? [];
   return parts
@@ -120,7 +120,7 @@ function setField(resource: Resource, path: string, value: Json, options: FieldO
   const walk: Walk = { value, options, isMade, count: 0 };
   let after: Json;
   try {
-    after = along(resource.object, splitFieldPath(path), walk);
+    after = updateAtPath(resource.object, splitFieldPath(path), walk);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     throw cmdError(`${problem}: ${bareMessage(error)}`);
@@ -133,21 +133,21 @@ interface Walk {
   readonly value: Json;
   readonly options: FieldOptions;
   readonly isMade: boolean;
-  /** How many fields were found. */
+  /** The number of fields found. */
   count: number;
 }
 
-function along(node: Json | undefined, path: readonly string[], walk: Walk): Json {
+function updateAtPath(node: Json | undefined, path: readonly string[], walk: Walk): Json {
   const [head, ...rest] = path;
   if (head === undefined) {
     walk.count += 1;
-    return written(node, walk);
+    return newFieldValue(node, walk);
   }
   if (/^\d+$/.test(head) || head === '-') return atIndex(node, path, walk);
   if (/^\[.*=.*\]$/.test(head) || head === '*') return inItems(node, path, walk);
   const map = (node ?? {}) as JsonObject;
   if (map[head] === undefined && !walk.isMade) return node ?? null;
-  return { ...map, [head]: along(map[head], rest, walk) };
+  return { ...map, [head]: updateAtPath(map[head], rest, walk) };
 }
 
 function atIndex(
@@ -161,31 +161,34 @@ function atIndex(
     throw cmdError(`index ${at} specified but only ${list.length} elements found`);
   }
   const copy = [...list];
-  copy[at] = along(list[at], rest, walk);
+  copy[at] = updateAtPath(list[at], rest, walk);
   return copy;
 }
 
-/** The items that a pattern means; `[name=a]` means every name with an `a` in it. */
+/**
+ * Updates the matching list items. `[name=a]` is a regular expression, so it matches any name with
+ * `a`.
+ */
 function inItems(
   node: Json | undefined,
   [head = '', ...rest]: readonly string[],
   walk: Walk,
 ): Json {
   const list = isList(node) ? node : [];
-  if (head === '*') return list.map((item) => along(item, rest, walk));
+  if (head === '*') return list.map((item) => updateAtPath(item, rest, walk));
   const [, key = '', pattern = ''] = /^\[(.*?)=(.*)\]$/.exec(head) ?? [];
   const regex = linearRegExp(pattern);
-  const isMeant = (item: Json): boolean => {
+  const isMatch = (item: Json): boolean => {
     const text = key === '' ? item : (item as JsonObject)[key];
     return text !== undefined && regex.test(String(text));
   };
   const made: readonly Json[] =
-    !list.some(isMeant) && walk.isMade ? [key === '' ? pattern : { [key]: pattern }] : [];
-  return [...list, ...made].map((item) => (isMeant(item) ? along(item, rest, walk) : item));
+    !list.some(isMatch) && walk.isMade ? [key === '' ? pattern : { [key]: pattern }] : [];
+  return [...list, ...made].map((item) => (isMatch(item) ? updateAtPath(item, rest, walk) : item));
 }
 
-/** The field's new value, of the type that it had. */
-function written(old: Json | undefined, { value, options }: Walk): Json {
+/** Returns a field's new value, converted to the type of its old one. */
+function newFieldValue(old: Json | undefined, { value, options }: Walk): Json {
   const isScalar = old === undefined || old === null || typeof old !== 'object';
   let next = value;
   if (options.delimiter) {
@@ -199,7 +202,7 @@ function written(old: Json | undefined, { value, options }: Walk): Json {
   if (next === null || typeof next === 'object') return next;
   if (typeof old === 'string') return String(next);
   if (typeof old === 'number' || typeof old === 'boolean' || old === undefined) {
-    return newerScalarOf(String(next)).value ?? '';
+    return resolveYaml12Scalar(String(next)).value ?? '';
   }
   return next;
 }

@@ -6,7 +6,7 @@ import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
 import { cmdError } from '../errors.ts';
 import { nameHash } from '../name-hash.ts';
 import { type FieldSpec, changeField } from './field-spec.ts';
-import type { Tables } from './field-tables.ts';
+import type { TransformerConfig } from './field-tables.ts';
 import { hashedText } from './generate.ts';
 import type { ImageChange, Kustomization, LabelRule } from './kustomization.ts';
 import { type Resource, gvkText, isSameId, isSelected } from './resource.ts';
@@ -100,13 +100,13 @@ export function setPairs(
 export function setLabels(
   resources: ResMap,
   { labels = [], commonLabels = {} }: Kustomization,
-  tables: Tables,
+  tables: TransformerConfig,
 ): void {
   for (const rule of labels) setPairs(resources, rule.pairs ?? {}, labelSpecs(rule, tables));
   setPairs(resources, commonLabels, tables.commonLabels);
 }
 
-function labelSpecs(rule: LabelRule, tables: Tables): readonly FieldSpec[] {
+function labelSpecs(rule: LabelRule, tables: TransformerConfig): readonly FieldSpec[] {
   const own = [...(rule.fields ?? []), ...tables.labels];
   if (rule.includeSelectors === true) return [...own, ...tables.commonLabels];
   const inTemplates = rule.includeTemplates === true ? tables.templateLabels : [];
@@ -116,7 +116,7 @@ function labelSpecs(rule: LabelRule, tables: Tables): readonly FieldSpec[] {
 export function setAnnotations(
   resources: ResMap,
   { commonAnnotations = {} }: Kustomization,
-  tables: Tables,
+  tables: TransformerConfig,
 ): void {
   setPairs(resources, commonAnnotations, tables.commonAnnotations);
 }

@@ -4,8 +4,8 @@
 import { YamlError } from '../../../lib/yaml/index.ts';
 
 /**
- * The documents of a text, one by one. Throws a `YamlError` at a separator that is none: then those
- * before it have been read, but for the one that it would have ended.
+ * Yields the documents of a text. Throws at an invalid separator, without yielding the document
+ * that the separator would have ended.
  */
 export function* splitDocuments(text: string): Generator<string, void> {
   let document = '';
