@@ -13,7 +13,7 @@ import type { Json, JsonObject } from '../../src/lib/json.ts';
 import { type Kind, apiVersionOf } from '../../src/api/kind.ts';
 import { Inbox, type Process, type Program } from '../../src/host/index.ts';
 import type { ApiRequest, ApiResponse } from '../../src/k8s/client/wire.ts';
-import { Rig as ClientRig } from '../../src/k8s/client/testing.ts';
+import { ApiClientRig as ClientRig } from '../../src/k8s/client/testing.ts';
 import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
 
 const kubeconfig = `apiVersion: v1

@@ -4,7 +4,7 @@ import { ApiClient } from './api-client.ts';
 import type { Controller } from './controller.ts';
 import { Harness } from './harness.ts';
 import { InformerFactory } from './informer.ts';
-import { Rig, server } from './testing.ts';
+import { ApiClientRig, server } from './testing.ts';
 
 const path = '/api/v1/namespaces/default/pods';
 const pod = (name: string) => ({
@@ -14,7 +14,7 @@ const pod = (name: string) => ({
   spec: {},
 });
 
-function startController(rig: Rig, controller: Controller): void {
+function startController(rig: ApiClientRig, controller: Controller): void {
   rig.start({
     start: (process) => {
       const client = new ApiClient(process, { server, userAgent: 'test/v1' });
@@ -31,7 +31,7 @@ function startController(rig: Rig, controller: Controller): void {
 test.each(['delete', 'patch'] as const)(
   'a key is reconciled again if the Pod of its %s was removed before the response came',
   (verb) => {
-    const rig = new Rig();
+    const rig = new ApiClientRig();
     rig.server.put(`${path}/first`, pod('first'));
     rig.server.intercept = (request) => {
       if (request.method === 'GET') return undefined;

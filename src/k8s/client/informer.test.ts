@@ -3,7 +3,7 @@ import { take } from '../../host/index.ts';
 import { ApiClient } from './api-client.ts';
 import { InformerFactory } from './informer.ts';
 import type { ApiResponse } from './wire.ts';
-import { Rig, server } from './testing.ts';
+import { ApiClientRig, server } from './testing.ts';
 
 const path = '/api/v1/namespaces/default/pods';
 const pod = (name: string, labels = {}) => ({
@@ -14,7 +14,7 @@ const pod = (name: string, labels = {}) => ({
 });
 
 function setUp() {
-  const rig = new Rig();
+  const rig = new ApiClientRig();
   let client!: ApiClient;
   const process = rig.start({
     start: (self) => {
@@ -121,7 +121,7 @@ it('retries after Retry-After', () => {
 });
 
 it('lets coroutines send requests and read streams', () => {
-  const rig = new Rig();
+  const rig = new ApiClientRig();
   const seen: string[] = [];
   rig.start({
     *main(process) {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { ApiClient } from './api-client.ts';
 import { LeaderElection } from './leader-election.ts';
-import { Rig, server } from './testing.ts';
+import { ApiClientRig, server } from './testing.ts';
 
 const path = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/test';
 
-function candidate(rig: Rig, log: string[], name: string) {
+function candidate(rig: ApiClientRig, log: string[], name: string) {
   let election!: LeaderElection;
   const process = rig.start({
     start: (self) => {
@@ -23,7 +23,7 @@ function candidate(rig: Rig, log: string[], name: string) {
   return { process, election };
 }
 
-const holder = (rig: Rig) =>
+const holder = (rig: ApiClientRig) =>
   (
     rig.server.objects.get(path) as unknown as {
       spec: { holderIdentity: string; leaseTransitions: number };
@@ -31,7 +31,7 @@ const holder = (rig: Rig) =>
   ).spec;
 
 it("the second candidate becomes leader only after the dead leader's lease expires", () => {
-  const rig = new Rig();
+  const rig = new ApiClientRig();
   const log: string[] = [];
   const a = candidate(rig, log, 'a');
   rig.run(1_000);
@@ -48,7 +48,7 @@ it("the second candidate becomes leader only after the dead leader's lease expir
 });
 
 it('a leader that cannot renew for 10 s gives up', () => {
-  const rig = new Rig();
+  const rig = new ApiClientRig();
   const log: string[] = [];
   const a = candidate(rig, log, 'a');
   rig.run(1_000);

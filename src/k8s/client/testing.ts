@@ -32,7 +32,7 @@ interface Watcher {
 }
 
 /** A simulation of one machine and one fake API server. */
-export class Rig {
+export class ApiClientRig {
   readonly trace: TraceEntry[] = [];
   readonly shard = new Shard(
     { seed: 7, sites: ['machine'], lookahead: 0.1, epoch },
@@ -103,10 +103,10 @@ class FakeConnection implements Connection {
   readonly local = { ip: '10.0.0.1', port: 40_000 };
   readonly remote = server;
   isOpen = false;
-  readonly rig: Rig;
+  readonly rig: ApiClientRig;
   readonly handler: ConnectionHandler;
 
-  constructor(rig: Rig, handler: ConnectionHandler) {
+  constructor(rig: ApiClientRig, handler: ConnectionHandler) {
     this.rig = rig;
     this.handler = handler;
   }
@@ -132,9 +132,9 @@ class FakeConnection implements Connection {
 class FakeNetwork implements NetNamespace {
   readonly name = 'host';
   readonly ip = '10.0.0.1';
-  private readonly rig: Rig;
+  private readonly rig: ApiClientRig;
 
-  constructor(rig: Rig) {
+  constructor(rig: ApiClientRig) {
     this.rig = rig;
   }
 

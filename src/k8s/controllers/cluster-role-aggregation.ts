@@ -1,6 +1,6 @@
 /**
- * ClusterRoles that are the sum of others: admin, edit and view grow with the roles that say so.
- * Upstream: pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go.
+ * Aggregated ClusterRoles, such as admin, edit and view, get the rules of the roles that they
+ * select. Upstream: pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import type { ClusterRole, PolicyRule } from '../../api/types.gen.ts';
@@ -14,17 +14,17 @@ import {
 
 export const clusterRoleAggregation = defineController({
   name: 'clusterrole-aggregation-controller',
-  watches: { ClusterRole: (role, view) => sumsWith(role, view) },
+  watches: { ClusterRole: (role, view) => affectedRoles(role, view) },
   reconcile,
 });
 
-/** The role, if it is a sum, and those sums that its labels make it a part of. */
-function sumsWith(role: ClusterRole, view: ReconcileView): readonly string[] {
-  const sums = view
+/** Returns the role itself if it is aggregated, and the aggregated roles that select it. */
+function affectedRoles(role: ClusterRole, view: ReconcileView): readonly string[] {
+  const aggregatedRoles = view
     .of('ClusterRole')
     .list()
     .filter((one) => one !== role && isPart(role, one));
-  const names = sums.map(({ metadata }) => metadata.name);
+  const names = aggregatedRoles.map(({ metadata }) => metadata.name);
   return role.aggregationRule === undefined ? names : [role.metadata.name, ...names];
 }
 
@@ -34,25 +34,25 @@ const isPart = ({ metadata }: ClusterRole, { aggregationRule }: ClusterRole): bo
     true;
 
 function reconcile(view: ReconcileView, name: string): ReconcileResult {
-  const sum = view.get('ClusterRole', name);
-  if (sum?.aggregationRule === undefined) return nothingToDo;
+  const aggregated = view.get('ClusterRole', name);
+  if (aggregated?.aggregationRule === undefined) return nothingToDo;
   const parts = view
     .of('ClusterRole')
     .list()
-    .filter((role) => role.metadata.name !== name && isPart(role, sum))
+    .filter((role) => role.metadata.name !== name && isPart(role, aggregated))
     .toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   const rules: PolicyRule[] = [];
   for (const rule of parts.flatMap((part) => part.rules ?? [])) {
     if (!rules.some((one) => isDeepEqual(one, rule))) rules.push(rule);
   }
-  if (isDeepEqual(rules, sum.rules ?? [])) return nothingToDo;
+  if (isDeepEqual(rules, aggregated.rules ?? [])) return nothingToDo;
   return {
     writes: [
       {
         verb: 'update',
         kind: 'ClusterRole',
         key: name,
-        body: { ...sum, rules },
+        body: { ...aggregated, rules },
         because: ['the roles that {} is the sum of have changed', name],
       },
     ],

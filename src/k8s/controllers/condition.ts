@@ -1,4 +1,4 @@
-/** Conditions of a status: found, set, removed, without touching the old list. */
+/** Finds, sets and removes status conditions, without changing the original list. */
 export interface Condition {
   readonly type: string;
   readonly status: string;
@@ -18,8 +18,8 @@ export const withoutCondition = <T extends Condition>(
 ): readonly T[] => conditions?.filter((condition) => condition.type !== type) ?? [];
 
 /**
- * Sets a condition: nothing changes when status and reason are the same; the transition time stays
- * when the status does. Upstream: deployment/util/deployment_util.go (SetDeploymentCondition).
+ * Sets a condition. Nothing changes if status and reason are the same, and the transition time is
+ * kept if the status is. Upstream: deployment/util/deployment_util.go (SetDeploymentCondition).
  */
 export function withCondition<T extends Condition>(
   conditions: readonly T[] | undefined,

@@ -1,7 +1,7 @@
 /**
- * The resources that CustomResourceDefinitions bring while the controllers run. Upstream asks the
- * server for everything it serves, again and again (garbagecollector.go: Sync, every 30 s;
- * namespaced_resources_deleter.go: at each deletion); here the definitions themselves are watched.
+ * The resources that CustomResourceDefinitions add while the controllers run. Upstream repeats
+ * discovery (garbagecollector.go: Sync, every 30 s; namespaced_resources_deleter.go: at each
+ * deletion). Here the controllers watch the definitions.
  */
 import { compareVersions } from '../../api/crd/versions.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -10,11 +10,16 @@ import type { ServedResource } from '../client/index.ts';
 
 const verbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
 
-export const isDefinition = (object: ApiObject): object is CustomResourceDefinition =>
+export const isCrd = (object: ApiObject): object is CustomResourceDefinition =>
   object.kind === 'CustomResourceDefinition';
 
-/** What a definition serves in its preferred version; undefined until it is established. */
-export function servedBy({ spec, status }: CustomResourceDefinition): ServedResource | undefined {
+/**
+ * Returns a definition's resource in its preferred version, or undefined until it is established.
+ */
+export function servedResourceOf({
+  spec,
+  status,
+}: CustomResourceDefinition): ServedResource | undefined {
   const isEstablished = status?.conditions?.some(
     (one) => one.type === 'Established' && one.status === 'True',
   );

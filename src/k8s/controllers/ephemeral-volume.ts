@@ -1,6 +1,6 @@
 /**
- * A Pod's `ephemeral` volumes are claims that come and go with it.
- * Upstream: pkg/controller/volume/ephemeral/controller.go.
+ * Creates a claim for each of a Pod's `ephemeral` volumes. The Pod owns the claim. Upstream:
+ * pkg/controller/volume/ephemeral/controller.go.
  */
 import type { Pod } from '../../api/types.gen.ts';
 import {
@@ -36,7 +36,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     const claimName = `${name}-${volume.name}`;
     const claim = view.get('PersistentVolumeClaim', `${namespace}/${claimName}`);
     if (claim !== undefined && isControlledBy(claim, pod)) continue;
-    if (claim !== undefined) return { writes: missing, events: [notOurs(pod, claimName)] };
+    if (claim !== undefined) return { writes: missing, events: [notOwnerEvent(pod, claimName)] };
     const { metadata, spec } = volume.ephemeral?.volumeClaimTemplate ?? {};
     missing.push({
       verb: 'create',
@@ -59,7 +59,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   return { writes: missing };
 }
 
-const notOurs = (about: Pod, claim: string) => ({
+const notOwnerEvent = (about: Pod, claim: string) => ({
   about,
   draft: {
     type: 'Warning' as const,

@@ -47,7 +47,7 @@ text pv-recycler-pod-template-filepath-nfs`,
 
 const delegated = 'failed to get delegated authentication kubeconfig';
 
-/** Those that name a file without which it does not start, in the order in which it looks. */
+/** The flags that name a file which must exist at start-up, in the order of the checks. */
 export const controllerManagerFiles: readonly string[] = [
   `authentication-kubeconfig: ${delegated}: ${delegated}`,
   'tls-cert-file',
@@ -57,7 +57,7 @@ export const controllerManagerFiles: readonly string[] = [
   'authorization-kubeconfig: failed to get delegated authorization kubeconfig',
 ];
 
-/** Looked for when it leads. */
+/** The files that are checked once this replica is the leader. */
 export const tokenFiles: readonly string[] = [
   'service-account-private-key-file: error reading key for service account token controller',
   'root-ca-file: error parsing root-ca-file at %s',

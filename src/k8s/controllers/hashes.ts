@@ -1,4 +1,4 @@
-/** The hashes in names and labels that tell one template's Pods from another's: a real cluster's own. */
+/** The template hashes in names and labels. They equal those of a real cluster. */
 import { dump } from '../../api/go/dump.ts';
 import { valueOf } from '../../api/go/value.ts';
 import { compactJson } from '../../lib/go/json.ts';
@@ -7,20 +7,20 @@ import type { JsonObject } from '../../lib/json.ts';
 import type { PodTemplateSpec } from '../../api/types.gen.ts';
 
 /**
- * Of a ReplicaSet or of a DaemonSet's revision.
- * Upstream: ComputeHash in pkg/controller/controller_utils.go.
+ * The hash of a ReplicaSet or a DaemonSet's revision. Upstream: ComputeHash in
+ * pkg/controller/controller_utils.go.
  */
 export function templateHash(template: PodTemplateSpec, collisionCount?: number): string {
   const text = dump(valueOf('PodTemplateSpec', template as unknown as JsonObject));
-  // Eight bytes, the lowest first; nobody collides more than 127 times.
+  // Eight bytes, little-endian. The collision count never exceeds 127 in practice.
   const count =
     collisionCount === undefined ? '' : String.fromCharCode(collisionCount).padEnd(8, '\0');
   return safeEncodeString(String(fnv32a(text + count)));
 }
 
 /**
- * Of a StatefulSet's revision.
- * Upstream: HashControllerRevision in pkg/controller/history/controller_history.go.
+ * The hash of a StatefulSet's revision. Upstream: HashControllerRevision in
+ * pkg/controller/history/controller_history.go.
  */
 export const dataHash = (data: JsonObject, collisionCount = 0): string =>
   safeEncodeString(String(fnv32(`${compactJson(data)}${collisionCount}`)));

@@ -1,14 +1,16 @@
 /**
- * The past templates of a DaemonSet or StatefulSet, kept as ControllerRevisions for
- * `kubectl rollout undo`. Simplified: names never collide.
- * Upstream: pkg/controller/history/controller_history.go.
+ * The past templates of a DaemonSet or StatefulSet, kept as ControllerRevisions for `kubectl
+ * rollout undo`.
+ *
+ * Simplified: hash collisions between ControllerRevision names are not handled. Upstream:
+ * pkg/controller/history/controller_history.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { ControllerRevision, LabelSelector, PodTemplateSpec } from '../../api/types.gen.ts';
 import { type ReconcileView, type ApiWrite, selectorMatches } from '../client/index.ts';
-import { type Claim, claim } from './claim.ts';
+import { type ClaimResult, claimObjects } from './controller-ref-manager.ts';
 import { controllerReference } from './owner.ts';
 
 /** A workload whose template has a history. */
@@ -17,49 +19,49 @@ export interface Revisable extends ApiObject {
   readonly status?: { readonly collisionCount?: number };
 }
 
-/** The revision of today's template, and what must be written so that history knows it. */
-export interface Revised {
+/** The revision of the current template, and the writes that record it. */
+export interface CurrentRevision {
   readonly name: string;
-  /** What tells this revision from others: the last part of its name. */
+  /** The revision's hash: the last part of its name. */
   readonly hash: string;
   readonly number: number;
   readonly writes: readonly ApiWrite[];
 }
 
 /**
- * An owner's revisions, with those that a deleted one of its name left behind: they are adopted. The
- * kind needs the index `orphans`.
+ * Returns an owner's revisions, and adopts orphaned ones that match. ControllerRevisions need the
+ * `orphans` index.
  */
-export function historyOf(
+export function claimRevisions(
   view: ReconcileView,
   owner: ApiObject,
   selector: LabelSelector | undefined,
-): Claim<ControllerRevision> {
+): ClaimResult<ControllerRevision> {
   const candidates = [
     ...view.ownedBy(owner, 'ControllerRevision'),
     ...view.of('ControllerRevision').byIndex('orphans', owner.metadata.namespace ?? ''),
   ];
-  return claim(owner, 'ControllerRevision', candidates, selectorMatches(selector));
+  return claimObjects(owner, 'ControllerRevision', candidates, selectorMatches(selector));
 }
 
-/** How a kind of owner tells its revisions apart. */
-export interface Naming {
+/** How a kind of owner hashes and labels its revisions. */
+export interface RevisionNaming {
   /** The label of a ControllerRevision that holds its hash. */
   readonly hashLabel: string;
   readonly hash: (owner: Revisable, data: JsonObject) => string;
 }
 
-export function revise(
+export function ensureRevision(
   owner: Revisable,
   revisions: readonly ControllerRevision[],
-  { hashLabel, hash: hashOf }: Naming,
-): Revised {
+  { hashLabel, hash: hashOf }: RevisionNaming,
+): CurrentRevision {
   const data = { spec: { template: { ...owner.spec.template, $patch: 'replace' } } };
   const known = revisions.find((revision) => isSameData(revision.data, data));
   const newest = Math.max(0, ...revisions.map(({ revision }) => revision));
   if (known !== undefined) {
     const { labels, name } = known.metadata;
-    // An older template is used again: it becomes the newest.
+    // If an older template is used again, its revision becomes the newest.
     const isNewest = known.revision === newest;
     return {
       name,
@@ -75,8 +77,8 @@ export function revise(
   return { name, hash, number, writes: [create(owner, { name, labels, data, number })] };
 }
 
-/** Deletes the oldest of those that nobody lives by, above the limit of the owner. */
-export function forget(
+/** Deletes the oldest revisions that are not live, beyond the owner's revisionHistoryLimit. */
+export function truncateHistory(
   owner: Revisable,
   revisions: readonly ControllerRevision[],
   live: ReadonlySet<string>,

@@ -1,7 +1,8 @@
 /**
- * `1` or `25%` of a total. Upstream: apimachinery pkg/util/intstr (GetScaledValueFromIntOrPercent).
+ * Resolves `1` or `25%` of a total. Upstream: apimachinery pkg/util/intstr
+ * (GetScaledValueFromIntOrPercent).
  */
-export function scaled(
+export function resolveIntOrPercent(
   value: number | string | undefined,
   total: number,
   round: (value: number) => number,

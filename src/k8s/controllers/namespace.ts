@@ -22,7 +22,7 @@ import {
   resources,
   staleVersions,
 } from '../client/index.ts';
-import { isDefinition, isSameResource, servedBy } from './custom-resources.ts';
+import { isCrd, isSameResource, servedResourceOf } from './custom-resources.ts';
 import { conditionsOf, type Look, type Remains } from './namespace-conditions.ts';
 import type { Loop, LoopOptions } from './options.ts';
 
@@ -93,7 +93,7 @@ class NamespaceController {
 
   private allContents(): readonly ServedResource[] {
     const customs = (this.definitions?.store.list() ?? [])
-      .map((object) => (isDefinition(object) ? servedBy(object) : undefined))
+      .map((object) => (isCrd(object) ? servedResourceOf(object) : undefined))
       .filter((resource) => resource?.namespaced === true) as readonly ServedResource[];
     const isKnown = (resource: ServedResource) =>
       this.builtIn.some((one) => isSameResource(one, resource));

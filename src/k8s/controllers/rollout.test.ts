@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Deployment, Pod, ReplicaSet } from '../../api/types.gen.ts';
-import { Rig } from '../client/testing.ts';
+import { ApiClientRig } from '../client/testing.ts';
 import { kubeControllerManager } from './kube-controller-manager.ts';
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
@@ -27,7 +27,7 @@ function deployment(image: string, replicas = 3): object {
 }
 
 function world() {
-  const rig = new Rig();
+  const rig = new ApiClientRig();
   const path = rig.kubeconfig('system:kube-controller-manager');
   rig.machine.spawn({
     program: kubeControllerManager,

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Pod } from '../../api/types.gen.ts';
-import { Rig } from '../client/testing.ts';
+import { ApiClientRig } from '../client/testing.ts';
 import { kubeScheduler } from './kube-scheduler.ts';
 
 function world(nodes: readonly object[]) {
-  const rig = new Rig();
+  const rig = new ApiClientRig();
   for (const node of nodes) {
     rig.server.put(`/api/v1/nodes/${(node as { metadata: { name: string } }).metadata.name}`, node);
   }

@@ -1,7 +1,7 @@
 /**
- * Small controllers of a cluster's first days: bootstrap tokens end when their time is over, and
- * cluster-info in kube-public is signed with each of them, so that a joining node can trust it.
- * Upstream: pkg/controller/bootstrap (tokencleaner.go, bootstrapsigner.go, jws.go).
+ * The bootstrap token controllers: one deletes expired tokens, and the other signs cluster-info in
+ * kube-public with each token, so that a joining node can trust it. Upstream:
+ * pkg/controller/bootstrap (tokencleaner.go, bootstrapsigner.go, jws.go).
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
@@ -24,8 +24,8 @@ const isToken = ({ type, metadata }: Secret): boolean =>
   type === tokenType && metadata.namespace === 'kube-system';
 const field = ({ data }: Secret, name: string): string => decodeBase64(data?.[name] ?? '') ?? '';
 
-/** When a token ends; undefined when it never does. */
-const endOf = (secret: Secret): number | undefined => {
+/** Returns a token's expiry time, or undefined if it never expires. */
+const expiryOf = (secret: Secret): number | undefined => {
   const text = field(secret, 'expiration');
   return text === '' ? undefined : (parseTime(text) ?? 0);
 };
@@ -36,7 +36,7 @@ export const tokenCleaner = defineController({
   watches: { Secret: (secret) => (isToken(secret) ? [keyOf(secret)] : []) },
   reconcile: (view: ReconcileView, key: string): ReconcileResult => {
     const secret = view.get('Secret', key);
-    const end = secret === undefined ? undefined : endOf(secret);
+    const end = secret === undefined ? undefined : expiryOf(secret);
     if (end === undefined) return nothingToDo;
     if (end > view.nowMs) return { writes: [], requeueAfterMs: end - view.nowMs };
     return {
@@ -70,10 +70,10 @@ export const bootstrapSigner = defineController({
     }
     for (const secret of view.of('Secret').inNamespace('kube-system')) {
       if (!isToken(secret) || field(secret, 'usage-bootstrap-signing') !== 'true') continue;
-      const [id, word] = [field(secret, 'token-id'), field(secret, 'token-secret')];
-      const end = endOf(secret);
-      if (id === '' || word === '' || (end !== undefined && end <= view.nowMs)) continue;
-      data[`${signaturePrefix}${id}`] = detachedSignature(kubeconfig, id, word);
+      const [id, tokenSecret] = [field(secret, 'token-id'), field(secret, 'token-secret')];
+      const end = expiryOf(secret);
+      if (id === '' || tokenSecret === '' || (end !== undefined && end <= view.nowMs)) continue;
+      data[`${signaturePrefix}${id}`] = detachedSignature(kubeconfig, id, tokenSecret);
     }
     if (isDeepEqual(data, map.data)) return nothingToDo;
     return {

@@ -6,7 +6,7 @@ import { base64UrlOfBytes, encodeBase64Url } from '../../../lib/base64.ts';
 import { sha256OfBytes } from '../../../lib/sha256.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 
-/** `header..signature` of a text by the token `id.secret`. */
+/** Signs a text with the token `id.secret`. Returns `header..signature`. */
 export function detachedSignature(text: string, id: string, secret: string): string {
   const header = encodeBase64Url(`{"alg":"HS256","kid":"${id}"}`);
   const signed = `${header}.${encodeBase64Url(text)}`;

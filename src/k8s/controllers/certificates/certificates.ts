@@ -1,8 +1,9 @@
 /**
- * Certificate signing requests: kubelets' own are approved by themselves, approved ones are signed,
- * old ones go. Simplified: a certificate is what our machines carry (it names its subject, its
- * signer and its dates, and has no signature).
- * Upstream: pkg/controller/certificates (approver/sarapprove.go, signer/signer.go,
+ * The CertificateSigningRequest controllers: they approve kubelets' requests automatically, sign
+ * approved requests and delete old ones.
+ *
+ * Simplified: an issued certificate names its subject, signer and dates, but has no cryptographic
+ * signature. Upstream: pkg/controller/certificates (approver/sarapprove.go, signer/signer.go,
  * cleaner/cleaner.go).
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
@@ -24,11 +25,11 @@ import {
 } from '../../client/index.ts';
 import type { LoopOptions } from '../options.ts';
 import {
-  conditionOf,
-  has,
+  csrConditionOf,
+  hasTrueCondition,
   kubeletClientProblem,
   kubeletServingProblem,
-  subjectOf,
+  csrSubjectOf,
 } from './request.ts';
 
 type Request = CertificateSigningRequest;
@@ -56,7 +57,7 @@ export const csrCleaner = defineController({
   reconcile: clean,
 });
 
-const change = (
+const updateStatus = (
   request: Request,
   subresource: string,
   status: object,
@@ -72,14 +73,14 @@ const change = (
 
 const prefix = 'kubernetes.io/';
 type Check = (request: Request) => string | undefined;
-const anything: Check = () => undefined;
+const acceptAll: Check = () => undefined;
 
-/** The signers of the controller manager, and what each wants of a request. */
+/** The controller manager's signers, each with its validation of a request. */
 const signers: Readonly<Record<string, Check>> = {
   [`${prefix}kubelet-serving`]: kubeletServingProblem,
   [`${prefix}kube-apiserver-client-kubelet`]: kubeletClientProblem,
-  [`${prefix}kube-apiserver-client`]: anything,
-  [`${prefix}legacy-unknown`]: anything,
+  [`${prefix}kube-apiserver-client`]: acceptAll,
+  [`${prefix}legacy-unknown`]: acceptAll,
 };
 
 const clientOnly = new Set(['digital signature', 'key encipherment', 'client auth', 'signing']);
@@ -91,16 +92,22 @@ function sign(
 ): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
   if (request === undefined || request.status?.certificate) return nothingToDo;
-  if (!has(request, 'Approved') || has(request, 'Denied') || has(request, 'Failed'))
+  if (
+    !hasTrueCondition(request, 'Approved') ||
+    hasTrueCondition(request, 'Denied') ||
+    hasTrueCondition(request, 'Failed')
+  )
     return nothingToDo;
   const { signerName, usages = [] } = request.spec;
   const check = signers[signerName];
-  const subject = subjectOf(request);
+  const subject = csrSubjectOf(request);
   if (check === undefined || subject === undefined) return nothingToDo;
   const isClient = signerName === `${prefix}kube-apiserver-client`;
-  const stranger = isClient ? usages.find((usage) => !clientOnly.has(usage)) : undefined;
+  const invalidUsage = isClient ? usages.find((usage) => !clientOnly.has(usage)) : undefined;
   const problem =
-    stranger === undefined ? check(request) : `invalid usage for client certificate: ${stranger}`;
+    invalidUsage === undefined
+      ? check(request)
+      : `invalid usage for client certificate: ${invalidUsage}`;
   if (problem !== undefined) {
     const failure = {
       type: 'Failed',
@@ -110,7 +117,7 @@ function sign(
       lastUpdateTime: formatTime(view.nowMs),
     };
     const conditions = [...(request.status?.conditions ?? []), failure];
-    return { writes: [change(request, 'status', { conditions }, ['{}', problem])] };
+    return { writes: [updateStatus(request, 'status', { conditions }, ['{}', problem])] };
   }
   const lifeMs = Math.min(signingDurationMs, (request.spec.expirationSeconds ?? Infinity) * 1000);
   const now = Math.floor(view.nowMs);
@@ -122,7 +129,7 @@ function sign(
       notAfter: now + lifeMs,
     }),
   );
-  return { writes: [change(request, 'status', { certificate }, ['{} is approved', name])] };
+  return { writes: [updateStatus(request, 'status', { certificate }, ['{} is approved', name])] };
 }
 
 const reviews: Resource = {
@@ -133,16 +140,16 @@ const reviews: Resource = {
   namespaced: false,
 };
 
-/** A kubelet that asks for its client certificate gets it, if it may ask for that. */
+/** Approves a kubelet's request for a client certificate if a SubjectAccessReview allows it. */
 function approve(view: ReconcileView, name: string): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
   if (request === undefined || request.status?.certificate) return nothingToDo;
-  if (conditionOf(request, 'Approved') ?? conditionOf(request, 'Denied')) return nothingToDo;
+  if (csrConditionOf(request, 'Approved') ?? csrConditionOf(request, 'Denied')) return nothingToDo;
   const isKubelet =
     request.spec.signerName === `${prefix}kube-apiserver-client-kubelet` &&
     kubeletClientProblem(request) === undefined;
   if (!isKubelet) return nothingToDo;
-  const isSelf = request.spec.username === subjectOf(request)?.commonName;
+  const isSelf = request.spec.username === csrSubjectOf(request)?.commonName;
   const tries = isSelf ? ['selfnodeclient', 'nodeclient'] : ['nodeclient'];
   const allowed = new Set<string>();
   return {
@@ -150,13 +157,13 @@ function approve(view: ReconcileView, name: string): ReconcileResult {
       review(request, subresource, () => allowed.add(subresource)),
     ),
     finish: () => {
-      const won = tries.find((one) => allowed.has(one));
-      return won === undefined ? [] : [approval(request, won, view.nowMs)];
+      const permitted = tries.find((one) => allowed.has(one));
+      return permitted === undefined ? [] : [approval(request, permitted, view.nowMs)];
     },
   };
 }
 
-function review(request: Request, subresource: string, yes: () => void): ApiWrite {
+function review(request: Request, subresource: string, onAllowed: () => void): ApiWrite {
   const { username = '', uid, groups = [], extra } = request.spec;
   return {
     verb: 'create',
@@ -180,7 +187,7 @@ function review(request: Request, subresource: string, yes: () => void): ApiWrit
     },
     because: ["may {} have a kubelet's certificate?", username],
     done: (answer) => {
-      if ((answer as unknown as { status?: { allowed?: boolean } }).status?.allowed) yes();
+      if ((answer as unknown as { status?: { allowed?: boolean } }).status?.allowed) onAllowed();
       return undefined;
     },
   };
@@ -196,21 +203,22 @@ function approval(request: Request, subresource: string, nowMs: number): ApiWrit
     lastUpdateTime: formatTime(nowMs),
   };
   const conditions = [...(request.status?.conditions ?? []), condition];
-  return change(request, 'approval', { conditions }, [
+  return updateStatus(request, 'approval', { conditions }, [
     '{} may have it',
     request.spec.username as string,
   ]);
 }
 
-/** Decided ones go after an hour, undecided ones after a day. */
+/** Deletes issued, denied and failed requests after an hour, and pending ones after a day. */
 function clean(view: ReconcileView, name: string): ReconcileResult {
   const request = view.get('CertificateSigningRequest', name);
   if (request === undefined) return nothingToDo;
   const decided =
-    conditionOf(request, 'Denied') ??
-    conditionOf(request, 'Failed') ??
-    (request.status?.certificate ? conditionOf(request, 'Approved') : undefined);
-  if (decided === undefined && conditionOf(request, 'Approved') !== undefined) return nothingToDo;
+    csrConditionOf(request, 'Denied') ??
+    csrConditionOf(request, 'Failed') ??
+    (request.status?.certificate ? csrConditionOf(request, 'Approved') : undefined);
+  if (decided === undefined && csrConditionOf(request, 'Approved') !== undefined)
+    return nothingToDo;
   const since = decided?.lastUpdateTime ?? request.metadata.creationTimestamp;
   const left = (parseTime(since) ?? view.nowMs) + (decided ? hourMs : 24 * hourMs) - view.nowMs;
   if (left > 0) return { writes: [], requeueAfterMs: left };

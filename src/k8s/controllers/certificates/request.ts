@@ -1,20 +1,20 @@
-/** What the certificate controllers ask of a request. Upstream: pkg/controller/certificates. */
+/** Helpers that inspect a CertificateSigningRequest. Upstream: pkg/controller/certificates. */
 import { decodeBase64 } from '../../../lib/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
 import { type CertificateSubject, subjectOfRequest } from '../../client/index.ts';
 
 type Request = CertificateSigningRequest;
 
-export const conditionOf = ({ status }: Request, type: string) =>
+export const csrConditionOf = ({ status }: Request, type: string) =>
   status?.conditions?.find((condition) => condition.type === type);
 
-/** A condition counts as true when it says so, and when it says nothing. */
-export const has = (request: Request, type: string): boolean => {
-  const condition = conditionOf(request, type);
+/** Whether a condition is present and true. An empty status counts as true. */
+export const hasTrueCondition = (request: Request, type: string): boolean => {
+  const condition = csrConditionOf(request, type);
   return condition !== undefined && (condition.status === 'True' || !condition.status);
 };
 
-export const subjectOf = ({ spec }: Request): CertificateSubject | undefined =>
+export const csrSubjectOf = ({ spec }: Request): CertificateSubject | undefined =>
   subjectOfRequest(decodeBase64(spec.request) ?? '');
 
 const clientUsages = [
@@ -29,7 +29,7 @@ const servingUsages = [
 const isOneOf = (sets: readonly (readonly string[])[], usages: readonly string[] = []): boolean =>
   sets.some((set) => set.join() === usages.toSorted().join());
 
-/** Why a request is none of a kubelet for its client certificate; undefined when it is one. */
+/** Returns why a request is not a valid kubelet client request, or undefined if it is. */
 export function kubeletClientProblem(request: Request): string | undefined {
   return (
     nodeProblem(request) ??
@@ -49,7 +49,7 @@ export function kubeletServingProblem(request: Request): string | undefined {
 }
 
 function nodeProblem(request: Request): string | undefined {
-  const { organizations = [], commonName = '' } = subjectOf(request) ?? {};
+  const { organizations = [], commonName = '' } = csrSubjectOf(request) ?? {};
   if (organizations.length !== 1 || organizations[0] !== 'system:nodes') {
     return 'subject organization is not system:nodes';
   }

@@ -3,7 +3,7 @@ import { offsetAt, timeZone } from '../../../api/time-zones.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import { look, meta, nowMs, ownedBy, secondsAgo } from '../testing.ts';
 import { cronJobController } from './cronjob.ts';
-import { mostRecent, parseSchedule, type Schedule } from './schedule.ts';
+import { mostRecentScheduleTime, parseSchedule, type Schedule } from './schedule.ts';
 
 const zoneOf = (name: string) => timeZone(name) ?? { minutes: 0, rule: '' as const };
 const scheduleOf = (text: string, zone = 'UTC') => parseSchedule(text, zoneOf(zone)) as Schedule;
@@ -23,13 +23,14 @@ it.each([
   ['0 9 * * *', 'Europe/Berlin', '2025-03-29T12:00:00Z', '2025-03-30T07:00:00Z'],
   ['0 0 * * *', 'America/New_York', '2025-03-09T06:00:00Z', '2025-03-10T04:00:00Z'],
   ['0 0 * * *', 'Etc/GMT-5', '2025-01-01T00:00:00Z', '2025-01-01T19:00:00Z'],
-])('%s in %s after %s', (text, zone, after, next) => {
+])('finds the next time of %s in %s after %s', (text, zone, after, next) => {
   expect(formatTime(scheduleOf(text, zone).next(at(after)) ?? 0)).toBe(next);
 });
 
-it('a day that never comes', () => expect(scheduleOf('59 23 31 2 *').next(nowMs)).toBeUndefined());
+it('a schedule for 31 February has no next time', () =>
+  expect(scheduleOf('59 23 31 2 *').next(nowMs)).toBeUndefined());
 
-it('summer time, north and south', () => {
+it('applies daylight saving time in both hemispheres', () => {
   const hours = (zone: string, time: string) => offsetAt(zoneOf(zone), at(time)) / 60;
   expect(hours('Europe/London', '2025-07-01T00:00:00Z')).toBe(1);
   expect(hours('America/Los_Angeles', '2025-11-02T08:59:00Z')).toBe(-7);
@@ -38,11 +39,14 @@ it('summer time, north and south', () => {
   expect(hours('Australia/Sydney', '2025-07-01T00:00:00Z')).toBe(10);
 });
 
-it('counts what was missed', () => {
+it('counts missed schedule times', () => {
   const hourly = scheduleOf('@hourly');
-  expect(mostRecent(hourly, nowMs - 1000, nowMs - 1)).toBeUndefined();
-  expect(mostRecent(hourly, nowMs - 2 * 3_600_000, nowMs + 5)).toEqual({ at: nowMs, count: 2 });
-  const far = mostRecent(hourly, nowMs - 500 * 3_600_000, nowMs);
+  expect(mostRecentScheduleTime(hourly, nowMs - 1000, nowMs - 1)).toBeUndefined();
+  expect(mostRecentScheduleTime(hourly, nowMs - 2 * 3_600_000, nowMs + 5)).toEqual({
+    at: nowMs,
+    count: 2,
+  });
+  const far = mostRecentScheduleTime(hourly, nowMs - 500 * 3_600_000, nowMs);
   expect(far).toEqual({ at: nowMs, count: 500 });
 });
 
@@ -82,10 +86,10 @@ const due = `hello-${nowMs / 60_000}`;
 describe('a CronJob', () => {
   it.each<[string, object[], string[], string[]]>([
     ['is due', [cron()], [`create Job x/${due}`], []],
-    ['was served', [cron({}, { lastScheduleTime: secondsAgo(0) })], [], []],
+    ['already ran for this schedule time', [cron({}, { lastScheduleTime: secondsAgo(0) })], [], []],
     ['is suspended', [cron({ suspend: true })], [], []],
     [
-      'waits for the one before',
+      'with Forbid waits for the running Job',
       [cron({ concurrencyPolicy: 'Forbid' }, active('a')), job('a')],
       [],
       [
@@ -94,38 +98,43 @@ describe('a CronJob', () => {
       ],
     ],
     [
-      'replaces the one before',
+      'with Replace replaces the running Job',
       [cron({ concurrencyPolicy: 'Replace' }, active('a')), job('a')],
       ['delete Job x/a', `create Job x/${due}`],
       [],
     ],
-    ['runs beside the one before', [cron({}, active('a')), job('a')], [`create Job x/${due}`], []],
     [
-      'saw it end',
+      'with Allow starts a concurrent Job',
+      [cron({}, active('a')), job('a')],
+      [`create Job x/${due}`],
+      [],
+    ],
+    [
+      'reports a completed Job',
       [cron({ suspend: true }, active('a')), job('a', 'Complete')],
       [],
       ['SawCompletedJob: Saw completed job: a, condition: Complete'],
     ],
     [
-      'lost it',
+      'reports a missing Job',
       [cron({ suspend: true }, active('a'))],
       [],
       ['MissingJob: Active job went missing: a'],
     ],
     [
-      'keeps no more than it should',
+      'deletes Jobs beyond the history limit',
       [cron({ suspend: true }), job('a', 'Complete'), job('b', 'Complete'), job('c', 'Failed')],
       ['delete Job x/a'],
       [],
     ],
     [
-      'of a zone that nobody knows',
+      'reports an unknown time zone',
       [cron({ timeZone: 'Mars/Olympus' })],
       [],
       ['UnknownTimeZone: invalid timeZone: "Mars/Olympus": unknown time zone Mars/Olympus'],
     ],
     [
-      'of a day that never comes',
+      'reports a schedule that never fires',
       [cron({ schedule: '59 23 31 2 *' })],
       [],
       [
@@ -133,18 +142,23 @@ describe('a CronJob', () => {
           'time difference between two schedules is less than 1 second',
       ],
     ],
-    ['comes too late', [cron({ startingDeadlineSeconds: 10, schedule: '59 11 * * *' })], [], []],
+    [
+      'starts no Job after startingDeadlineSeconds',
+      [cron({ startingDeadlineSeconds: 10, schedule: '59 11 * * *' })],
+      [],
+      [],
+    ],
   ])('%s', (_, objects, writes, events) => {
     const looked = look(cronJobController, 'x/hello', objects, now);
     expect([looked.writes, looked.events]).toEqual([writes, events]);
   });
 
-  it('sleeps until the next time, and a little', () => {
+  it('requeues shortly after the next schedule time', () => {
     const objects = [cron({}, { lastScheduleTime: secondsAgo(0) })];
     expect(look(cronJobController, 'x/hello', objects, now).requeueAfterMs).toBe(899_100);
   });
 
-  it('remembers the last success', () => {
+  it('records lastSuccessfulTime', () => {
     const objects = [cron({ suspend: true }, active('a')), job('a', 'Complete')];
     expect(look(cronJobController, 'x/hello', objects, now).status).toEqual({
       lastScheduleTime: secondsAgo(900),

@@ -1,6 +1,6 @@
 /**
- * The CronJob controller: a Job each time that a schedule says so. It sleeps until then; it polls
- * nothing. Upstream: pkg/controller/cronjob/cronjob_controllerv2.go.
+ * The CronJob controller: creates a Job at each scheduled time. It requeues for that time and does
+ * not poll. Upstream: pkg/controller/cronjob/cronjob_controllerv2.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { goQuote } from '../../../lib/go/text.ts';
@@ -19,11 +19,11 @@ import {
   type ApiWrite,
 } from '../../client/index.ts';
 import { isTerminating } from '../owner.ts';
-import { history } from './history.ts';
+import { cleanupFinishedJobs } from './history.ts';
 import { createJob, deleteJob, jobName, referenceTo } from './jobs.ts';
-import { mostRecent, parseSchedule, type Schedule } from './schedule.ts';
+import { mostRecentScheduleTime, parseSchedule, type Schedule } from './schedule.ts';
 
-/** A little later than the minute, so that clocks that differ do no harm. */
+/** Requeue slightly after the scheduled time, to tolerate clock skew. */
 const paddingMs = 100;
 
 export const cronJobController = defineController({
@@ -36,17 +36,17 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const cron = view.get('CronJob', key);
   if (cron === undefined) return nothingToDo;
   const jobs = view.ownedBy(cron, 'Job');
-  const cleared = history(cron, jobs);
-  const known = takeStock(cron, jobs);
+  const cleared = cleanupFinishedJobs(cron, jobs);
+  const known = syncActiveJobs(cron, jobs);
   const events = [...known.events];
   if (isTerminating(cron)) {
-    return { writes: [], events, finish: () => report(cron, known.status) };
+    return { writes: [], events, finish: () => updateStatus(cron, known.status) };
   }
   const step = schedule(cron, jobs, known.status, view.nowMs);
   return {
     writes: [...cleared, ...step.writes],
     events: [...events, ...step.events],
-    finish: () => report(cron, step.status()),
+    finish: () => updateStatus(cron, step.status()),
     ...(step.waitMs === undefined ? {} : { requeueAfterMs: Math.max(0, step.waitMs) }),
   };
 }
@@ -60,25 +60,25 @@ const normal = (about: CronJob, reason: string, message: string): ObjectEvent =>
   draft: { type: 'Normal', reason, message },
 });
 
-const endOf = ({ status }: Job): string | undefined =>
+const finishedConditionOf = ({ status }: Job): string | undefined =>
   status?.conditions?.find(
     ({ type, status: is }) => (type === 'Complete' || type === 'Failed') && is === 'True',
   )?.type;
 
-interface Stock {
+interface ActiveJobs {
   readonly status: CronJobStatus;
   readonly events: readonly ObjectEvent[];
 }
 
-/** Which Jobs still run: the ended and the lost leave the list. */
-function takeStock(cron: CronJob, jobs: readonly Job[]): Stock {
+/** Removes finished and missing Jobs from `status.active`. */
+function syncActiveJobs(cron: CronJob, jobs: readonly Job[]): ActiveJobs {
   const events: ObjectEvent[] = [];
   let active = cron.status?.active ?? [];
   let last = cron.status?.lastSuccessfulTime;
   for (const job of jobs) {
     const { name, uid } = job.metadata;
     const isListed = active.some((reference) => reference.uid === uid);
-    const end = endOf(job);
+    const end = finishedConditionOf(job);
     if (end === undefined) {
       if (isListed) continue;
       events.push(
@@ -119,17 +119,26 @@ const statusOf = (
   ...(succeeded === undefined ? {} : { lastSuccessfulTime: succeeded }),
 });
 
-interface Step {
+interface ScheduleResult {
   readonly writes: readonly ApiWrite[];
   readonly events: readonly ObjectEvent[];
-  /** Asked when the writes are done. */
+  /** Returns the status. Call it after the writes are done. */
   readonly status: () => CronJobStatus;
   readonly waitMs?: number;
 }
 
-/** What is due, if anything, and when to look again. */
-function schedule(cron: CronJob, jobs: readonly Job[], status: CronJobStatus, now: number): Step {
-  const rest = (...events: ObjectEvent[]): Step => ({ writes: [], events, status: () => status });
+/** Decides whether a Job is due, and when to reconcile again. */
+function schedule(
+  cron: CronJob,
+  jobs: readonly Job[],
+  status: CronJobStatus,
+  now: number,
+): ScheduleResult {
+  const rest = (...events: ObjectEvent[]): ScheduleResult => ({
+    writes: [],
+    events,
+    status: () => status,
+  });
   const { spec } = cron;
   const zoneName = spec.timeZone ?? 'UTC';
   const zone = timeZone(zoneName);
@@ -156,7 +165,7 @@ function schedule(cron: CronJob, jobs: readonly Job[], status: CronJobStatus, no
   const created = parseTime(cron.metadata.creationTimestamp) ?? now;
   const since = parseTime(status.lastScheduleTime ?? '') ?? created;
   if (times.next(since) === undefined) {
-    // The 31st of February: upstream sees two schedules at once in it.
+    // For a date such as 31 February, upstream computes two equal schedule times.
     return rest(
       warning(
         cron,
@@ -166,13 +175,13 @@ function schedule(cron: CronJob, jobs: readonly Job[], status: CronJobStatus, no
       ),
     );
   }
-  const missed = mostRecent(times, sinceDeadline(cron, since, now), now);
-  const later = (...events: ObjectEvent[]): Step => {
+  const missed = mostRecentScheduleTime(times, sinceDeadline(cron, since, now), now);
+  const later = (...events: ObjectEvent[]): ScheduleResult => {
     const wait = untilNext(times, since, now);
     return wait === undefined ? rest(...events) : { ...rest(...events), waitMs: wait };
   };
   if (missed === undefined) return later();
-  const events = missed.count > 100 ? [tooMany(cron, missed.count)] : [];
+  const events = missed.count > 100 ? [tooManyMissedEvent(cron, missed.count)] : [];
   const isLate =
     spec.startingDeadlineSeconds !== undefined &&
     missed.at + spec.startingDeadlineSeconds * 1000 < now;
@@ -195,7 +204,7 @@ function schedule(cron: CronJob, jobs: readonly Job[], status: CronJobStatus, no
       ),
     );
   }
-  const start = begin(cron, jobs, status, missed.at);
+  const start = startJob(cron, jobs, status, missed.at);
   const wait = untilNext(times, missed.at, now);
   return { ...start, events, ...(wait === undefined ? {} : { waitMs: wait }) };
 }
@@ -206,11 +215,11 @@ const sinceDeadline = ({ spec }: CronJob, since: number, now: number): number =>
     : Math.max(since, now - spec.startingDeadlineSeconds * 1000);
 
 const untilNext = (times: Schedule, since: number, now: number): number | undefined => {
-  const next = times.next(mostRecent(times, since, now)?.at ?? since);
+  const next = times.next(mostRecentScheduleTime(times, since, now)?.at ?? since);
   return next === undefined ? undefined : Math.max(0, next - now) + paddingMs;
 };
 
-const tooMany = (cron: CronJob, count: number): ObjectEvent =>
+const tooManyMissedEvent = (cron: CronJob, count: number): ObjectEvent =>
   warning(
     cron,
     'TooManyMissedTimes',
@@ -218,19 +227,21 @@ const tooMany = (cron: CronJob, count: number): ObjectEvent =>
       'check clock skew',
   );
 
-/** The Job of this moment; those that still run go first, if they are to be replaced. */
-function begin(
+/**
+ * Creates the Job for a scheduled time. With the Replace policy, first deletes the running Jobs.
+ */
+function startJob(
   cron: CronJob,
   jobs: readonly Job[],
   status: CronJobStatus,
   at: number,
-): Omit<Step, 'events'> {
+): Omit<ScheduleResult, 'events'> {
   const replaced =
     cron.spec.concurrencyPolicy === 'Replace'
       ? jobs.filter(({ metadata }) => status.active?.some(({ uid }) => uid === metadata.uid))
       : [];
   const name = jobName(cron, at);
-  // It was made before, and then its status could not be written.
+  // The Job may already exist if an earlier status update failed.
   let made: ApiObject | undefined = jobs.find(({ metadata }) => metadata.name === name);
   const create = createJob(cron, at, (job) => (made = job));
   return {
@@ -248,7 +259,7 @@ function begin(
   };
 }
 
-function report(cron: CronJob, status: CronJobStatus): ApiWrite[] {
+function updateStatus(cron: CronJob, status: CronJobStatus): ApiWrite[] {
   if (isDeepEqual(cron.status, status)) return [];
   return [
     {

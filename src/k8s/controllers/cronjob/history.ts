@@ -1,15 +1,19 @@
-/** Ended Jobs above the limits go, the oldest first. */
+/** Deletes the finished Jobs beyond the history limits, oldest first. */
 import type { CronJob, Job } from '../../../api/types.gen.ts';
 import type { ApiWrite } from '../../client/index.ts';
 import { isTerminating } from '../owner.ts';
 import { deleteJob } from './jobs.ts';
 
-export function history(cron: CronJob, jobs: readonly Job[]): ApiWrite[] {
-  const { successfulJobsHistoryLimit: won, failedJobsHistoryLimit: lost } = cron.spec;
-  return [...surplus(cron, jobs, 'Complete', won), ...surplus(cron, jobs, 'Failed', lost)];
+export function cleanupFinishedJobs(cron: CronJob, jobs: readonly Job[]): ApiWrite[] {
+  const { successfulJobsHistoryLimit: successfulLimit, failedJobsHistoryLimit: failedLimit } =
+    cron.spec;
+  return [
+    ...removeOldestJobs(cron, jobs, 'Complete', successfulLimit),
+    ...removeOldestJobs(cron, jobs, 'Failed', failedLimit),
+  ];
 }
 
-function surplus(
+function removeOldestJobs(
   cron: CronJob,
   jobs: readonly Job[],
   end: string,

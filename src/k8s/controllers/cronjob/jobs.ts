@@ -1,4 +1,4 @@
-/** The Jobs of a CronJob: made and deleted. Upstream: pkg/controller/cronjob/utils.go. */
+/** Creates and deletes the Jobs of a CronJob. Upstream: pkg/controller/cronjob/utils.go. */
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import { offsetAt, timeZone } from '../../../api/time-zones.ts';
 import type { CronJob, Job, ObjectReference } from '../../../api/types.gen.ts';
@@ -6,12 +6,16 @@ import { formatTime, twoDigits } from '../../../kernel/calendar.ts';
 import type { ApiWrite, Reason } from '../../client/index.ts';
 import { controllerReference } from '../owner.ts';
 
-/** Named by the minute, so that no moment has two. */
+/** Names a Job after its scheduled minute, so that one scheduled time cannot get two Jobs. */
 export const jobName = ({ metadata }: CronJob, at: number): string =>
   `${metadata.name}-${Math.floor(at / 60_000)}`;
 
-/** @param made called with the Job when it is there. */
-export function createJob(cron: CronJob, at: number, made: (job: ApiObject) => void): ApiWrite {
+/** @param onCreated called with the created Job. */
+export function createJob(
+  cron: CronJob,
+  at: number,
+  onCreated: (job: ApiObject) => void,
+): ApiWrite {
   const { metadata, spec } = cron.spec.jobTemplate;
   const name = jobName(cron, at);
   const { namespace } = cron.metadata;
@@ -37,7 +41,7 @@ export function createJob(cron: CronJob, at: number, made: (job: ApiObject) => v
     },
     because: ['the schedule of {} says {}', cron.metadata.name, cron.spec.schedule],
     done: (job) => {
-      made(job);
+      onCreated(job);
       return {
         about: cron,
         draft: { type: 'Normal', reason: 'SuccessfulCreate', message: `Created job ${name}` },
@@ -50,7 +54,7 @@ export function createJob(cron: CronJob, at: number, made: (job: ApiObject) => v
   };
 }
 
-/** RFC 3339 with the zone's own hours: `2025-06-01T09:00:00+02:00`. */
+/** Formats a time in RFC 3339 with the zone's offset: `2025-06-01T09:00:00+02:00`. */
 function localTime({ spec }: CronJob, at: number): string {
   const zone = timeZone(spec.timeZone ?? 'UTC');
   const minutes = zone === undefined ? 0 : offsetAt(zone, at);

@@ -1,17 +1,17 @@
 /**
- * A cron schedule, and the next moment after another that it names.
- * Follows robfig/cron v3 (spec.go, constantdelay.go), which upstream uses.
+ * Cron schedules, and their next activation time. Follows robfig/cron v3 (spec.go,
+ * constantdelay.go), which upstream uses.
  */
 import { type CronFields, parseCron } from '../../../api/cron.ts';
 import { offsetAt, type TimeZone } from '../../../api/time-zones.ts';
 import { civilTime } from '../../../kernel/calendar.ts';
 
 export interface Schedule {
-  /** The next moment after this one, in ms since 1970; undefined when there never is one. */
+  /** Returns the next activation after a time, in ms since 1970, or undefined if there is none. */
   next(afterMs: number): number | undefined;
 }
 
-/** The schedule, or what is wrong with it. */
+/** Returns the schedule, or an error message. */
 export function parseSchedule(text: string, zone: TimeZone): Schedule | string {
   const parsed = parseCron(text);
   if (typeof parsed === 'string') return parsed;
@@ -24,13 +24,13 @@ export function parseSchedule(text: string, zone: TimeZone): Schedule | string {
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 const dayMs = 24 * hourMs;
-const farMs = 5 * 366 * dayMs;
+const searchLimitMs = 5 * 366 * dayMs;
 
-/** Goes on by months, days, hours, minutes of the zone's own clock until all fields agree. */
+/** Advances by days, hours and minutes in the zone's local time until all fields match. */
 function nextOf(fields: CronFields, zone: TimeZone, after: number): number | undefined {
   let at = Math.floor(after / minuteMs) * minuteMs + minuteMs;
-  const localOf = (moment: number) => moment + offsetAt(zone, moment) * minuteMs;
-  while (at - after < farMs) {
+  const localOf = (epochMs: number) => epochMs + offsetAt(zone, epochMs) * minuteMs;
+  while (at - after < searchLimitMs) {
     const local = localOf(at);
     const time = civilTime(local);
     if (!fields.month.values.has(time.month) || !hasDay(fields, time)) {
@@ -44,14 +44,14 @@ function nextOf(fields: CronFields, zone: TimeZone, after: number): number | und
   return undefined;
 }
 
-/** A day on which clocks change is an hour longer or shorter. */
-function midnight(at: number, localOf: (moment: number) => number): number {
+/** Corrects for a day that is an hour longer or shorter because of daylight saving time. */
+function midnight(at: number, localOf: (epochMs: number) => number): number {
   const { hour } = civilTime(localOf(at));
   if (hour === 1) return at - hourMs;
   return hour === 23 ? at + hourMs : at;
 }
 
-/** Both kinds of days must agree if one is a star; else one of them is enough. */
+/** If either day field is a star, both must match; otherwise one is enough. */
 function hasDay(
   { day, weekday }: CronFields,
   time: { readonly day: number; readonly weekday: number },
@@ -60,23 +60,27 @@ function hasDay(
   return day.isStar || weekday.isStar ? isDay && isWeekday : isDay || isWeekday;
 }
 
-/** What was missed between two moments. */
-export interface Missed {
-  /** The last moment that the schedule named. */
+/** The scheduled times in an interval. */
+export interface MissedSchedules {
+  /** The most recent scheduled time. */
   readonly at: number;
   readonly count: number;
 }
 
-/** Undefined when the schedule named no moment after `from` and up to `now`. */
-export function mostRecent(schedule: Schedule, from: number, now: number): Missed | undefined {
+/** Returns the scheduled times after `from` and up to `now`, or undefined if there are none. */
+export function mostRecentScheduleTime(
+  schedule: Schedule,
+  from: number,
+  now: number,
+): MissedSchedules | undefined {
   const first = schedule.next(from);
   if (first === undefined || first > now) return undefined;
   const second = schedule.next(first);
   const gap = second === undefined ? Infinity : second - first;
   const count = Math.floor((now - first) / gap) + 1;
-  // Far back, the count is an estimate: only the last stretch is walked through.
+  // For a long interval the count is an estimate, and only the end is iterated.
   let at = first;
-  const from2 = Math.max(first, now - Math.min(gap, farMs) * 4);
+  const from2 = Math.max(first, now - Math.min(gap, searchLimitMs) * 4);
   let next = count > 8 ? schedule.next(from2) : second;
   while (next !== undefined && next <= now) {
     at = next;

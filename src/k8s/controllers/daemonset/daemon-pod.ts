@@ -1,6 +1,6 @@
 /**
- * A DaemonSet's Pod: for which node it is, what it tolerates.
- * Upstream: pkg/controller/daemon (util/daemonset_util.go, daemon_controller.go).
+ * Builds a DaemonSet's Pod for a node, with its node affinity and tolerations. Upstream:
+ * pkg/controller/daemon (util/daemonset_util.go, daemon_controller.go).
  */
 import type { DaemonSet, Node, Pod, PodSpec, Toleration } from '../../../api/types.gen.ts';
 import { hardEffects, matchesRequiredAffinity, untoleratedTaint } from '../../client/index.ts';
@@ -13,7 +13,7 @@ const tolerated = (key: string, effect: string): Toleration => ({
   effect,
 });
 
-/** Daemons stay where others would be driven off. */
+/** The tolerations that keep daemon Pods on nodes from which other Pods are evicted. */
 const ownTolerations: readonly Toleration[] = [
   tolerated('not-ready', 'NoExecute'),
   tolerated('unreachable', 'NoExecute'),
@@ -23,7 +23,7 @@ const ownTolerations: readonly Toleration[] = [
   tolerated('unschedulable', 'NoSchedule'),
 ];
 
-// Asked for every node at every change of any: a template's are put together once.
+// Cached per template, because every node is checked whenever any node changes.
 const known = new WeakMap<PodSpec, readonly Toleration[]>();
 
 function tolerationsOf(spec: PodSpec): readonly Toleration[] {
@@ -44,8 +44,8 @@ function allTolerations({ tolerations = [], hostNetwork }: PodSpec): readonly To
   return [...tolerations, ...own.filter((one) => !isThere(one))];
 }
 
-/** Whether a new Pod belongs on the node, and whether one that is there may stay. */
-export function fitOn(
+/** Whether a new Pod should run on the node, and whether an existing one may stay. */
+export function nodeShouldRunDaemonPod(
   { spec: { template } }: DaemonSet,
   node: Node,
 ): { readonly shouldRun: boolean; readonly mayStay: boolean } {
@@ -81,12 +81,15 @@ export function daemonPod(set: DaemonSet, nodeName: string, hash: string): objec
   return {
     ...rest,
     metadata: { ...metadata, labels },
-    spec: { ...spec, affinity: tiedTo(nodeName, spec), tolerations: tolerationsOf(spec) },
+    spec: { ...spec, affinity: affinityForNode(nodeName, spec), tolerations: tolerationsOf(spec) },
   };
 }
 
-/** The Pod's own terms about nodes give way to just this node. */
-function tiedTo(nodeName: string, { affinity }: PodSpec): NonNullable<PodSpec['affinity']> {
+/** Replaces the Pod's required node affinity with one for only this node. */
+function affinityForNode(
+  nodeName: string,
+  { affinity }: PodSpec,
+): NonNullable<PodSpec['affinity']> {
   const requirement = { key: 'metadata.name', operator: 'In', values: [nodeName] };
   return {
     ...affinity,
@@ -99,7 +102,7 @@ function tiedTo(nodeName: string, { affinity }: PodSpec): NonNullable<PodSpec['a
   };
 }
 
-/** The node that a Pod is on, or is meant for. */
+/** Returns the node that a Pod is bound to or has affinity for. */
 export function targetNode({ spec }: Pod): string {
   if (spec.nodeName) return spec.nodeName;
   const terms =

@@ -1,8 +1,9 @@
 /**
- * The DaemonSet controller: one Pod on every node that will have it. Each Pod is tied to its node
- * by node affinity, so that the scheduler binds it like any other.
- * Simplified: a failed Pod is replaced at once, without upstream's back-off per node.
- * Upstream: pkg/controller/daemon (daemon_controller.go, update.go, util/daemonset_util.go).
+ * The DaemonSet controller: runs one Pod on every eligible node. Node affinity ties each Pod to its
+ * node, so the scheduler binds it like any other Pod.
+ *
+ * Simplified: a DaemonSet replaces a failed Pod at once, without a backoff per node. Upstream:
+ * pkg/controller/daemon (daemon_controller.go, update.go, util/daemonset_util.go).
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
@@ -19,12 +20,12 @@ import {
   type ReconcileView,
   type ApiWrite,
 } from '../../client/index.ts';
-import { claim, setsThatSelect } from '../claim.ts';
+import { claimObjects, setsThatSelect } from '../controller-ref-manager.ts';
 import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
 import { createPod, deletePod } from '../pod-control.ts';
-import { daemonPod, fitOn, targetNode } from './daemon-pod.ts';
-import { historyOf } from '../history.ts';
-import { hashLabel, revise } from './history.ts';
+import { daemonPod, nodeShouldRunDaemonPod, targetNode } from './daemon-pod.ts';
+import { claimRevisions } from '../history.ts';
+import { hashLabel, constructHistory } from './history.ts';
 import { rollingDeletes } from './rolling.ts';
 
 const burstReplicas = 250;
@@ -56,32 +57,42 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     ...view.of('Pod').ownedBy(set.metadata.uid),
     ...view.of('Pod').byIndex('orphans', set.metadata.namespace ?? ''),
   ];
-  const { owned, writes } = claim(set, 'Pod', candidates, selectorMatches(set.spec.selector));
+  const { owned, writes } = claimObjects(
+    set,
+    'Pod',
+    candidates,
+    selectorMatches(set.spec.selector),
+  );
   if (isTerminating(set)) return { writes };
   const nodes = view.of('Node').list();
-  const past = historyOf(view, set, set.spec.selector);
-  const { hash, writes: revisions } = revise(set, past.owned);
-  const plan = place(set, nodes, owned, hash);
+  const past = claimRevisions(view, set, set.spec.selector);
+  const { hash, writes: revisions } = constructHistory(set, past.owned);
+  const plan = manage(set, nodes, owned, hash);
   const rolled = rollingDeletes({ set, hash, nodes, byNode: plan.byNode, nowMs: view.nowMs });
-  const status = measure(set, nodes, plan, hash, view.nowMs);
+  const status = calculateStatus(set, nodes, plan, hash, view.nowMs);
   const wait = (set.spec.minReadySeconds ?? 0) * 1000;
   const isWaiting = wait > 0 && status.numberReady !== status.numberAvailable;
   return {
     writes: [...past.writes, ...revisions, ...writes, ...plan.writes, ...rolled],
     events: plan.events,
-    finish: () => report(set, status),
+    finish: () => updateStatus(set, status),
     ...(isWaiting ? { requeueAfterMs: wait } : {}),
   };
 }
 
-interface Plan {
+interface NodePlan {
   readonly writes: readonly ApiWrite[];
   readonly events: readonly ObjectEvent[];
   /** The Pods of each node, by its name. */
   readonly byNode: ReadonlyMap<string, readonly Pod[]>;
 }
 
-function place(set: DaemonSet, nodes: readonly Node[], pods: readonly Pod[], hash: string): Plan {
+function manage(
+  set: DaemonSet,
+  nodes: readonly Node[],
+  pods: readonly Pod[],
+  hash: string,
+): NodePlan {
   const byNode = new Map<string, Pod[]>();
   for (const pod of pods) {
     const name = targetNode(pod);
@@ -94,7 +105,7 @@ function place(set: DaemonSet, nodes: readonly Node[], pods: readonly Pod[], has
   const events: ObjectEvent[] = [];
   for (const node of nodes) {
     const { name } = node.metadata;
-    const { shouldRun, mayStay } = fitOn(set, node);
+    const { shouldRun, mayStay } = nodeShouldRunDaemonPod(set, node);
     const here = byNode.get(name) ?? [];
     if (shouldRun && here.length === 0 && creates.length < burstReplicas) {
       creates.push(
@@ -140,7 +151,7 @@ const failedEvent = (about: DaemonSet, { metadata }: Pod, node: string): ObjectE
   },
 });
 
-/** Pods that have failed, and all but the oldest of the rest. */
+/** Returns the Pods to delete: the failed ones, and all but the oldest of the rest. */
 function surplus(pods: readonly Pod[]): { readonly pod: Pod; readonly isFailed: boolean }[] {
   const live = pods.filter((pod) => !isPodTerminating(pod));
   const failed = live.filter(({ status }) => status?.phase === 'Failed');
@@ -157,10 +168,10 @@ function surplus(pods: readonly Pod[]): { readonly pod: Pod; readonly isFailed: 
   ];
 }
 
-function measure(
+function calculateStatus(
   set: DaemonSet,
   nodes: readonly Node[],
-  { byNode }: Plan,
+  { byNode }: NodePlan,
   hash: string,
   nowMs: number,
 ): DaemonSetStatus {
@@ -169,7 +180,7 @@ function measure(
     const pods = (byNode.get(node.metadata.name) ?? []).toSorted((a, b) =>
       a.metadata.creationTimestamp < b.metadata.creationTimestamp ? -1 : 1,
     );
-    if (!fitOn(set, node).shouldRun) {
+    if (!nodeShouldRunDaemonPod(set, node).shouldRun) {
       if (pods.length > 0) misscheduled += 1;
       continue;
     }
@@ -200,7 +211,7 @@ function measure(
 const nonZero = (counts: Readonly<Record<string, number>>): Partial<DaemonSetStatus> =>
   Object.fromEntries(Object.entries(counts).filter(([, count]) => count !== 0));
 
-function report(set: DaemonSet, status: DaemonSetStatus): ApiWrite[] {
+function updateStatus(set: DaemonSet, status: DaemonSetStatus): ApiWrite[] {
   const { collisionCount, conditions } = set.status ?? {};
   const next = {
     ...status,

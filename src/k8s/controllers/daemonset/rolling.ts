@@ -1,18 +1,20 @@
 /**
- * A new template reaches the nodes a few at a time: an old Pod is deleted, and the next look
- * makes a new one. Simplified: maxSurge is not known (as when it is 0).
- * Upstream: pkg/controller/daemon/update.go (rollingUpdate).
+ * A DaemonSet's rolling update: deletes a few old Pods at a time, and the next reconcile creates
+ * new ones.
+ *
+ * Simplified: a DaemonSet's maxSurge is ignored and treated as 0. Upstream:
+ * pkg/controller/daemon/update.go (rollingUpdate).
  */
 import { isPodAvailable, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import type { DaemonSet, Node, Pod } from '../../../api/types.gen.ts';
 import type { ApiWrite } from '../../client/index.ts';
-import { scaled } from '../int-or-percent.ts';
+import { resolveIntOrPercent } from '../int-or-percent.ts';
 import { deletePod } from '../pod-control.ts';
-import { fitOn } from './daemon-pod.ts';
+import { nodeShouldRunDaemonPod } from './daemon-pod.ts';
 import { hashLabel } from './history.ts';
 
-/** What a step of a rolling update looks at. */
-export interface RollingFacts {
+/** The inputs of one step of a rolling update. */
+export interface RollingUpdateInputs {
   readonly set: DaemonSet;
   readonly hash: string;
   readonly nodes: readonly Node[];
@@ -20,25 +22,34 @@ export interface RollingFacts {
   readonly nowMs: number;
 }
 
-/** Old Pods that may go now: first those that are of no use, then within maxUnavailable. */
-export function rollingDeletes({ set, hash, nodes, byNode, nowMs }: RollingFacts): ApiWrite[] {
+/** Deletes old Pods: all unavailable ones, then available ones within maxUnavailable. */
+export function rollingDeletes({
+  set,
+  hash,
+  nodes,
+  byNode,
+  nowMs,
+}: RollingUpdateInputs): ApiWrite[] {
   if (set.spec.updateStrategy?.type === 'OnDelete') return [];
-  const wanting = nodes.filter((node) => fitOn(set, node).shouldRun);
+  const eligibleNodes = nodes.filter((node) => nodeShouldRunDaemonPod(set, node).shouldRun);
   const limit = set.spec.updateStrategy?.rollingUpdate?.maxUnavailable;
-  const maxUnavailable = Math.max(1, scaled(limit ?? 1, wanting.length, Math.ceil));
-  const useless: Pod[] = [];
+  const maxUnavailable = Math.max(
+    1,
+    resolveIntOrPercent(limit ?? 1, eligibleNodes.length, Math.ceil),
+  );
+  const unavailablePods: Pod[] = [];
   const candidates: Pod[] = [];
   let unavailable = 0;
-  for (const node of wanting) {
+  for (const node of eligibleNodes) {
     const [pod] = (byNode.get(node.metadata.name) ?? []).filter((one) => !isPodTerminating(one));
     const isAvailable =
       pod !== undefined && isPodAvailable(pod, set.spec.minReadySeconds ?? 0, nowMs);
     if (!isAvailable) unavailable += 1;
     if (pod === undefined || pod.metadata.labels?.[hashLabel] === hash) continue;
-    (isAvailable ? candidates : useless).push(pod);
+    (isAvailable ? candidates : unavailablePods).push(pod);
   }
   const room = Math.max(0, maxUnavailable - unavailable);
-  return [...useless, ...candidates.slice(0, room)].map((pod) =>
+  return [...unavailablePods, ...candidates.slice(0, room)].map((pod) =>
     deletePod(set, pod, ['{} is of an old template of {}', pod.metadata.name, set.metadata.name]),
   );
 }

@@ -1,8 +1,9 @@
 /**
- * The Deployment controller: makes a ReplicaSet for each template, moves replicas from the old one
- * to the new one within maxSurge and maxUnavailable, keeps a history to roll back to.
- * Simplified: the long-deprecated rollbackTo is not known (kubectl rolls back by itself).
- * Upstream: pkg/controller/deployment (deployment_controller.go, sync.go, recreate.go).
+ * The Deployment controller: creates a ReplicaSet for each template, moves replicas from the old
+ * ones to the new one within maxSurge and maxUnavailable, and keeps a history for rollbacks.
+ *
+ * Simplified: a Deployment's long-deprecated rollbackTo is ignored (kubectl performs rollbacks
+ * itself). Upstream: pkg/controller/deployment (deployment_controller.go, sync.go, recreate.go).
  */
 import { isPodFinished } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
@@ -19,15 +20,31 @@ import {
   type ApiWrite,
   type WriteFailure,
 } from '../../client/index.ts';
-import { claim } from '../claim.ts';
+import { claimObjects } from '../controller-ref-manager.ts';
 import { findCondition, withCondition } from '../condition.ts';
 import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
 import { deploymentEvents } from './events.ts';
-import { hasDeadline, isComplete, isRecreate, revisionOf, sizeOf, wanted } from './facts.ts';
-import { Plan } from './plan.ts';
-import { growNew, shrinkOld, stopOld } from './rolling.ts';
+import {
+  hasDeadline,
+  isDeploymentComplete,
+  isRecreate,
+  revisionOf,
+  specReplicas,
+  desiredReplicas,
+} from './deployment-util.ts';
+import { DeploymentPlan } from './plan.ts';
+import {
+  reconcileNewReplicaSet,
+  reconcileOldReplicaSets,
+  scaleDownOldForRecreate,
+} from './rolling.ts';
 import { isScalingEvent, scaleAll } from './scaling.ts';
-import { plainStatus, reportStatus, rolloutStatus, untilDeadline } from './status.ts';
+import {
+  statusWithoutRollout,
+  reportStatus,
+  rolloutStatus,
+  untilProgressDeadline,
+} from './status.ts';
 
 const ofDeployment = enqueueOwner('Deployment');
 
@@ -37,7 +54,7 @@ export const deploymentController = defineController({
     Deployment: enqueueSelf,
     ReplicaSet: (set, view) =>
       controllerRefOf(set) === undefined ? deploymentsFor(view, set) : ofDeployment(set),
-    Pod: recreatedBy,
+    Pod: recreateDeploymentOf,
   },
   indexes: { ReplicaSet: { orphans } },
   reconcile,
@@ -53,8 +70,8 @@ const deploymentsFor = (view: ReconcileView, set: ReplicaSet): readonly string[]
     .filter(({ spec }) => selectorMatches(spec.selector)(set.metadata.labels))
     .map(keyOf);
 
-/** Recreate waits for the last old Pod to be gone: only then does a Pod's end matter. */
-function recreatedBy(pod: Pod, view: ReconcileView): readonly string[] {
+/** Pod changes matter only to a Recreate Deployment, which waits until its last old Pod is gone. */
+function recreateDeploymentOf(pod: Pod, view: ReconcileView): readonly string[] {
   const reference = controllerRefOf(pod);
   if (reference?.kind !== 'ReplicaSet') return [];
   const set = view.get('ReplicaSet', `${pod.metadata.namespace}/${reference.name}`);
@@ -76,69 +93,72 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     ...sets.byIndex('orphans', deployment.metadata.namespace ?? ''),
   ];
   const matches = selectorMatches(deployment.spec.selector);
-  const { owned, writes } = claim(deployment, 'ReplicaSet', candidates, matches);
-  const plan = new Plan(deployment, owned, formatTime(view.nowMs));
+  const { owned, writes } = claimObjects(deployment, 'ReplicaSet', candidates, matches);
+  const plan = new DeploymentPlan(deployment, owned, formatTime(view.nowMs));
   plan.writes.push(...writes);
-  if (isTerminating(deployment)) return statusOnly(plan, view.nowMs);
+  if (isTerminating(deployment)) return syncStatusOnly(plan, view.nowMs);
   const conditions = pauseConditions(deployment, view.nowMs);
   if (conditions !== (deployment.status?.conditions ?? noConditions)) {
-    const finish = () => reportStatus(plan, plainStatus(plan, conditions, view.nowMs));
+    const finish = () => reportStatus(plan, statusWithoutRollout(plan, conditions, view.nowMs));
     return { writes: plan.writes, finish };
   }
-  if (deployment.spec.paused || isScalingEvent(plan)) return resize(plan, conditions, view.nowMs);
-  return isRecreate(deployment) ? recreate(plan, view) : roll(plan, view.nowMs);
+  if (deployment.spec.paused || isScalingEvent(plan))
+    return syncScale(plan, conditions, view.nowMs);
+  return isRecreate(deployment) ? rolloutRecreate(plan, view) : rolloutRolling(plan, view.nowMs);
 }
 
-function statusOnly(plan: Plan, nowMs: number): ReconcileResult {
+function syncStatusOnly(plan: DeploymentPlan, nowMs: number): ReconcileResult {
   const conditions = plan.deployment.status?.conditions ?? [];
-  const finish = () => reportStatus(plan, plainStatus(plan, conditions, nowMs));
+  const finish = () => reportStatus(plan, statusWithoutRollout(plan, conditions, nowMs));
   return { writes: plan.writes, finish };
 }
 
-/** Paused: nothing is rolled out, but the size is kept and old history is cleaned up. */
-function resize(
-  plan: Plan,
+/**
+ * Syncs a paused or scaled Deployment: adjusts sizes and cleans up history, but rolls nothing out.
+ */
+function syncScale(
+  plan: DeploymentPlan,
   conditions: NonNullable<Deployment['status']['conditions']>,
   nowMs: number,
 ): ReconcileResult {
   plan.syncRevision(false);
   scaleAll(plan);
-  if (plan.deployment.spec.paused) plan.writes.push(...cleanUp(plan));
-  const finish = () => reportStatus(plan, plainStatus(plan, conditions, nowMs));
+  if (plan.deployment.spec.paused) plan.writes.push(...cleanupDeployment(plan));
+  const finish = () => reportStatus(plan, statusWithoutRollout(plan, conditions, nowMs));
   return { writes: plan.writes, finish };
 }
 
-function roll(plan: Plan, nowMs: number): ReconcileResult {
+function rolloutRolling(plan: DeploymentPlan, nowMs: number): ReconcileResult {
   plan.syncRevision(true);
-  if (!growNew(plan) && !shrinkOld(plan)) {
-    if (isComplete(plan.deployment, plan.deployment.status ?? {}))
-      plan.writes.push(...cleanUp(plan));
+  if (!reconcileNewReplicaSet(plan) && !reconcileOldReplicaSets(plan)) {
+    if (isDeploymentComplete(plan.deployment, plan.deployment.status ?? {}))
+      plan.writes.push(...cleanupDeployment(plan));
   }
-  return rolled(plan, nowMs);
+  return rolloutResult(plan, nowMs);
 }
 
-function recreate(plan: Plan, view: ReconcileView): ReconcileResult {
+function rolloutRecreate(plan: DeploymentPlan, view: ReconcileView): ReconcileResult {
   plan.syncRevision(false);
-  if (!stopOld(plan) && !areOldRunning(plan, view)) {
+  if (!scaleDownOldForRecreate(plan) && !areOldRunning(plan, view)) {
     if (plan.newSet === undefined) plan.syncRevision(true);
-    else if (sizeOf(plan.newSet) !== wanted(plan.deployment)) {
-      plan.scale(plan.newSet, wanted(plan.deployment));
+    else if (specReplicas(plan.newSet) !== desiredReplicas(plan.deployment)) {
+      plan.scale(plan.newSet, desiredReplicas(plan.deployment));
     }
-    if (isComplete(plan.deployment, plan.deployment.status ?? {}))
-      plan.writes.push(...cleanUp(plan));
+    if (isDeploymentComplete(plan.deployment, plan.deployment.status ?? {}))
+      plan.writes.push(...cleanupDeployment(plan));
   }
-  return rolled(plan, view.nowMs);
+  return rolloutResult(plan, view.nowMs);
 }
 
-const areOldRunning = (plan: Plan, view: ReconcileView): boolean =>
+const areOldRunning = (plan: DeploymentPlan, view: ReconcileView): boolean =>
   plan.old.some(
     (set) =>
       (set.status?.replicas ?? 0) > 0 ||
       view.ownedBy(set, 'Pod').some((pod) => !isPodFinished(pod)),
   );
 
-function rolled(plan: Plan, nowMs: number): ReconcileResult {
-  const wait = untilDeadline(plan.deployment, rolloutStatus(plan, undefined, nowMs), nowMs);
+function rolloutResult(plan: DeploymentPlan, nowMs: number): ReconcileResult {
+  const wait = untilProgressDeadline(plan.deployment, rolloutStatus(plan, undefined, nowMs), nowMs);
   return {
     writes: plan.writes,
     finish: (failure) => finishRollout(plan, failure, nowMs),
@@ -146,8 +166,14 @@ function rolled(plan: Plan, nowMs: number): ReconcileResult {
   };
 }
 
-/** The hash is taken by another template: count up, so that the next name differs. */
-function finishRollout(plan: Plan, failure: WriteFailure | undefined, nowMs: number): ApiWrite[] {
+/**
+ * Writes the status. On a hash collision, increments collisionCount so that the next name differs.
+ */
+function finishRollout(
+  plan: DeploymentPlan,
+  failure: WriteFailure | undefined,
+  nowMs: number,
+): ApiWrite[] {
   const status = rolloutStatus(plan, failure, nowMs);
   const isCollision = plan.created !== undefined && failure?.reason === 'AlreadyExists';
   if (isCollision) {
@@ -157,8 +183,8 @@ function finishRollout(plan: Plan, failure: WriteFailure | undefined, nowMs: num
   return failure !== undefined && plan.created === undefined ? [] : reportStatus(plan, status);
 }
 
-/** History beyond revisionHistoryLimit goes, the oldest revisions first. */
-function cleanUp({ deployment, old }: Plan): ApiWrite[] {
+/** Deletes the old ReplicaSets beyond revisionHistoryLimit, oldest first. */
+function cleanupDeployment({ deployment, old }: DeploymentPlan): ApiWrite[] {
   const limit = deployment.spec.revisionHistoryLimit;
   if (limit === undefined) return [];
   const alive = old
@@ -178,7 +204,7 @@ function cleanUp({ deployment, old }: Plan): ApiWrite[] {
 
 const isIdle = (set: ReplicaSet): boolean =>
   (set.status?.replicas ?? 0) === 0 &&
-  sizeOf(set) === 0 &&
+  specReplicas(set) === 0 &&
   (set.metadata.generation ?? 0) <= (set.status?.observedGeneration ?? 0);
 
 /** Pausing and resuming stop and start the clock of the progress deadline. */

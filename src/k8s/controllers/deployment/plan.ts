@@ -1,7 +1,7 @@
 /**
- * A sync of one Deployment in the making: the ReplicaSets as they will be once the writes planned
- * so far are done. Upstream changes copies and writes at once; here the writes are collected.
- * Upstream: pkg/controller/deployment/sync.go.
+ * The plan of one Deployment sync: the ReplicaSets as they will be after the writes planned so far.
+ * Upstream modifies copies and writes at once; here the writes are collected. Upstream:
+ * pkg/controller/deployment/sync.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
@@ -11,30 +11,30 @@ import { templateHash } from '../hashes.ts';
 import { controllerReference } from '../owner.ts';
 import { deploymentEvents } from './events.ts';
 import {
-  annotation,
-  fenceposts,
+  deploymentAnnotations,
+  resolveFenceposts,
   findNewSet,
   hashLabel,
   isRecreate,
   revisionOf,
-  sizeOf,
+  specReplicas,
   totalSize,
-  wanted,
-} from './facts.ts';
+  desiredReplicas,
+} from './deployment-util.ts';
 
-/** Annotations that do not go from a Deployment to its ReplicaSets. */
+/** Annotations that are not copied from a Deployment to its ReplicaSets. */
 const ownAnnotations = new Set<string>([
-  ...Object.values(annotation),
+  ...Object.values(deploymentAnnotations),
   'kubectl.kubernetes.io/last-applied-configuration',
   'deprecated.deployment.rollback.to',
 ]);
 const historyLengthMax = 2_000;
 
-export class Plan {
+export class DeploymentPlan {
   readonly deployment: Deployment;
   readonly writes: ApiWrite[] = [];
   readonly events: ObjectEvent[] = [];
-  /** All that are not new, with and without Pods. */
+  /** All old ReplicaSets, with or without Pods. */
   readonly old: ReplicaSet[];
   newSet: ReplicaSet | undefined;
   /** The name of a new ReplicaSet that this plan creates. */
@@ -48,28 +48,28 @@ export class Plan {
     this.nowText = nowText;
     this.newSet = findNewSet(deployment, sets);
     this.old = sets.filter((set) => set !== this.newSet);
-    this.revision = deployment.metadata.annotations?.[annotation.revision];
+    this.revision = deployment.metadata.annotations?.[deploymentAnnotations.revision];
   }
 
   get all(): ReplicaSet[] {
     return this.newSet === undefined ? this.old : [...this.old, this.newSet];
   }
 
-  /** Old ones that still want Pods. */
+  /** The old ReplicaSets whose size is not zero. */
   get activeOld(): ReplicaSet[] {
-    return this.old.filter((set) => sizeOf(set) > 0);
+    return this.old.filter((set) => specReplicas(set) > 0);
   }
 
-  /** Sees to it that there is a ReplicaSet for the template, with the next revision's number. */
+  /** Ensures that the template has a ReplicaSet, with the next revision number. */
   syncRevision(canCreate: boolean): void {
     const revision = Math.max(0, ...this.old.map(revisionOf)) + 1;
     if (this.newSet !== undefined) this.bringUpToDate(this.newSet, revision);
     else if (canCreate) this.create(revision);
   }
 
-  /** Sets a ReplicaSet's size. True when the size changes, not only its annotations. */
+  /** Sets a ReplicaSet's size. Returns true if the size changes, not just its annotations. */
   scale(set: ReplicaSet, to: number): boolean {
-    const from = sizeOf(set);
+    const from = specReplicas(set);
     const annotations = { ...set.metadata.annotations, ...this.sizeAnnotations() };
     if (from === to && isDeepEqual(annotations, set.metadata.annotations ?? {})) return false;
     const next: ReplicaSet = {
@@ -93,10 +93,10 @@ export class Plan {
     this.copyAnnotations(annotations);
     const before = revisionOf(set);
     if (newRevision > before) {
-      annotations[annotation.revision] = String(newRevision);
+      annotations[deploymentAnnotations.revision] = String(newRevision);
       if (before > 0) addToHistory(annotations, before);
     }
-    this.revision = annotations[annotation.revision] ?? '';
+    this.revision = annotations[deploymentAnnotations.revision] ?? '';
     const minReadySeconds = this.deployment.spec.minReadySeconds ?? 0;
     const isSame =
       isDeepEqual(annotations, set.metadata.annotations ?? {}) &&
@@ -110,7 +110,7 @@ export class Plan {
     this.update(set, next, ['{} is revision {}', set.metadata.name, this.revision], undefined);
   }
 
-  /** One write a ReplicaSet: what was planned before for the same one is taken in. */
+  /** Plans an update, replacing an earlier one for the same ReplicaSet. */
   private update(set: ReplicaSet, next: ReplicaSet, because: Reason, done: ApiWrite['done']): void {
     this.replace(set, next);
     const key = keyOf(set);
@@ -142,7 +142,9 @@ export class Plan {
     const hash = templateHash(template, deployment.status?.collisionCount);
     const name = `${deployment.metadata.name}-${hash}`;
     const labels = { ...template.metadata?.labels, [hashLabel]: hash };
-    const annotations: Record<string, string> = { [annotation.revision]: String(revision) };
+    const annotations: Record<string, string> = {
+      [deploymentAnnotations.revision]: String(revision),
+    };
     this.copyAnnotations(annotations);
     Object.assign(annotations, this.sizeAnnotations());
     const replicas = this.newSize(0);
@@ -182,20 +184,20 @@ export class Plan {
     });
   }
 
-  /** How many the new ReplicaSet may have, that has `current` now. NewRSNewReplicas upstream. */
+  /** Returns the allowed size of the new ReplicaSet, given its current size (NewRSNewReplicas). */
   newSize(current: number): number {
-    const want = wanted(this.deployment);
+    const want = desiredReplicas(this.deployment);
     if (isRecreate(this.deployment)) return want;
-    const most = want + fenceposts(this.deployment).surge;
+    const most = want + resolveFenceposts(this.deployment).surge;
     const total = totalSize(this.all);
     return total >= most ? current : current + Math.min(most - total, want - current);
   }
 
   private sizeAnnotations(): Readonly<Record<string, string>> {
-    const want = wanted(this.deployment);
+    const want = desiredReplicas(this.deployment);
     return {
-      [annotation.desiredReplicas]: String(want),
-      [annotation.maxReplicas]: String(want + fenceposts(this.deployment).surge),
+      [deploymentAnnotations.desiredReplicas]: String(want),
+      [deploymentAnnotations.maxReplicas]: String(want + resolveFenceposts(this.deployment).surge),
     };
   }
 
@@ -205,11 +207,11 @@ export class Plan {
   }
 }
 
-/** A ReplicaSet that is used again remembers which revisions it was. */
+/** Records the earlier revision of a ReplicaSet that is reused. */
 function addToHistory(annotations: Record<string, string>, revision: number): void {
-  const known = annotations[annotation.revisionHistory];
+  const known = annotations[deploymentAnnotations.revisionHistory];
   const history = known === undefined ? [] : known.split(',');
   history.push(String(revision));
   while (history.join(',').length > historyLengthMax) history.shift();
-  annotations[annotation.revisionHistory] = history.join(',');
+  annotations[deploymentAnnotations.revisionHistory] = history.join(',');
 }

@@ -1,6 +1,6 @@
 /**
- * What a Deployment reports: counts, Available, Progressing, ReplicaFailure.
- * Upstream: pkg/controller/deployment/progress.go, sync.go (calculateStatus).
+ * A Deployment's status: replica counts and the Available, Progressing and ReplicaFailure
+ * conditions. Upstream: pkg/controller/deployment/progress.go, sync.go (calculateStatus).
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
@@ -14,21 +14,21 @@ import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import type { ApiWrite, WriteFailure } from '../../client/index.ts';
 import { findCondition, withCondition, withoutCondition } from '../condition.ts';
 import {
-  annotation,
-  availableOf,
+  deploymentAnnotations,
+  availableReplicasOf,
   hasDeadline,
-  isComplete,
+  isDeploymentComplete,
   maxUnavailable,
-  wanted,
-} from './facts.ts';
-import type { Plan } from './plan.ts';
+  desiredReplicas,
+} from './deployment-util.ts';
+import type { DeploymentPlan } from './plan.ts';
 
 type Conditions = readonly DeploymentCondition[];
 
 const sum = (sets: readonly ReplicaSet[], of: (set: ReplicaSet) => number | undefined): number =>
   sets.reduce((total, set) => total + (of(set) ?? 0), 0);
 
-const made = (
+const newCondition = (
   type: string,
   status: string,
   reason: string,
@@ -43,22 +43,26 @@ const made = (
   lastUpdateTime: time,
 });
 
-/** The counts, and Available. */
-function counted(plan: Plan, conditions: Conditions, nowText: string): DeploymentStatus {
+/** Calculates the counts and the Available condition. */
+function calculateStatus(
+  plan: DeploymentPlan,
+  conditions: Conditions,
+  nowText: string,
+): DeploymentStatus {
   const { deployment, all, newSet } = plan;
-  const available = sum(all, availableOf);
+  const available = sum(all, availableReplicasOf);
   const replicas = sum(all, ({ status }) => status?.replicas);
   const { collisionCount } = deployment.status ?? {};
-  const isAvailable = available >= wanted(deployment) - maxUnavailable(deployment);
+  const isAvailable = available >= desiredReplicas(deployment) - maxUnavailable(deployment);
   const condition = isAvailable
-    ? made(
+    ? newCondition(
         'Available',
         'True',
         'MinimumReplicasAvailable',
         'Deployment has minimum availability.',
         nowText,
       )
-    : made(
+    : newCondition(
         'Available',
         'False',
         'MinimumReplicasUnavailable',
@@ -77,27 +81,31 @@ function counted(plan: Plan, conditions: Conditions, nowText: string): Deploymen
   };
 }
 
-/** The status after a rollout's step. `failure` is what stopped it. */
+/** Returns the status after a rollout step. `failure` is the write that failed, if any. */
 export function rolloutStatus(
-  plan: Plan,
+  plan: DeploymentPlan,
   failure: WriteFailure | undefined,
   nowMs: number,
 ): DeploymentStatus {
   const nowText = formatTime(nowMs);
   const base = foundOrCreated(plan, failure, nowText);
-  const status = counted(plan, base, nowText);
+  const status = calculateStatus(plan, base, nowText);
   const progressed = progress(plan, status, failure, nowMs);
   return { ...status, conditions: withReplicaFailure(plan, progressed) };
 }
 
-/** The status when nothing is rolled out: paused, or only scaled. */
-export function plainStatus(plan: Plan, conditions: Conditions, nowMs: number): DeploymentStatus {
-  return counted(plan, conditions, formatTime(nowMs));
+/** Returns the status of a Deployment that is paused or only being scaled. */
+export function statusWithoutRollout(
+  plan: DeploymentPlan,
+  conditions: Conditions,
+  nowMs: number,
+): DeploymentStatus {
+  return calculateStatus(plan, conditions, formatTime(nowMs));
 }
 
-/** A new ReplicaSet is progress in itself; one that could not be made is the opposite. */
+/** Sets Progressing when a new ReplicaSet was found or created, or could not be created. */
 function foundOrCreated(
-  plan: Plan,
+  plan: DeploymentPlan,
   failure: WriteFailure | undefined,
   nowText: string,
 ): Conditions {
@@ -105,7 +113,7 @@ function foundOrCreated(
   const conditions = deployment.status?.conditions ?? [];
   if (!hasDeadline(deployment)) return conditions;
   const set = (reason: string, message: string, status = 'True') =>
-    withCondition(conditions, made('Progressing', status, reason, message, nowText));
+    withCondition(conditions, newCondition('Progressing', status, reason, message, nowText));
   if (created !== undefined) {
     if (failure === undefined) {
       return set('NewReplicaSetCreated', `Created new replica set "${created}"`);
@@ -124,7 +132,7 @@ function foundOrCreated(
 }
 
 function progress(
-  plan: Plan,
+  plan: DeploymentPlan,
   status: DeploymentStatus,
   failure: WriteFailure | undefined,
   nowMs: number,
@@ -137,28 +145,28 @@ function progress(
     status.replicas === status.updatedReplicas && current?.reason === 'NewReplicaSetAvailable';
   if (wasDone || failure !== undefined || plan.created !== undefined) return conditions;
   const nowText = formatTime(nowMs);
-  const who =
+  const subject =
     newSet === undefined
       ? `Deployment "${deployment.metadata.name}"`
       : `ReplicaSet "${newSet.metadata.name}"`;
-  if (isComplete(deployment, status)) {
+  if (isDeploymentComplete(deployment, status)) {
     return withCondition(
       conditions,
-      made(
+      newCondition(
         'Progressing',
         'True',
         'NewReplicaSetAvailable',
-        `${who} has successfully progressed.`,
+        `${subject} has successfully progressed.`,
         nowText,
       ),
     );
   }
   if (isProgressing(deployment, status)) {
-    const condition = made(
+    const condition = newCondition(
       'Progressing',
       'True',
       'ReplicaSetUpdated',
-      `${who} is progressing.`,
+      `${subject} is progressing.`,
       nowText,
     );
     const since = current?.status === 'True' ? current.lastTransitionTime : undefined;
@@ -170,11 +178,11 @@ function progress(
   if (hasTimedOut(deployment, conditions, nowMs)) {
     return withCondition(
       conditions,
-      made(
+      newCondition(
         'Progressing',
         'False',
         'ProgressDeadlineExceeded',
-        `${who} has timed out progressing.`,
+        `${subject} has timed out progressing.`,
         nowText,
       ),
     );
@@ -182,7 +190,7 @@ function progress(
   return conditions;
 }
 
-/** More new ones, fewer old ones, more ready or more available than last time. */
+/** Whether there are more new, ready or available replicas, or fewer old ones, than before. */
 function isProgressing({ status: before }: Deployment, after: DeploymentStatus): boolean {
   const old = (status: DeploymentStatus | undefined) =>
     (status?.replicas ?? 0) - (status?.updatedReplicas ?? 0);
@@ -202,25 +210,27 @@ function hasTimedOut({ spec }: Deployment, conditions: Conditions, nowMs: number
   return from + (spec.progressDeadlineSeconds ?? 0) * 1000 < nowMs;
 }
 
-/** A ReplicaSet that cannot make its Pods (a quota, say) shows on its Deployment. */
-function withReplicaFailure({ newSet, old }: Plan, conditions: Conditions): Conditions {
+/**
+ * Copies a ReplicaSet's ReplicaFailure condition, caused by a quota for example, to the Deployment.
+ */
+function withReplicaFailure({ newSet, old }: DeploymentPlan, conditions: Conditions): Conditions {
   const failure =
     findCondition(newSet?.status?.conditions, 'ReplicaFailure') ??
     old.map(({ status }) => findCondition(status?.conditions, 'ReplicaFailure')).find(Boolean);
   if (failure === undefined) return withoutCondition(conditions, 'ReplicaFailure');
   const { type, status, reason = '', message = '', lastTransitionTime = '' } = failure;
-  return withCondition(conditions, made(type, status, reason, message, lastTransitionTime));
+  return withCondition(conditions, newCondition(type, status, reason, message, lastTransitionTime));
 }
 
-/** ms until a rollout without progress must be called late; undefined when it cannot be. */
-export function untilDeadline(
+/** Returns the ms until the progress deadline, or undefined if no deadline applies. */
+export function untilProgressDeadline(
   deployment: Deployment,
   status: DeploymentStatus,
   nowMs: number,
 ): number | undefined {
   const current = findCondition(status.conditions, 'Progressing');
   if (!hasDeadline(deployment) || current === undefined || deployment.spec.paused) return undefined;
-  if (isComplete(deployment, status) || current.reason === 'ProgressDeadlineExceeded') {
+  if (isDeploymentComplete(deployment, status) || current.reason === 'ProgressDeadlineExceeded') {
     return undefined;
   }
   const from = parseTime(current.lastUpdateTime ?? '') ?? nowMs;
@@ -228,18 +238,22 @@ export function untilDeadline(
   return Math.max(0, left) + 1_000;
 }
 
-/** The status write, with the revision on the Deployment itself; nothing when nothing changed. */
-export function reportStatus(plan: Plan, status: DeploymentStatus): ApiWrite[] {
+/** Writes the status and the revision annotation, unless neither has changed. */
+export function reportStatus(plan: DeploymentPlan, status: DeploymentStatus): ApiWrite[] {
   const { deployment, revision } = plan;
   const clean = nonZero(status);
   const isSameRevision =
-    revision === undefined || deployment.metadata.annotations?.[annotation.revision] === revision;
+    revision === undefined ||
+    deployment.metadata.annotations?.[deploymentAnnotations.revision] === revision;
   if (isSameRevision && isDeepEqual(nonZero(deployment.status ?? {}), clean)) return [];
   const metadata = isSameRevision
     ? deployment.metadata
     : {
         ...deployment.metadata,
-        annotations: { ...deployment.metadata.annotations, [annotation.revision]: revision },
+        annotations: {
+          ...deployment.metadata.annotations,
+          [deploymentAnnotations.revision]: revision,
+        },
       };
   return [
     {
@@ -253,13 +267,13 @@ export function reportStatus(plan: Plan, status: DeploymentStatus): ApiWrite[] {
         deployment.metadata.name,
         status.updatedReplicas,
         status.availableReplicas,
-        wanted(deployment),
+        desiredReplicas(deployment),
       ],
     },
   ];
 }
 
-/** Zeros are left out on the wire (omitempty), and empty lists. */
+/** Omits zeros and empty lists, as omitempty does. */
 const nonZero = (status: object): DeploymentStatus =>
   Object.fromEntries(
     Object.entries(status).filter(

@@ -50,7 +50,7 @@ const budget = (spec: object, status: object = {}) => ({
   },
 });
 
-function look(objects: readonly object[], key = 'default/pdb') {
+function reconcileBudget(objects: readonly object[], key = 'default/pdb') {
   const outcome = disruptionController.reconcile(
     new FixedView(objects as readonly ApiObject[], nowMs),
     key,
@@ -59,7 +59,7 @@ function look(objects: readonly object[], key = 'default/pdb') {
   return { outcome, status: body?.status, events: outcome.events?.map(({ draft }) => draft) };
 }
 
-const counts = ({ status }: ReturnType<typeof look>) => [
+const counts = ({ status }: ReturnType<typeof reconcileBudget>) => [
   status?.expectedPods,
   status?.desiredHealthy,
   status?.currentHealthy,
@@ -73,19 +73,19 @@ const deployment = [
   ...['a', 'b', 'c'].map((name) => pod(name, owned('ReplicaSet', 'web-1'))),
 ];
 
-describe('a budget', () => {
+describe('a PodDisruptionBudget', () => {
   it.each([
     ['of no Pods', { minAvailable: 3 }, [], [0, 3, 0, 0]],
     ['with a number', { minAvailable: 2 }, deployment, [3, 2, 3, 1]],
-    ['with a share', { minAvailable: '50%' }, deployment, [4, 2, 3, 1]],
-    ['with a share, rounded up', { minAvailable: '28%' }, deployment, [4, 2, 3, 1]],
-    ['of unavailable ones', { maxUnavailable: 1 }, deployment, [4, 3, 3, 0]],
-    ['of a share of unavailable ones', { maxUnavailable: '30%' }, deployment, [4, 2, 3, 1]],
-    ['of too many unavailable ones', { maxUnavailable: 9 }, deployment, [4, 0, 3, 3]],
+    ['with a percentage', { minAvailable: '50%' }, deployment, [4, 2, 3, 1]],
+    ['with a percentage, rounded up', { minAvailable: '28%' }, deployment, [4, 2, 3, 1]],
+    ['with maxUnavailable', { maxUnavailable: 1 }, deployment, [4, 3, 3, 0]],
+    ['with maxUnavailable as a percentage', { maxUnavailable: '30%' }, deployment, [4, 2, 3, 1]],
+    ['with maxUnavailable above the scale', { maxUnavailable: 9 }, deployment, [4, 0, 3, 3]],
     ['of a bare Pod', { minAvailable: 1 }, [pod('a')], [1, 1, 1, 0]],
-    ['of a bare Pod, as a share', { minAvailable: '50%' }, [pod('a')], [0, 0, 1, 0]],
+    ['of a bare Pod, with a percentage', { minAvailable: '50%' }, [pod('a')], [0, 0, 1, 0]],
     [
-      'of Pods that are not ready, or going',
+      'of unready and terminating Pods',
       { minAvailable: 1 },
       [pod('a'), pod('b', {}, false), pod('c', { deletionTimestamp: secondsAgo(1) })],
       [3, 1, 1, 0],
@@ -97,11 +97,11 @@ describe('a budget', () => {
       [2, 1, 1, 0],
     ],
   ])('%s', (_, spec, objects, expected) => {
-    expect(counts(look([budget(spec), ...objects]))).toEqual(expected);
+    expect(counts(reconcileBudget([budget(spec), ...objects]))).toEqual(expected);
   });
 
-  it('says whether a disruption is allowed, and since when', () => {
-    const { status } = look([budget({ minAvailable: 2 }), ...deployment]);
+  it('sets the DisruptionAllowed condition, and does not rewrite an unchanged status', () => {
+    const { status } = reconcileBudget([budget({ minAvailable: 2 }), ...deployment]);
     expect(status?.conditions).toEqual([
       {
         type: 'DisruptionAllowed',
@@ -112,21 +112,23 @@ describe('a budget', () => {
         lastTransitionTime: secondsAgo(0),
       },
     ]);
-    expect(look([budget({ minAvailable: 2 }, status), ...deployment]).outcome.writes).toEqual([]);
+    expect(
+      reconcileBudget([budget({ minAvailable: 2 }, status), ...deployment]).outcome.writes,
+    ).toEqual([]);
   });
 
-  it('tells of itself when there are no Pods', () => {
-    expect(look([budget({ minAvailable: 1 })]).events).toEqual([
+  it('records a NoPods Event if no Pod matches', () => {
+    expect(reconcileBudget([budget({ minAvailable: 1 })]).events).toEqual([
       { type: 'Normal', reason: 'NoPods', message: 'No matching pods found' },
     ]);
   });
 
-  it('allows nothing where it cannot count', () => {
+  it('allows no disruption if the expected number of Pods is unknown', () => {
     const objects = [
       budget({ maxUnavailable: 1 }, { disruptionsAllowed: 2 }),
       pod('a', owned('Job', 'j')),
     ];
-    const { status, events } = look(objects);
+    const { status, events } = reconcileBudget(objects);
     const message = 'jobs.batch does not implement the scale subresource';
     expect(status).toMatchObject({
       disruptionsAllowed: 0,
@@ -143,18 +145,18 @@ describe('a budget', () => {
 
   it('counts a Pod that is about to be evicted as gone, for two minutes', () => {
     const disrupted = (seconds: number) => ({ disruptedPods: { a: secondsAgo(seconds) } });
-    const soon = look([budget({ minAvailable: 1 }, disrupted(60)), pod('a'), pod('b')]);
+    const soon = reconcileBudget([budget({ minAvailable: 1 }, disrupted(60)), pod('a'), pod('b')]);
     expect(counts(soon)).toEqual([2, 1, 1, 0]);
     expect(soon.status?.disruptedPods).toEqual({ a: secondsAgo(60) });
     expect(soon.outcome.requeueAfterMs).toBe(60_001);
-    const late = look([budget({ minAvailable: 1 }, disrupted(121)), pod('a'), pod('b')]);
+    const late = reconcileBudget([budget({ minAvailable: 1 }, disrupted(121)), pod('a'), pod('b')]);
     expect(counts(late)).toEqual([2, 1, 2, 1]);
     expect(late.status?.disruptedPods).toBeUndefined();
     expect(late.events?.map(({ reason }) => reason)).toEqual(['NotDeleted']);
   });
 });
 
-describe('a Pod that was to be evicted', () => {
+describe('a Pod with a DisruptionTarget condition', () => {
   const target = (seconds: number) => [
     {
       type: 'DisruptionTarget',
@@ -165,20 +167,20 @@ describe('a Pod that was to be evicted', () => {
   ];
   const keysOf = disruptionController.watches.Pod;
 
-  it('is none any more after two minutes', () => {
+  it('has the condition reset after two minutes', () => {
     const stale = pod('a', {}, true, target(130));
     const [key = ''] = keysOf?.(stale as never, new FixedView([])) ?? [];
-    expect(look([stale], key).outcome.writes[0]).toMatchObject({
+    expect(reconcileBudget([stale], key).outcome.writes[0]).toMatchObject({
       verb: 'patch',
       key: 'default/a',
       subresource: 'status',
       body: { status: { conditions: [{ type: 'DisruptionTarget', status: 'False' }] } },
     });
     const young = pod('a', {}, true, target(20));
-    expect(look([young], key).outcome).toEqual({ writes: [], requeueAfterMs: 100_000 });
+    expect(reconcileBudget([young], key).outcome).toEqual({ writes: [], requeueAfterMs: 100_000 });
   });
 
-  it('stays one while it goes', () => {
+  it('keeps the condition while it is terminating', () => {
     const going = pod('a', { deletionTimestamp: secondsAgo(1) }, true, target(200));
     expect(keysOf?.(going as never, new FixedView([]))).toEqual([]);
   });

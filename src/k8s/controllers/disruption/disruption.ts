@@ -1,8 +1,9 @@
 /**
- * Says in every PodDisruptionBudget's status how many of its Pods may be evicted now.
- * Upstream: pkg/controller/disruption/disruption.go. Simplified: of controllers that it does not
- * know (custom resources) it does not ask the scale subresource; and where several budgets match a
- * Pod, all of them are looked at, not an arbitrary one.
+ * The disruption controller: writes into each PodDisruptionBudget's status how many of its Pods may
+ * be evicted now. Upstream: pkg/controller/disruption/disruption.go.
+ *
+ * Simplified: a PodDisruptionBudget does not use the scale subresource of custom resources. If
+ * several budgets match a Pod, all of them are updated, not an arbitrary one.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
@@ -20,19 +21,19 @@ import {
   type ApiWrite,
   objectEvent,
 } from '../../client/index.ts';
-import { scaled } from '../int-or-percent.ts';
+import { resolveIntOrPercent } from '../int-or-percent.ts';
 import { controllerRefOf } from '../owner.ts';
-import { expectedScale, ScaleProblem } from './expected-scale.ts';
+import { expectedScale, UnknownScaleError } from './expected-scale.ts';
 import { isStaleKey, reconcileTarget, targetKeys } from './stale-target.ts';
 
-/** So long a Pod that is to be evicted may take until it is seen to be on its way out. */
+/** How long an evicted Pod may take to be marked for deletion. */
 const deletionTimeoutMs = 120_000;
 
 type Status = NonNullable<PodDisruptionBudget['status']>;
 type DisruptedPods = Readonly<Record<string, string>>;
 
 export const disruptionController = defineController({
-  // Its events are the process's own, as upstream's are.
+  // Upstream also reports these Events under the process's name.
   name: 'controllermanager',
   workers: 1,
   watches: {
@@ -60,18 +61,18 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const events =
     pods.length > 0 ? [] : [objectEvent(budget, 'Normal', 'NoPods', 'No matching pods found')];
   try {
-    return counted(view, budget, pods, [
+    return syncBudget(view, budget, pods, [
       ...events,
       ...sharedPods(view, budget, pods),
       ...unmanagedPods(budget, pods),
     ]);
   } catch (problem) {
-    if (!(problem instanceof ScaleProblem)) throw problem;
+    if (!(problem instanceof UnknownScaleError)) throw problem;
     return failSafe(view, budget, problem.message, events);
   }
 }
 
-/** Only a controller can say of how many Pods a budget speaks, unless it names their number. */
+/** Warns about Pods without a controller, unless the budget has an integer minAvailable. */
 function unmanagedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly ObjectEvent[] {
   const { minAvailable, maxUnavailable = null, selector = {} } = budget.spec ?? {};
   const needsScale = maxUnavailable !== null || typeof minAvailable === 'string';
@@ -83,7 +84,7 @@ function unmanagedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): reado
   return [objectEvent(budget, 'Warning', 'UnmanagedPods', message)];
 }
 
-/** As its generated `String` writes it. */
+/** Formats a selector as its generated Go `String` method does. */
 function goSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector): string {
   const labels = Object.keys(matchLabels)
     .sort()
@@ -95,7 +96,7 @@ function goSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector):
   return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${expressions.join('')}},}`;
 }
 
-/** Pods that several budgets are for; told by the first of these. */
+/** Warns about Pods that match several budgets. Only the first of those budgets reports it. */
 function sharedPods(
   view: ReconcileView,
   { metadata: { name, namespace = '' } }: PodDisruptionBudget,
@@ -116,14 +117,14 @@ function sharedPods(
   });
 }
 
-function counted(
+function syncBudget(
   view: ReconcileView,
   budget: PodDisruptionBudget,
   pods: readonly Pod[],
   events: readonly ObjectEvent[],
 ): ReconcileResult {
-  const { expected, desired } = wanted(view, budget, pods);
-  const disrupted = stillDisrupted(view, budget, pods);
+  const { expected, desired } = getExpectedPodCount(view, budget, pods);
+  const disrupted = buildDisruptedPodMap(view, budget, pods);
   const healthy = pods.filter(
     (pod) =>
       pod.metadata.deletionTimestamp === undefined &&
@@ -146,8 +147,8 @@ function counted(
   };
 }
 
-/** How many Pods there should be, and how many of them must be healthy. */
-function wanted(
+/** Returns how many Pods are expected, and how many of them must be healthy. */
+function getExpectedPodCount(
   view: ReconcileView,
   { spec }: PodDisruptionBudget,
   pods: readonly Pod[],
@@ -157,24 +158,24 @@ function wanted(
     const expected = expectedScale(view, pods);
     return {
       expected,
-      desired: Math.max(0, expected - scaled(maxUnavailable, expected, Math.ceil)),
+      desired: Math.max(0, expected - resolveIntOrPercent(maxUnavailable, expected, Math.ceil)),
     };
   }
   if (minAvailable === undefined || minAvailable === null) return { expected: 0, desired: 0 };
   if (typeof minAvailable === 'number') return { expected: pods.length, desired: minAvailable };
   const expected = expectedScale(view, pods);
-  return { expected, desired: scaled(minAvailable, expected, Math.ceil) };
+  return { expected, desired: resolveIntOrPercent(minAvailable, expected, Math.ceil) };
 }
 
 interface Disrupted {
   readonly pods: DisruptedPods;
   readonly events: readonly ObjectEvent[];
-  /** When the first of them should have been deleted, from now. */
+  /** The ms until the first of them should have been deleted. */
   readonly recheckMs: number | undefined;
 }
 
-/** Pods whose eviction was allowed and that have not been seen to go yet. */
-function stillDisrupted(
+/** Returns the Pods whose eviction was allowed but which are not yet being deleted. */
+function buildDisruptedPodMap(
   view: ReconcileView,
   { status, metadata: { namespace = '' } }: PodDisruptionBudget,
   pods: readonly Pod[],
@@ -191,7 +192,7 @@ function stillDisrupted(
       kept[pod.metadata.name] = since;
       recheckMs = Math.min(recheckMs ?? Infinity, left + 1);
     } else {
-      // Upstream says the namespace twice, and not the budget's name.
+      // Upstream prints the namespace twice, instead of the budget's name.
       const message = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`;
       events.push(objectEvent(pod, 'Warning', 'NotDeleted', message));
     }
@@ -199,7 +200,7 @@ function stillDisrupted(
   return { pods: kept, events, recheckMs };
 }
 
-/** Rather no eviction at all than one too many. */
+/** Allows no disruptions when the status cannot be calculated. */
 function failSafe(
   view: ReconcileView,
   budget: PodDisruptionBudget,
@@ -237,26 +238,26 @@ function withCondition(view: ReconcileView, budget: PodDisruptionBudget, counts:
   );
 }
 
-interface Verdict {
+interface ConditionValue {
   readonly status: 'True' | 'False';
   readonly reason: string;
   readonly message: string;
 }
 
-/** The status with its one condition as it should be. */
-function condition(view: ReconcileView, status: Status, verdict: Verdict): Status {
+/** Returns the status with its DisruptionAllowed condition updated. */
+function condition(view: ReconcileView, status: Status, value: ConditionValue): Status {
   const type = 'DisruptionAllowed';
   const old = status.conditions?.find((one) => one.type === type);
   const lastTransitionTime =
-    old?.status === verdict.status ? old.lastTransitionTime : formatTime(view.nowMs);
+    old?.status === value.status ? old.lastTransitionTime : formatTime(view.nowMs);
   const observedGeneration = status.observedGeneration ?? 0;
-  const { reason, message } = verdict;
+  const { reason, message } = value;
   const next = {
     lastTransitionTime,
     message,
     ...(observedGeneration === 0 ? {} : { observedGeneration }),
     reason,
-    status: verdict.status,
+    status: value.status,
     type,
   };
   const others = status.conditions?.filter((one) => one.type !== type) ?? [];

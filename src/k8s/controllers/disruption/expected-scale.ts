@@ -1,14 +1,14 @@
 /**
- * How many Pods the controllers of these Pods want together.
- * Upstream: pkg/controller/disruption/disruption.go (getExpectedScale and the finders).
+ * The total number of replicas that the controllers of some Pods want. Upstream:
+ * pkg/controller/disruption/disruption.go (getExpectedScale and the finders).
  */
 import type { ApiObject, OwnerReference } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { ReconcileView } from '../../client/index.ts';
 import { controllerRefOf } from '../owner.ts';
 
-/** It cannot be said, and so nothing may be evicted. */
-export class ScaleProblem extends Error {}
+/** Thrown when the expected scale is unknown. No eviction is then allowed. */
+export class UnknownScaleError extends Error {}
 
 interface Scaled extends ApiObject {
   readonly spec?: { readonly replicas?: number };
@@ -16,14 +16,14 @@ interface Scaled extends ApiObject {
 
 type Scalable = 'ReplicationController' | 'ReplicaSet' | 'StatefulSet' | 'Deployment';
 
-/** Kinds that have no scale, by their names in the API. */
+/** Kinds without a scale subresource, with their resource names. */
 const unscaled: Readonly<Record<string, string>> = {
   DaemonSet: 'daemonsets.apps',
   Job: 'jobs.batch',
   Node: 'nodes',
 };
 
-/** Pods without a controller do not count. Throws a ScaleProblem. */
+/** Sums the scales, ignoring Pods without a controller. Throws an UnknownScaleError. */
 export function expectedScale(view: ReconcileView, pods: readonly Pod[]): number {
   const scales = new Map<string, number>();
   for (const pod of pods) {
@@ -31,7 +31,7 @@ export function expectedScale(view: ReconcileView, pods: readonly Pod[]): number
     if (reference === undefined || scales.has(reference.uid)) continue;
     const found = scaleOf(view, reference, pod.metadata.namespace ?? '');
     if (found === undefined) {
-      throw new ScaleProblem(`found no controllers for pod "${pod.metadata.name}"`);
+      throw new UnknownScaleError(`found no controllers for pod "${pod.metadata.name}"`);
     }
     scales.set(found.metadata.uid, found.spec?.replicas ?? 1);
   }
@@ -47,7 +47,7 @@ function scaleOf(
 ): Scaled | undefined {
   const { kind } = reference;
   if (unscaled[kind] !== undefined) {
-    throw new ScaleProblem(`${unscaled[kind]} does not implement the scale subresource`);
+    throw new UnknownScaleError(`${unscaled[kind]} does not implement the scale subresource`);
   }
   if (kind !== 'ReplicationController' && kind !== 'ReplicaSet' && kind !== 'StatefulSet') {
     return undefined;

@@ -1,5 +1,5 @@
 /**
- * A Pod that was to be evicted and has not been deleted after two minutes is no target any more.
+ * Resets the DisruptionTarget condition of a Pod that has not been deleted after two minutes.
  * Upstream: pkg/controller/disruption/disruption.go (syncStalePodDisruption).
  */
 import { isPodFinished, podCondition } from '../../../api/kinds/pod/facts.ts';
@@ -9,16 +9,18 @@ import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import { type ReconcileResult, nothingToDo, type ReconcileView } from '../../client/index.ts';
 
 const staleMs = 120_000;
-/** No namespace's name begins so. */
+/** A key prefix that no namespace name can have. */
 const prefix = 'target:';
 
-/** Keys for `reconcileTarget`, beside those of budgets. */
+/** Returns the keys for `reconcileTarget`, which share a queue with the budgets' keys. */
 export const targetKeys = (pod: Pod): readonly string[] =>
   targetSince(pod) === undefined ? [] : [prefix + keyOf(pod)];
 
 export const isStaleKey = (key: string): boolean => key.startsWith(prefix);
 
-/** Since when; undefined if it is none, or if the kubelet itself ends it. */
+/**
+ * Returns when the Pod became a disruption target; undefined if it is not, or the kubelet set that.
+ */
 function targetSince(pod: Pod): number | undefined {
   if (pod.metadata.deletionTimestamp !== undefined || isPodFinished(pod)) return undefined;
   const target = podCondition(pod, 'DisruptionTarget');

@@ -1,6 +1,6 @@
 /**
- * The Endpoints controller: the old form of the same list, one object a Service.
- * Upstream: pkg/controller/endpoint/endpoints_controller.go.
+ * The Endpoints controller: the legacy list of a Service's Pods, one object per Service. Upstream:
+ * pkg/controller/endpoint/endpoints_controller.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { Endpoints, Service } from '../../../api/types.gen.ts';
@@ -11,7 +11,13 @@ import {
   nothingToDo,
   type ReconcileView,
 } from '../../client/index.ts';
-import { hasSelector, type Member, membersOf, type ResolvedPort, servicesFor } from './members.ts';
+import {
+  hasSelector,
+  type ServiceBackend,
+  backendsOf,
+  type ResolvedPort,
+  servicesFor,
+} from './backends.ts';
 
 const addressesMax = 1_000;
 const managedByLabel = 'endpoints.kubernetes.io/managed-by';
@@ -27,7 +33,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const service = view.get('Service', key);
   const current = view.get('Endpoints', key);
   if (service === undefined) {
-    // Only what this controller made: others' are theirs to delete.
+    // Delete only the Endpoints that this controller created.
     if (current?.metadata.labels?.[managedByLabel] === undefined) return nothingToDo;
     return {
       writes: [
@@ -44,8 +50,8 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   if (!hasSelector(service.spec.selector) || service.spec.type === 'ExternalName')
     return nothingToDo;
   const { ports = [], publishNotReadyAddresses = false } = service.spec;
-  // A Pod without any of the ports stands in slices, and not here.
-  const members = membersOf(service, view).filter(
+  // A Pod with none of the Service's ports is listed in EndpointSlices, but not here.
+  const members = backendsOf(service, view).filter(
     (member) =>
       (!member.isTerminating || publishNotReadyAddresses) &&
       (member.ports.length > 0 || ports.length === 0),
@@ -86,8 +92,8 @@ const labelsOf = ({ metadata, spec }: Service): Readonly<Record<string, string>>
 });
 
 /** One subset for each set of ports; addresses in order of IP, as upstream repacks them. */
-function subsetsOf(members: readonly Member[]): readonly object[] {
-  const groups = new Map<string, { ports: readonly ResolvedPort[]; members: Member[] }>();
+function subsetsOf(members: readonly ServiceBackend[]): readonly object[] {
+  const groups = new Map<string, { ports: readonly ResolvedPort[]; members: ServiceBackend[] }>();
   for (const member of members) {
     const id = JSON.stringify(member.ports);
     const group = groups.get(id);
@@ -110,7 +116,7 @@ function subsetsOf(members: readonly Member[]): readonly object[] {
   });
 }
 
-function addressOf({ pod, ip }: Member): object {
+function addressOf({ pod, ip }: ServiceBackend): object {
   const { name, namespace = '', uid } = pod.metadata;
   const { nodeName } = pod.spec;
   return {

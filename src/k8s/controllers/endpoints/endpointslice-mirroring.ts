@@ -1,7 +1,8 @@
 /**
- * Endpoints that somebody wrote by hand, for a Service without a selector, are copied into
- * EndpointSlices: those are what kube-proxy and CoreDNS read. Simplified: IPv4 only, one slice a
- * subset.
+ * Copies manually written Endpoints of a Service without a selector into EndpointSlices, which
+ * kube-proxy and CoreDNS read.
+ *
+ * Simplified: EndpointSlice mirroring supports only IPv4 and creates one slice per subset.
  * Upstream: pkg/controller/endpointslicemirroring (endpointslicemirroring_controller.go, utils.go).
  */
 import { isDeepEqual } from '../../../api/equal.ts';
@@ -16,14 +17,14 @@ import {
   type ApiWrite,
 } from '../../client/index.ts';
 import { controllerReference, isTerminating } from '../owner.ts';
-import { hasSelector } from './members.ts';
+import { hasSelector } from './backends.ts';
 
 const nameLabel = 'kubernetes.io/service-name';
 const managedByLabel = 'endpointslice.kubernetes.io/managed-by';
 const manager = 'endpointslicemirroring-controller.k8s.io';
 const skipLabel = 'endpointslice.kubernetes.io/skip-mirror';
 const addressesMax = 1_000;
-/** Of the object that is copied, not of the copy. */
+/** Annotations that are not copied to the slices. */
 const ownAnnotations = [
   'endpoints.kubernetes.io/last-change-trigger-time',
   'kubectl.kubernetes.io/last-applied-configuration',

@@ -1,8 +1,9 @@
 /**
- * The EndpointSlice controller: lists behind each Service the Pods that its selector matches, a
- * hundred a slice. What has not changed stays in its slice, so that few slices are written.
- * Simplified: IPv4 only, no topology hints. Upstream: pkg/controller/endpointslice,
- * staging k8s.io/endpointslice/reconciler.go.
+ * The EndpointSlice controller: lists the Pods that match each Service's selector, up to a hundred
+ * per slice. Endpoints stay in their slice, so that few slices are written.
+ *
+ * Simplified: EndpointSlices have only IPv4 addresses and no topology hints. Upstream:
+ * pkg/controller/endpointslice, staging k8s.io/endpointslice/reconciler.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
@@ -17,7 +18,13 @@ import {
 } from '../../client/index.ts';
 import type { Reason } from '../../client/reason.ts';
 import { controllerReference } from '../owner.ts';
-import { hasSelector, type Member, membersOf, type ResolvedPort, servicesFor } from './members.ts';
+import {
+  hasSelector,
+  type ServiceBackend,
+  backendsOf,
+  type ResolvedPort,
+  servicesFor,
+} from './backends.ts';
 
 const endpointsMax = 100;
 const nameLabel = 'kubernetes.io/service-name';
@@ -47,7 +54,7 @@ export const endpointSliceController = defineController({
 
 function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const service = view.get('Service', key);
-  // Slices of a Service that is gone are the garbage collector's.
+  // The garbage collector deletes the slices of a deleted Service.
   if (service === undefined || service.metadata.deletionTimestamp !== undefined) return nothingToDo;
   if (!hasSelector(service.spec.selector) || service.spec.type === 'ExternalName')
     return nothingToDo;
@@ -55,43 +62,46 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     .of('EndpointSlice')
     .byIndex('service', key)
     .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
-  const wanted = byPorts(membersOf(service, view), view);
-  const plan: Plan = { updates: [], contents: [], spare: [] };
+  const wanted = byPorts(backendsOf(service, view), view);
+  const plan: SlicePlan = { updates: [], contents: [], spare: [] };
   const matched = new Set<EndpointSlice>();
   for (const { ports, endpoints } of wanted.values()) {
     const own = slices.filter((slice) => isDeepEqual(slice.ports ?? [], ports));
     for (const slice of own) matched.add(slice);
-    fill(service, own, { ports, endpoints }, plan);
+    reconcileByPortMapping(service, own, { ports, endpoints }, plan);
   }
   plan.spare.push(...slices.filter((slice) => !matched.has(slice)));
   if (wanted.size === 0) {
-    // One stays to say that there is nothing.
-    if (slices.length === 1 && saysNothing(slices[0], service)) return nothingToDo;
+    // Keep one empty slice as a placeholder.
+    if (slices.length === 1 && isPlaceholder(slices[0], service)) return nothingToDo;
     plan.contents.push({ ports: [], endpoints: [] });
   }
-  return { writes: carriedOut(service, plan) };
+  return { writes: toWrites(service, plan) };
 }
 
-/** What is to be in a slice. */
-interface Content {
+/** The desired content of a slice. */
+interface SliceContent {
   readonly ports: readonly ResolvedPort[];
   readonly endpoints: readonly Endpoint[];
 }
 
-interface Plan {
+interface SlicePlan {
   readonly updates: ApiWrite[];
-  /** Of slices that are not there yet. */
-  readonly contents: Content[];
-  /** Slices that nobody needs as they are. */
+  /** The contents of slices that do not exist yet. */
+  readonly contents: SliceContent[];
+  /** Slices to reuse or delete. */
   readonly spare: EndpointSlice[];
 }
 
-const saysNothing = (slice: EndpointSlice | undefined, service: Service): boolean =>
+const isPlaceholder = (slice: EndpointSlice | undefined, service: Service): boolean =>
   (slice?.endpoints ?? []).length + (slice?.ports ?? []).length === 0 &&
   isDeepEqual(slice?.metadata.labels, labelsOf(service));
 
-/** A slice that would go is written anew instead of making another: so names stay. */
-function carriedOut(service: Service, { updates, contents, spare }: Plan): ApiWrite[] {
+/**
+ * Converts the plan into writes. Reuses a spare slice instead of creating one, so that names are
+ * stable.
+ */
+function toWrites(service: Service, { updates, contents, spare }: SlicePlan): ApiWrite[] {
   const left = [...contents];
   const reused: ApiWrite[] = [];
   const rest = spare.filter((slice) => {
@@ -109,8 +119,8 @@ interface PortGroup {
   readonly endpoints: Map<string, Endpoint>;
 }
 
-/** Members with the same ports share slices. */
-function byPorts(members: readonly Member[], view: ReconcileView): Map<string, PortGroup> {
+/** Groups the Pods by their ports. Pods with the same ports share slices. */
+function byPorts(members: readonly ServiceBackend[], view: ReconcileView): Map<string, PortGroup> {
   const groups = new Map<string, PortGroup>();
   for (const member of members) {
     const id = JSON.stringify(member.ports);
@@ -123,7 +133,7 @@ function byPorts(members: readonly Member[], view: ReconcileView): Map<string, P
 }
 
 function endpointOf(
-  { pod, ip, isReady, isServing, isTerminating }: Member,
+  { pod, ip, isReady, isServing, isTerminating }: ServiceBackend,
   view: ReconcileView,
 ): Endpoint {
   const { name, namespace = '', uid } = pod.metadata;
@@ -139,12 +149,12 @@ function endpointOf(
   };
 }
 
-/** Brings the slices of one set of ports up to date; new Pods go where there is room. */
-function fill(
+/** Updates the slices of one set of ports. New Pods go into slices that have room. */
+function reconcileByPortMapping(
   service: Service,
   slices: readonly EndpointSlice[],
   { ports, endpoints: wanted }: PortGroup,
-  plan: Plan,
+  plan: SlicePlan,
 ): void {
   const missing = new Map(wanted);
   const kept = slices.map((slice) => {
@@ -174,10 +184,10 @@ function fill(
 const isSame = (service: Service, slice: EndpointSlice, endpoints: readonly Endpoint[]): boolean =>
   isDeepEqual(slice.endpoints, endpoints) && isDeepEqual(slice.metadata.labels, labelsOf(service));
 
-const reasonOf = ({ metadata: { name } }: Service, { endpoints }: Content): Reason =>
+const reasonOf = ({ metadata: { name } }: Service, { endpoints }: SliceContent): Reason =>
   endpoints.length === 0 ? ['no Pod is behind {}', name] : ['the Pods behind {} changed', name];
 
-const update = (service: Service, slice: EndpointSlice, content: Content): ApiWrite => ({
+const update = (service: Service, slice: EndpointSlice, content: SliceContent): ApiWrite => ({
   verb: 'update',
   kind: 'EndpointSlice',
   key: keyOf(slice),
@@ -193,7 +203,7 @@ const remove = (service: Service, slice: EndpointSlice): ApiWrite => ({
   because: ['{} needs this slice no more', service.metadata.name],
 });
 
-const create = (service: Service, { ports, endpoints }: Content): ApiWrite => ({
+const create = (service: Service, { ports, endpoints }: SliceContent): ApiWrite => ({
   verb: 'create',
   kind: 'EndpointSlice',
   key: `${service.metadata.namespace}/`,

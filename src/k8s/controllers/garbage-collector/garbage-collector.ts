@@ -1,6 +1,6 @@
 /**
- * The garbage collector: when all owners of an object are gone, it goes too. Background (after its
- * owner), foreground (before its owner) and orphan (not at all) are decided here, by finalizers.
+ * The garbage collector: deletes an object once all its owners are gone. Finalizers select the
+ * propagation: background (after the owner), foreground (before the owner) or orphan (not at all).
  * Upstream: pkg/controller/garbagecollector/garbagecollector.go.
  */
 import { type ApiObject, keyOf, type OwnerReference } from '../../../api/object.ts';
@@ -15,34 +15,34 @@ import {
   isOk,
   objectPath,
 } from '../../client/index.ts';
-import { isDefinition, isSameResource, servedBy } from '../custom-resources.ts';
+import { isCrd, isSameResource, servedResourceOf } from '../custom-resources.ts';
 import type { Loop, LoopOptions } from '../options.ts';
 import {
-  blocks,
-  foreground,
-  Graph,
+  blocksOwnerDeletion,
+  foregroundFinalizer,
+  OwnershipGraph,
   type GraphNode,
   hasFinalizer,
   isDeleting,
-  orphan,
+  orphanFinalizer,
   ownerKey,
   waitsForDependents,
 } from './graph.ts';
 
 const workers = 20;
-/** Neither owned nor owning, and many. */
+/** Events are numerous, and have neither owners nor dependents. */
 const ignored = new Set(['Event']);
 
 export const garbageCollector: Loop = (context, options) =>
   new GarbageCollector(context, options).start();
 
-type Answered = (isDone: boolean) => void;
+type DoneCallback = (isDone: boolean) => void;
 
 class GarbageCollector {
   private readonly client: ApiClient;
   private readonly context: ControllerContext;
   private served: readonly ServedResource[];
-  private readonly graph = new Graph();
+  private readonly graph = new OwnershipGraph();
   private readonly toDelete: WorkQueue;
   private readonly toOrphan: WorkQueue;
   private readonly informers: Informer<ApiObject>[] = [];
@@ -54,7 +54,7 @@ class GarbageCollector {
     this.served = served;
     const { process } = this.client;
     this.toDelete = new WorkQueue(process.site, workers, (uid) =>
-      this.attempt(this.toDelete, uid, (node, done) => this.tryDelete(node, done)),
+      this.attempt(this.toDelete, uid, (node, done) => this.attemptToDeleteItem(node, done)),
     );
     this.toOrphan = new WorkQueue(process.site, workers, (uid) =>
       this.attempt(this.toOrphan, uid, (node, done) => this.orphanDependents(node, done)),
@@ -72,27 +72,27 @@ class GarbageCollector {
     );
     for (const resource of all) this.informers.push(this.context.informers.select(resource));
     this.informers.forEach((informer, index) =>
-      this.follow(informer, all[index] as ServedResource),
+      this.monitor(informer, all[index] as ServedResource),
     );
   }
 
-  private follow(informer: Informer<ApiObject>, resource: ServedResource): void {
+  private monitor(informer: Informer<ApiObject>, resource: ServedResource): void {
     informer.on({
-      added: (object) => this.seen(resource, object),
-      updated: (object) => this.seen(resource, object),
-      deleted: (object) => this.gone(object),
-      replaced: () => this.synced(),
+      added: (object) => this.onObjectUpdate(resource, object),
+      updated: (object) => this.onObjectUpdate(resource, object),
+      deleted: (object) => this.onObjectDelete(object),
+      replaced: () => this.onSynced(),
     });
   }
 
-  /** Resources of a new definition are looked after like all others. */
-  private followCustom(resource: ServedResource | undefined): void {
+  /** Starts monitoring the resource of a new CustomResourceDefinition. */
+  private monitorCustom(resource: ServedResource | undefined): void {
     if (resource === undefined) return;
     if (this.served.some((one) => isSameResource(one, resource))) return;
     this.served = [...this.served, resource];
     const informer = this.context.informers.select(resource);
     this.informers.push(informer);
-    this.follow(informer, resource);
+    this.monitor(informer, resource);
   }
 
   private dropCustom(resource: ServedResource | undefined): void {
@@ -104,32 +104,36 @@ class GarbageCollector {
     this.context.informers.drop(resource);
   }
 
-  /** Before all kinds are known, an owner that is not there proves nothing. */
-  private synced(): void {
+  /** Starts collecting once all kinds have synced. Before that, a missing owner proves nothing. */
+  private onSynced(): void {
     if (this.isSynced || !this.informers.every(({ hasSynced }) => hasSynced)) return;
     this.isSynced = true;
     for (const informer of this.informers) {
-      for (const object of informer.store.list()) this.consider(object);
+      for (const object of informer.store.list()) this.enqueueIfNeeded(object);
     }
   }
 
-  private seen(resource: ServedResource, object: ApiObject): void {
-    if (isDefinition(object)) this.followCustom(servedBy(object));
+  private onObjectUpdate(resource: ServedResource, object: ApiObject): void {
+    if (isCrd(object)) this.monitorCustom(servedResourceOf(object));
     const before = this.graph.get(object.metadata.uid)?.object;
     this.graph.put(resource, object);
-    // An owner whom it held up may go now.
+    // An owner that this object no longer blocks can now be deleted.
     for (const { uid } of before?.metadata.ownerReferences ?? []) {
-      if (before !== undefined && blocks(before, uid) && !blocks(object, uid))
+      if (
+        before !== undefined &&
+        blocksOwnerDeletion(before, uid) &&
+        !blocksOwnerDeletion(object, uid)
+      )
         this.toDelete.add(uid);
     }
-    if (this.isSynced) this.consider(object);
+    if (this.isSynced) this.enqueueIfNeeded(object);
   }
 
-  private consider(object: ApiObject): void {
+  private enqueueIfNeeded(object: ApiObject): void {
     const { uid, ownerReferences } = object.metadata;
     if (isDeleting(object)) {
-      if (hasFinalizer(object, orphan)) this.toOrphan.add(uid);
-      if (hasFinalizer(object, foreground)) {
+      if (hasFinalizer(object, orphanFinalizer)) this.toOrphan.add(uid);
+      if (hasFinalizer(object, foregroundFinalizer)) {
         for (const { object: dependent } of this.graph.dependents(uid)) {
           this.toDelete.add(dependent.metadata.uid);
         }
@@ -144,13 +148,13 @@ class GarbageCollector {
     if (isSuspect) this.toDelete.add(uid);
   }
 
-  private gone(object: ApiObject): void {
-    if (isDefinition(object)) this.dropCustom(servedBy(object));
+  private onObjectDelete(object: ApiObject): void {
+    if (isCrd(object)) this.dropCustom(servedResourceOf(object));
     this.graph.remove(object);
     for (const { object: dependent } of this.graph.dependents(object.metadata.uid)) {
       this.toDelete.add(dependent.metadata.uid);
     }
-    // An owner that waits for this one may go now.
+    // An owner that waits for this dependent may now be deletable.
     for (const owner of object.metadata.ownerReferences ?? []) {
       const node = this.graph.get(owner.uid);
       if (node !== undefined && waitsForDependents(node.object)) this.toDelete.add(owner.uid);
@@ -160,7 +164,7 @@ class GarbageCollector {
   private attempt(
     queue: WorkQueue,
     uid: string,
-    work: (node: GraphNode, done: Answered) => void,
+    work: (node: GraphNode, done: DoneCallback) => void,
   ): void {
     const node = this.graph.get(uid);
     if (node === undefined) return queue.done(uid);
@@ -171,7 +175,7 @@ class GarbageCollector {
     });
   }
 
-  private tryDelete(node: GraphNode, done: Answered): void {
+  private attemptToDeleteItem(node: GraphNode, done: DoneCallback): void {
     const { object } = node;
     if (isDeleting(object)) {
       if (waitsForDependents(object)) return this.finishForeground(node, done);
@@ -179,11 +183,13 @@ class GarbageCollector {
     }
     const owners = object.metadata.ownerReferences ?? [];
     if (owners.length === 0) return done(true);
-    this.classify(object, owners, [], (states) => this.decide(node, owners, states, done));
+    this.classifyReferences(object, owners, [], (states) =>
+      this.deleteIfOwnersGone(node, owners, states, done),
+    );
   }
 
-  /** Asks the server about owners that the graph does not know. */
-  private classify(
+  /** Classifies the owners, and fetches from the server those that are not in the graph. */
+  private classifyReferences(
     object: ApiObject,
     owners: readonly OwnerReference[],
     states: readonly OwnerState[],
@@ -191,7 +197,8 @@ class GarbageCollector {
   ): void {
     const owner = owners[states.length];
     if (owner === undefined) return then(states);
-    const next = (state: OwnerState) => this.classify(object, owners, [...states, state], then);
+    const next = (state: OwnerState) =>
+      this.classifyReferences(object, owners, [...states, state], then);
     const known = this.graph.get(owner.uid);
     if (known !== undefined) return next(waitsForDependents(known.object) ? 'waiting' : 'solid');
     const resource = this.served.find(
@@ -199,7 +206,7 @@ class GarbageCollector {
         kind === owner.kind &&
         owner.apiVersion === (group === '' ? version : `${group}/${version}`),
     );
-    // A kind that nobody serves: it may be back later, so nothing is concluded.
+    // The kind is not served now but may return, so treat the owner as existing.
     if (resource === undefined) return next('solid');
     const path = objectPath(resource, ownerKey(owner, object, resource.namespaced));
     this.client.request({ method: 'GET', path }, (response) => {
@@ -210,11 +217,11 @@ class GarbageCollector {
     });
   }
 
-  private decide(
+  private deleteIfOwnersGone(
     node: GraphNode,
     owners: readonly OwnerReference[],
     states: readonly OwnerState[] | undefined,
-    done: Answered,
+    done: DoneCallback,
   ): void {
     const { resource, object } = node;
     if (states === undefined) return done(false);
@@ -232,7 +239,7 @@ class GarbageCollector {
     const isWaitedFor = states.includes('waiting');
     const dependents = this.graph.dependents(object.metadata.uid);
     const hasDependents = dependents.length > 0;
-    // A circle, where each would wait for the next for ever: this one steps out of it.
+    // Break a cycle in which each object would wait for the next for ever.
     if (
       isWaitedFor &&
       dependents.some((one) => waitsForDependents(one.object)) &&
@@ -240,9 +247,9 @@ class GarbageCollector {
     ) {
       return this.unblockOwners(node, done);
     }
-    const propagationPolicy = hasFinalizer(object, orphan)
+    const propagationPolicy = hasFinalizer(object, orphanFinalizer)
       ? 'Orphan'
-      : hasFinalizer(object, foreground) || (isWaitedFor && hasDependents)
+      : hasFinalizer(object, foregroundFinalizer) || (isWaitedFor && hasDependents)
         ? 'Foreground'
         : 'Background';
     const [owner] = owners;
@@ -262,42 +269,45 @@ class GarbageCollector {
           owner?.name ?? '',
         ],
       },
-      (response) => done(isSettled(response)),
+      (response) => done(isOkOrNotFound(response)),
     );
   }
 
-  /** Nobody blocks it any more: the finalizer goes, and with it the object. */
-  private finishForeground({ resource, object }: GraphNode, done: Answered): void {
+  /** Removes the foreground finalizer once no dependent blocks the object. */
+  private finishForeground({ resource, object }: GraphNode, done: DoneCallback): void {
     const { uid } = object.metadata;
-    const blocking = this.graph.dependents(uid).filter((node) => blocks(node.object, uid));
-    if (blocking.length === 0) return this.dropFinalizer(resource, object, foreground, done);
+    const blocking = this.graph
+      .dependents(uid)
+      .filter((node) => blocksOwnerDeletion(node.object, uid));
+    if (blocking.length === 0)
+      return this.dropFinalizer(resource, object, foregroundFinalizer, done);
     for (const node of blocking) {
       if (!isDeleting(node.object)) this.toDelete.add(node.object.metadata.uid);
     }
     done(true);
   }
 
-  private orphanDependents({ resource, object }: GraphNode, done: Answered): void {
-    if (!isDeleting(object) || !hasFinalizer(object, orphan)) return done(true);
+  private orphanDependents({ resource, object }: GraphNode, done: DoneCallback): void {
+    if (!isDeleting(object) || !hasFinalizer(object, orphanFinalizer)) return done(true);
     const { uid } = object.metadata;
     const dependents = this.graph.dependents(uid);
-    let [left, isFine] = [dependents.length, true];
+    let [left, isSuccess] = [dependents.length, true];
     const finish = () => {
-      if (isFine) this.dropFinalizer(resource, object, orphan, done);
+      if (isSuccess) this.dropFinalizer(resource, object, orphanFinalizer, done);
       else done(false);
     };
     if (left === 0) return finish();
     for (const node of dependents) {
       this.dropOwners(node.resource, node.object, [uid], (isDone) => {
-        isFine &&= isDone;
+        isSuccess &&= isDone;
         left -= 1;
         if (left === 0) finish();
       });
     }
   }
 
-  /** Its owners need not wait for it any more; then it is looked at again. */
-  private unblockOwners({ resource, object }: GraphNode, done: Answered): void {
+  /** Clears blockOwnerDeletion on the object's owner references. It is then processed again. */
+  private unblockOwners({ resource, object }: GraphNode, done: DoneCallback): void {
     const { uid, ownerReferences = [], resourceVersion } = object.metadata;
     const freed = ownerReferences.map((owner) => ({ ...owner, blockOwnerDeletion: false }));
     const metadata = { uid, resourceVersion, ownerReferences: freed };
@@ -308,7 +318,7 @@ class GarbageCollector {
     resource: GraphNode['resource'],
     object: ApiObject,
     uids: readonly string[],
-    done: Answered,
+    done: DoneCallback,
   ): void {
     const { uid, ownerReferences = [], resourceVersion } = object.metadata;
     const rest = ownerReferences.filter((owner) => !uids.includes(owner.uid));
@@ -329,12 +339,12 @@ class GarbageCollector {
     resource: GraphNode['resource'],
     object: ApiObject,
     name: string,
-    done: Answered,
+    done: DoneCallback,
   ): void {
     const { resourceVersion, finalizers = [] } = object.metadata;
     const rest = finalizers.filter((finalizer) => finalizer !== name);
     const because: Reason =
-      name === orphan ? ['its dependents are on their own'] : ['its dependents are gone'];
+      name === orphanFinalizer ? ['its dependents are on their own'] : ['its dependents are gone'];
     this.patch(
       resource,
       object,
@@ -352,7 +362,7 @@ class GarbageCollector {
     object: ApiObject,
     metadata: object,
     because: Reason,
-    done: Answered,
+    done: DoneCallback,
   ): void {
     this.client.request(
       {
@@ -362,12 +372,13 @@ class GarbageCollector {
         body: { metadata: metadata as never },
         because,
       },
-      (response) => done(isSettled(response)),
+      (response) => done(isOkOrNotFound(response)),
     );
   }
 }
 
 type OwnerState = 'solid' | 'absent' | 'waiting';
 
-/** Done, or there is nothing left to do it to. */
-const isSettled = (response: ApiResponse): boolean => isOk(response) || response.status === 404;
+/** Whether the request succeeded or its object no longer exists. */
+const isOkOrNotFound = (response: ApiResponse): boolean =>
+  isOk(response) || response.status === 404;

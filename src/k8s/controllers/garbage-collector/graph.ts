@@ -1,18 +1,18 @@
 /**
- * Who owns whom: all objects of the cluster by uid, and the dependents of each owner.
- * Upstream: pkg/controller/garbagecollector/graph.go, graph_builder.go. Here an owner that has
- * never been seen is a gap in the graph, where upstream puts a virtual node.
+ * The ownership graph: all objects by UID, and the dependents of each owner. Upstream:
+ * pkg/controller/garbagecollector/graph.go, graph_builder.go. An owner that was never seen is
+ * simply absent here, where upstream adds a virtual node.
  */
 import type { ApiObject, OwnerReference } from '../../../api/object.ts';
 import type { Resource } from '../../client/index.ts';
 
-/** One object: what the collector needs of it. */
+/** An object and its resource. */
 export interface GraphNode {
   readonly resource: Resource;
   object: ApiObject;
 }
 
-export class Graph {
+export class OwnershipGraph {
   private readonly byUid = new Map<string, GraphNode>();
   private readonly dependentsOf = new Map<string, Set<string>>();
 
@@ -58,8 +58,8 @@ export class Graph {
   }
 }
 
-export const foreground = 'foregroundDeletion';
-export const orphan = 'orphan';
+export const foregroundFinalizer = 'foregroundDeletion';
+export const orphanFinalizer = 'orphan';
 
 export const isDeleting = ({ metadata }: ApiObject): boolean =>
   metadata.deletionTimestamp !== undefined;
@@ -67,12 +67,12 @@ export const isDeleting = ({ metadata }: ApiObject): boolean =>
 export const hasFinalizer = ({ metadata }: ApiObject, name: string): boolean =>
   metadata.finalizers?.includes(name) ?? false;
 
-/** It goes when its dependents have gone. */
+/** Whether the object is being deleted in the foreground, and so waits for its dependents. */
 export const waitsForDependents = (object: ApiObject): boolean =>
-  isDeleting(object) && hasFinalizer(object, foreground);
+  isDeleting(object) && hasFinalizer(object, foregroundFinalizer);
 
-/** Whether the object keeps this owner from going. */
-export const blocks = ({ metadata }: ApiObject, ownerUid: string): boolean =>
+/** Whether the object blocks the deletion of this owner. */
+export const blocksOwnerDeletion = ({ metadata }: ApiObject, ownerUid: string): boolean =>
   metadata.ownerReferences?.some(
     ({ uid, blockOwnerDeletion }) => uid === ownerUid && blockOwnerDeletion === true,
   ) ?? false;

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { HorizontalPodAutoscaler, Pod } from '../../../api/types.gen.ts';
 import { meta, nowMs, secondsAgo } from '../testing.ts';
-import { type Memory, withinLimits } from './limits.ts';
-import { compute } from './metrics.ts';
-import { type PodUsage, replicasFor, type UsageByPod } from './replicas.ts';
+import { type ScalingHistory, normalizeDesiredReplicas } from './limits.ts';
+import { computeReplicasForMetrics } from './metrics.ts';
+import { type PodUsage, getResourceReplicas, type UsageByPod } from './replicas.ts';
 
-interface PodFacts {
+interface PodOptions {
   readonly phase?: string;
   readonly isReady?: boolean;
   readonly startedSecondsAgo?: number;
   readonly request?: string;
 }
-const pod = (name: string, facts: PodFacts = {}): Pod =>
+const pod = (name: string, facts: PodOptions = {}): Pod =>
   ({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -40,7 +40,7 @@ const used = (...amounts: (readonly [string, number])[]): UsageByPod =>
   );
 const half = { resource: 'cpu', utilization: 50 };
 
-describe('how many Pods', () => {
+describe('the replica calculation', () => {
   it.each<[string, number, Pod[], UsageByPod, number]>([
     ['twice the target, twice the Pods', 1, [pod('a')], used(['a', 100]), 2],
     ['a tenth more is tolerated', 2, [pod('a'), pod('b')], used(['a', 55], ['b', 54]), 2],
@@ -52,14 +52,14 @@ describe('how many Pods', () => {
       1,
     ],
     [
-      'nothing is known of one: on the way down it counts as busy',
+      'a Pod without metrics counts as busy when scaling down',
       2,
       [pod('a'), pod('b')],
       used(['a', 10]),
       2,
     ],
     [
-      'nothing is known of one: on the way up it counts as idle',
+      'a Pod without metrics counts as idle when scaling up',
       2,
       [pod('a'), pod('b')],
       used(['a', 150]),
@@ -72,9 +72,15 @@ describe('how many Pods', () => {
       used(['a', 150], ['b', 300]),
       3,
     ],
-    ['a pending one, too', 2, [pod('a'), pod('b', { phase: 'Pending' })], used(['a', 150]), 3],
+    [
+      'a pending Pod counts as idle',
+      2,
+      [pod('a'), pod('b', { phase: 'Pending' })],
+      used(['a', 150]),
+      3,
+    ],
   ])('%s', (_, current, pods, usage, replicas) => {
-    expect(replicasFor(half, current, pods, usage, nowMs)).toMatchObject({ replicas });
+    expect(getResourceReplicas(half, current, pods, usage, nowMs)).toMatchObject({ replicas });
   });
 
   it.each<[Pod[], UsageByPod, string]>([
@@ -89,13 +95,13 @@ describe('how many Pods', () => {
       used(['a', 10]),
       'missing request for cpu in container c of Pod a',
     ],
-  ])('or why not', (pods, usage, why) =>
-    expect(replicasFor(half, 1, pods, usage, nowMs)).toBe(why),
+  ])('returns an error if it cannot be done', (pods, usage, why) =>
+    expect(getResourceReplicas(half, 1, pods, usage, nowMs)).toBe(why),
   );
 
-  it('an amount each', () => {
+  it('supports an average value per Pod as the target', () => {
     const question = { resource: 'cpu', average: 100 };
-    expect(replicasFor(question, 1, [pod('a')], used(['a', 250]), nowMs)).toEqual({
+    expect(getResourceReplicas(question, 1, [pod('a')], used(['a', 250]), nowMs)).toEqual({
       replicas: 3,
       average: 250,
     });
@@ -113,9 +119,9 @@ const policy = (type: string, value: number, periodSeconds = 60) => ({
   periodSeconds,
 });
 
-describe('how far and how fast', () => {
-  it.each<[string, object, Partial<Memory>, number, number, number, string]>([
-    ['freely', {}, {}, 2, 3, 3, 'DesiredWithinRange'],
+describe('the scaling limits', () => {
+  it.each<[string, object, Partial<ScalingHistory>, number, number, number, string]>([
+    ['within the limits', {}, {}, 2, 3, 3, 'DesiredWithinRange'],
     ['to twice as many, or four', {}, {}, 1, 9, 4, 'ScaleUpLimit'],
     ['to the maximum', {}, {}, 6, 30, 10, 'TooManyReplicas'],
     ['to the minimum', { minReplicas: 2 }, {}, 4, 1, 2, 'TooFewReplicas'],
@@ -138,7 +144,7 @@ describe('how far and how fast', () => {
       'ScaleUpLimit',
     ],
     [
-      'less what has been added',
+      'minus the Pods added in this period',
       { behavior: { scaleUp: { policies: [policy('Pods', 2)] } } },
       { changes: [{ at: nowMs - 10_000, by: 1 }] },
       3,
@@ -147,7 +153,7 @@ describe('how far and how fast', () => {
       'ScaleUpLimit',
     ],
     [
-      'down by a share',
+      'down by a percentage',
       {
         behavior: {
           scaleDown: {
@@ -172,8 +178,8 @@ describe('how far and how fast', () => {
       'ScaleDownLimit',
     ],
   ])('%s', (_, spec, memory, current, desired, replicas, reason) => {
-    const known: Memory = { recommendations: [], changes: [], ...memory };
-    const answer = withinLimits(autoscaler(spec), known, current, desired, nowMs);
+    const known: ScalingHistory = { recommendations: [], changes: [], ...memory };
+    const answer = normalizeDesiredReplicas(autoscaler(spec), known, current, desired, nowMs);
     expect([answer.replicas, answer.limited.reason]).toEqual([replicas, reason]);
   });
 });
@@ -185,12 +191,12 @@ describe('metrics', () => {
   };
   const facts = { current: 1, pods: [pod('a')], usage: used(['a', 100]), nowMs };
 
-  it('the greatest number wins', () => {
+  it('uses the metric that asks for the most replicas', () => {
     const memory = {
       type: 'Resource',
       resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '1Gi' } },
     };
-    const computed = compute(autoscaler({ metrics: [memory, cpu] }), facts);
+    const computed = computeReplicasForMetrics(autoscaler({ metrics: [memory, cpu] }), facts);
     expect(computed).toMatchObject({
       replicas: 2,
       metric: 'cpu resource utilization (percentage of request)',
@@ -201,10 +207,12 @@ describe('metrics', () => {
     });
   });
 
-  it('says in full why there is no number', () => {
+  it('reports the full error if no metric is available', () => {
     const usage = 'unable to fetch metrics from resource metrics API: nobody is there';
     const why = 'failed to get cpu utilization: unable to get metrics for resource cpu: ' + usage;
-    expect(compute(autoscaler({ metrics: [cpu] }), { ...facts, usage })).toMatchObject({
+    expect(
+      computeReplicasForMetrics(autoscaler({ metrics: [cpu] }), { ...facts, usage }),
+    ).toMatchObject({
       replicas: undefined,
       failures: [{ reason: 'FailedGetResourceMetric', message: why }],
       error:

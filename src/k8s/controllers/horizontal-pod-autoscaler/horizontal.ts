@@ -1,7 +1,7 @@
 /**
- * The HorizontalPodAutoscaler controller: every 15 s it asks what the Pods of a target use, and sets
- * how many there shall be. Without an autoscaler it does nothing at all.
- * Upstream: pkg/controller/podautoscaler/horizontal.go.
+ * The HorizontalPodAutoscaler controller: every 15 s it fetches the usage of a target's Pods and
+ * sets the target's replicas. Without autoscalers it does no work. Upstream:
+ * pkg/controller/podautoscaler/horizontal.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
@@ -25,8 +25,8 @@ import {
   type Reason,
 } from '../../client/index.ts';
 import type { Loop } from '../options.ts';
-import { type Memory, withinLimits } from './limits.ts';
-import { compute, type Computed } from './metrics.ts';
+import { type ScalingHistory, normalizeDesiredReplicas } from './limits.ts';
+import { computeReplicasForMetrics, type ReplicaProposal } from './metrics.ts';
 import { fetchUsage } from './metrics-client.ts';
 
 type Autoscaler = HorizontalPodAutoscaler;
@@ -41,15 +41,15 @@ interface Scale {
 }
 
 export const horizontalPodAutoscaler: Loop = (context, { served }) => {
-  new Autoscaling(context, served).start();
+  new HorizontalController(context, served).start();
 };
 
-class Autoscaling {
+class HorizontalController {
   private readonly context: ControllerContext;
   private readonly served: readonly ServedResource[];
   private readonly recorder: EventRecorder;
   private readonly address: number;
-  private readonly memories = new Map<string, Memory>();
+  private readonly histories = new Map<string, ScalingHistory>();
 
   constructor(context: ControllerContext, served: readonly ServedResource[]) {
     this.context = context;
@@ -66,42 +66,42 @@ class Autoscaling {
     informers.of('HorizontalPodAutoscaler').on({
       added: (autoscaler) => {
         const key = keyOf(autoscaler);
-        if (this.memories.has(key)) return;
-        this.memories.set(key, { recommendations: [], changes: [] });
-        this.later(key);
+        if (this.histories.has(key)) return;
+        this.histories.set(key, { recommendations: [], changes: [] });
+        this.requeue(key);
       },
     });
   }
 
-  /** The kernel alone calls it: an autoscaler has its turn. */
+  /** Called by the kernel only: reconciles one autoscaler. */
   receive({ key }: { readonly key: string }): void {
     const autoscaler = this.context.informers.of('HorizontalPodAutoscaler').store.get(key);
     if (autoscaler === undefined) {
-      this.memories.delete(key);
+      this.histories.delete(key);
       return;
     }
-    this.later(key);
-    new Turn(
+    this.requeue(key);
+    new AutoscalerSync(
       this.context,
       this.served,
       this.recorder,
       autoscaler,
-      this.memories.get(key) as Memory,
-    ).begin();
+      this.histories.get(key) as ScalingHistory,
+    ).run();
   }
 
-  private later(key: string): void {
+  private requeue(key: string): void {
     this.context.client.process.site.after(periodMs, this.address, { key });
   }
 }
 
-/** One look at one autoscaler: a request after the other. */
-class Turn {
+/** One reconciliation of one autoscaler, as a sequence of requests. */
+class AutoscalerSync {
   private readonly context: ControllerContext;
   private readonly served: readonly ServedResource[];
   private readonly recorder: EventRecorder;
   private readonly autoscaler: Autoscaler;
-  private readonly memory: Memory;
+  private readonly memory: ScalingHistory;
   private conditions: readonly HorizontalPodAutoscalerCondition[];
 
   constructor(
@@ -109,7 +109,7 @@ class Turn {
     served: readonly ServedResource[],
     recorder: EventRecorder,
     autoscaler: Autoscaler,
-    memory: Memory,
+    memory: ScalingHistory,
   ) {
     this.context = context;
     this.served = served;
@@ -123,7 +123,7 @@ class Turn {
     return this.context.client.process.site.clock;
   }
 
-  begin(): void {
+  run(): void {
     const { kind, name, apiVersion = '' } = this.autoscaler.spec.scaleTargetRef;
     const target = this.served.find(
       (one) =>
@@ -131,45 +131,45 @@ class Turn {
         `${one.group === '' ? '' : `${one.group}/`}${one.version}` === apiVersion,
     );
     if (target === undefined) {
-      return this.noScale(`no matches for kind "${kind}" in version "${apiVersion}"`);
+      return this.onGetScaleFailed(`no matches for kind "${kind}" in version "${apiVersion}"`);
     }
     const path = objectPath(target, `${this.autoscaler.metadata.namespace}/${name}`, 'scale');
     this.context.client.request({ method: 'GET', path }, (response) => {
-      if (!isOk(response)) return this.noScale(messageOf(response));
-      this.set(
+      if (!isOk(response)) return this.onGetScaleFailed(messageOf(response));
+      this.setCondition(
         'AbleToScale',
         'True',
         'SucceededGetScale',
         "the HPA controller was able to get the target's current scale",
       );
-      this.scaled(path, response.body as unknown as Scale);
+      this.onScale(path, response.body as unknown as Scale);
     });
   }
 
-  private noScale(why: string): void {
-    this.tell('Warning', 'FailedGetScale', why);
-    this.set(
+  private onGetScaleFailed(why: string): void {
+    this.recordEvent('Warning', 'FailedGetScale', why);
+    this.setCondition(
       'AbleToScale',
       'False',
       'FailedGetScale',
       `the HPA controller was unable to get the target's current scale: ${why}`,
     );
-    this.report({});
+    this.updateStatus({});
   }
 
-  private scaled(path: string, scale: Scale): void {
+  private onScale(path: string, scale: Scale): void {
     const { spec, metadata } = this.autoscaler;
     const current = scale.spec?.replicas ?? 0;
     const { minReplicas = 1, maxReplicas } = spec;
     const counts = { currentReplicas: scale.status?.replicas ?? current };
     if (current === 0 && minReplicas !== 0) {
-      this.set(
+      this.setCondition(
         'ScalingActive',
         'False',
         'ScalingDisabled',
         'scaling is disabled since the replica count of the target is zero',
       );
-      return this.report({ ...counts, desiredReplicas: 0 });
+      return this.updateStatus({ ...counts, desiredReplicas: 0 });
     }
     if (current > maxReplicas) {
       return this.rescale(
@@ -192,9 +192,9 @@ class Turn {
     const selector = scale.status?.selector ?? '';
     if (selector === '') {
       const message = "the HPA target's scale is missing a selector";
-      this.set('ScalingActive', 'False', 'InvalidSelector', message);
-      this.tell('Warning', 'SelectorRequired', 'selector is required');
-      return this.report(counts);
+      this.setCondition('ScalingActive', 'False', 'InvalidSelector', message);
+      this.recordEvent('Warning', 'SelectorRequired', 'selector is required');
+      return this.updateStatus(counts);
     }
     const { client, informers } = this.context;
     const { namespace = '' } = metadata;
@@ -204,44 +204,50 @@ class Turn {
         .of('Pod')
         .store.inNamespace(namespace)
         .filter((pod) => matches(wanted, pod.metadata.labels));
-      const computed = compute(this.autoscaler, { current, pods, usage, nowMs: this.nowMs });
-      this.computed(path, scale, computed);
+      const computed = computeReplicasForMetrics(this.autoscaler, {
+        current,
+        pods,
+        usage,
+        nowMs: this.nowMs,
+      });
+      this.onReplicasComputed(path, scale, computed);
     });
   }
 
-  private computed(path: string, scale: Scale, computed: Computed): void {
+  private onReplicasComputed(path: string, scale: Scale, computed: ReplicaProposal): void {
     const current = scale.spec?.replicas ?? 0;
     const counts = { currentReplicas: scale.status?.replicas ?? current };
-    for (const { reason, message } of computed.failures) this.tell('Warning', reason, message);
+    for (const { reason, message } of computed.failures)
+      this.recordEvent('Warning', reason, message);
     const [failure] = computed.failures;
     if (computed.replicas === undefined) {
       const { reason = '', message = '' } = failure ?? {};
-      this.set(
+      this.setCondition(
         'ScalingActive',
         'False',
         reason,
         `the HPA was unable to compute the replica count: ${message}`,
       );
-      this.tell('Warning', 'FailedComputeMetricsReplicas', computed.error ?? '');
-      return this.report({ ...counts, currentMetrics: computed.statuses });
+      this.recordEvent('Warning', 'FailedComputeMetricsReplicas', computed.error ?? '');
+      return this.updateStatus({ ...counts, currentMetrics: computed.statuses });
     }
-    this.set(
+    this.setCondition(
       'ScalingActive',
       'True',
       'ValidMetricFound',
       `the HPA was able to successfully calculate a replica count from ${computed.metric}`,
     );
-    const { replicas, able, limited } = withinLimits(
+    const { replicas, able, limited } = normalizeDesiredReplicas(
       this.autoscaler,
       this.memory,
       current,
       computed.replicas,
       this.nowMs,
     );
-    this.set('AbleToScale', 'True', able.reason, able.message);
-    this.set('ScalingLimited', limited.status, limited.reason, limited.message);
+    this.setCondition('AbleToScale', 'True', able.reason, able.message);
+    this.setCondition('ScalingLimited', limited.status, limited.reason, limited.message);
     const more = { ...counts, currentMetrics: computed.statuses };
-    if (replicas === current) return this.report({ ...more, desiredReplicas: replicas });
+    if (replicas === current) return this.updateStatus({ ...more, desiredReplicas: replicas });
     const reason =
       replicas > current ? `${computed.metric} above target` : 'All metrics below target';
     this.rescale(path, scale, replicas, reason, more);
@@ -259,37 +265,41 @@ class Turn {
     this.context.client.request({ method: 'PUT', path, body, because }, (response) => {
       if (!isOk(response)) {
         const error = messageOf(response);
-        this.tell(
+        this.recordEvent(
           'Warning',
           'FailedRescale',
           `New size: ${replicas}; reason: ${reason}; error: ${error}`,
         );
-        this.set(
+        this.setCondition(
           'AbleToScale',
           'False',
           'FailedUpdateScale',
           `the HPA controller was unable to update the target scale: ${error}`,
         );
-        return this.report(more);
+        return this.updateStatus(more);
       }
-      this.set(
+      this.setCondition(
         'AbleToScale',
         'True',
         'SucceededRescale',
         `the HPA controller was able to update the target scale to ${replicas}`,
       );
-      this.tell('Normal', 'SuccessfulRescale', `New size: ${replicas}; reason: ${reason}`);
+      this.recordEvent('Normal', 'SuccessfulRescale', `New size: ${replicas}; reason: ${reason}`);
       this.memory.changes.push({ at: this.nowMs, by: replicas - (scale.spec?.replicas ?? 0) });
       this.memory.changes.splice(0, Math.max(0, this.memory.changes.length - 100));
-      this.report({ ...more, desiredReplicas: replicas, lastScaleTime: formatTime(this.nowMs) });
+      this.updateStatus({
+        ...more,
+        desiredReplicas: replicas,
+        lastScaleTime: formatTime(this.nowMs),
+      });
     });
   }
 
-  private tell(type: EventDraft['type'], reason: string, message: string): void {
+  private recordEvent(type: EventDraft['type'], reason: string, message: string): void {
     this.recorder.record(this.autoscaler, { type, reason, message });
   }
 
-  private set(type: string, status: string, reason: string, message: string): void {
+  private setCondition(type: string, status: string, reason: string, message: string): void {
     const before = this.conditions.find((condition) => condition.type === type);
     const lastTransitionTime =
       before?.status === status && before.lastTransitionTime !== undefined
@@ -302,8 +312,8 @@ class Turn {
         : this.conditions.map((condition) => (condition === before ? next : condition));
   }
 
-  /** No change, no write. */
-  private report(more: Partial<HorizontalPodAutoscalerStatus>): void {
+  /** Writes the status if it has changed. */
+  private updateStatus(more: Partial<HorizontalPodAutoscalerStatus>): void {
     const { status, metadata } = this.autoscaler;
     const next = {
       ...status,

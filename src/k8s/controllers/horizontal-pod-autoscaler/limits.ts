@@ -1,7 +1,6 @@
 /**
- * How far and how fast: the range that the autoscaler may move in, the highest recommendation of
- * the last minutes, and the policies of `behavior`.
- * Upstream: pkg/controller/podautoscaler/horizontal.go (normalizeDesiredReplicas…).
+ * Limits the desired replicas by the autoscaler's range, its stabilization windows and the policies
+ * in `behavior`. Upstream: pkg/controller/podautoscaler/horizontal.go (normalizeDesiredReplicas…).
  */
 import type {
   HorizontalPodAutoscaler,
@@ -9,15 +8,15 @@ import type {
   HPAScalingRules,
 } from '../../../api/types.gen.ts';
 
-/** What the controller remembers of an autoscaler. */
-export interface Memory {
-  /** Recommendations: when, how many. */
+/** An autoscaler's recent recommendations and scale events. */
+export interface ScalingHistory {
+  /** The recommended replica counts, with their times. */
   readonly recommendations: { readonly at: number; readonly replicas: number }[];
-  /** Changes: when, by how many (below zero: fewer). */
+  /** The scale events, with their times. `by` is negative for a scale-down. */
   readonly changes: { readonly at: number; readonly by: number }[];
 }
 
-export interface Limited {
+export interface NormalizedReplicas {
   readonly replicas: number;
   readonly able: { readonly reason: string; readonly message: string };
   readonly limited: { readonly status: string; readonly reason: string; readonly message: string };
@@ -25,7 +24,7 @@ export interface Limited {
 
 const downscaleStabilizationMs = 300_000;
 
-const words: Readonly<Record<string, string>> = {
+const messages: Readonly<Record<string, string>> = {
   TooFewReplicas: 'the desired replica count is less than the minimum replica count',
   TooManyReplicas: 'the desired replica count is more than the maximum replica count',
   ScaleUpLimit: 'the desired replica count is increasing faster than the maximum scale rate',
@@ -36,17 +35,17 @@ const words: Readonly<Record<string, string>> = {
 const limit = (reason: string) => ({
   status: reason === 'DesiredWithinRange' ? 'False' : 'True',
   reason,
-  message: words[reason] ?? '',
+  message: messages[reason] ?? '',
 });
 
-/** @param desired what the metrics ask for. It is remembered. */
-export function withinLimits(
+/** @param desired the replicas that the metrics ask for. It is added to the history. */
+export function normalizeDesiredReplicas(
   { spec }: HorizontalPodAutoscaler,
-  memory: Memory,
+  history: ScalingHistory,
   current: number,
   desired: number,
   nowMs: number,
-): Limited {
+): NormalizedReplicas {
   const { behavior, minReplicas = 1, maxReplicas } = spec;
   const up = behavior?.scaleUp;
   const down = behavior?.scaleDown;
@@ -54,18 +53,18 @@ export function withinLimits(
   const downWindow = (down?.stabilizationWindowSeconds ?? downscaleStabilizationMs / 1000) * 1000;
   let lowest = desired;
   let highest = desired;
-  for (const { at, replicas } of memory.recommendations) {
+  for (const { at, replicas } of history.recommendations) {
     if (nowMs - at < upWindow) lowest = Math.min(lowest, replicas);
     if (nowMs - at < downWindow) highest = Math.max(highest, replicas);
   }
-  memory.recommendations.push({ at: nowMs, replicas: desired });
-  const kept = memory.recommendations.findIndex(
+  history.recommendations.push({ at: nowMs, replicas: desired });
+  const kept = history.recommendations.findIndex(
     ({ at }) => nowMs - at < Math.max(upWindow, downWindow),
   );
-  memory.recommendations.splice(0, Math.max(0, kept));
-  const stable = behavior === undefined ? highest : between(current, lowest, highest);
+  history.recommendations.splice(0, Math.max(0, kept));
+  const stable = behavior === undefined ? highest : clamp(current, lowest, highest);
   const able = ableTo(desired, stable);
-  const bounds = boundsOf(memory, current, up, down, nowMs, behavior !== undefined);
+  const bounds = boundsOf(history, current, up, down, nowMs, behavior !== undefined);
   const most = Math.min(maxReplicas, bounds.most);
   const least = Math.max(minReplicas, bounds.least);
   if (stable > most && stable > current) {
@@ -85,11 +84,11 @@ export function withinLimits(
   return { replicas: stable, able, limited: limit('DesiredWithinRange') };
 }
 
-/** The current number, moved into the range of the recommendations. */
-const between = (current: number, lowest: number, highest: number): number =>
+/** Clamps the current count to the range of the recommendations. */
+const clamp = (current: number, lowest: number, highest: number): number =>
   Math.min(highest, Math.max(lowest, current));
 
-function ableTo(desired: number, stable: number): Limited['able'] {
+function ableTo(desired: number, stable: number): NormalizedReplicas['able'] {
   if (stable === desired) {
     return { reason: 'ReadyForNewScale', message: 'recommended size matches current size' };
   }
@@ -119,18 +118,18 @@ const defaultUp: readonly HPAScalingPolicy[] = [
 ];
 
 function boundsOf(
-  memory: Memory,
+  history: ScalingHistory,
   current: number,
   up: HPAScalingRules | undefined,
   down: HPAScalingRules | undefined,
   nowMs: number,
   hasBehavior: boolean,
 ): Bounds {
-  // Without `behavior`: twice as many, or four, and as few as one likes.
+  // Without `behavior`, scale up to twice the replicas or four, and down without a limit.
   if (!hasBehavior) return { least: 0, most: Math.max(2 * current, 4) };
   const moved = (policy: HPAScalingPolicy, sign: number): number => {
     let sum = 0;
-    for (const { at, by } of memory.changes) {
+    for (const { at, by } of history.changes) {
       if (nowMs - at < policy.periodSeconds * 1000 && Math.sign(by) === sign) sum += Math.abs(by);
     }
     return sum;

@@ -1,5 +1,5 @@
 /**
- * Asks the resource metrics API what Pods use. Upstream:
+ * Fetches Pod usage from the resource metrics API. Upstream:
  * pkg/controller/podautoscaler/metrics/client.go (resourceMetricsClient).
  */
 import { amountOf } from '../../../api/kinds/pod/facts.ts';
@@ -17,7 +17,7 @@ interface PodMetrics {
   }[];
 }
 
-/** Calls back with what is known, or why nothing is. */
+/** Calls `done` with the usage by Pod, or with an error message. */
 export function fetchUsage(
   client: ApiClient,
   namespace: string,

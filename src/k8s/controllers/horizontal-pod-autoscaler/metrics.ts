@@ -1,7 +1,9 @@
 /**
- * Each metric of an autoscaler, and the greatest number that one of them asks for.
- * Upstream: pkg/controller/podautoscaler/horizontal.go (computeReplicasForMetrics…). Simplified: of
- * custom and external metrics there is no API, and that is what is said.
+ * Computes the replicas for each metric of an autoscaler, and takes the highest. Upstream:
+ * pkg/controller/podautoscaler/horizontal.go (computeReplicasForMetrics…).
+ *
+ * Simplified: there is no custom or external metrics API, so an autoscaler reports an error for
+ * such metrics.
  */
 import { amountOf } from '../../../api/kinds/pod/facts.ts';
 import type {
@@ -10,47 +12,51 @@ import type {
   MetricStatus,
   Pod,
 } from '../../../api/types.gen.ts';
-import { type Question, replicasFor, type UsageByPod } from './replicas.ts';
+import { type ResourceTarget, getResourceReplicas, type UsageByPod } from './replicas.ts';
 
-export interface Computed {
-  /** Undefined: nothing can be said. */
+export interface ReplicaProposal {
+  /** Undefined if no replica count could be computed. */
   readonly replicas: number | undefined;
   /** `cpu resource utilization (percentage of request)`. */
   readonly metric: string;
   readonly statuses: readonly MetricStatus[];
   readonly failures: readonly { readonly reason: string; readonly message: string }[];
-  /** When no number came of it. */
+  /** Set if no replica count could be computed. */
   readonly error?: string;
 }
 
-export interface MetricFacts {
+export interface MetricInputs {
   readonly current: number;
   readonly pods: readonly Pod[];
-  /** What Pods use, or why that is not known. */
+  /** The Pods' usage, or an error message. */
   readonly usage: UsageByPod | string;
   readonly nowMs: number;
 }
 
-export function compute({ spec }: HorizontalPodAutoscaler, facts: MetricFacts): Computed {
+export function computeReplicasForMetrics(
+  { spec }: HorizontalPodAutoscaler,
+  inputs: MetricInputs,
+): ReplicaProposal {
   const metrics = spec.metrics ?? [];
   const failures: { reason: string; message: string }[] = [];
   const statuses: MetricStatus[] = [];
   let first = '';
   let best: { replicas: number; metric: string } | undefined;
   for (const metric of metrics) {
-    const one = computeOne(metric, facts);
+    const one = computeReplicasForMetric(metric, inputs);
     if ('problem' in one) {
       if (failures.length === 0) first = one.inFull;
       failures.push({ reason: one.reason, message: one.problem });
-      // Readers find a metric's status by its place.
+      // Keep a placeholder, because readers match statuses to metrics by position.
       statuses.push({ type: '' });
       continue;
     }
     statuses.push(one.status);
     if (best === undefined || one.replicas > best.replicas) best = one;
   }
-  const shrinksBlind = failures.length > 0 && best !== undefined && best.replicas < facts.current;
-  if (best === undefined || failures.length >= metrics.length || shrinksBlind) {
+  const isUnsafeScaleDown =
+    failures.length > 0 && best !== undefined && best.replicas < inputs.current;
+  if (best === undefined || failures.length >= metrics.length || isUnsafeScaleDown) {
     const error =
       `invalid metrics (${failures.length} invalid out of ${metrics.length}), ` +
       `first error is: ${first}`;
@@ -59,16 +65,16 @@ export function compute({ spec }: HorizontalPodAutoscaler, facts: MetricFacts): 
   return { ...best, statuses, failures };
 }
 
-type One =
+type MetricResult =
   | { readonly replicas: number; readonly metric: string; readonly status: MetricStatus }
   | { readonly reason: string; readonly problem: string; readonly inFull: string };
 
-function computeOne(metric: MetricSpec, facts: MetricFacts): One {
+function computeReplicasForMetric(metric: MetricSpec, inputs: MetricInputs): MetricResult {
   switch (metric.type) {
     case 'Resource':
-      return resourceMetric(metric, facts);
+      return resourceMetric(metric, inputs);
     case 'ContainerResource':
-      return resourceMetric(metric, facts);
+      return resourceMetric(metric, inputs);
     case 'Pods':
       return custom('Pods', `unable to get metric ${metric.pods?.metric.name}`, 'pods');
     case 'Object':
@@ -89,7 +95,7 @@ function computeOne(metric: MetricSpec, facts: MetricFacts): One {
   }
 }
 
-function custom(type: string, what: string, noun: string): One {
+function custom(type: string, what: string, noun: string): MetricResult {
   const problem =
     `${what}: unable to fetch metrics from custom metrics API: no custom metrics API ` +
     '(custom.metrics.k8s.io) registered';
@@ -97,11 +103,11 @@ function custom(type: string, what: string, noun: string): One {
   return { reason: `FailedGet${type}Metric`, problem, inFull };
 }
 
-function resourceMetric(metric: MetricSpec, facts: MetricFacts): One {
+function resourceMetric(metric: MetricSpec, inputs: MetricInputs): MetricResult {
   const source = metric.containerResource ?? metric.resource;
   const container = metric.containerResource?.container;
   const { name = '', target } = source ?? {};
-  const question: Question = {
+  const query: ResourceTarget = {
     resource: name,
     ...(container === undefined ? {} : { container }),
     ...(target?.averageValue === undefined
@@ -110,9 +116,9 @@ function resourceMetric(metric: MetricSpec, facts: MetricFacts): One {
   };
   const kind = target?.averageValue === undefined ? 'utilization' : 'usage';
   const answer =
-    typeof facts.usage === 'string'
-      ? `unable to get metrics for resource ${name}: ${facts.usage}`
-      : replicasFor(question, facts.current, facts.pods, facts.usage, facts.nowMs);
+    typeof inputs.usage === 'string'
+      ? `unable to get metrics for resource ${name}: ${inputs.usage}`
+      : getResourceReplicas(query, inputs.current, inputs.pods, inputs.usage, inputs.nowMs);
   const type = container === undefined ? 'Resource' : 'ContainerResource';
   if (typeof answer === 'string') {
     const problem = `failed to get ${name} ${kind}: ${answer}`;
@@ -123,7 +129,7 @@ function resourceMetric(metric: MetricSpec, facts: MetricFacts): One {
     return { reason: `FailedGet${type}Metric`, problem, inFull };
   }
   const metricName =
-    question.average === undefined
+    query.average === undefined
       ? `${name} resource utilization (percentage of request)`
       : `${name} resource`;
   const current = {

@@ -1,13 +1,12 @@
 /**
- * From usage to a number of Pods. Pods that are not ready, and those without metrics, are guessed
- * at so that the answer errs towards staying.
- * Upstream: pkg/controller/podautoscaler/replica_calculator.go.
+ * Calculates a replica count from usage. For unready Pods and Pods without metrics it assumes the
+ * usage that changes the count least. Upstream: pkg/controller/podautoscaler/replica_calculator.go.
  */
 import { amountOf, podCondition } from '../../../api/kinds/pod/facts.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 
-/** What the metrics API says of a Pod: CPU in thousandths of a core, memory in bytes. */
+/** A Pod's usage from the metrics API: CPU in millicores, memory in bytes. */
 export interface PodUsage {
   readonly at: number;
   readonly windowMs: number;
@@ -16,21 +15,21 @@ export interface PodUsage {
 
 export type UsageByPod = ReadonlyMap<string, PodUsage>;
 
-/** What is asked: of which resource, of one container or all, up to which target. */
-export interface Question {
+/** A metric's resource, its container (or all containers) and its target. */
+export interface ResourceTarget {
   readonly resource: string;
   readonly container?: string;
-  /** Percent of the request. */
+  /** The target as a percentage of the request. */
   readonly utilization?: number;
-  /** Amount a Pod, in thousandths or bytes. */
+  /** The target as an average per Pod, in millicores or bytes. */
   readonly average?: number;
 }
 
-export interface Answer {
+export interface ReplicaCalculation {
   readonly replicas: number;
-  /** Percent; undefined when amounts are compared. */
+  /** The current percentage of the request; undefined for an average value target. */
   readonly utilization?: number;
-  /** Of a Pod, on average. */
+  /** The current average usage per Pod. */
   readonly average: number;
 }
 
@@ -45,30 +44,33 @@ interface Groups {
   readonly missing: readonly string[];
 }
 
-/** The answer, or why there is none. */
-export function replicasFor(
-  question: Question,
+/** Returns the replica count and the current usage, or an error message. */
+export function getResourceReplicas(
+  goal: ResourceTarget,
   current: number,
   pods: readonly Pod[],
   usage: UsageByPod,
   nowMs: number,
-): Answer | string {
+): ReplicaCalculation | string {
   if (pods.length === 0) return 'no pods returned by selector while calculating replica count';
-  const groups = group(question, pods, usage, nowMs);
+  const groups = groupPods(goal, pods, usage, nowMs);
   if (typeof groups === 'string') return groups;
   const { used } = groups;
   if (used.size === 0) {
     return 'did not receive metrics for targeted pods (pods might be unready)';
   }
-  const requests = question.utilization === undefined ? undefined : requestsOf(question, pods);
+  const requests = goal.utilization === undefined ? undefined : requestsOf(goal, pods);
   if (typeof requests === 'string') return requests;
-  const measured = ratioOf(question, used, requests);
+  const measured = ratioOf(goal, used, requests);
   const average = sumOf(used) / used.size;
   const facts = {
     average,
     ...(measured.utilization === undefined ? {} : { utilization: measured.utilization }),
   };
-  return { ...facts, replicas: settle(question, current, groups, requests, measured.ratio) };
+  return {
+    ...facts,
+    replicas: adjustForMissingPods(goal, current, groups, requests, measured.ratio),
+  };
 }
 
 const sumOf = (amounts: ReadonlyMap<string, number>): number => {
@@ -78,7 +80,7 @@ const sumOf = (amounts: ReadonlyMap<string, number>): number => {
 };
 
 function ratioOf(
-  { utilization: target = 0, average = 1 }: Question,
+  { utilization: target = 0, average = 1 }: ResourceTarget,
   used: ReadonlyMap<string, number>,
   requests: ReadonlyMap<string, number> | undefined,
 ): { readonly ratio: number; readonly utilization?: number } {
@@ -89,8 +91,8 @@ function ratioOf(
   return { ratio: utilization / target, utilization };
 }
 
-function settle(
-  question: Question,
+function adjustForMissingPods(
+  goal: ResourceTarget,
   current: number,
   groups: Groups,
   requests: ReadonlyMap<string, number> | undefined,
@@ -107,21 +109,21 @@ function settle(
     else if (ratio < 1) {
       const whole =
         requests === undefined
-          ? (question.average ?? 0)
-          : ((requests.get(name) ?? 0) * Math.max(100, question.utilization ?? 0)) / 100;
+          ? (goal.average ?? 0)
+          : ((requests.get(name) ?? 0) * Math.max(100, goal.utilization ?? 0)) / 100;
       guessed.set(name, whole);
     }
   }
   if (countsUnready) for (const name of unready) guessed.set(name, 0);
-  const next = ratioOf(question, guessed, requests).ratio;
+  const next = ratioOf(goal, guessed, requests).ratio;
   const turned = (ratio < 1 && next > 1) || (ratio > 1 && next < 1);
   if (Math.abs(1 - next) <= tolerance || turned) return current;
   const replicas = Math.ceil(next * guessed.size);
   return (next < 1 && replicas > current) || (next > 1 && replicas < current) ? current : replicas;
 }
 
-function group(
-  question: Question,
+function groupPods(
+  goal: ResourceTarget,
   pods: readonly Pod[],
   usage: UsageByPod,
   nowMs: number,
@@ -136,12 +138,12 @@ function group(
     const found = usage.get(name);
     if (phase === 'Pending') unready.push(name);
     else if (found === undefined) missing.push(name);
-    else if (question.resource === 'cpu' && !isSettled(pod, found, nowMs)) unready.push(name);
+    else if (goal.resource === 'cpu' && !isCpuInitialized(pod, found, nowMs)) unready.push(name);
     else {
-      const amount = amountUsed(question, found);
+      const amount = amountUsed(goal, found);
       if (amount === undefined) {
         return (
-          `container ${question.container} not present in metrics for pod ` +
+          `container ${goal.container} not present in metrics for pod ` +
           `${pod.metadata.namespace}/${name}`
         );
       }
@@ -152,7 +154,7 @@ function group(
 }
 
 function amountUsed(
-  { resource, container }: Question,
+  { resource, container }: ResourceTarget,
   { containers }: PodUsage,
 ): number | undefined {
   if (container !== undefined) return containers[container]?.[resource];
@@ -161,8 +163,10 @@ function amountUsed(
   return sum;
 }
 
-/** A Pod's CPU counts when it has been ready for a whole window, or has run for long. */
-function isSettled(pod: Pod, usage: PodUsage, nowMs: number): boolean {
+/**
+ * Whether a Pod's CPU usage counts: it has been ready for a whole window, or has run long enough.
+ */
+function isCpuInitialized(pod: Pod, usage: PodUsage, nowMs: number): boolean {
   const ready = podCondition(pod, 'Ready');
   const startedAt = parseTime(pod.status?.startTime ?? '');
   if (ready === undefined || startedAt === undefined) return false;
@@ -174,7 +178,7 @@ function isSettled(pod: Pod, usage: PodUsage, nowMs: number): boolean {
 }
 
 function requestsOf(
-  { resource, container }: Question,
+  { resource, container }: ResourceTarget,
   pods: readonly Pod[],
 ): Map<string, number> | string {
   const requests = new Map<string, number>();

@@ -19,7 +19,7 @@ import {
   type ApiWrite,
   type Reason,
 } from '../../client/index.ts';
-import { claim } from '../claim.ts';
+import { claimObjects } from '../controller-ref-manager.ts';
 import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
 import { isTracked, trackingFinalizer } from './job-pods.ts';
 import { type JobLook, lookAt, untilDeadline, type Verdict } from './look.ts';
@@ -74,7 +74,12 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     ...view.of('Pod').ownedBy(job.metadata.uid),
     ...view.of('Pod').byIndex('orphans', job.metadata.namespace ?? ''),
   ];
-  const { owned, writes } = claim(job, 'Pod', candidates, selectorMatches(job.spec.selector));
+  const { owned, writes } = claimObjects(
+    job,
+    'Pod',
+    candidates,
+    selectorMatches(job.spec.selector),
+  );
   const look = lookAt(job, owned, view.nowMs);
   const managed = step(look);
   const verdict = look.verdict ?? completion(look, managed);

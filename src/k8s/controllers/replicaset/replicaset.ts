@@ -30,7 +30,7 @@ import {
   type WriteFailure,
   type Reason,
 } from '../../client/index.ts';
-import { claim, setsThatSelect } from '../claim.ts';
+import { claimObjects, setsThatSelect } from '../controller-ref-manager.ts';
 import { withCondition, withoutCondition } from '../condition.ts';
 import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
 import { createPod, deletePod, podFromTemplate } from '../pod-control.ts';
@@ -91,7 +91,7 @@ function reconcile(view: ReconcileView, kind: SetKind, key: string): ReconcileRe
     ...pods.ownedBy(set.metadata.uid),
     ...pods.byIndex('orphans', set.metadata.namespace ?? ''),
   ].filter(isPodActive);
-  const { owned, writes } = claim(set, 'Pod', candidates, matcherOf(kind, set));
+  const { owned, writes } = claimObjects(set, 'Pod', candidates, matcherOf(kind, set));
   const replicas = set.spec.replicas ?? 1;
   const missing = replicas - owned.length;
   const changes =

@@ -30,7 +30,7 @@ import {
   type ServedResource,
   WorkQueue,
 } from '../../client/index.ts';
-import { isDefinition, isSameResource, servedBy } from '../custom-resources.ts';
+import { isCrd, isSameResource, servedResourceOf } from '../custom-resources.ts';
 import type { Loop } from '../options.ts';
 import { isReleased } from './replenishment.ts';
 
@@ -104,14 +104,14 @@ class QuotaController {
     const definitions = this.served.find(({ kind }) => kind === 'CustomResourceDefinition');
     if (definitions === undefined) return;
     const look = (object: ApiObject): void => {
-      const resource = isDefinition(object) ? servedBy(object) : undefined;
+      const resource = isCrd(object) ? servedResourceOf(object) : undefined;
       if (resource !== undefined) this.follow(resource);
     };
     this.context.informers.select(definitions).on({
       added: look,
       updated: look,
       deleted: (object) => {
-        const gone = isDefinition(object) ? servedBy(object) : undefined;
+        const gone = isCrd(object) ? servedResourceOf(object) : undefined;
         if (gone === undefined) return;
         this.counted = this.counted.filter(({ resource }) => !isSameResource(resource, gone));
       },

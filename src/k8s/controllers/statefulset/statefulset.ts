@@ -17,16 +17,22 @@ import {
   type ReconcileView,
   type ApiWrite,
 } from '../../client/index.ts';
-import { claim, setsThatSelect } from '../claim.ts';
+import { claimObjects, setsThatSelect } from '../controller-ref-manager.ts';
 import { dataHash } from '../hashes.ts';
-import { type Naming, forget, historyOf, revise, templateOf } from '../history.ts';
+import {
+  type RevisionNaming,
+  truncateHistory,
+  claimRevisions,
+  ensureRevision,
+  templateOf,
+} from '../history.ts';
 import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
 import { ordinalOf, revisionOf } from './identity.ts';
 import { plan, type Revisions } from './plan.ts';
 
 const ofSet = enqueueOwner('StatefulSet');
 
-const naming: Naming = {
+const naming: RevisionNaming = {
   hashLabel: 'controller.kubernetes.io/hash',
   hash: ({ status }, data) => dataHash(data, status?.collisionCount),
 };
@@ -55,7 +61,12 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     ...view.of('Pod').ownedBy(set.metadata.uid),
     ...view.of('Pod').byIndex('orphans', set.metadata.namespace ?? ''),
   ].filter((pod) => ordinalOf(set, pod) >= 0);
-  const { owned, writes } = claim(set, 'Pod', candidates, selectorMatches(set.spec.selector));
+  const { owned, writes } = claimObjects(
+    set,
+    'Pod',
+    candidates,
+    selectorMatches(set.spec.selector),
+  );
   const { revisions, made, old } = revisionsOf(view, set, owned);
   const step = isTerminating(set) ? { writes: [], events: [] } : plan(view, set, owned, revisions);
   const status = measure(set, owned, revisions, view.nowMs);
@@ -79,8 +90,8 @@ function revisionsOf(
   readonly made: readonly ApiWrite[];
   readonly old: readonly ApiWrite[];
 } {
-  const { owned: known, writes: adopted } = historyOf(view, set, set.spec.selector);
-  const update = revise(set, known, naming);
+  const { owned: known, writes: adopted } = claimRevisions(view, set, set.spec.selector);
+  const update = ensureRevision(set, known, naming);
   const before = known.find(({ metadata }) => metadata.name === set.status?.currentRevision);
   const currentTemplate = before === undefined ? undefined : templateOf(before);
   const revisions = {
@@ -89,7 +100,11 @@ function revisionsOf(
     update: update.name,
   };
   const live = new Set([revisions.current, update.name, ...pods.map(revisionOf)]);
-  return { revisions, made: [...adopted, ...update.writes], old: forget(set, known, live) };
+  return {
+    revisions,
+    made: [...adopted, ...update.writes],
+    old: truncateHistory(set, known, live),
+  };
 }
 
 /** What is there, as status; a finished rollout makes the new revision the current one. */

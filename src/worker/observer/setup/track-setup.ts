@@ -1,6 +1,6 @@
 /** Tracks machine setup: the operating system, kubeadm, and the kubelet's part in `join`. */
 import type { CertificateSigningRequest, Node } from '../../../api/types.gen.ts';
-import { subjectOf } from '../../../k8s/controllers/certificates/request.ts';
+import { csrSubjectOf } from '../../../k8s/controllers/certificates/request.ts';
 import type { HistoryRecord, WriteRecord } from '../../../trace/records.ts';
 import { isResetDone } from '../../../trace/setup-records.ts';
 import {
@@ -69,7 +69,7 @@ export function csrMachineOf(
   machines: MachineFactsByName,
 ): MachineFacts | undefined {
   if (request.spec.username?.startsWith('system:bootstrap:') !== true) return undefined;
-  const subject = subjectOf(request)?.commonName;
+  const subject = csrSubjectOf(request)?.commonName;
   const joining = [...machines.values()].filter(
     ({ kubeadm }) => kubeadm?.command === 'join' && kubeadm.state === 'running',
   );

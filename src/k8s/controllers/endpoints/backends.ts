@@ -1,5 +1,5 @@
 /**
- * Which Pods stand behind a Service, and on which ports. Upstream: k8s.io/endpointslice,
+ * Finds the Pods that back a Service, and their ports. Upstream: k8s.io/endpointslice,
  * pkg/controller/endpoint/endpoints_controller.go.
  */
 import { isPodFinished, isPodReady } from '../../../api/kinds/pod/facts.ts';
@@ -16,17 +16,17 @@ export interface ResolvedPort {
 }
 
 /** A Pod behind a Service. */
-export interface Member {
+export interface ServiceBackend {
   readonly pod: Pod;
   readonly ip: string;
   readonly ports: readonly ResolvedPort[];
   readonly isReady: boolean;
-  /** Passes its readiness probe, even when it is on its way out. */
+  /** Whether the Pod is ready, even if it is terminating. */
   readonly isServing: boolean;
   readonly isTerminating: boolean;
 }
 
-/** Services whose selector matches the Pod: those that its change concerns. */
+/** Returns the keys of the Services whose selector matches the Pod. */
 export function servicesFor(pod: Pod, view: ReconcileView): readonly string[] {
   const { namespace = '', labels } = pod.metadata;
   if (labels === undefined) return [];
@@ -40,11 +40,11 @@ export function servicesFor(pod: Pod, view: ReconcileView): readonly string[] {
 export const hasSelector = (selector: Readonly<Record<string, string>> | undefined): boolean =>
   selector !== undefined && Object.keys(selector).length > 0;
 
-/** All Pods with an address that the selector matches and that have not ended. */
-export function membersOf(service: Service, view: ReconcileView): readonly Member[] {
+/** Returns the unfinished Pods that match the selector and have an IP address. */
+export function backendsOf(service: Service, view: ReconcileView): readonly ServiceBackend[] {
   const matches = mapMatches(service.spec.selector);
   const publishAll = service.spec.publishNotReadyAddresses ?? false;
-  const members: Member[] = [];
+  const members: ServiceBackend[] = [];
   for (const pod of view.of('Pod').inNamespace(service.metadata.namespace ?? '')) {
     const ip = pod.status?.podIP;
     if (!ip || isPodFinished(pod) || !matches(pod.metadata.labels)) continue;
@@ -73,7 +73,7 @@ function portsOf({ spec }: Service, pod: Pod): readonly ResolvedPort[] {
   return ports;
 }
 
-/** A named targetPort is looked up in each Pod, so that it may differ. */
+/** A named targetPort is resolved per Pod, so it may differ between Pods. */
 function findPort(
   { spec }: Pod,
   { targetPort, port, protocol = 'TCP' }: ServicePort,

@@ -1,19 +1,19 @@
 /**
- * Who belongs to whom: a controller takes in orphans that its selector matches and lets go of
- * those whose labels no longer match. Relabel a Pod and see it left alone (and replaced).
- * Upstream: pkg/controller/controller_ref_manager.go.
+ * Adoption and release: a controller adopts orphans that match its selector, and releases objects
+ * whose labels no longer match. So a relabelled Pod keeps running and is replaced. Upstream:
+ * pkg/controller/controller_ref_manager.go.
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { KindName, LabelPredicate, ApiWrite } from '../client/index.ts';
 import { controllerReference, controllerRefOf, isTerminating } from './owner.ts';
 
-/** What a controller owns from now on, and the patches that make it so. */
-export interface Claim<T> {
+/** The objects that a controller now owns, and the patches that adopt and release objects. */
+export interface ClaimResult<T> {
   readonly owned: readonly T[];
   readonly writes: readonly ApiWrite[];
 }
 
-/** Keys of those whose selectors match a Pod: an orphan may be wanted by several. */
+/** Returns the keys of the sets whose selectors match an object. Several may match an orphan. */
 export function setsThatSelect<T extends ApiObject>(
   sets: readonly T[],
   { metadata: { labels } }: ApiObject,
@@ -22,24 +22,27 @@ export function setsThatSelect<T extends ApiObject>(
   return labels === undefined ? [] : sets.filter((set) => matcherOf(set)(labels)).map(keyOf);
 }
 
-/** @param candidates objects that it owns, and orphans of its namespace. */
-export function claim<T extends ApiObject>(
+/**
+ * Adopts and releases objects.
+ * @param candidates the owner's objects and its namespace's orphans.
+ */
+export function claimObjects<T extends ApiObject>(
   owner: ApiObject,
   kind: KindName,
   candidates: readonly T[],
   matches: LabelPredicate,
-): Claim<T> {
+): ClaimResult<T> {
   const owned: T[] = [];
   const writes: ApiWrite[] = [];
-  const isGoing = isTerminating(owner);
+  const isOwnerTerminating = isTerminating(owner);
   for (const object of candidates) {
     const reference = controllerRefOf(object);
     const isMatch = matches(object.metadata.labels);
     if (reference !== undefined) {
       if (reference.uid !== owner.metadata.uid) continue;
       if (isMatch) owned.push(object);
-      else if (!isGoing) writes.push(release(owner, kind, object));
-    } else if (isMatch && !isGoing && !isTerminating(object)) {
+      else if (!isOwnerTerminating) writes.push(release(owner, kind, object));
+    } else if (isMatch && !isOwnerTerminating && !isTerminating(object)) {
       owned.push(object);
       writes.push(adopt(owner, kind, object));
     }
@@ -57,7 +60,7 @@ const adopt = (owner: ApiObject, kind: KindName, object: ApiObject): ApiWrite =>
   because: ['{} adopts {}: its selector matches', owner.metadata.name, object.metadata.name],
 });
 
-/** Gone already, or somebody else's by now: either way it is no longer ours. */
+/** 404 and 422 are fine: the object is gone or was replaced, so it is no longer owned. */
 const release = (owner: ApiObject, kind: KindName, object: ApiObject): ApiWrite => ({
   verb: 'patch',
   kind,

@@ -1,6 +1,6 @@
 /**
- * Questions about Deployments and their ReplicaSets.
- * Upstream: pkg/controller/deployment/util/deployment_util.go.
+ * Helpers for Deployments and their ReplicaSets. Upstream:
+ * pkg/controller/deployment/util/deployment_util.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import type {
@@ -9,9 +9,9 @@ import type {
   PodTemplateSpec,
   ReplicaSet,
 } from '../../../api/types.gen.ts';
-import { scaled } from '../int-or-percent.ts';
+import { resolveIntOrPercent } from '../int-or-percent.ts';
 
-export const annotation = {
+export const deploymentAnnotations = {
   revision: 'deployment.kubernetes.io/revision',
   revisionHistory: 'deployment.kubernetes.io/revision-history',
   desiredReplicas: 'deployment.kubernetes.io/desired-replicas',
@@ -19,32 +19,36 @@ export const annotation = {
 } as const;
 export const hashLabel = 'pod-template-hash';
 
-/** A deadline of MaxInt32 seconds is none. */
+/** A deadline of MaxInt32 seconds means no deadline. */
 const noDeadline = 2_147_483_647;
 
-export const wanted = ({ spec }: Deployment): number => spec.replicas ?? 1;
-export const sizeOf = ({ spec }: ReplicaSet): number => spec.replicas ?? 1;
-export const availableOf = ({ status }: ReplicaSet): number => status?.availableReplicas ?? 0;
+export const desiredReplicas = ({ spec }: Deployment): number => spec.replicas ?? 1;
+export const specReplicas = ({ spec }: ReplicaSet): number => spec.replicas ?? 1;
+export const availableReplicasOf = ({ status }: ReplicaSet): number =>
+  status?.availableReplicas ?? 0;
 export const isRecreate = ({ spec }: Deployment): boolean => spec.strategy?.type === 'Recreate';
 export const totalSize = (sets: readonly ReplicaSet[]): number =>
-  sets.reduce((sum, set) => sum + sizeOf(set), 0);
+  sets.reduce((sum, set) => sum + specReplicas(set), 0);
 export const hasDeadline = ({ spec }: Deployment): boolean =>
   spec.progressDeadlineSeconds !== undefined && spec.progressDeadlineSeconds !== noDeadline;
 
-/** maxSurge and maxUnavailable in Pods; they are never both 0, or nothing could move. */
-export function fenceposts(deployment: Deployment): { surge: number; unavailable: number } {
+/**
+ * Resolves maxSurge and maxUnavailable to Pod counts. They are never both 0, which would block a
+ * rollout.
+ */
+export function resolveFenceposts(deployment: Deployment): { surge: number; unavailable: number } {
   if (isRecreate(deployment)) return { surge: 0, unavailable: 0 };
   const { maxSurge, maxUnavailable } = deployment.spec.strategy?.rollingUpdate ?? {};
-  const surge = scaled(maxSurge, wanted(deployment), Math.ceil);
-  const unavailable = scaled(maxUnavailable, wanted(deployment), Math.floor);
+  const surge = resolveIntOrPercent(maxSurge, desiredReplicas(deployment), Math.ceil);
+  const unavailable = resolveIntOrPercent(maxUnavailable, desiredReplicas(deployment), Math.floor);
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable };
 }
 
-/** Pods that may be missing; never more than there are. */
+/** Returns how many Pods may be unavailable, at most the number of replicas. */
 export const maxUnavailable = (deployment: Deployment): number =>
-  Math.min(fenceposts(deployment).unavailable, wanted(deployment));
+  Math.min(resolveFenceposts(deployment).unavailable, desiredReplicas(deployment));
 
-/** Whether two templates say the same, the hash label aside. */
+/** Whether two templates are equal, ignoring the hash label. */
 export function isSameTemplate(a: PodTemplateSpec | undefined, b: PodTemplateSpec): boolean {
   if (a === undefined || !isDeepEqual(a.spec, b.spec)) return false;
   return isDeepEqual(withoutHash(a), withoutHash(b));
@@ -64,7 +68,7 @@ export const byCreation = (a: ReplicaSet, b: ReplicaSet): number => {
   return left.name < right.name ? -1 : left.name > right.name ? 1 : 0;
 };
 
-/** The ReplicaSet that has the Deployment's template; the oldest, should there be two. */
+/** Returns the ReplicaSet that has the Deployment's template; the oldest if there are several. */
 export const findNewSet = (
   deployment: Deployment,
   sets: readonly ReplicaSet[],
@@ -75,11 +79,11 @@ export const findNewSet = (
 
 /** `deployment.kubernetes.io/revision` as a number; 0 without one. */
 export const revisionOf = ({ metadata }: ReplicaSet | Deployment): number =>
-  Number(metadata.annotations?.[annotation.revision] ?? 0) || 0;
+  Number(metadata.annotations?.[deploymentAnnotations.revision] ?? 0) || 0;
 
 /** All replicas are new and available, and no old one is left. */
-export const isComplete = (deployment: Deployment, status: DeploymentStatus): boolean =>
-  (status.updatedReplicas ?? 0) === wanted(deployment) &&
-  (status.replicas ?? 0) === wanted(deployment) &&
-  (status.availableReplicas ?? 0) === wanted(deployment) &&
+export const isDeploymentComplete = (deployment: Deployment, status: DeploymentStatus): boolean =>
+  (status.updatedReplicas ?? 0) === desiredReplicas(deployment) &&
+  (status.replicas ?? 0) === desiredReplicas(deployment) &&
+  (status.availableReplicas ?? 0) === desiredReplicas(deployment) &&
   (status.observedGeneration ?? 0) >= (deployment.metadata.generation ?? 0);
