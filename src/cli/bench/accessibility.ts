@@ -2,12 +2,9 @@
  * Counts axe's violations in each state of the lesson panel: two languages, two themes, three
  * widths.
  */
-import { existsSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { startChromium } from './chromium.ts';
-import { ThrottledServer } from './throttled-server.ts';
+import { measureBuiltPage } from './chromium.ts';
 import type { Measurement } from './measure.ts';
-import { startServer } from './page.ts';
 
 const sizes = [
   { width: 1_440, height: 900 },
@@ -18,14 +15,9 @@ const sizes = [
 /**
  * Prints each violation, and returns the total. Returns nothing without a built page or Chromium.
  */
-export async function measureAccessibility(root: string): Promise<readonly Measurement[]> {
-  if (!existsSync(`${root}/index.html`)) return [];
-  const browser = await startChromium();
-  if (browser === undefined) return [];
-  const server = new ThrottledServer(root);
-  const found: number[] = [];
-  try {
-    const url = await startServer(server);
+export function measureAccessibility(root: string): Promise<readonly Measurement[]> {
+  return measureBuiltPage(root, async (browser, url) => {
+    const found: number[] = [];
     for (const query of ['en&theme=abyss', 'en&theme=chart', 'zh&theme=abyss', 'zh&theme=chart']) {
       const context = await browser.newContext({
         serviceWorkers: 'block',
@@ -42,20 +34,17 @@ export async function measureAccessibility(root: string): Promise<readonly Measu
       }
       await context.close();
     }
-  } finally {
-    await browser.close();
-    server.server.close();
-  }
-  const value = found.reduce((sum, each) => sum + each, 0);
-  return [
-    {
-      name: `axe violations, in ${found.length} views`,
-      value,
-      unit: 'found',
-      aim: '0',
-      bareSteps: 0,
-    },
-  ];
+    const value = found.reduce((sum, each) => sum + each, 0);
+    return [
+      {
+        name: `axe violations, in ${found.length} views`,
+        value,
+        unit: 'found',
+        aim: '0',
+        bareSteps: 0,
+      },
+    ];
+  });
 }
 
 /** Plays the first lesson, and yields the name of each state that it reaches. */

@@ -1,6 +1,8 @@
 /** Launches Chromium for the benchmarks of the page. */
 import { existsSync } from 'node:fs';
 import type { Browser } from 'playwright';
+import type { Measurement } from './measure.ts';
+import { ThrottledServer } from './throttled-server.ts';
 
 const paths = [
   process.env['CHROMIUM'],
@@ -11,10 +13,35 @@ const paths = [
 ];
 const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking'];
 
-/** Returns undefined if Chromium is not installed. */
-export async function startChromium(): Promise<Browser | undefined> {
+/** Runs a benchmark in a new Chromium and closes it. Returns nothing if Chromium is not installed. */
+export async function measureInChromium(
+  measure: (browser: Browser) => Promise<readonly Measurement[]>,
+): Promise<readonly Measurement[]> {
   const executablePath = paths.find((path) => path !== undefined && existsSync(path));
-  if (executablePath === undefined) return undefined;
+  if (executablePath === undefined) return [];
   const { chromium } = await import('playwright');
-  return chromium.launch({ executablePath, args });
+  const browser = await chromium.launch({ executablePath, args });
+  try {
+    return await measure(browser);
+  } finally {
+    await browser.close();
+  }
+}
+
+/**
+ * Like `measureInChromium`, and serves the built page in `root` at full speed at `url`.
+ * Returns nothing if the page is not built.
+ */
+export async function measureBuiltPage(
+  root: string,
+  measure: (browser: Browser, url: string) => Promise<readonly Measurement[]>,
+): Promise<readonly Measurement[]> {
+  if (!existsSync(`${root}/index.html`)) return [];
+  const server = new ThrottledServer(root);
+  const url = await server.listen();
+  try {
+    return await measureInChromium((browser) => measure(browser, url));
+  } finally {
+    server.close();
+  }
 }

@@ -1,26 +1,18 @@
 /** Measures the time from opening a lesson link with an empty cache until a typed Pod is ready. */
-import { existsSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
-import { startChromium } from './chromium.ts';
+import { measureBuiltPage } from './chromium.ts';
 import { ThrottledServer } from './throttled-server.ts';
 import { type Measurement, median } from './measure.ts';
-import { startServer } from './page.ts';
 
 const visits = 3;
 
 /** Returns nothing without a built page or Chromium. */
-export async function measureFirstPod(
-  root: string,
-  bareMs: number,
-): Promise<readonly Measurement[]> {
-  if (!existsSync(`${root}/index.html`)) return [];
-  const browser = await startChromium();
-  if (browser === undefined) return [];
-  const times: number[] = [];
-  try {
+export function measureFirstPod(root: string, bareMs: number): Promise<readonly Measurement[]> {
+  return measureBuiltPage(root, async (browser) => {
+    const times: number[] = [];
     for (let i = 0; i < visits; i += 1) {
       const line = new ThrottledServer(root);
-      const url = await startServer(line);
+      const url = await line.listen();
       const context = await browser.newContext({ serviceWorkers: 'block' });
       const page = await context.newPage();
       const start = performance.now();
@@ -32,12 +24,10 @@ export async function measureFirstPod(
         .waitFor({ state: 'attached', timeout: 120_000 });
       times.push(performance.now() - start);
       await context.close();
-      line.server.close();
+      line.close();
     }
-  } finally {
-    await browser.close();
-  }
-  const ms = median(times);
-  const name = 'first Pod is ready, cold link';
-  return [{ name, value: ms / 1_000, unit: 's', aim: '<= 20', bareSteps: ms / bareMs }];
+    const ms = median(times);
+    const name = 'first Pod is ready, cold link';
+    return [{ name, value: ms / 1_000, unit: 's', aim: '<= 20', bareSteps: ms / bareMs }];
+  });
 }

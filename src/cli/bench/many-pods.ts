@@ -1,9 +1,6 @@
 /** Measures long tasks on the page's main thread while many Pods start. They delay user input. */
-import { existsSync } from 'node:fs';
-import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright';
-import { startChromium } from './chromium.ts';
-import { ThrottledServer } from './throttled-server.ts';
+import { measureBuiltPage } from './chromium.ts';
 import { type Measurement, median } from './measure.ts';
 
 const runs = 3;
@@ -18,16 +15,10 @@ const watchedMs = 15_000;
 const settledMs = 5_000;
 
 /** Returns nothing without a built page (`npm start` builds it) or Chromium. */
-export async function measureManyPodsStarting(root: string): Promise<readonly Measurement[]> {
-  if (!existsSync(`${root}/index.html`)) return [];
-  const browser = await startChromium();
-  if (browser === undefined) return [];
-  const line = new ThrottledServer(root);
-  try {
-    await new Promise<void>((done) => line.server.listen(0, '127.0.0.1', done));
-    const url = `http://127.0.0.1:${(line.server.address() as AddressInfo).port}/${address}`;
+export function measureManyPodsStarting(root: string): Promise<readonly Measurement[]> {
+  return measureBuiltPage(root, async (browser, url) => {
     const seen: (readonly number[])[] = [];
-    for (let run = 0; run < runs; run += 1) seen.push(await longTasks(browser, url));
+    for (let run = 0; run < runs; run += 1) seen.push(await longTasks(browser, url + address));
     const row = (
       name: string,
       unit: string,
@@ -53,10 +44,7 @@ export async function measureManyPodsStarting(root: string): Promise<readonly Me
         seen.map((tasks) => tasks.reduce((sum, ms) => sum + ms, 0)),
       ),
     ];
-  } finally {
-    await browser.close();
-    line.server.close();
-  }
+  });
 }
 
 /** Returns the durations of the main thread's tasks over 50 ms, as the browser reports them. */

@@ -2,11 +2,9 @@
  * Measures the bytes and time of a page load: until the cluster is shown, and until the first
  * command returns.
  */
-import { existsSync } from 'node:fs';
-import type { AddressInfo } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { Browser, Page } from 'playwright';
-import { startChromium } from './chromium.ts';
+import { measureBuiltPage } from './chromium.ts';
 import { ThrottledServer, type NetworkSpeed } from './throttled-server.ts';
 import { type Measurement, median } from './measure.ts';
 
@@ -27,14 +25,8 @@ interface Visit {
 }
 
 /** Returns nothing without a built page (`npm start` builds it) or Chromium. */
-export async function measurePageLoads(
-  root: string,
-  bareMs: number,
-): Promise<readonly Measurement[]> {
-  if (!existsSync(`${root}/index.html`)) return [];
-  const browser = await startChromium();
-  if (browser === undefined) return [];
-  try {
+export function measurePageLoads(root: string, bareMs: number): Promise<readonly Measurement[]> {
+  return measureBuiltPage(root, async (browser) => {
     const first = await medianVisit(() => visitOnce(browser, new ThrottledServer(root)));
     const bare = await medianVisit(() => visitOnce(browser, new ThrottledServer(root, slow)));
     const second = await medianVisit(() => visitAgain(browser, new ThrottledServer(root)));
@@ -63,9 +55,7 @@ export async function measurePageLoads(
       row('cluster is seen, second visit', second.picture.ms),
       row('kubectl answers, second visit', second.answer.ms),
     ];
-  } finally {
-    await browser.close();
-  }
+  });
 }
 
 async function medianVisit(visit: () => Promise<Visit>): Promise<Visit> {
@@ -82,10 +72,10 @@ async function medianVisit(visit: () => Promise<Visit>): Promise<Visit> {
 async function visitOnce(browser: Browser, line: ThrottledServer): Promise<Visit> {
   const context = await browser.newContext({ serviceWorkers: 'block' });
   try {
-    return await visit(await context.newPage(), await startServer(line), line);
+    return await visit(await context.newPage(), await line.listen(), line);
   } finally {
     await context.close();
-    line.server.close();
+    line.close();
   }
 }
 
@@ -93,7 +83,7 @@ async function visitOnce(browser: Browser, line: ThrottledServer): Promise<Visit
 async function visitAgain(browser: Browser, line: ThrottledServer): Promise<Visit> {
   const context = await browser.newContext();
   try {
-    const url = await startServer(line);
+    const url = await line.listen();
     const before = await context.newPage();
     await before.goto(url);
     await before.evaluate(async () => void (await navigator.serviceWorker.ready));
@@ -101,14 +91,8 @@ async function visitAgain(browser: Browser, line: ThrottledServer): Promise<Visi
     return await visit(await context.newPage(), url, line);
   } finally {
     await context.close();
-    line.server.close();
+    line.close();
   }
-}
-
-/** Starts a server on a free local port, and returns its URL. */
-export async function startServer({ server }: ThrottledServer): Promise<string> {
-  await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
 }
 
 /** Opens the page, types a command as early as possible, and waits for its output. */

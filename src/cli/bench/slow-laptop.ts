@@ -1,11 +1,8 @@
 /**
  * Measures the page on a slow laptop (CPU throttled four times) while Pods start and a user types.
  */
-import { existsSync } from 'node:fs';
-import type { AddressInfo } from 'node:net';
 import type { Browser, CDPSession, Page } from 'playwright';
-import { startChromium } from './chromium.ts';
-import { ThrottledServer } from './throttled-server.ts';
+import { measureBuiltPage } from './chromium.ts';
 import { type Measurement, median } from './measure.ts';
 
 const runs = 3;
@@ -31,20 +28,14 @@ interface Sample {
 }
 
 /** Returns nothing without a built page (`npm start` builds it) or Chromium. */
-export async function measureSlowLaptop(root: string): Promise<readonly Measurement[]> {
-  if (!existsSync(`${root}/index.html`)) return [];
-  const browser = await startChromium();
-  if (browser === undefined) return [];
-  const line = new ThrottledServer(root);
-  try {
-    await new Promise<void>((done) => line.server.listen(0, '127.0.0.1', done));
-    const url = `http://127.0.0.1:${(line.server.address() as AddressInfo).port}/?lang=en`;
+export function measureSlowLaptop(root: string): Promise<readonly Measurement[]> {
+  return measureBuiltPage(root, async (browser, url) => {
     const seen: Sample[] = [];
     // At explain speed the cluster view pauses on purpose, so count updates at a steady speed.
     const steady: Sample[] = [];
     for (let run = 0; run < runs; run += 1) {
-      seen.push(await watch(browser, url, 'explain'));
-      steady.push(await watch(browser, url, '0.5'));
+      seen.push(await watch(browser, `${url}?lang=en`, 'explain'));
+      steady.push(await watch(browser, `${url}?lang=en`, '0.5'));
     }
     const aSecond = (count: number): number => (1_000 * count) / watchedMs;
     const row = (
@@ -67,10 +58,7 @@ export async function measureSlowLaptop(root: string): Promise<readonly Measurem
       row('longest task', 'ms', ({ longest }) => longest, '<= 200'),
       row('script of a frame', 'ms', ({ scriptMs }) => scriptMs),
     ];
-  } finally {
-    await browser.close();
-    line.server.close();
-  }
+  });
 }
 
 async function watch(browser: Browser, url: string, pace: string): Promise<Sample> {

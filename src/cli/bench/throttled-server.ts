@@ -1,6 +1,7 @@
 /** Serves the built page with gzip, optionally throttled, and counts the bytes sent. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import http, { type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { typeOf } from '../bridge/static-files.ts';
@@ -17,7 +18,7 @@ const chunkBytes = 8_192;
 export class ThrottledServer {
   /** The compressed size of all bodies sent. */
   bytes = 0;
-  readonly server: Server;
+  private readonly server: Server;
   private readonly root: string;
   private readonly speed: NetworkSpeed | undefined;
   private readonly bodies = new Map<string, Buffer>();
@@ -28,6 +29,16 @@ export class ThrottledServer {
     this.root = root;
     this.speed = speed;
     this.server = http.createServer((message, out) => void this.respond(message.url ?? '/', out));
+  }
+
+  /** Listens on a free port and returns the page's URL. */
+  async listen(): Promise<string> {
+    await new Promise<void>((done) => this.server.listen(0, '127.0.0.1', done));
+    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/`;
+  }
+
+  close(): void {
+    this.server.close();
   }
 
   private async respond(url: string, out: ServerResponse): Promise<void> {
