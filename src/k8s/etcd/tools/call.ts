@@ -3,6 +3,7 @@ import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { type Process } from '../../../host/index.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { type FlagSet, scanFlags } from '../../../lib/pflag.ts';
 import { callEtcd } from '../client.ts';
 import type { EtcdDisk } from '../disk.ts';
 import type { EtcdRequestBody, EtcdAnswer } from '../protocol.ts';
@@ -27,31 +28,39 @@ const valued = () =>
     'initial-cluster initial-cluster-token keepalive-time keepalive-timeout key limit name order peer-urls rev sort-by w wal-dir write-out'
   ).split(' ');
 
+const flagSet: FlagSet = {
+  lookup: (name) =>
+    switches().includes(name) ? { bare: 'true' } : valued().includes(name) ? {} : undefined,
+  nameOfShorthand: () => undefined,
+};
+
 export class Call {
   readonly process: Process;
   readonly words: string[] = [];
   readonly flags = new Map<string, string>();
+  private flagError: string | undefined;
 
   constructor(process: Process) {
     this.process = process;
-    const { args } = process;
-    for (let at = 1; at < args.length; at++) {
-      const arg = (args[at] as string).replace(/^-w(?=[a-z])/, '-w=');
-      const [, name = '', value] = /^--?([a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
-      if (name === '') this.words.push(arg);
-      else
-        this.flags.set(
-          name,
-          value ?? (switches().includes(name) ? 'true' : (args[(at += 1)] ?? '')),
-        );
+    // Long flags may also have one dash, and `-wjson` is `-w=json`.
+    const typed = process.args.slice(1);
+    const end = typed.includes('--') ? typed.indexOf('--') : typed.length;
+    const args = typed.map((arg, at) =>
+      at < end ? arg.replace(/^-w(?=[a-z])/, '-w=').replace(/^-(?=[a-z][a-z-]*(=|$))/, '--') : arg,
+    );
+    for (const token of scanFlags(args, flagSet)) {
+      if (token.kind === 'argument') this.words.push(token.text);
+      else if (token.kind === 'flag') this.flags.set(token.name, token.text);
+      else if (token.kind === 'terminator') continue;
+      else if (/^--[a-z-]+(=|$)/.test(token.arg)) this.flagError ??= token.message;
+      // An argument such as `-1` is a key or a value.
+      else this.words.push(token.arg);
     }
   }
 
-  /** @throws Refusal at a flag that there is not. */
+  /** Throws if a flag is unknown or lacks its value. */
   checkFlags(): void {
-    const known = [...switches(), ...valued()];
-    const stranger = [...this.flags.keys()].find((name) => !known.includes(name));
-    if (stranger !== undefined) throw new Refusal(`unknown flag: --${stranger}`);
+    if (this.flagError !== undefined) throw new Refusal(this.flagError);
   }
 
   /** Whether a switch is on. */
