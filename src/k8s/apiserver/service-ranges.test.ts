@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Service } from '../../api/types.gen.ts';
-import { look, meta, secondsAgo } from '../controllers/testing.ts';
+import { runReconcile, meta, secondsAgo } from '../controllers/testing.ts';
 import { serviceCidrController } from '../controllers/service-cidrs.ts';
 import { type Rig, startRig } from './testing.ts';
 
@@ -229,7 +229,7 @@ describe("the ranges' controller", () => {
     ],
     ['but not at once', [cidr('a', '10.0.0.0/24', going(4))], [], undefined, 6_000],
   ])('%s', (_, objects, writes, status, wait) => {
-    const looked = look(serviceCidrController, 'a', objects);
+    const looked = runReconcile(serviceCidrController, 'a', objects);
     expect([looked.writes, looked.status, looked.requeueAfterMs]).toEqual([writes, status, wait]);
   });
 });

@@ -1,8 +1,8 @@
 /**
- * kube-controller-manager: one process, many control loops, each with its own queue and its own
- * brake (20 requests a second, 30 at once), all over one connection and one set of caches.
- * With --use-service-account-credentials each loop speaks as its own service account.
- * Upstream: cmd/kube-controller-manager.
+ * kube-controller-manager: one process with many control loops. Each has its own queue and rate
+ * limiter (20 requests per second, burst 30), and all share one connection and one set of caches.
+ * With --use-service-account-credentials each loop uses its own service account. Upstream:
+ * cmd/kube-controller-manager.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
 import {
@@ -25,13 +25,13 @@ import {
 } from '../client/index.ts';
 import { controllerManagerFiles, controllerManagerFlags, tokenFiles } from './flags.ts';
 import { loops, reconcilers } from './list.ts';
-import { type LoopOptions, optionsFrom } from './options.ts';
+import { type ControllerManagerOptions, optionsFrom } from './options.ts';
 import { useServiceAccount } from './service-account-client.ts';
-import { type IsEnabled, selectionOf } from './selection.ts';
+import { type IsEnabled, parseControllersFlag } from './selection.ts';
 
 const qps = 20;
 const burst = 30;
-const usualHaste = { qps: 1, burst: 1 };
+const defaultRateFactor = { qps: 1, burst: 1 };
 const healthPort = 10_257;
 
 export const kubeControllerManager: Program = { name: 'kube-controller-manager', start };
@@ -39,7 +39,7 @@ export const kubeControllerManager: Program = { name: 'kube-controller-manager',
 function start(process: Process): Daemon {
   const flags = parseStartupFlags(process, controllerManagerFlags, true);
   if (!isFlags(flags)) return flags;
-  const isEnabled = selectionOf(flags.get('controllers') ?? '*');
+  const isEnabled = parseControllersFlag(flags.get('controllers') ?? '*');
   if (typeof isEnabled === 'string') return commandFailed(process, isEnabled);
   const client = clientFromFlags(process, flags, {});
   if (!(client instanceof ApiClient)) return commandFailed(process, client.problem);
@@ -61,15 +61,15 @@ function start(process: Process): Daemon {
   return { signal: endOnSignal(process) };
 }
 
-/** A loop whose kinds the server does not know is left out, as upstream does. */
-function run(client: ApiClient, options: LoopOptions, isEnabled: IsEnabled): void {
+/** Starts the enabled controllers. Like upstream, skips those whose kinds are not served. */
+function run(client: ApiClient, options: ControllerManagerOptions, isEnabled: IsEnabled): void {
   const informers = new InformerFactory(client.with({ qps: 200, burst: 200 }));
-  const begin = (
+  const startController = (
     account: string,
     run: (context: ControllerContext) => void,
-    haste = usualHaste,
+    rateFactor = defaultRateFactor,
   ) => {
-    const own = client.with({ qps: qps * haste.qps, burst: burst * haste.burst });
+    const own = client.with({ qps: qps * rateFactor.qps, burst: burst * rateFactor.burst });
     if (!options.hasOwnAccounts || account === '') run({ client: own, informers });
     else useServiceAccount(client, own, account, () => run({ client: own, informers }));
   };
@@ -78,10 +78,10 @@ function run(client: ApiClient, options: LoopOptions, isEnabled: IsEnabled): voi
     if (controller === undefined || !isEnabled(name, isOnRequest)) continue;
     const kinds = [...Object.keys(controller.watches), ...(controller.reads ?? [])] as KindName[];
     if (!servesAll(options.served, kinds)) continue;
-    begin(account, (context) => new ControllerRunner(context, controller).start());
+    startController(account, (context) => new ControllerRunner(context, controller).start());
   }
-  for (const [name, { account, loop, haste }] of Object.entries(loops)) {
-    if (isEnabled(name)) begin(account, (context) => loop(context, options), haste);
+  for (const [name, { account, loop, haste: rateFactor }] of Object.entries(loops)) {
+    if (isEnabled(name)) startController(account, (context) => loop(context, options), rateFactor);
   }
   informers.start();
 }

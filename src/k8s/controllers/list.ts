@@ -31,7 +31,7 @@ import { statefulSetController } from './statefulset/statefulset.ts';
 import { ttlController } from './ttl.ts';
 import { ttlAfterFinishedController } from './ttl-after-finished/ttl-after-finished.ts';
 
-/** Those that are pure reconcilers. */
+/** The controllers that are pure reconcilers. */
 export const reconcilers: Readonly<Record<string, ReconcilerEntry>> = {
   'endpoints-controller': { account: 'endpoint-controller', make: () => endpointsController },
   'endpointslice-controller': {
@@ -50,7 +50,7 @@ export const reconcilers: Readonly<Record<string, ReconcilerEntry>> = {
     account: 'service-account-controller',
     make: () => serviceAccountController,
   },
-  // It works as the process itself: without it nobody would have an account's token.
+  // It uses the process's own credentials, because service account tokens depend on it.
   'serviceaccount-token-controller': { account: '', make: serviceAccountTokens },
   'daemonset-controller': { account: 'daemon-set-controller', make: () => daemonSetController },
   'deployment-controller': { account: 'deployment-controller', make: () => deploymentController },
@@ -120,7 +120,7 @@ export const reconcilers: Readonly<Record<string, ReconcilerEntry>> = {
   },
 };
 
-/** Those with a memory or a rhythm of their own. */
+/** The controllers with their own state or timers. */
 export const loops: Readonly<Record<string, LoopEntry>> = {
   'horizontal-pod-autoscaler-controller': {
     account: 'horizontal-pod-autoscaler',
@@ -131,7 +131,7 @@ export const loops: Readonly<Record<string, LoopEntry>> = {
     account: 'resourcequota-controller',
     loop: resourceQuotaController,
   },
-  // It asks for every kind there is, and may: cmd/kube-controller-manager/app/core.go.
+  // It lists every kind, so it has a higher rate limit: cmd/kube-controller-manager/app/core.go.
   'namespace-controller': {
     account: 'namespace-controller',
     loop: namespaceController,

@@ -1,5 +1,5 @@
 /**
- * What a namespace's status says of how it ends. Upstream: pkg/controller/namespace
+ * The status conditions of a namespace that is being deleted. Upstream: pkg/controller/namespace
  * (deletion/status_condition_utils.go).
  */
 import type { ApiObject } from '../../api/object.ts';
@@ -8,23 +8,23 @@ import { formatTime } from '../../kernel/calendar.ts';
 import { incompleteDiscovery, type ServedResource } from '../client/index.ts';
 import { withCondition } from './condition.ts';
 
-/** What is left of one kind. */
-export interface Remains {
+/** The remaining objects of one resource. */
+export interface RemainingObjects {
   readonly resource: ServedResource;
   readonly objects: readonly ApiObject[];
 }
 
-/** What one look at a namespace has found. */
-export interface Look {
-  readonly remains: readonly Remains[];
+/** The result of one attempt to delete a namespace's content. */
+export interface NamespaceDeletionResult {
+  readonly remains: readonly RemainingObjects[];
   readonly failures: readonly string[];
-  /** Groups and versions of which nobody can say what they hold. */
+  /** The API group versions whose discovery failed. */
   readonly stale: readonly string[];
 }
 
-export function conditionsOf(
+export function namespaceConditions(
   { status }: Namespace,
-  { remains, failures, stale }: Look,
+  { remains, failures, stale }: NamespaceDeletionResult,
   clock: number,
 ): readonly NamespaceCondition[] {
   const finalizers = countFinalizers(remains);
@@ -87,7 +87,7 @@ export function conditionsOf(
   return conditions;
 }
 
-const remainsText = (remains: readonly Remains[]): string =>
+const remainsText = (remains: readonly RemainingObjects[]): string =>
   remains
     .map(
       ({ resource: { plural, group }, objects }) =>
@@ -96,7 +96,7 @@ const remainsText = (remains: readonly Remains[]): string =>
     .sort()
     .join(', ');
 
-function countFinalizers(remains: readonly Remains[]): ReadonlyMap<string, number> {
+function countFinalizers(remains: readonly RemainingObjects[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { metadata } of remains.flatMap(({ objects }) => objects)) {
     for (const name of metadata.finalizers ?? []) counts.set(name, (counts.get(name) ?? 0) + 1);

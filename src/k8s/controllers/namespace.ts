@@ -1,6 +1,6 @@
 /**
- * Ends namespaces: deletes everything in them, waits until it is gone, then lets them go.
- * Upstream: pkg/controller/namespace (namespace_controller.go and
+ * The namespace controller: deletes everything in a terminating namespace, waits until it is gone,
+ * and then removes the finalizer. Upstream: pkg/controller/namespace (namespace_controller.go and
  * deletion/namespaced_resources_deleter.go).
  */
 import { isDeepEqual } from '../../api/equal.ts';
@@ -23,18 +23,24 @@ import {
   staleVersions,
 } from '../client/index.ts';
 import { isCrd, isSameResource, servedResourceOf } from './custom-resources.ts';
-import { conditionsOf, type Look, type Remains } from './namespace-conditions.ts';
-import type { Loop, LoopOptions } from './options.ts';
+import {
+  namespaceConditions,
+  type NamespaceDeletionResult,
+  type RemainingObjects,
+} from './namespace-conditions.ts';
+import type { StartController, ControllerManagerOptions } from './options.ts';
 
 const workers = 10;
-/** What was created in the last moment is to be seen, too: namespaceDeletionGracePeriod. */
+/**
+ * A delay that lets objects created just before the deletion be seen: namespaceDeletionGracePeriod.
+ */
 const graceMs = 5_000;
-/** Upstream's guess when something that has no grace period of its own is still there. */
+/** Upstream's estimate of the time to delete an object that has no grace period. */
 const estimateMs = 15_000;
-/** How soon it looks again when a group's server does not answer; upstream comes later and later. */
+/** The retry interval when discovery of a group fails. Upstream backs off exponentially. */
 const staleMs = 15_000;
 
-export const namespaceController: Loop = (context, options) =>
+export const namespaceController: StartController = (context, options) =>
   new NamespaceController(context, options).start();
 
 class NamespaceController {
@@ -42,11 +48,11 @@ class NamespaceController {
   private readonly informers: InformerFactory;
   private readonly builtIn: readonly ServedResource[];
   private readonly definitions: Informer<ApiObject> | undefined;
-  /** What namespaces hold, as of the last look. */
+  /** The namespaced resources, as of the last sync. */
   private contents: readonly ServedResource[];
   private readonly queue: WorkQueue;
 
-  constructor({ client, informers }: ControllerContext, { served }: LoopOptions) {
+  constructor({ client, informers }: ControllerContext, { served }: ControllerManagerOptions) {
     this.client = client;
     this.informers = informers;
     this.builtIn = served.filter(
@@ -78,12 +84,14 @@ class NamespaceController {
     this.contents = this.allContents();
     this.discover((stale) =>
       this.deleteAll(name, (failures) =>
-        this.listAll(name, (remains) => this.settle(namespace, { remains, failures, stale })),
+        this.listAll(name, (remains) =>
+          this.afterDeletion(namespace, { remains, failures, stale }),
+        ),
       ),
     );
   }
 
-  /** Who does not know all kinds cannot know that a namespace is empty. */
+  /** Finds the groups whose discovery fails. With any, a namespace cannot be known to be empty. */
   private discover(then: (stale: readonly string[]) => void): void {
     const headers = { accept: discoveryAccept };
     this.client.request({ method: 'GET', path: '/apis', headers }, (response) =>
@@ -118,7 +126,7 @@ class NamespaceController {
     }
   }
 
-  private listAll(name: string, then: (remains: readonly Remains[]) => void): void {
+  private listAll(name: string, then: (remains: readonly RemainingObjects[]) => void): void {
     const found = new Map<ServedResource, readonly ApiObject[]>();
     let left = this.contents.length;
     if (left === 0) return then([]);
@@ -138,24 +146,24 @@ class NamespaceController {
     }
   }
 
-  private settle(namespace: Namespace, look: Look): void {
+  private afterDeletion(namespace: Namespace, look: NamespaceDeletionResult): void {
     const { name } = namespace.metadata;
     const { remains, failures, stale } = look;
-    const conditions = conditionsOf(namespace, look, this.client.process.site.clock);
-    this.report(namespace, conditions, () => {
+    const conditions = namespaceConditions(namespace, look, this.client.process.site.clock);
+    this.updateConditions(namespace, conditions, () => {
       if (stale.length > 0) {
         this.queue.addAfter(name, staleMs);
         return this.queue.done(name);
       }
       if (remains.length > 0 || failures.length > 0) {
-        this.queue.addAfter(name, failures.length > 0 ? 1_000 : waitFor(remains));
+        this.queue.addAfter(name, failures.length > 0 ? 1_000 : retryDelayOf(remains));
         return this.queue.done(name);
       }
       this.finalize(name);
     });
   }
 
-  private report(
+  private updateConditions(
     namespace: Namespace,
     conditions: readonly NamespaceCondition[],
     then: () => void,
@@ -175,7 +183,7 @@ class NamespaceController {
   private finalize(name: string): void {
     const path = objectPath(resources.Namespace, name);
     this.client.request({ method: 'GET', path }, (response) => {
-      if (!isOk(response)) return this.over(name, response.status === 404);
+      if (!isOk(response)) return this.finishSync(name, response.status === 404);
       const namespace = response.body as unknown as Namespace;
       const finalizers = (namespace.spec.finalizers ?? []).filter((each) => each !== 'kubernetes');
       this.client.request(
@@ -185,20 +193,20 @@ class NamespaceController {
           body: { ...namespace, spec: { ...namespace.spec, finalizers } } as unknown as Json,
           because: ['nothing is left in {}', name],
         },
-        (answer) => this.over(name, isOk(answer) || answer.status === 404),
+        (answer) => this.finishSync(name, isOk(answer) || answer.status === 404),
       );
     });
   }
 
-  private over(name: string, isDone: boolean): void {
+  private finishSync(name: string, isDone: boolean): void {
     if (isDone) this.queue.forget(name);
     else this.queue.addRateLimited(name);
     this.queue.done(name);
   }
 }
 
-/** Half of the longest grace period that is left, and a second. */
-function waitFor(remains: readonly Remains[]): number {
+/** Returns the retry delay: half of the longest remaining grace period, plus a second. */
+function retryDelayOf(remains: readonly RemainingObjects[]): number {
   let longest = 0;
   for (const { resource, objects } of remains) {
     for (const { metadata } of objects) {

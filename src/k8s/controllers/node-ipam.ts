@@ -1,6 +1,8 @@
 /**
- * Gives every node its part of the cluster's Pod network: a /24 out of --cluster-cidr.
- * Simplified: IPv4 only, always /24. Upstream: pkg/controller/nodeipam/ipam/range_allocator.go.
+ * Assigns each node a part of the cluster's Pod network: a /24 from --cluster-cidr.
+ *
+ * Simplified: a node's Pod CIDR is always an IPv4 /24. Upstream:
+ * pkg/controller/nodeipam/ipam/range_allocator.go.
  */
 import { keyOf } from '../../api/object.ts';
 import type { Node } from '../../api/types.gen.ts';
@@ -17,21 +19,21 @@ const nodeMaskSize = 24;
 
 export const nodeIpamController: MakeController = ({ allocateNodeCidrs, clusterCidr }) => {
   if (!allocateNodeCidrs || clusterCidr === undefined) return undefined;
-  const ranges = new Ranges(clusterCidr);
+  const ranges = new CidrSet(clusterCidr);
   return defineController({
     name: 'node-ipam-controller',
     workers: 1,
-    // One key for all nodes: two must never be given the same range.
+    // One key for all nodes, so that two can never get the same range.
     watches: { Node: () => ['nodes'] },
     reconcile: (view) => allocate(view, ranges),
   });
 };
 
-function allocate(view: ReconcileView, ranges: Ranges): ReconcileResult {
+function allocate(view: ReconcileView, ranges: CidrSet): ReconcileResult {
   const nodes = view.of('Node').list();
   const without = nodes.filter(({ spec }) => !spec.podCIDR);
   if (without.length === 0) return nothingToDo;
-  // What was given a moment ago may not be written yet.
+  // A range that was just assigned may not be in the cache yet.
   const used = new Set(
     nodes.flatMap(({ metadata, spec }) => spec.podCIDR ?? ranges.givenTo(metadata.uid) ?? []),
   );
@@ -67,14 +69,14 @@ const assign = (node: Node, podCIDR: string): ApiWrite => ({
 });
 
 /**
- * The /24s of the cluster's range, one after another: one that was given back is not given again
- * before all others were. Upstream: ipam/cidrset/cidr_set.go.
+ * Allocates the /24s of the cluster's range in order. A released range is reused only after all
+ * others. Upstream: ipam/cidrset/cidr_set.go.
  */
-class Ranges {
+class CidrSet {
   private readonly base: number;
   private readonly count: number;
   private candidate = 0;
-  /** By the Node's uid: a look at an old view must not give it another one. */
+  /** By Node UID, so that a reconcile on a stale cache does not assign a second range. */
   private readonly given = new Map<string, string>();
 
   constructor(clusterCidr: string) {

@@ -7,8 +7,8 @@ import {
 } from '../client/index.ts';
 import { nodeMonitorGracePeriodMs } from './node-lifecycle/grace-period.ts';
 
-/** What the flags of kube-controller-manager (and the server) say. All times in ms. */
-export interface LoopOptions {
+/** The options of kube-controller-manager, from its flags and from discovery. Times are in ms. */
+export interface ControllerManagerOptions {
   readonly served: readonly ServedResource[];
   /** Each loop has a service account of its own. */
   readonly hasOwnAccounts: boolean;
@@ -19,28 +19,33 @@ export interface LoopOptions {
   readonly terminatedPodThreshold: number;
   /** The text of `--root-ca-file`, which every namespace gets. */
   readonly rootCa: string | undefined;
-  /** The text of `--cluster-signing-cert-file`, and how long what is signed with it counts. */
+  /**
+   * The text of `--cluster-signing-cert-file`, and the lifetime of the certificates that it signs.
+   */
   readonly signingCa: string | undefined;
   readonly signingDurationMs: number;
 }
 
-/** A reconciler for these options; undefined when they leave it out. */
-export type MakeController = (options: LoopOptions) => Controller | undefined;
+/** Creates a reconciler. Returns undefined if the options disable it. */
+export type MakeController = (options: ControllerManagerOptions) => Controller | undefined;
 
-/** Starts a loop with a memory or a rhythm of its own. */
-export type Loop = (context: ControllerContext, options: LoopOptions) => void;
+/** Starts a controller that has its own state or timers. */
+export type StartController = (
+  context: ControllerContext,
+  options: ControllerManagerOptions,
+) => void;
 
-/** A line in the list of reconcilers; `account` is the service account in kube-system; '' for none. */
+/** An entry in the list of reconcilers. `account` is a service account in kube-system, or ''. */
 export interface ReconcilerEntry {
   readonly account: string;
   readonly make: MakeController;
-  /** `*` does not turn it on: it must be named. */
+  /** Whether it is disabled by default: `*` does not enable it. */
   readonly isOnRequest?: boolean;
 }
 export interface LoopEntry {
   readonly account: string;
-  readonly loop: Loop;
-  /** How many times as many requests as the others it may make. */
+  readonly loop: StartController;
+  /** The factors by which its rate limits exceed the default. */
   readonly haste?: { readonly qps: number; readonly burst: number };
 }
 
@@ -48,7 +53,7 @@ export function optionsFrom(
   process: Process,
   flags: ReadonlyMap<string, string>,
   served: readonly ServedResource[],
-): LoopOptions {
+): ControllerManagerOptions {
   const rootCaFile = flags.get('root-ca-file');
   return {
     served,

@@ -1,7 +1,7 @@
 /** Owner references. Upstream: apimachinery pkg/apis/meta/v1/controller_ref.go. */
 import type { ApiObject, OwnerReference } from '../../api/object.ts';
 
-/** The reference that makes `owner` the controller of whatever carries it. */
+/** Returns the reference that makes `owner` the controller of an object. */
 export const controllerReference = ({ apiVersion, kind, metadata }: ApiObject): OwnerReference => ({
   apiVersion,
   kind,
@@ -22,5 +22,5 @@ export const isTerminating = ({ metadata }: ApiObject): boolean =>
   metadata.deletionTimestamp !== undefined;
 
 /** An index that finds objects without a controller, by namespace. */
-export const orphans = (object: ApiObject): readonly string[] =>
+export const orphanIndex = (object: ApiObject): readonly string[] =>
   controllerRefOf(object) === undefined ? [object.metadata.namespace ?? ''] : [];

@@ -1,6 +1,6 @@
 /**
- * Making and deleting Pods on behalf of a controller, and what is told of it.
- * Upstream: pkg/controller/controller_utils.go (RealPodControl).
+ * Creates and deletes Pods for a controller, with their Events. Upstream:
+ * pkg/controller/controller_utils.go (RealPodControl).
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Pod, PodTemplateSpec } from '../../api/types.gen.ts';
@@ -18,7 +18,7 @@ export const podEvents = {
     objectEvent(owner, 'Warning', 'FailedDelete', `Error deleting: ${message}`),
 };
 
-/** A Pod after the template; the server adds five letters to `generateName`. */
+/** Builds a Pod from a template. The server appends five characters to `generateName`. */
 export function podFromTemplate(owner: ApiObject, template: PodTemplateSpec | undefined): object {
   const { labels, annotations, finalizers } = template?.metadata ?? {};
   return {
@@ -35,7 +35,7 @@ export function podFromTemplate(owner: ApiObject, template: PodTemplateSpec | un
   };
 }
 
-/** A write that makes one Pod; `body` is from `podFromTemplate`. */
+/** Returns a write that creates a Pod. `body` comes from `podFromTemplate`. */
 export const createPod = (owner: ApiObject, body: object, because: Reason): ApiWrite => ({
   verb: 'create',
   kind: 'Pod',
@@ -47,7 +47,7 @@ export const createPod = (owner: ApiObject, body: object, because: Reason): ApiW
   failed: (failure) => podEvents.notCreated(owner, failure),
 });
 
-/** A write that deletes one Pod; one that is gone already is no failure. */
+/** Returns a write that deletes a Pod. It also succeeds if the Pod is already gone. */
 export const deletePod = (owner: ApiObject, pod: Pod, because: Reason): ApiWrite => ({
   verb: 'delete',
   kind: 'Pod',

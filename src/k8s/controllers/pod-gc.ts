@@ -1,7 +1,7 @@
 /**
- * Deletes Pods that nobody will ever end: those of nodes that are no more or were declared out of
- * service, those that were never bound and are being deleted, and the oldest finished ones above a
- * threshold. Upstream: pkg/controller/podgc/gc_controller.go.
+ * Deletes Pods that no kubelet will clean up: those on deleted or out-of-service nodes, terminating
+ * Pods that were never bound, and the oldest finished Pods above a threshold. Upstream:
+ * pkg/controller/podgc/gc_controller.go.
  */
 import { isPodFinished } from '../../api/kinds/pod/facts.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
@@ -15,12 +15,12 @@ import {
   resources,
 } from '../client/index.ts';
 import { readyCondition } from './node-lifecycle/taints.ts';
-import type { Loop } from './options.ts';
+import type { StartController } from './options.ts';
 
 const periodMs = 20_000;
 const quarantineMs = 40_000;
 
-export const podGc: Loop = (context, { terminatedPodThreshold }) =>
+export const podGc: StartController = (context, { terminatedPodThreshold }) =>
   new PodGc(context, terminatedPodThreshold).start();
 
 class PodGc {
@@ -40,12 +40,12 @@ class PodGc {
 
   start(): void {
     for (const kind of ['Pod', 'Node'] as const) this.context.informers.of(kind);
-    this.rest();
+    this.scheduleNextRound();
   }
 
   /** Called by the kernel only: one round. */
   receive(): void {
-    this.rest();
+    this.scheduleNextRound();
     const { informers } = this.context;
     if (!informers.of('Pod').hasSynced || !informers.of('Node').hasSynced) return;
     const pods = informers.of('Pod').store.list();
@@ -60,11 +60,11 @@ class PodGc {
         : this.isOutOfService(nodeName)
           ? ['{} is being deleted and {} is out of service', name, nodeName]
           : undefined;
-      if (why !== undefined) this.fail(pod, why, undefined, () => this.remove(pod, why));
+      if (why !== undefined) this.markFailed(pod, why, undefined, () => this.remove(pod, why));
     }
   }
 
-  private rest(): void {
+  private scheduleNextRound(): void {
     this.context.client.process.site.after(periodMs, this.address, {});
   }
 
@@ -76,7 +76,7 @@ class PodGc {
     for (const pod of oldest) this.remove(pod, ['more than {} Pods have ended', this.threshold]);
   }
 
-  /** An administrator says that the machine is off for good: its Pods need no kubelet to go. */
+  /** Whether an administrator has tainted the unready node as out of service. */
   private isOutOfService(name: string): boolean {
     const node = this.context.informers.of('Node').store.get(name);
     return (
@@ -86,7 +86,7 @@ class PodGc {
     );
   }
 
-  /** A node that is not in the cache is asked for before its Pods are given up. */
+  /** Deletes the Pods of a missing node, after a quarantine and a check with the API server. */
   private collectOrphans(pods: readonly Pod[]): void {
     const { store } = this.context.informers.of('Node');
     const { now } = this.context.client.process.site;
@@ -97,26 +97,32 @@ class PodGc {
       if (store.get(name) !== undefined) continue;
       const since = this.missing.get(name);
       if (since === undefined) this.missing.set(name, now);
-      else if (now - since >= quarantineMs) this.confirm(name);
+      else if (now - since >= quarantineMs) this.deleteIfNodeGone(name);
     }
   }
 
-  private confirm(name: string): void {
+  private deleteIfNodeGone(name: string): void {
     const { client, informers } = this.context;
     client.request({ method: 'GET', path: objectPath(resources.Node, name) }, ({ status }) => {
       if (status !== 404) return;
       for (const pod of informers.of('Pod').store.byIndex('onNode', name)) {
         const why: Reason = ['the node of {} is no more', pod.metadata.name];
-        this.fail(pod, why, 'PodGC: node no longer exists', () => this.remove(pod, why));
+        this.markFailed(pod, why, 'PodGC: node no longer exists', () => this.remove(pod, why));
       }
     });
   }
 
   /**
-   * Whoever counts Pods shall see it fail before it vanishes.
-   * @param disruption what its condition says, if that is to say anything.
+   * Marks a Pod as failed before it is deleted, for controllers that count Pods.
+   *
+   * @param disruption the message of its DisruptionTarget condition, if it gets one.
    */
-  private fail(pod: Pod, because: Reason, disruption: string | undefined, then: () => void): void {
+  private markFailed(
+    pod: Pod,
+    because: Reason,
+    disruption: string | undefined,
+    then: () => void,
+  ): void {
     if (isPodFinished(pod)) return then();
     const { client } = this.context;
     const conditions =

@@ -1,6 +1,6 @@
 /**
- * Which Pods go first when there are too many: those whose loss costs least.
- * Upstream: pkg/controller/controller_utils.go (ActivePodsWithRanks, logarithmicRankDiff).
+ * The order in which surplus Pods are deleted: the least valuable first. Upstream:
+ * pkg/controller/controller_utils.go (ActivePodsWithRanks, logarithmicRankDiff).
  */
 import { isPodReady, podCondition } from '../../api/kinds/pod/facts.ts';
 import type { Pod } from '../../api/types.gen.ts';
@@ -10,11 +10,14 @@ const phaseOrder: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, R
 
 interface Ranked {
   readonly pod: Pod;
-  /** Pods of the same family on the same node: crowded nodes are thinned out first. */
+  /** The number of related Pods on the same node. Pods on crowded nodes are deleted first. */
   readonly rank: number;
 }
 
-/** The pods in the order in which they may go. @param related all active Pods of the family. */
+/**
+ * Sorts Pods into deletion order.
+ * @param related all active Pods of the same workload.
+ */
 export function rankForDeletion(
   pods: readonly Pod[],
   related: readonly Pod[],
@@ -31,7 +34,7 @@ export function rankForDeletion(
     .map(({ pod }) => pod);
 }
 
-/** Below zero: `a` goes first. */
+/** Returns a negative number if `a` is deleted first. */
 function compare(a: Ranked, b: Ranked, nowMs: number): number {
   const [p, q] = [a.pod, b.pod];
   return (
@@ -42,7 +45,7 @@ function compare(a: Ranked, b: Ranked, nowMs: number): number {
     b.rank - a.rank ||
     compareReadySince(p, q, nowMs) ||
     restarts(q) - restarts(p) ||
-    compareMoments(
+    compareAges(
       timeOf(p.metadata.creationTimestamp),
       timeOf(q.metadata.creationTimestamp),
       p,
@@ -57,7 +60,7 @@ const phaseOf = ({ status }: Pod): number => phaseOrder[status?.phase ?? 'Pendin
 const deletionCost = ({ metadata }: Pod): number =>
   Number(metadata.annotations?.['controller.kubernetes.io/pod-deletion-cost'] ?? 0) || 0;
 
-/** The most often restarted container counts, not the sum. */
+/** Returns the highest restart count of any container, not the sum. */
 const restarts = ({ status }: Pod): number =>
   Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount));
 
@@ -66,14 +69,14 @@ const timeOf = (text: string | undefined): number => parseTime(text ?? '') ?? 0;
 function compareReadySince(p: Pod, q: Pod, nowMs: number): number {
   if (!isPodReady(p) || !isPodReady(q)) return 0;
   const since = (pod: Pod) => timeOf(podCondition(pod, 'Ready')?.lastTransitionTime);
-  return compareMoments(since(p), since(q), p, q, nowMs);
+  return compareAges(since(p), since(q), p, q, nowMs);
 }
 
 /**
- * Younger ones go first, but ages that are alike on a logarithmic scale count as equal, and then
- * the uid decides: so that not always the newest node is emptied.
+ * Younger Pods are deleted first. Ages that are equal on a logarithmic scale are decided by UID, so
+ * that the newest node is not always the one that is emptied.
  */
-function compareMoments(a: number, b: number, p: Pod, q: Pod, nowMs: number): number {
+function compareAges(a: number, b: number, p: Pod, q: Pod, nowMs: number): number {
   if (a === b) return 0;
   if (a === 0 || b === 0) return a === 0 ? -1 : 1;
   const difference = logarithm(nowMs - a) - logarithm(nowMs - b);
@@ -81,6 +84,6 @@ function compareMoments(a: number, b: number, p: Pod, q: Pod, nowMs: number): nu
   return p.metadata.uid < q.metadata.uid ? -1 : 1;
 }
 
-/** Of an age, in nanoseconds as upstream has it. */
+/** Returns the base-2 logarithm of an age in nanoseconds, as upstream does. */
 const logarithm = (ageMs: number): number =>
   ageMs > 0 ? Math.floor(Math.log2(ageMs * 1_000_000)) : -1;

@@ -13,8 +13,12 @@ const nowMs = Date.UTC(2025, 0, 2, 12);
 const minutesAgo = (minutes: number) =>
   new Date(nowMs - minutes * 60_000).toISOString().slice(0, 19) + 'Z';
 
-/** What a look at just these objects writes: `verb Kind key`, a size after `=`. */
-function look({ reconcile, indexes = {} }: Controller, key: string, objects: readonly object[]) {
+/** Reconciles these objects and returns the writes as `verb Kind key`, with a size after `=`. */
+function reconcileOnce(
+  { reconcile, indexes = {} }: Controller,
+  key: string,
+  objects: readonly object[],
+) {
   const view = new FixedView(objects as ApiObject[], nowMs);
   for (const [kind, functions] of Object.entries(indexes)) {
     for (const [name, of] of Object.entries(functions ?? {}))
@@ -96,10 +100,10 @@ describe('ReplicaSet', () => {
   const keys = (text: string) =>
     JSON.stringify(Object.fromEntries(Object.entries(JSON.parse(text) as object).sort()));
   it.each<[string, object[], string[], string]>([
-    ['none yet', [set(2)], ['create Pod x/', 'create Pod x/'], status(0)],
-    ['one lost', [set(2), pod('a')], ['create Pod x/'], status(1)],
+    ['creates all Pods', [set(2)], ['create Pod x/', 'create Pod x/'], status(0)],
+    ['replaces a missing Pod', [set(2), pod('a')], ['create Pod x/'], status(1)],
     [
-      'one too many, the unready goes',
+      'deletes the unready Pod first',
       [set(1), pod('a'), pod('b', { ready: false })],
       ['delete Pod x/b'],
       status(2, 1),
@@ -111,7 +115,7 @@ describe('ReplicaSet', () => {
       status(0),
     ],
     [
-      'those on their way out do not count',
+      'terminating Pods do not count',
       [set(1), pod('a', { meta: { deletionTimestamp: minutesAgo(1) } })],
       ['create Pod x/'],
       status(0),
@@ -135,13 +139,13 @@ describe('ReplicaSet', () => {
       status(0),
     ],
   ])('%s', (_, objects, writes, reported) => {
-    const result = look(replicaSetController, 'x/rs', objects);
+    const result = reconcileOnce(replicaSetController, 'x/rs', objects);
     expect(result.slice(0, -1)).toEqual(writes);
     const last = result.at(-1) ?? '';
     expect(keys(last.replace('update ReplicaSet x/rs/status ', ''))).toBe(keys(reported));
   });
 
-  it('all is well: nothing is written', () => {
+  it('writes nothing when it is up to date', () => {
     const status = {
       replicas: 1,
       fullyLabeledReplicas: 1,
@@ -149,7 +153,7 @@ describe('ReplicaSet', () => {
       availableReplicas: 1,
       observedGeneration: 1,
     };
-    expect(look(replicaSetController, 'x/rs', [set(1, status), pod('a')])).toEqual([]);
+    expect(reconcileOnce(replicaSetController, 'x/rs', [set(1, status), pod('a')])).toEqual([]);
   });
 });
 
@@ -158,7 +162,7 @@ it.each<[string, object[], string]>([
   ['pending before running', [pod('a'), pod('b', { phase: 'Pending' })], 'ba'],
   ['not ready before ready', [pod('a'), pod('b', { ready: false })], 'ba'],
   [
-    'cheaper before dearer',
+    'lower deletion cost first',
     [
       pod('a', { meta: { annotations: { 'controller.kubernetes.io/pod-deletion-cost': '5' } } }),
       pod('b'),
@@ -234,13 +238,13 @@ const scaledTo = (set: ReplicaSet, want: number, most: number) => ({
 
 describe('Deployment', () => {
   const only = (objects: object[]) =>
-    look(deploymentController, 'x/web', objects)
+    reconcileOnce(deploymentController, 'x/web', objects)
       .filter((write) => !write.includes('/status'))
       .map((write) => write.replace(/web-[bcdfghjklmnpqrstvwxz2456789]{6,10}/, 'web-new'));
   it.each<[string, object[], string[]]>([
-    ['a first ReplicaSet gets all', [deployment()], ['create ReplicaSet x/web-new=4']],
+    ['the first ReplicaSet gets all replicas', [deployment()], ['create ReplicaSet x/web-new=4']],
     [
-      'a second one gets the surge, and the old one gives what may be missing',
+      'a rollout starts with maxSurge new Pods and removes maxUnavailable old ones',
       [deployment(), replicas('v1', 4)],
       ['create ReplicaSet x/web-new=1', 'update ReplicaSet x/web-v1=3'],
     ],
@@ -267,12 +271,12 @@ describe('Deployment', () => {
       ['update ReplicaSet x/web-v1=0'],
     ],
     [
-      'scaling keeps the mixture',
+      'scaling is proportional',
       [deployment({ replicas: 8 }), replicas('v1', 3), replicas('v2', 2)],
       ['update ReplicaSet x/web-v1=5', 'update ReplicaSet x/web-v2=4'],
     ],
     [
-      'history beyond the limit goes',
+      'deletes ReplicaSets beyond the history limit',
       [
         deployment(
           { template: template('v4') },
@@ -292,7 +296,7 @@ describe('Deployment', () => {
     ],
   ])('%s', (_, objects, writes) => expect(only(objects)).toEqual(writes));
 
-  it('scaling down to nothing', () => {
+  it('scales all ReplicaSets down to zero', () => {
     const sets = [replicas('v1', 1), replicas('v2', 3)].map((each) =>
       scaledTo(each as unknown as ReplicaSet, 4, 5),
     );
@@ -376,7 +380,7 @@ it.each<[string, object[], string[]]>([
   ['one for each node', [daemons(), node('n1'), node('n2')], ['create Pod x/', 'create Pod x/']],
   ['not where a taint forbids', [daemons(), node('n1', noSchedule)], []],
   [
-    'cordoned and silent nodes are no obstacle',
+    'runs on a cordoned node',
     [
       daemons(),
       node('n1', { taints: [{ key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }] }),
@@ -394,7 +398,7 @@ it.each<[string, object[], string[]]>([
     [],
   ],
   [
-    'and goes with NoExecute',
+    'a NoExecute taint deletes the Pod',
     [daemons(), node('n1', noExecute), daemon('a', 'n1')],
     ['delete Pod x/a'],
   ],
@@ -404,7 +408,9 @@ it.each<[string, object[], string[]]>([
     ['delete Pod x/b'],
   ],
 ])('DaemonSet: %s', (_, objects, writes) => {
-  const result = look(daemonSetController, 'x/ds', objects).filter((write) => / Pod /.test(write));
+  const result = reconcileOnce(daemonSetController, 'x/ds', objects).filter((write) =>
+    / Pod /.test(write),
+  );
   expect(result.slice(0, Math.max(writes.length, 0))).toEqual(writes);
 });
 
@@ -428,7 +434,7 @@ describe('EndpointSlice', () => {
     ]);
     return endpointSliceController.reconcile(view, 'x/svc').writes;
   };
-  it('ready, not ready and terminating Pods', () => {
+  it('reports the conditions of ready, unready and terminating Pods', () => {
     const going = pod('c', { meta: { deletionTimestamp: minutesAgo(1) } });
     const [write] = bodies([
       service(),
@@ -449,7 +455,7 @@ describe('EndpointSlice', () => {
     ]);
   });
 
-  it('a hundred a slice', () => {
+  it('puts at most a hundred endpoints into a slice', () => {
     const pods = Array.from({ length: 250 }, (_, i) => pod(`p${i}`));
     const sizes = bodies([service(), ...pods]).map(
       ({ body }) => (body as { endpoints: object[] }).endpoints.length,
@@ -457,12 +463,12 @@ describe('EndpointSlice', () => {
     expect(sizes).toEqual([100, 100, 50]);
   });
 
-  it('an empty one says that there is nothing; without a selector there is none', () => {
+  it('creates an empty slice for a Service without Pods, and none without a selector', () => {
     expect(bodies([service()]).map(({ verb }) => verb)).toEqual(['create']);
     expect(bodies([service({ selector: undefined })])).toEqual([]);
   });
 
-  it('keeps its name when the last Pod goes, and when the first one comes', () => {
+  it('reuses its slice when the last Pod is removed and when the first is added', () => {
     const named = (write: { body?: object } | undefined): ApiObject => {
       const body = write?.body as ApiObject;
       return { ...body, metadata: { ...meta('svc-abc'), ...body.metadata } };
@@ -476,7 +482,7 @@ describe('EndpointSlice', () => {
     expect(again.map(({ verb, key }) => `${verb} ${key}`)).toEqual(['update x/svc-abc']);
   });
 
-  it('what has not changed is not written', () => {
+  it('does not rewrite an unchanged slice', () => {
     const [created] = bodies([service(), pod('a')]);
     const { body } = created as { body: ApiObject };
     const slice = {

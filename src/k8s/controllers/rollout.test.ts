@@ -64,7 +64,7 @@ function world() {
   };
 }
 
-it('three replicas: a ReplicaSet, three Pods, a complete rollout', () => {
+it('a Deployment of three replicas creates a ReplicaSet and three Pods, and completes', () => {
   const { rig, apply, pods, get, sets, readyAll, messages } = world();
   apply(deployment('nginx:1.14.2'));
   rig.run(5_000);
@@ -126,7 +126,7 @@ it('rolls to a new image within surge and unavailability, and keeps the old set'
   expect(get().metadata.annotations?.['deployment.kubernetes.io/revision']).toBe('2');
 });
 
-it('a relabelled Pod is let go and replaced', () => {
+it('a relabelled Pod is released and replaced', () => {
   const { rig, apply, pods, readyAll } = world();
   apply(deployment('nginx'));
   rig.run(2_000);
@@ -156,7 +156,7 @@ it('a relabelled Pod is let go and replaced', () => {
   );
 });
 
-it('scales down by deleting the youngest of the least useful', () => {
+it('scales down by deleting the pending Pod first', () => {
   const { rig, apply, pods, get, readyAll } = world();
   apply(deployment('nginx'));
   rig.run(2_000);

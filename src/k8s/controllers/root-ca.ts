@@ -1,6 +1,6 @@
 /**
- * Every namespace gets the cluster's CA as ConfigMap kube-root-ca.crt: Pods check the API server's
- * certificate with it. Upstream: pkg/controller/certificates/rootcacertpublisher/publisher.go.
+ * Publishes the cluster's CA as the ConfigMap kube-root-ca.crt in every namespace. Pods use it to
+ * verify the API server. Upstream: pkg/controller/certificates/rootcacertpublisher/publisher.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { keyOf } from '../../api/object.ts';

@@ -1,10 +1,18 @@
-/** `--controllers`: which of them run. Upstream: cmd/kube-controller-manager/names, app/controllermanager.go. */
+/**
+ * `--controllers`: selects the controllers to run. Upstream: cmd/kube-controller-manager/names,
+ * app/controllermanager.go.
+ */
 
-/** @param isOnRequest `*` does not turn it on. */
+/**
+ * @param isOnRequest whether the controller is disabled by default, so that `*` does not enable it.
+ */
 export type IsEnabled = (name: string, isOnRequest?: boolean) => boolean;
 
-/** All of 1.33 without their ending `-controller`; behind a colon, the name that each had before 1.28. */
-const known = (): string => `bootstrap-signer certificatesigningrequest-approving:csrapproving
+/**
+ * All controllers of 1.33, without the suffix `-controller`. After a colon: the name before 1.28.
+ */
+const knownControllers =
+  (): string => `bootstrap-signer certificatesigningrequest-approving:csrapproving
   certificatesigningrequest-cleaner:csrcleaner certificatesigningrequest-signing:csrsigning
   cloud-node-lifecycle:cloud-node-lifecycle clusterrole-aggregation:clusterrole-aggregation
   cronjob:cronjob daemonset:daemonset deployment:deployment device-taint-eviction
@@ -26,20 +34,22 @@ const known = (): string => `bootstrap-signer certificatesigningrequest-approvin
   ttl-after-finished:ttl-after-finished ttl:ttl validatingadmissionpolicy-status
   volumeattributesclass-protection`;
 
-/** Today's name for any that is known; kubeadm's own are asked for at each start. */
+/** Returns the current name of a known controller. kubeadm's names have a fast path. */
 function nameOf(given: string): string | undefined {
   if (given === '*') return given;
   if (given === 'bootstrapsigner') return 'bootstrap-signer-controller';
   if (given === 'tokencleaner') return 'token-cleaner-controller';
-  return known()
+  return knownControllers()
     .split(/\s+/)
     .map((pair) => pair.split(':'))
     .map(([name, old]) => [`${name}-controller`, old])
     .find((names) => names.includes(given))?.[0];
 }
 
-/** `*,-deployment-controller`: the first word on one counts. A text says which name is none. */
-export function selectionOf(list: string): IsEnabled | string {
+/**
+ * Parses a list such as `*,-deployment-controller`, or returns an error. A name's first entry wins.
+ */
+export function parseControllersFlag(list: string): IsEnabled | string {
   const wanted = new Map<string, boolean>();
   for (const item of list.split(',')) {
     const given = item.replace(/^-/, '');

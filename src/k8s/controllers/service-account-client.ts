@@ -1,6 +1,6 @@
 /**
- * A control loop's own identity: a service account in kube-system, and a token for it that is
- * renewed in time. Upstream: pkg/controller (DynamicClientBuilder).
+ * A controller's own identity: a service account in kube-system, and a token that is renewed before
+ * it expires. Upstream: pkg/controller (DynamicClientBuilder).
  */
 import { type ApiClient, type Reason, isOk } from '../client/index.ts';
 
@@ -9,8 +9,11 @@ const lifetimeSeconds = 3_600;
 const retryMs = 1_000;
 
 /**
- * @param root may make accounts and ask for tokens. @param own speaks as the account from then on.
- * @param begin called once, when it does.
+ * Authenticates a client as a service account.
+ *
+ * @param root a client that may create accounts and tokens.
+ * @param own the client that gets the token.
+ * @param begin called once, when it has the first token.
  */
 export function useServiceAccount(
   root: ApiClient,
@@ -18,7 +21,7 @@ export function useServiceAccount(
   name: string,
   begin: () => void,
 ): void {
-  new AccountToken(root, own, name, begin).ask();
+  new AccountToken(root, own, name, begin).requestToken();
 }
 
 class AccountToken {
@@ -38,17 +41,17 @@ class AccountToken {
     process.onExit(() => process.site.unregister(this.address));
   }
 
-  ask(): void {
+  requestToken(): void {
     const because: Reason = ['{} needs a token', this.name];
     const body = { spec: { expirationSeconds: lifetimeSeconds } };
     this.root.request(
       { method: 'POST', path: `${path}/${this.name}/token`, body, because },
       (response) => {
         const { status } = (response.body ?? {}) as { status?: { token?: string } };
-        if (response.status === 404) return this.makeAccount();
-        if (!isOk(response) || status?.token === undefined) return this.later(retryMs);
+        if (response.status === 404) return this.createAccount();
+        if (!isOk(response) || status?.token === undefined) return this.requestAfter(retryMs);
         this.own.setCredential({ type: 'token', token: status.token });
-        this.later(lifetimeSeconds * 800);
+        this.requestAfter(lifetimeSeconds * 800);
         this.begin?.();
         this.begin = undefined;
       },
@@ -57,10 +60,10 @@ class AccountToken {
 
   /** Called by the kernel only. */
   receive(): void {
-    this.ask();
+    this.requestToken();
   }
 
-  private makeAccount(): void {
+  private createAccount(): void {
     const body = {
       apiVersion: 'v1',
       kind: 'ServiceAccount',
@@ -68,13 +71,13 @@ class AccountToken {
     };
     const because: Reason = ['{} works under a name of its own', this.name];
     this.root.request({ method: 'POST', path, body, because }, (response) => {
-      // Somebody else of this process may have made it meanwhile.
-      if (isOk(response) || response.status === 409) this.ask();
-      else this.later(retryMs);
+      // Another controller of this process may have created it in the meantime.
+      if (isOk(response) || response.status === 409) this.requestToken();
+      else this.requestAfter(retryMs);
     });
   }
 
-  private later(ms: number): void {
+  private requestAfter(ms: number): void {
     this.root.process.site.after(ms, this.address, {});
   }
 }

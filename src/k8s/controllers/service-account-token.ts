@@ -1,7 +1,9 @@
 /**
- * Fills the Secrets of type kubernetes.io/service-account-token with a token that has no end, and
- * removes those whose account is not there. Upstream: pkg/controller/serviceaccount/
- * tokens_controller.go; simplified: no clean-up of tokens that nobody used for a year.
+ * Fills Secrets of type kubernetes.io/service-account-token with a token that never expires, and
+ * deletes those whose account does not exist. Upstream:
+ * pkg/controller/serviceaccount/tokens_controller.go.
+ *
+ * Simplified: legacy service account tokens are not cleaned up after a year without use.
  */
 import { encodeBase64 } from '../../lib/base64.ts';
 import { keyOf } from '../../api/object.ts';
@@ -27,7 +29,7 @@ export const serviceAccountTokens: MakeController = ({ rootCa }) => {
     name: 'serviceaccount-token-controller',
     watches: {
       Secret: (secret) => (isToken(secret) ? [keyOf(secret)] : []),
-      // An account that goes takes its tokens with it.
+      // Deleting an account also deletes its tokens.
       ServiceAccount: ({ metadata: { name, namespace = '' } }, view) =>
         [...view.of('Secret').inNamespace(namespace)]
           .filter((secret) => isToken(secret) && secret.metadata.annotations?.[nameKey] === name)

@@ -1,6 +1,6 @@
 /**
- * ServiceCIDRs are protected as long as Services have addresses out of them, and say whether
- * addresses are given out. Upstream: pkg/controller/servicecidrs/servicecidrs_controller.go.
+ * Protects a ServiceCIDR from deletion while Services have addresses in it, and sets its Ready
+ * condition. Upstream: pkg/controller/servicecidrs/servicecidrs_controller.go.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { IPAddress, ServiceCIDR } from '../../api/types.gen.ts';
@@ -15,7 +15,7 @@ import {
 } from '../client/index.ts';
 
 const finalizer = 'networking.k8s.io/service-cidr-finalizer';
-/** So long the API servers may take to hear that a range is going. */
+/** The time that API servers may need to learn that a range is being deleted. */
 const graceMs = 10_000;
 const allocator = 'ipallocator.k8s.io';
 const blocked =
@@ -26,19 +26,20 @@ export const serviceCidrController = defineController({
   name: 'service-cidr-controller',
   watches: {
     ServiceCIDR: enqueueSelf,
-    // Another address, or range, may hold up or set free the ranges that are going.
-    IPAddress: (object, view) => goingWith(view, (cidr) => holds(cidr, object.metadata.name)),
+    // A change of an address may block or unblock the deletion of the ranges that contain it.
+    IPAddress: (object, view) =>
+      deletingCidrs(view, (cidr) => containsAddress(cidr, object.metadata.name)),
   },
   reconcile,
 });
 
-const goingWith = (view: ReconcileView, isMeant: (cidr: string) => boolean): string[] =>
+const deletingCidrs = (view: ReconcileView, matches: (cidr: string) => boolean): string[] =>
   view
     .of('ServiceCIDR')
     .list()
     .filter(
       ({ metadata, spec }) =>
-        metadata.deletionTimestamp !== undefined && (spec?.cidrs ?? []).some(isMeant),
+        metadata.deletionTimestamp !== undefined && (spec?.cidrs ?? []).some(matches),
     )
     .map(({ metadata }) => metadata.name);
 
@@ -52,7 +53,7 @@ function reconcile(view: ReconcileView, name: string): ReconcileResult {
     reason: '',
     message: 'Kubernetes Service CIDR is ready',
   };
-  const writes = [...protect(range), ...say(view, range, ready)];
+  const writes = [...protect(range), ...setCondition(view, range, ready)];
   return writes.length === 0 ? nothingToDo : { writes };
 }
 
@@ -77,10 +78,14 @@ interface Condition {
   readonly message: string;
 }
 
-/** One condition, unless it is said already. */
-function say({ nowMs }: ReconcileView, range: ServiceCIDR, condition: Condition): ApiWrite[] {
+/** Sets a condition, unless it is already set. */
+function setCondition(
+  { nowMs }: ReconcileView,
+  range: ServiceCIDR,
+  condition: Condition,
+): ApiWrite[] {
   const known = range.status?.conditions?.find(({ type }) => type === condition.type);
-  // The default range's own words (the API server's) are left as they are.
+  // Keep the message that the API server wrote for the default range.
   if (known?.status === condition.status && (known.reason ?? '') === condition.reason) return [];
   const lastTransitionTime = formatTime(nowMs);
   return [
@@ -100,8 +105,8 @@ function release(view: ReconcileView, range: ServiceCIDR): ReconcileResult {
   const { name, deletionTimestamp = '', finalizers = [] } = range.metadata;
   if (!finalizers.includes(finalizer)) return nothingToDo;
   if (isNeeded(view, range)) {
-    const going = { type: 'Ready', status: 'False', reason: 'Terminating', message: blocked };
-    return { writes: say(view, range, going) };
+    const terminating = { type: 'Ready', status: 'False', reason: 'Terminating', message: blocked };
+    return { writes: setCondition(view, range, terminating) };
   }
   const wait = (parseTime(deletionTimestamp) ?? 0) + graceMs - view.nowMs;
   if (wait > 0) return { writes: [], requeueAfterMs: wait };
@@ -133,9 +138,9 @@ function isNeeded(view: ReconcileView, range: ServiceCIDR): boolean {
     .some(
       (address) =>
         isManaged(address) &&
-        cidrs.some((cidr) => holds(cidr, address.metadata.name)) &&
+        cidrs.some((cidr) => containsAddress(cidr, address.metadata.name)) &&
         !others.some(({ spec }) =>
-          (spec?.cidrs ?? []).some((cidr) => holds(cidr, address.metadata.name)),
+          (spec?.cidrs ?? []).some((cidr) => containsAddress(cidr, address.metadata.name)),
         ),
     );
 }
@@ -148,7 +153,7 @@ interface Span {
   readonly size: number;
 }
 
-/** The addresses of an IPv4 range; Services here have no others. */
+/** Parses an IPv4 range. Services have only IPv4 addresses here. */
 function spanOf(cidr: string): Span | undefined {
   const [ip = '', bits = ''] = cidr.split('/');
   const address = numberOf(ip);
@@ -163,8 +168,8 @@ function numberOf(ip: string): number | undefined {
   return parts.reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-/** Neither the first address of a range nor its last is given to a Service. */
-function holds(cidr: string, ip: string): boolean {
+/** Whether an address is in a range, excluding its first and last, which Services never get. */
+function containsAddress(cidr: string, ip: string): boolean {
   const span = spanOf(cidr);
   const address = numberOf(ip);
   if (span === undefined || address === undefined) return false;

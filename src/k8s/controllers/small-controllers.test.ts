@@ -10,7 +10,7 @@ import { endpointSliceController } from './endpoints/endpointslice.ts';
 import { ephemeralVolume } from './ephemeral-volume.ts';
 import { nodeIpamController } from './node-ipam.ts';
 import { serviceAccountTokens } from './service-account-token.ts';
-import { look, meta, secondsAgo } from './testing.ts';
+import { runReconcile, meta, secondsAgo } from './testing.ts';
 import { ttlController } from './ttl.ts';
 
 const cluster = (name: string, more: object = {}) => meta(name, { namespace: undefined, ...more });
@@ -45,19 +45,19 @@ describe('certificates', () => {
   const signing = csrSigning({ signingCa: undefined, signingDurationMs: 3_600_000 });
 
   it('an approved request is signed', () => {
-    const { status } = look(signing, 'me', [csr({}, condition('Approved'))]);
+    const { status } = runReconcile(signing, 'me', [csr({}, condition('Approved'))]);
     expect(status).toMatchObject({ certificate: expect.any(String) as string });
   });
   it.each<[string, object]>([
-    ['nobody has approved it', csr({})],
+    ['it is not approved', csr({})],
     ['it was denied', csr({}, condition('Denied'))],
     ['it is for another signer', csr({ signerName: 'example.com/mine' }, condition('Approved'))],
   ])('not signed: %s', (_, request) => {
-    expect(look(signing, 'me', [request]).status).toBeUndefined();
+    expect(runReconcile(signing, 'me', [request]).status).toBeUndefined();
   });
-  it('a client may not sign others', () => {
+  it('a client certificate with the server auth usage fails validation', () => {
     const request = csr({ usages: ['client auth', 'server auth'] }, condition('Approved'));
-    expect(look(signing, 'me', [request]).status).toMatchObject({
+    expect(runReconcile(signing, 'me', [request]).status).toMatchObject({
       conditions: [
         { type: 'Approved' },
         {
@@ -68,11 +68,11 @@ describe('certificates', () => {
       ],
     });
   });
-  it('a kubelet is asked about, others are not', () => {
-    expect(look(csrApproving, 'me', [csr(kubelet)]).writes).toEqual([
+  it("only a kubelet's request triggers a SubjectAccessReview", () => {
+    expect(runReconcile(csrApproving, 'me', [csr(kubelet)]).writes).toEqual([
       'create SubjectAccessReview ',
     ]);
-    expect(look(csrApproving, 'me', [csr({})]).writes).toEqual([]);
+    expect(runReconcile(csrApproving, 'me', [csr({})]).writes).toEqual([]);
   });
   it.each<[string, object, string[], number | undefined]>([
     ['pending for an hour', csr({}, {}, 3_600), [], 23 * 3_600_000],
@@ -84,7 +84,7 @@ describe('certificates', () => {
       undefined,
     ],
   ])('%s', (_, request, writes, wait) => {
-    const looked = look(csrCleaner, 'me', [request]);
+    const looked = runReconcile(csrCleaner, 'me', [request]);
     expect([looked.writes, looked.requeueAfterMs]).toEqual([writes, wait]);
   });
 });
@@ -100,13 +100,13 @@ describe('bootstrap tokens', () => {
     ),
   });
   const key = 'kube-system/bootstrap-token-abcdef';
-  it('end', () => {
-    expect(look(tokenCleaner, key, [token({ expiration: secondsAgo(1) })]).writes).toEqual([
+  it('are deleted when they expire', () => {
+    expect(runReconcile(tokenCleaner, key, [token({ expiration: secondsAgo(1) })]).writes).toEqual([
       `delete Secret ${key}`,
     ]);
-    expect(look(tokenCleaner, key, [token({ expiration: secondsAgo(-60) })]).requeueAfterMs).toBe(
-      60_000,
-    );
+    expect(
+      runReconcile(tokenCleaner, key, [token({ expiration: secondsAgo(-60) })]).requeueAfterMs,
+    ).toBe(60_000);
   });
   it('sign cluster-info', () => {
     const info = {
@@ -120,13 +120,16 @@ describe('bootstrap tokens', () => {
       'token-secret': '0123456789abcdef',
       'usage-bootstrap-signing': 'true',
     };
-    const [body] = look(bootstrapSigner, 'kube-public/cluster-info', [info, token(signing)]).bodies;
+    const [body] = runReconcile(bootstrapSigner, 'kube-public/cluster-info', [
+      info,
+      token(signing),
+    ]).bodies;
     expect((body as typeof info).data).toEqual({
       kubeconfig: 'x',
       'jws-kubeconfig-abcdef': detachedSignature('x', 'abcdef', '0123456789abcdef'),
     });
   });
-  it('as anybody can check', () => {
+  it('produce the same signature as openssl', () => {
     // echo -n 'eyJhbGciOiJIUzI1NiIsImtpZCI6ImFiY2RlZiJ9.eA' | openssl dgst -sha256 -hmac 'abcdef.0123456789abcdef' -binary | base64url
     expect(detachedSignature('x', 'abcdef', '0123456789abcdef')).toBe(
       'eyJhbGciOiJIUzI1NiIsImtpZCI6ImFiY2RlZiJ9..XM78jH5QyhNWWQf7zeJeQy9GoRCsrnh-7qVCjtXY9fw',
@@ -134,7 +137,7 @@ describe('bootstrap tokens', () => {
   });
 });
 
-it('cluster roles add up', () => {
+it('an aggregated ClusterRole gets the rules of the roles that it selects', () => {
   const rule = (resource: string) => ({ apiGroups: [''], resources: [resource], verbs: ['get'] });
   const labels = { part: 'yes' };
   const sum = {
@@ -150,7 +153,7 @@ it('cluster roles add up', () => {
     metadata: cluster(name, { labels }),
     rules,
   });
-  const [body] = look(clusterRoleAggregation, 'sum', [
+  const [body] = runReconcile(clusterRoleAggregation, 'sum', [
     sum,
     part('b', rule('pods')),
     part('a', rule('nodes'), rule('pods')),
@@ -158,7 +161,7 @@ it('cluster roles add up', () => {
   expect((body as typeof sum).rules).toEqual([rule('nodes'), rule('pods')]);
 });
 
-it('nodes learn how long they may keep things', () => {
+it('a Node gets the TTL annotation once', () => {
   const node = (name: string, ttl?: string) => ({
     apiVersion: 'v1',
     kind: 'Node',
@@ -167,10 +170,10 @@ it('nodes learn how long they may keep things', () => {
       ttl === undefined ? {} : { annotations: { 'node.alpha.kubernetes.io/ttl': ttl } },
     ),
   });
-  expect(look(ttlController, 'a', [node('a')]).bodies).toEqual([
+  expect(runReconcile(ttlController, 'a', [node('a')]).bodies).toEqual([
     { metadata: { annotations: { 'node.alpha.kubernetes.io/ttl': '0' } } },
   ]);
-  expect(look(ttlController, 'a', [node('a', '0')]).writes).toEqual([]);
+  expect(runReconcile(ttlController, 'a', [node('a', '0')]).writes).toEqual([]);
 });
 
 it('ephemeral volumes are claims of their Pod', () => {
@@ -180,16 +183,18 @@ it('ephemeral volumes are claims of their Pod', () => {
     metadata: meta('p'),
     spec: { volumes: [{ name: 'v', ephemeral: { volumeClaimTemplate: { spec: {} } } }] },
   };
-  expect(look(ephemeralVolume, 'x/p', [pod]).writes).toEqual([
+  expect(runReconcile(ephemeralVolume, 'x/p', [pod]).writes).toEqual([
     'create PersistentVolumeClaim x/p-v',
   ]);
-  const stranger = {
+  const unownedClaim = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     metadata: meta('p-v'),
     spec: {},
   };
-  expect(look(ephemeralVolume, 'x/p', [pod, stranger]).events[0]).toContain('(pod is not owner)');
+  expect(runReconcile(ephemeralVolume, 'x/p', [pod, unownedClaim]).events[0]).toContain(
+    '(pod is not owner)',
+  );
 });
 
 describe('Endpoints written by hand', () => {
@@ -219,16 +224,16 @@ describe('Endpoints written by hand', () => {
   };
   it.each<[string, object[], string[]]>([
     ['are copied', [service(), endpoints()], ['create EndpointSlice x/']],
-    ['once', [service(), endpoints(), slice], []],
-    ['unless a selector chooses', [service({ a: 'b' }), endpoints()], []],
+    ['are copied only once', [service(), endpoints(), slice], []],
+    ['unless the Service has a selector', [service({ a: 'b' }), endpoints()], []],
     [
-      'unless they say no',
+      'unless they have the skip-mirror label',
       [service(), endpoints({ 'endpointslice.kubernetes.io/skip-mirror': 'true' })],
       [],
     ],
-    ['and forgotten', [service(), slice], ['delete EndpointSlice x/s-1']],
+    ['lose their slice when they are deleted', [service(), slice], ['delete EndpointSlice x/s-1']],
   ])('%s', (_, objects, writes) =>
-    expect(look(endpointSliceMirroring, 'x/s', objects).writes).toEqual(writes),
+    expect(runReconcile(endpointSliceMirroring, 'x/s', objects).writes).toEqual(writes),
   );
 });
 
@@ -246,16 +251,16 @@ describe('tokens of service accounts', () => {
   const robot = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: meta('robot') };
   const writes = (...objects: readonly object[]) => {
     if (controller === undefined) throw new Error('left out');
-    return look(controller, 'x/robot-token', objects as never).writes;
+    return runReconcile(controller, 'x/robot-token', objects as never).writes;
   };
 
-  it('are made once there is an account', () => {
+  it('are generated once the account exists', () => {
     expect(writes(robot, secret({}))).toEqual(['update Secret x/robot-token']);
   });
   it.each<[string, object[]]>([
     ['there is no account', [secret({})]],
     ['the account is another one', [robot, secret({ 'kubernetes.io/service-account.uid': 'old' })]],
-  ])('go where %s', (_, objects) => {
+  ])('are deleted if %s', (_, objects) => {
     expect(writes(...objects)).toEqual(['delete Secret x/robot-token']);
   });
   it('other secrets are left alone', () => {
@@ -263,7 +268,7 @@ describe('tokens of service accounts', () => {
   });
 });
 
-it('a Service that is but another name has no endpoints, whatever it selects', () => {
+it('an ExternalName Service has no endpoints, even with a selector', () => {
   const service = {
     apiVersion: 'v1',
     kind: 'Service',
@@ -271,11 +276,11 @@ it('a Service that is but another name has no endpoints, whatever it selects', (
     spec: { type: 'ExternalName', externalName: 'db.example', selector: { app: 'db' } },
   };
   for (const controller of [endpointsController, endpointSliceController]) {
-    expect(look(controller, 'x/db', [service]).writes).toEqual([]);
+    expect(runReconcile(controller, 'x/db', [service]).writes).toEqual([]);
   }
 });
 
-it('a Node that was made anew gets a new range, not the one that its old self gave back', () => {
+it('a recreated Node gets a new Pod CIDR, not the one that it had before', () => {
   const controller = nodeIpamController({
     allocateNodeCidrs: true,
     clusterCidr: '10.244.0.0/16',
@@ -288,14 +293,14 @@ it('a Node that was made anew gets a new range, not the one that its old self ga
     spec: { podCIDR },
   });
   const given = (...nodes: object[]) =>
-    look(controller, 'nodes', nodes).bodies.map(
+    runReconcile(controller, 'nodes', nodes).bodies.map(
       (body) => (body as { spec: { podCIDR: string } }).spec.podCIDR,
     );
   expect(given(node('a', '1'), node('b', '2'))).toEqual(['10.244.0.0/24', '10.244.1.0/24']);
   const a = node('a', '1', '10.244.0.0/24');
   expect(given(a, node('b', '2'))).toEqual(['10.244.1.0/24']);
   expect(given(a, node('b', '3'))).toEqual(['10.244.2.0/24']);
-  // There are 256 of them: whoever comes later gets none, and nobody another's.
+  // There are 256 ranges. Further nodes get none, and no range is assigned twice.
   const many = given(a, ...Array.from({ length: 300 }, (_, i) => node(`n${i}`, `n${i}`)));
   expect(many).toHaveLength(255);
   expect(new Set([...many, '10.244.0.0/24']).size).toBe(256);

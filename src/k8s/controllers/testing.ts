@@ -1,4 +1,4 @@
-/** For tests of reconcilers: what a look at just these objects comes to, in short words. */
+/** Test helpers that run a reconciler on fixed objects and summarize the result. */
 import type { ApiObject } from '../../api/object.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import {
@@ -12,7 +12,7 @@ import {
 export const nowMs = 1_735_819_200_000;
 export const secondsAgo = (seconds: number): string => formatTime(nowMs - seconds * 1000);
 
-export function outcomeOf(
+export function reconcileObjects(
   { reconcile, indexes = {} }: Controller,
   key: string,
   objects: readonly object[],
@@ -27,7 +27,7 @@ export function outcomeOf(
   return reconcile(view, key);
 }
 
-export interface Looked {
+export interface ReconcileSummary {
   /** `verb Kind key`, or `verb Kind key/subresource`. */
   readonly writes: readonly string[];
   readonly bodies: readonly object[];
@@ -37,18 +37,21 @@ export interface Looked {
   readonly requeueAfterMs: number | undefined;
 }
 
-/** @param at the moment of the look, in ms since 1970. */
-export function look(
+/**
+ * Reconciles a key once.
+ * @param at the current time, in ms since 1970.
+ */
+export function runReconcile(
   controller: Controller,
   key: string,
   objects: readonly object[],
   at = nowMs,
-): Looked {
-  const outcome = outcomeOf(controller, key, objects, at);
+): ReconcileSummary {
+  const outcome = reconcileObjects(controller, key, objects, at);
   const all = [...outcome.writes, ...(outcome.finish?.(undefined) ?? [])];
   const status = all.find(({ subresource }) => subresource === 'status');
   return {
-    writes: all.filter((write) => write !== status).map(words),
+    writes: all.filter((write) => write !== status).map(describeWrite),
     bodies: all.filter((write) => write !== status).map(({ body }) => body ?? {}),
     events: (outcome.events ?? []).map(({ draft }) => `${draft.reason}: ${draft.message}`),
     status: (status?.body as { status?: unknown } | undefined)?.status,
@@ -56,12 +59,12 @@ export function look(
   };
 }
 
-function words({ verb, kind, key, subresource }: ApiWrite): string {
+function describeWrite({ verb, kind, key, subresource }: ApiWrite): string {
   const name = typeof kind === 'string' ? kind : kind.kind;
   return `${verb} ${name} ${key}${subresource === undefined ? '' : `/${subresource}`}`;
 }
 
-/** Metadata as the server gives it: uid `uid-name`, made ten minutes ago. */
+/** Returns metadata as the server sets it: UID `uid-name`, created ten minutes ago. */
 export const meta = (name: string, more: object = {}): object => ({
   name,
   namespace: 'x',

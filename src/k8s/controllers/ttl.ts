@@ -1,6 +1,6 @@
 /**
- * Tells kubelets how long they may keep Secrets and ConfigMaps: the longer the more nodes there are.
- * Upstream: pkg/controller/ttl/ttl_controller.go.
+ * Annotates Nodes with how long kubelets may cache Secrets and ConfigMaps. The TTL grows with the
+ * number of nodes. Upstream: pkg/controller/ttl/ttl_controller.go.
  */
 import {
   defineController,
@@ -12,7 +12,7 @@ import {
 
 const annotation = 'node.alpha.kubernetes.io/ttl';
 
-/** Up to so many nodes so many seconds; back to fewer seconds only below `from`. */
+/** The TTL for up to `to` nodes. It only drops to the previous step below `from` nodes. */
 const steps = [
   { from: 0, to: 100, seconds: 0 },
   { from: 90, to: 500, seconds: 15 },

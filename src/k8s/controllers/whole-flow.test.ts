@@ -6,7 +6,7 @@ import { writeKubeconfig } from '../client/kubeconfig.ts';
 import { kubeScheduler } from '../scheduler/index.ts';
 import { kubeControllerManager } from './kube-controller-manager.ts';
 
-/** The real API server, the real scheduler and controllers; nodes and kubelets are played. */
+/** Starts the API server, the scheduler and the controllers. The tests fake nodes and kubelets. */
 function world(apiserverArgs: readonly string[] = []) {
   const rig = startRig({ apiserverArgs, hasNoServiceAccount: true });
   const start = (user: string, program: typeof kubeScheduler, args: readonly string[]) => {
@@ -71,7 +71,7 @@ const template = {
 };
 
 it.each([[[]], [['--authorization-mode=Node,RBAC']]])(
-  'a Deployment comes to scheduled Pods (%s)',
+  'a Deployment results in scheduled Pods (%s)',
   (args) => {
     const { rig, list } = world(args);
     rig.run(5_000);
@@ -151,7 +151,7 @@ const deployWeb = (rig: ReturnType<typeof startRig>, replicas: number, namespace
   });
 const unbound = { propagationPolicy: 'Background' };
 
-/** Nodes that nobody serves: Pods that are deleted there stay until somebody ends them. */
+/** Starts a cluster without nodes, and a Deployment in it. */
 function settled(replicas: number) {
   const { rig, list } = world(['--authorization-mode=Node,RBAC']);
   rig.run(5_000);
@@ -160,7 +160,7 @@ function settled(replicas: number) {
   return { rig, list };
 }
 
-it('what a Deployment owned goes with it, in the background', () => {
+it('background deletion of a Deployment deletes its ReplicaSets and Pods', () => {
   const { rig, list } = settled(3);
   expect(list(podPath)).toHaveLength(3);
   rig.delete('/apis/apps/v1/namespaces/default/deployments/web', unbound);
@@ -169,7 +169,7 @@ it('what a Deployment owned goes with it, in the background', () => {
   expect(list(podPath)).toHaveLength(0);
 });
 
-it('in the foreground, the Deployment goes last', () => {
+it('foreground deletion deletes the Deployment last', () => {
   const { rig, list } = settled(2);
   rig.writes.length = 0;
   rig.delete('/apis/apps/v1/namespaces/default/deployments/web', {
@@ -184,7 +184,7 @@ it('in the foreground, the Deployment goes last', () => {
   expect(deletes.at(-1)).toContain('/deployments/');
 });
 
-it('orphans stay, without their owner', () => {
+it('orphan deletion keeps the ReplicaSet and removes its owner reference', () => {
   const { rig, list } = settled(2);
   rig.delete('/apis/apps/v1/namespaces/default/deployments/web', { propagationPolicy: 'Orphan' });
   rig.run(5_000);
@@ -197,7 +197,7 @@ it('orphans stay, without their owner', () => {
   expect(list(podPath)).toHaveLength(2);
 });
 
-it('a namespace goes with all that is in it', () => {
+it('deleting a namespace deletes everything in it', () => {
   const { rig, list } = world(['--authorization-mode=Node,RBAC']);
   rig.run(5_000);
   rig.create('/api/v1/namespaces', {
@@ -218,7 +218,7 @@ it('a namespace goes with all that is in it', () => {
   expect(list('/api/v1/pods')).toHaveLength(0);
 });
 
-it('a dozen namespaces go five seconds after they were told to, all at once', () => {
+it('a dozen namespaces are all removed five seconds after their deletion', () => {
   const { rig, list } = world(['--authorization-mode=Node,RBAC']);
   rig.run(5_000);
   const names = Array.from({ length: 12 }, (_, i) => `team-${i}`);
@@ -237,7 +237,7 @@ it('a dozen namespaces go five seconds after they were told to, all at once', ()
   expect(left()).toBe(0);
 });
 
-it('a silent node is Unknown after 50 s, and its Pods are driven off 300 s later', () => {
+it('a node without heartbeats is Unknown after 50 s, and its Pods are evicted 300 s later', () => {
   const { rig, list } = world(['--authorization-mode=Node,RBAC']);
   rig.run(5_000);
   addNode(rig, 'w1');
@@ -317,7 +317,7 @@ it('a silent node is Unknown after 50 s, and its Pods are driven off 300 s later
   );
 });
 
-it('a relabelled Pod is released, replaced, and taken in again', () => {
+it('a relabelled Pod is released, replaced, and adopted again', () => {
   const { rig, list } = settled(2);
   const [pod] = list<Pod>(podPath);
   const path = `${podPath}/${pod?.metadata.name}`;

@@ -1,4 +1,4 @@
-/** What CoreDNS's `kubernetes` plugin knows of the cluster: informers and their indexes. */
+/** The informers and indexes of CoreDNS's `kubernetes` plugin. */
 import { keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Namespace, Service } from '../../api/types.gen.ts';
 import type { InformerFactory } from '../client/index.ts';

@@ -1,6 +1,6 @@
 /**
- * CoreDNS from its start to its end: it waits for the API server up to 5 s before it serves, and
- * after SIGTERM goes on answering for as long as `health`'s lameduck says. Upstream: coredns
+ * CoreDNS's life cycle: it waits up to 5 s for the API server before it serves, and after SIGTERM
+ * keeps serving for the `health` plugin's lameduck period. Upstream: coredns
  * plugin/kubernetes/setup.go, plugin/health.
  */
 import { emit, setup } from 'xstate';

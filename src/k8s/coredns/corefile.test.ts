@@ -30,6 +30,6 @@ it.each([
     "/etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'whoknows'",
   ],
   ['.:53 {\n  errors\n', '/etc/coredns/Corefile:3 - Error during parsing: Unexpected EOF'],
-])('refuses %j', (text, message) => {
+])('rejects %j', (text, message) => {
   expect(parseCorefile(text)).toBe(message);
 });

@@ -1,7 +1,8 @@
 /**
- * Reads a Corefile: server blocks with zones, each with plugins, their arguments and their own
- * blocks. Upstream: coredns core/dnsserver and its Caddyfile parser. Simplified: no imports,
- * snippets or environment variables.
+ * Parses a Corefile: server blocks with zones and plugins, each plugin with arguments and an
+ * optional block. Upstream: coredns core/dnsserver and its Caddyfile parser.
+ *
+ * Simplified: a Corefile cannot use imports, snippets or environment variables.
  */
 
 /** A directive: a plugin, or an option within one. */
@@ -36,7 +37,7 @@ export const knownPlugins = [
   'forward',
 ];
 
-/** The blocks; or, as a text, what is wrong. */
+/** Returns the server blocks, or an error message. */
 export function parseCorefile(text: string): readonly ServerBlock[] | string {
   const lines = text.split('\n').map((line) => line.replace(/(?:^|\s)#.*$/, '').trim());
   const cursor = { lines, at: 0 };
@@ -66,7 +67,7 @@ function serverBlock(keys: readonly string[], plugins: readonly Directive[]): Se
   return { zones: parts.map((part) => zoneName(part?.[1] ?? '.')), port, plugins };
 }
 
-/** Without its last dot; the root stays `.`. */
+/** Normalizes a zone name: lower case, without the trailing dot. The root stays `.`. */
 export const zoneName = (name: string): string =>
   name === '.' || name === '' ? '.' : name.replace(/\.$/, '').toLowerCase();
 

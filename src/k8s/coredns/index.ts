@@ -1,6 +1,8 @@
 /**
- * CoreDNS 1.12: the cluster's name server. Its Corefile says what it does; kubeadm's is understood
- * as a whole. Upstream: github.com/coredns/coredns. Simplified: UDP only, `reload` without jitter.
+ * CoreDNS 1.12, the cluster's name server. It follows its Corefile, and supports everything in
+ * kubeadm's. Upstream: github.com/coredns/coredns.
+ *
+ * Simplified: CoreDNS serves only UDP, and its `reload` plugin has no jitter.
  */
 import type { Daemon, Datagram, Process, Program, Signal, UdpSocket } from '../../host/index.ts';
 import { isDnsQuery } from '../../host/net/dns.ts';
@@ -37,7 +39,7 @@ function failed(process: Process, why: string): Daemon {
   return {};
 }
 
-/** A Corefile: where it lies, what it says. */
+/** A Corefile's path, text and parsed blocks. */
 interface Configuration {
   readonly at: string;
   readonly text: string;
@@ -51,8 +53,8 @@ type CorednsEvent =
 class Coredns implements Daemon {
   private readonly process: Process;
   private configuration: Configuration;
-  /** The text that was read last, be it good or not. */
-  private seen: string;
+  /** The text that was read last, whether valid or not. */
+  private lastText: string;
   private servers: readonly DnsServer[];
   private sockets: UdpSocket[] = [];
   private lastServer = 0;
@@ -62,7 +64,7 @@ class Coredns implements Daemon {
   constructor(process: Process, configuration: Configuration, client: ApiClient) {
     this.process = process;
     this.configuration = configuration;
-    this.seen = configuration.text;
+    this.lastText = configuration.text;
     const informers = new InformerFactory(client);
     this.cluster = new ClusterCache(informers);
     this.servers = this.serversFor(configuration.blocks);
@@ -79,7 +81,7 @@ class Coredns implements Daemon {
   }
 
   receive(event: CorednsEvent): void {
-    if (event.type === 'reload') this.lookForChanges();
+    if (event.type === 'reload') this.checkForChanges();
     else this.servers.find(({ number }) => number === event.server)?.timeout(event.id);
   }
 
@@ -120,10 +122,10 @@ class Coredns implements Daemon {
   private serve(): void {
     this.listen();
     this.process.print('CoreDNS-1.12.0\nlinux/amd64, go1.23.3, 51e11f166\n');
-    this.lookLater();
+    this.scheduleReloadCheck();
   }
 
-  /** Opens each port once, however many blocks are for it. */
+  /** Opens each port once, even if several blocks use it. */
   private listen(): void {
     const { blocks } = this.configuration;
     for (const port of new Set(blocks.map((block) => block.port))) {
@@ -146,7 +148,7 @@ class Coredns implements Daemon {
     for (const server of this.servers) server.sendLoopProbe();
   }
 
-  /** The block whose zone says most of the name. */
+  /** Returns the server of the block with the longest zone that matches the name. */
   private serverFor(port: number, { payload }: Datagram): DnsServer | undefined {
     const name = isDnsQuery(payload) ? payload.name.toLowerCase() : '';
     let [best, length] = [undefined as DnsServer | undefined, -1];
@@ -154,15 +156,17 @@ class Coredns implements Daemon {
       if (block.port !== port) return;
       for (const zone of block.zones) {
         const isIn = zone === '.' || name === zone || name.endsWith(`.${zone}`);
-        const said = zone === '.' ? 0 : zone.length;
-        if (isIn && said > length) [best, length] = [this.servers[i], said];
+        const matchLength = zone === '.' ? 0 : zone.length;
+        if (isIn && matchLength > length) [best, length] = [this.servers[i], matchLength];
       }
     });
     return best;
   }
 
-  /** `reload`: the Corefile is read again and again. Upstream: plugin/reload/reload.go. */
-  private lookLater(): void {
+  /**
+   * Schedules the `reload` plugin's next check of the Corefile. Upstream: plugin/reload/reload.go.
+   */
+  private scheduleReloadCheck(): void {
     const reload = this.configuration.blocks
       .flatMap(({ plugins }) => plugins)
       .find(({ name }) => name === 'reload');
@@ -170,15 +174,15 @@ class Coredns implements Daemon {
     this.process.after(parseGoDuration(reload.args[0] ?? '30s') ?? 30_000, { type: 'reload' });
   }
 
-  private lookForChanges(): void {
+  private checkForChanges(): void {
     const { at } = this.configuration;
-    const text = this.process.files.read(at) ?? this.seen;
-    if (text !== this.seen) this.reload(at, text);
-    this.lookLater();
+    const text = this.process.files.read(at) ?? this.lastText;
+    if (text !== this.lastText) this.reload(at, text);
+    this.scheduleReloadCheck();
   }
 
   private reload(at: string, text: string): void {
-    this.seen = text;
+    this.lastText = text;
     this.process.print('[INFO] Reloading\n');
     const blocks = parseCorefile(text);
     if (typeof blocks === 'string') {

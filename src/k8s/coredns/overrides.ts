@@ -1,14 +1,15 @@
-/** Plugins that stand before the cluster: `rewrite` of names, and `hosts`. */
+/** The plugins that run before `kubernetes`: `rewrite` of names, and `hosts`. */
 import type { Files } from '../../host/index.ts';
 import type { DnsQuery, DnsRecord, ResponseCode } from '../../host/net/dns.ts';
 import { type Directive, zoneName } from './corefile.ts';
 import { readHosts } from '../../host/net/hosts-file.ts';
 
 /**
- * The name that is looked for instead. Upstream: plugin/rewrite. Simplified: rules for names alone,
- * no regular expressions.
+ * Returns the name to look up instead. Upstream: plugin/rewrite.
+ *
+ * Simplified: only name rules are supported, without regular expressions.
  */
-export function rewritten(plugins: readonly Directive[], name: string): string {
+export function rewriteName(plugins: readonly Directive[], name: string): string {
   for (const { name: plugin, args } of plugins) {
     if (plugin !== 'rewrite') continue;
     const words = args.filter((word) => word !== 'stop' && word !== 'continue');
@@ -23,7 +24,7 @@ export function rewritten(plugins: readonly Directive[], name: string): string {
   return name;
 }
 
-/** What `hosts` knows: a file as /etc/hosts, and lines of its own. Upstream: plugin/hosts. */
+/** Answers from a hosts file and from the plugin's inline entries. Upstream: plugin/hosts. */
 export function fromHosts(
   plugin: Directive | undefined,
   files: Files,
@@ -40,6 +41,6 @@ export function fromHosts(
   const records =
     recordType !== 'A' ? [] : found.map(({ ip }) => ({ name, type: 'A', data: ip, ttl }) as const);
   if (found.length > 0) return { code: 'NOERROR', records };
-  const goesOn = plugin.block.some((option) => option.name === 'fallthrough');
-  return goesOn ? undefined : { code: 'SERVFAIL', records: [] };
+  const fallsThrough = plugin.block.some((option) => option.name === 'fallthrough');
+  return fallsThrough ? undefined : { code: 'SERVFAIL', records: [] };
 }

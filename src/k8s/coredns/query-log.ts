@@ -1,14 +1,14 @@
-/** The plugin `log`: a line for each answer, in its common format. Upstream: plugin/log/log.go. */
+/** The `log` plugin: one line per response, in its common format. Upstream: plugin/log/log.go. */
 import type { Endpoint } from '../../host/index.ts';
 import type { DnsAnswer, DnsQuery, DnsRecord } from '../../host/net/dns.ts';
 
 const headBytes = 12;
-/** What a look into its memory takes. */
+/** The minimum duration of a query: an in-memory lookup. */
 const leastMs = 0.1;
-/** A name without an answer comes with its zone's SOA record. */
+/** A response without records includes the zone's SOA record. */
 const soaBytes = 93;
 
-/** A name on the wire: its labels, each behind its length, and the root's. */
+/** Returns a name's size on the wire: length-prefixed labels and the root label. */
 const nameBytes = (name: string): number => name.replace(/\.$/, '').length + 2;
 const questionBytes = ({ name }: DnsQuery): number => headBytes + nameBytes(name) + 4;
 
@@ -25,7 +25,7 @@ function recordBytes({ name, type, data }: DnsRecord): number {
 }
 
 /** `[INFO] 10.244.1.4:40321 - 7 "A IN web.default.svc.cluster.local. udp 50 false 512" NOERROR …`. */
-export function logLine(
+export function formatQueryLog(
   { ip, port }: Endpoint,
   query: DnsQuery,
   { code, records, isAuthoritative }: DnsAnswer,

@@ -1,13 +1,15 @@
 /**
- * The `kubernetes` plugin's answers: names of Services, of their endpoints and of Pods' addresses,
- * and back, after the DNS-Based Service Discovery specification 1.1.0. Upstream: coredns
- * plugin/kubernetes/kubernetes.go, parse.go, reverse.go. Simplified: IPv4; no zone transfer.
+ * The `kubernetes` plugin's records: forward and reverse names of Services, their endpoints and Pod
+ * addresses, following the DNS-Based Service Discovery specification 1.1.0. Upstream: coredns
+ * plugin/kubernetes/kubernetes.go, parse.go, reverse.go.
+ *
+ * Simplified: cluster DNS has only IPv4 records and no zone transfers.
  */
 import type { EndpointSlice, Namespace, Service } from '../../api/types.gen.ts';
 import { isIp } from '../../host/net/address.ts';
 import type { DnsRecord, RecordType } from '../../host/net/dns.ts';
 
-/** What the plugin's caches can tell. */
+/** The lookups that the plugin's caches provide. */
 export interface ClusterView {
   service(key: string): Service | undefined;
   slices(serviceKey: string): readonly EndpointSlice[];
@@ -23,22 +25,22 @@ export interface ZoneOptions {
   readonly pods: 'disabled' | 'insecure' | 'verified';
 }
 
-/** What was found; undefined: there is no such name (NXDOMAIN). An empty list is NODATA. */
-export type Found = readonly DnsRecord[] | undefined;
+/** The records found. Undefined means NXDOMAIN, and an empty list means NODATA. */
+export type DnsLookupResult = readonly DnsRecord[] | undefined;
 
 interface Target {
   readonly host: string;
   readonly ip: string;
 }
 
-/** Looks a name of the zone up. @param relative the name without `.cluster.local`. */
-export function lookUp(
+/** Looks up a name in the zone. */
+export function lookUpClusterName(
   view: ClusterView,
   name: string,
   type: RecordType,
   zone: string,
   options: ZoneOptions,
-): Found {
+): DnsLookupResult {
   const relative = name === zone ? '' : name.slice(0, -zone.length - 1);
   const labels = relative === '' ? [] : relative.split('.');
   const kind = labels.pop();
@@ -71,7 +73,7 @@ function podRecords(
   namespace: string,
   type: RecordType,
   { pods, ttl }: ZoneOptions,
-): Found {
+): DnsLookupResult {
   if (pods === 'disabled' || view.namespace(namespace) === undefined) return undefined;
   if (labels.length === 0) return [];
   const ip = (labels[0] ?? '').replaceAll('-', '.');
@@ -79,7 +81,11 @@ function podRecords(
   return type === 'A' ? [{ name, type: 'A', ttl, data: ip }] : [];
 }
 
-function serviceRecords(question: Question, key: string, labels: readonly string[]): Found {
+function serviceRecords(
+  question: Question,
+  key: string,
+  labels: readonly string[],
+): DnsLookupResult {
   const { view, name, type, ttl } = question;
   const service = view.service(key);
   if (service === undefined) return undefined;
@@ -103,7 +109,7 @@ function serviceRecords(question: Question, key: string, labels: readonly string
 const isHeadless = ({ spec }: Service): boolean =>
   spec?.clusterIP === 'None' || spec?.clusterIP === undefined || spec.clusterIP === '';
 
-/** The addresses behind a name: the cluster's, or those of the endpoints. */
+/** Returns the addresses of a Service's name: its cluster IP, or those of its endpoints. */
 function targetsOf(
   { view, zone }: Question,
   service: Service,
@@ -134,7 +140,7 @@ function srvRecords(
   key: string,
   labels: readonly string[] | undefined,
   targets: readonly Target[],
-): Found {
+): DnsLookupResult {
   const ports = isHeadless(service)
     ? (view.slices(key)[0]?.ports ?? [])
     : (service.spec?.ports ?? []);
@@ -155,14 +161,14 @@ function srvRecords(
   );
 }
 
-/** The names of an address. */
+/** Returns the PTR records of an address. */
 export function lookUpAddress(
   view: ClusterView,
   ip: string,
   zone: string,
   name: string,
   ttl: number,
-): Found {
+): DnsLookupResult {
   const [service] = view.servicesAt(ip);
   if (service !== undefined) {
     const { name: of = '', namespace = '' } = service.metadata;

@@ -10,9 +10,9 @@ import type { DnsAnswer, DnsQuery, DnsRecord, ResponseCode } from '../../host/ne
 import { isDnsAnswer, isDnsQuery } from '../../host/net/dns.ts';
 import type { ClusterCache } from './cluster-cache.ts';
 import { type Directive, type ServerBlock, zoneName } from './corefile.ts';
-import { fromHosts, rewritten } from './overrides.ts';
-import { logLine } from './query-log.ts';
-import { lookUp, lookUpAddress, type ZoneOptions } from './records.ts';
+import { fromHosts, rewriteName } from './overrides.ts';
+import { formatQueryLog } from './query-log.ts';
+import { lookUpClusterName, lookUpAddress, type ZoneOptions } from './records.ts';
 
 interface Cached {
   readonly code: ResponseCode;
@@ -87,7 +87,7 @@ export class DnsServer {
       const records = cached.records.map((record) => ({ ...record, ttl: record.ttl - age }));
       return done(this.answer(query, cached.code, records));
     }
-    const asked = rewritten(this.block.plugins, name);
+    const asked = rewriteName(this.block.plugins, name);
     const zone = this.zones.find((of) => of !== '.' && (asked === of || asked.endsWith(`.${of}`)));
     const keep = (given: DnsAnswer) => {
       const records =
@@ -135,7 +135,7 @@ export class DnsServer {
     const { now } = this.process.site;
     this.resolve(payload, (answer) => {
       if (this.plugin('log') !== undefined) {
-        this.process.print(logLine(from, payload, answer, this.process.site.now - now));
+        this.process.print(formatQueryLog(from, payload, answer, this.process.site.now - now));
       }
       send(from, this.shuffleRecords(answer));
     });
@@ -162,7 +162,7 @@ export class DnsServer {
     const isReverse = zone.endsWith('.arpa');
     const found = isReverse
       ? this.fromAddress(name)
-      : lookUp(this.cluster, name, query.recordType, zone, this.options);
+      : lookUpClusterName(this.cluster, name, query.recordType, zone, this.options);
     if (found !== undefined) return this.answer(query, 'NOERROR', found);
     return this.fallsThrough(zone) ? undefined : this.answer(query, 'NXDOMAIN', []);
   }

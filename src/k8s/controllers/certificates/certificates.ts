@@ -23,7 +23,7 @@ import {
   type ApiWrite,
   type Reason,
 } from '../../client/index.ts';
-import type { LoopOptions } from '../options.ts';
+import type { ControllerManagerOptions } from '../options.ts';
 import {
   csrConditionOf,
   hasTrueCondition,
@@ -34,7 +34,7 @@ import {
 
 type Request = CertificateSigningRequest;
 
-type Signer = Pick<LoopOptions, 'signingCa' | 'signingDurationMs'>;
+type Signer = Pick<ControllerManagerOptions, 'signingCa' | 'signingDurationMs'>;
 
 const watches = { CertificateSigningRequest: enqueueSelf };
 const hourMs = 3_600_000;

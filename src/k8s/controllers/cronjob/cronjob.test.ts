@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { offsetAt, timeZone } from '../../../api/time-zones.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
-import { look, meta, nowMs, ownedBy, secondsAgo } from '../testing.ts';
+import { runReconcile, meta, nowMs, ownedBy, secondsAgo } from '../testing.ts';
 import { cronJobController } from './cronjob.ts';
 import { mostRecentScheduleTime, parseSchedule, type Schedule } from './schedule.ts';
 
@@ -149,18 +149,18 @@ describe('a CronJob', () => {
       [],
     ],
   ])('%s', (_, objects, writes, events) => {
-    const looked = look(cronJobController, 'x/hello', objects, now);
+    const looked = runReconcile(cronJobController, 'x/hello', objects, now);
     expect([looked.writes, looked.events]).toEqual([writes, events]);
   });
 
   it('requeues shortly after the next schedule time', () => {
     const objects = [cron({}, { lastScheduleTime: secondsAgo(0) })];
-    expect(look(cronJobController, 'x/hello', objects, now).requeueAfterMs).toBe(899_100);
+    expect(runReconcile(cronJobController, 'x/hello', objects, now).requeueAfterMs).toBe(899_100);
   });
 
   it('records lastSuccessfulTime', () => {
     const objects = [cron({ suspend: true }, active('a')), job('a', 'Complete')];
-    expect(look(cronJobController, 'x/hello', objects, now).status).toEqual({
+    expect(runReconcile(cronJobController, 'x/hello', objects, now).status).toEqual({
       lastScheduleTime: secondsAgo(900),
       lastSuccessfulTime: secondsAgo(400),
     });

@@ -21,7 +21,7 @@ import {
   type ApiWrite,
 } from '../../client/index.ts';
 import { claimObjects, setsThatSelect } from '../controller-ref-manager.ts';
-import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
+import { controllerRefOf, isTerminating, orphanIndex } from '../owner.ts';
 import { createPod, deletePod } from '../pod-control.ts';
 import { daemonPod, nodeShouldRunDaemonPod, targetNode } from './daemon-pod.ts';
 import { claimRevisions } from '../history.ts';
@@ -41,7 +41,7 @@ export const daemonSetController = defineController({
     Node: (_, view) => view.of('DaemonSet').list().map(keyOf),
     ControllerRevision: ofDaemonSet,
   },
-  indexes: { Pod: { orphans }, ControllerRevision: { orphans } },
+  indexes: { Pod: { orphans: orphanIndex }, ControllerRevision: { orphans: orphanIndex } },
   reconcile,
 });
 

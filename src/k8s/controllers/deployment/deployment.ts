@@ -22,7 +22,7 @@ import {
 } from '../../client/index.ts';
 import { claimObjects } from '../controller-ref-manager.ts';
 import { findCondition, withCondition } from '../condition.ts';
-import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
+import { controllerRefOf, isTerminating, orphanIndex } from '../owner.ts';
 import { deploymentEvents } from './events.ts';
 import {
   hasDeadline,
@@ -56,7 +56,7 @@ export const deploymentController = defineController({
       controllerRefOf(set) === undefined ? deploymentsFor(view, set) : ofDeployment(set),
     Pod: recreateDeploymentOf,
   },
-  indexes: { ReplicaSet: { orphans } },
+  indexes: { ReplicaSet: { orphans: orphanIndex } },
   reconcile,
 });
 

@@ -16,7 +16,7 @@ import {
   objectPath,
 } from '../../client/index.ts';
 import { isCrd, isSameResource, servedResourceOf } from '../custom-resources.ts';
-import type { Loop, LoopOptions } from '../options.ts';
+import type { StartController, ControllerManagerOptions } from '../options.ts';
 import {
   blocksOwnerDeletion,
   foregroundFinalizer,
@@ -33,7 +33,7 @@ const workers = 20;
 /** Events are numerous, and have neither owners nor dependents. */
 const ignored = new Set(['Event']);
 
-export const garbageCollector: Loop = (context, options) =>
+export const garbageCollector: StartController = (context, options) =>
   new GarbageCollector(context, options).start();
 
 type DoneCallback = (isDone: boolean) => void;
@@ -48,7 +48,7 @@ class GarbageCollector {
   private readonly informers: Informer<ApiObject>[] = [];
   private isSynced = false;
 
-  constructor(context: ControllerContext, { served }: LoopOptions) {
+  constructor(context: ControllerContext, { served }: ControllerManagerOptions) {
     this.context = context;
     this.client = context.client;
     this.served = served;

@@ -24,7 +24,7 @@ import {
   type ServedResource,
   type Reason,
 } from '../../client/index.ts';
-import type { Loop } from '../options.ts';
+import type { StartController } from '../options.ts';
 import { type ScalingHistory, normalizeDesiredReplicas } from './limits.ts';
 import { computeReplicasForMetrics, type ReplicaProposal } from './metrics.ts';
 import { fetchUsage } from './metrics-client.ts';
@@ -40,7 +40,7 @@ interface Scale {
   readonly status?: { readonly replicas?: number; readonly selector?: string };
 }
 
-export const horizontalPodAutoscaler: Loop = (context, { served }) => {
+export const horizontalPodAutoscaler: StartController = (context, { served }) => {
   new HorizontalController(context, served).start();
 };
 

@@ -5,7 +5,7 @@
 export type Interval = readonly [first: number, last: number];
 export type Intervals = readonly Interval[];
 
-/** @param bound ranges are cut below this index. */
+/** @param bound indexes at or above it are dropped. */
 export function parseIntervals(text: string | undefined, bound: number): Intervals {
   if (!text) return [];
   const result: Interval[] = [];
@@ -14,7 +14,7 @@ export function parseIntervals(text: string | undefined, bound: number): Interva
     if (Number(first) >= bound) break;
     const interval: Interval = [Number(first), Math.min(Number(last), bound - 1)];
     const before = result.at(-1);
-    // `3,4` are neighbours: two of a row are written with a comma.
+    // Merge neighbours such as `3,4`: a run of two is written with a comma.
     if (before !== undefined && before[1] + 1 === interval[0]) {
       result[result.length - 1] = [before[0], interval[1]];
     } else result.push(interval);
@@ -30,13 +30,13 @@ export const formatIntervals = (intervals: Intervals): string =>
     })
     .join(',');
 
-export const totalOf = (intervals: Intervals): number =>
+export const countIndexes = (intervals: Intervals): number =>
   intervals.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
-export const includes = (intervals: Intervals, index: number): boolean =>
+export const containsIndex = (intervals: Intervals, index: number): boolean =>
   intervals.some(([first, last]) => first <= index && index <= last);
 
-/** The ranges with these indexes, too. */
+/** Returns the intervals with these indexes added. */
 export function withIndexes(intervals: Intervals, added: readonly number[]): Intervals {
   const fresh = added.map((index): Interval => [index, index]);
   const all = [...intervals, ...fresh].toSorted((a, b) => a[0] - b[0]);

@@ -1,6 +1,6 @@
 /**
- * Questions that a Job asks of its Pods: whether one has failed, when it ended, its index.
- * Upstream: pkg/controller/job (job_controller.go, indexed_job_utils.go, backoff_utils.go).
+ * Helpers for a Job's Pods: whether one has failed, when it finished, and its index. Upstream:
+ * pkg/controller/job (job_controller.go, indexed_job_utils.go, backoff_utils.go).
  */
 import { isPodReady, isPodTerminating, podCondition } from '../../../api/kinds/pod/facts.ts';
 import type { Job, Pod } from '../../../api/types.gen.ts';
@@ -17,26 +17,26 @@ export const isIndexed = ({ spec }: Job): boolean => spec.completionMode === 'In
 export const hasLimitPerIndex = (job: Job): boolean =>
   isIndexed(job) && job.spec.backoffLimitPerIndex !== undefined;
 
-export const isTracked = ({ metadata }: Pod): boolean =>
+export const hasTrackingFinalizer = ({ metadata }: Pod): boolean =>
   metadata.finalizers?.includes(trackingFinalizer) === true;
 
-/** Its replacement is made only when it has ended for good, not when it begins to. */
+/** Whether a Pod is replaced only once it has failed, not as soon as it is terminating. */
 export const replacesOnlyFailed = ({ spec }: Job): boolean =>
   spec.podReplacementPolicy === 'Failed' ||
   (spec.podFailurePolicy !== undefined && spec.podReplacementPolicy === undefined);
 
-export function isFailed(job: Job, pod: Pod): boolean {
+export function isJobPodFailed(job: Job, pod: Pod): boolean {
   if (pod.status?.phase === 'Failed') return true;
   if (replacesOnlyFailed(job)) return false;
   return isPodTerminating(pod) && pod.status?.phase !== 'Succeeded';
 }
 
-/** The failure counts against the limit: no rule says to ignore it. */
+/** Whether the Pod failed and no rule ignores the failure. */
 export const isCountedFailure = (job: Job, pod: Pod): boolean =>
-  isFailed(job, pod) && matchFailurePolicy(job, pod).isCounted;
+  isJobPodFailed(job, pod) && matchFailurePolicy(job, pod).isCounted;
 
-/** The Pod's index; undefined when it has none that the Job knows. */
-export function indexOf({ spec }: Job, { metadata }: Pod): number | undefined {
+/** Returns the Pod's completion index, or undefined if it has no valid one. */
+export function completionIndexOf({ spec }: Job, { metadata }: Pod): number | undefined {
   const text = metadata.annotations?.[indexName];
   if (text === undefined || !/^\d+$/.test(text)) return undefined;
   const index = Number(text);
@@ -48,13 +48,13 @@ const countOf = ({ metadata }: Pod, annotation: string): number =>
 
 export const failuresOf = (pod: Pod): number => countOf(pod, failuresName);
 
-/** Counted and ignored ones. */
+/** Returns the counted plus the ignored failures of the Pod's index. */
 export const allFailuresOf = (pod: Pod): number =>
   failuresOf(pod) + countOf(pod, ignoredFailuresName);
 
-/** No further Pod is made for the index of this one. */
-export function isIndexLost(job: Job, pod: Pod): boolean {
-  if (!isFailed(job, pod)) return false;
+/** Whether this Pod's failure fails its index, so that it is not retried. */
+export function isIndexFailed(job: Job, pod: Pod): boolean {
+  if (!isJobPodFailed(job, pod)) return false;
   const { action, isCounted } = matchFailurePolicy(job, pod);
   if (action === 'FailIndex') return true;
   return isCounted && failuresOf(pod) >= (job.spec.backoffLimitPerIndex ?? 0);
@@ -76,14 +76,14 @@ export function finishedAt(pod: Pod): number {
 const firstDelayMs = 10_000;
 const longestDelayMs = 600_000;
 
-/** How long to wait after so many failures in a row, the last of them at a moment. */
+/** Returns the remaining backoff after consecutive failures, the last of them at `lastMs`. */
 export function remainingDelay(failures: number, lastMs: number, nowMs: number): number {
   if (failures === 0) return 0;
   const delay = Math.min(firstDelayMs * 2 ** (failures - 1), longestDelayMs);
   return Math.max(0, lastMs + delay - nowMs);
 }
 
-/** The delay of the whole Job: failures since its last success. */
+/** Returns the remaining backoff of the whole Job, from the failures since its last success. */
 export function jobDelay(job: Job, pods: readonly Pod[], nowMs: number): number {
   const succeeded = pods.filter(({ status }) => status?.phase === 'Succeeded').map(finishedAt);
   const since = Math.max(0, ...succeeded);

@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { look, meta, nowMs, ownedBy, secondsAgo } from '../testing.ts';
+import { runReconcile, meta, nowMs, ownedBy, secondsAgo } from '../testing.ts';
 import { ttlAfterFinishedController } from '../ttl-after-finished/ttl-after-finished.ts';
-import { formatIntervals, includes, parseIntervals, totalOf, withIndexes } from './intervals.ts';
+import {
+  formatIntervals,
+  containsIndex,
+  parseIntervals,
+  countIndexes,
+  withIndexes,
+} from './intervals.ts';
 import { jobController } from './job.ts';
 
 const labels = { 'batch.kubernetes.io/controller-uid': 'uid-pi' };
@@ -28,7 +34,7 @@ const job = (spec: object = {}, status: object = {}, more: object = {}) => ({
   },
   status: { startTime: secondsAgo(300), ...status },
 });
-interface PodFacts {
+interface PodOptions {
   readonly phase?: string;
   readonly isCounted?: boolean;
   readonly isGoing?: boolean;
@@ -38,32 +44,32 @@ interface PodFacts {
   readonly restarts?: number;
   readonly conditions?: object[];
 }
-const pod = (name: string, facts: PodFacts = {}) => ({
+const pod = (name: string, options: PodOptions = {}) => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: meta(name, {
     labels,
     ...ownedBy('batch/v1', 'Job', 'pi'),
-    ...(facts.isCounted ? {} : { finalizers: ['batch.kubernetes.io/job-tracking'] }),
-    ...(facts.isGoing ? { deletionTimestamp: secondsAgo(1) } : {}),
-    ...(facts.index === undefined
+    ...(options.isCounted ? {} : { finalizers: ['batch.kubernetes.io/job-tracking'] }),
+    ...(options.isGoing ? { deletionTimestamp: secondsAgo(1) } : {}),
+    ...(options.index === undefined
       ? {}
-      : { annotations: { 'batch.kubernetes.io/job-completion-index': String(facts.index) } }),
+      : { annotations: { 'batch.kubernetes.io/job-completion-index': String(options.index) } }),
   }),
   spec: { containers: [{ name: 'c' }] },
   status: {
-    phase: facts.phase ?? 'Running',
-    conditions: facts.conditions ?? [],
+    phase: options.phase ?? 'Running',
+    conditions: options.conditions ?? [],
     containerStatuses: [
       {
         name: 'c',
-        restartCount: facts.restarts ?? 0,
+        restartCount: options.restarts ?? 0,
         state:
-          facts.phase === 'Failed' || facts.phase === 'Succeeded'
+          options.phase === 'Failed' || options.phase === 'Succeeded'
             ? {
                 terminated: {
-                  exitCode: facts.exitCode ?? 1,
-                  finishedAt: secondsAgo(facts.endedSecondsAgo ?? 200),
+                  exitCode: options.exitCode ?? 1,
+                  finishedAt: secondsAgo(options.endedSecondsAgo ?? 200),
                 },
               }
             : { running: {} },
@@ -71,8 +77,9 @@ const pod = (name: string, facts: PodFacts = {}) => ({
     ],
   },
 });
-const won = (name: string, more: PodFacts = {}) => pod(name, { phase: 'Succeeded', ...more });
-const lost = (name: string, more: PodFacts = {}) => pod(name, { phase: 'Failed', ...more });
+const succeededPod = (name: string, more: PodOptions = {}) =>
+  pod(name, { phase: 'Succeeded', ...more });
+const failedPod = (name: string, more: PodOptions = {}) => pod(name, { phase: 'Failed', ...more });
 const policy = (...rules: object[]) => ({ podFailurePolicy: { rules } });
 const onCode = (action: string, code: number) => ({
   action,
@@ -81,14 +88,14 @@ const onCode = (action: string, code: number) => ({
 
 describe('a Job', () => {
   it.each<[string, object[], string[]]>([
-    ['makes its Pod', [job()], ['create Pod x/']],
+    ['creates its Pod', [job()], ['create Pod x/']],
     [
       'runs as many at a time as it may',
       [job({ completions: 5, parallelism: 2 })],
       ['create Pod x/', 'create Pod x/'],
     ],
     [
-      'makes no more than are left',
+      'creates no more Pods than completions remain',
       [job({ completions: 5, parallelism: 3 }, { succeeded: 4 })],
       ['create Pod x/'],
     ],
@@ -97,20 +104,20 @@ describe('a Job', () => {
       [job({ completions: undefined, parallelism: 3 }, { succeeded: 1 }), pod('a')],
       [],
     ],
-    ['notes the ended one, then lets go of it', [job(), won('a')], ['patch Pod x/a']],
+    ['removes the finalizer of a finished Pod', [job(), succeededPod('a')], ['patch Pod x/a']],
     [
       'tries again, when the delay is over',
-      [job({}, { failed: 1 }), lost('a', { isCounted: true })],
+      [job({}, { failed: 1 }), failedPod('a', { isCounted: true })],
       ['create Pod x/'],
     ],
     [
       'waits before it tries again',
-      [job({}, { failed: 1 }), lost('a', { isCounted: true, endedSecondsAgo: 4 })],
+      [job({}, { failed: 1 }), failedPod('a', { isCounted: true, endedSecondsAgo: 4 })],
       [],
     ],
     [
-      'at the limit all that runs goes',
-      [job({ completions: 5, parallelism: 2, backoffLimit: 0 }), lost('a'), pod('b')],
+      'deletes running Pods at the backoff limit',
+      [job({ completions: 5, parallelism: 2, backoffLimit: 0 }), failedPod('a'), pod('b')],
       ['delete Pod x/b', 'patch Pod x/a', 'patch Pod x/b'],
     ],
     [
@@ -137,15 +144,15 @@ describe('a Job', () => {
       ['create Pod x/'],
     ],
     [
-      'a double of an index goes',
+      'deletes a duplicate Pod of an index',
       [job(indexed(2)), pod('a', { index: 0 }), pod('b', { index: 0 })],
       ['patch Pod x/a', 'delete Pod x/a'],
     ],
     [
-      'a lost index is not tried again',
+      'does not retry a failed index',
       [
         job({ ...indexed(2), backoffLimitPerIndex: 0 }),
-        lost('a', { index: 0 }),
+        failedPod('a', { index: 0 }),
         pod('b', { index: 1 }),
       ],
       ['patch Pod x/a'],
@@ -154,27 +161,31 @@ describe('a Job', () => {
       'an index with tries left keeps its last failure until the next Pod is there',
       [
         job({ ...indexed(2), backoffLimitPerIndex: 1 }),
-        lost('a', { index: 0 }),
+        failedPod('a', { index: 0 }),
         pod('b', { index: 1 }),
       ],
       ['create Pod x/'],
     ],
-    ['ended: nothing more', [job({}, { conditions: [{ type: 'Complete', status: 'True' }] })], []],
-    ['somebody else manages it', [job({ managedBy: 'example.com/mine' })], []],
-    ['gone: its Pods are let go of', [pod('a')], ['patch Pod x/a']],
+    [
+      'does nothing once it is complete',
+      [job({}, { conditions: [{ type: 'Complete', status: 'True' }] })],
+      [],
+    ],
+    ['does nothing if another controller manages it', [job({ managedBy: 'example.com/mine' })], []],
+    ['deleted: the finalizers of its Pods are removed', [pod('a')], ['patch Pod x/a']],
     [
       'a rule ends it at once',
-      [job(policy(onCode('FailJob', 42))), lost('a', { exitCode: 42 }), pod('b')],
+      [job(policy(onCode('FailJob', 42))), failedPod('a', { exitCode: 42 }), pod('b')],
       ['delete Pod x/b', 'patch Pod x/a', 'patch Pod x/b'],
     ],
   ])('%s', (_, objects, writes) =>
-    expect(look(jobController, 'x/pi', objects).writes).toEqual(writes),
+    expect(runReconcile(jobController, 'x/pi', objects).writes).toEqual(writes),
   );
 
   it.each<[string, object[], object, string[]]>([
     [
       'notes a success',
-      [job(), won('a')],
+      [job(), succeededPod('a')],
       { uncountedTerminatedPods: { succeeded: ['uid-a'] } },
       ['SuccessCriteriaMet'],
     ],
@@ -190,7 +201,7 @@ describe('a Job', () => {
             ],
           },
         ),
-        won('a', { isCounted: true }),
+        succeededPod('a', { isCounted: true }),
       ],
       { succeeded: 1, uncountedTerminatedPods: {}, completionTime: secondsAgo(0) },
       ['SuccessCriteriaMet', 'Complete'],
@@ -199,7 +210,7 @@ describe('a Job', () => {
       'fails when all is counted',
       [
         job({ backoffLimit: 0 }, { uncountedTerminatedPods: { failed: ['uid-a'] } }),
-        lost('a', { isCounted: true }),
+        failedPod('a', { isCounted: true }),
       ],
       { failed: 1 },
       ['FailureTarget', 'Failed'],
@@ -211,14 +222,19 @@ describe('a Job', () => {
       ['FailureTarget'],
     ],
     [
-      'an ignored failure is none',
-      [job(policy(onCode('Ignore', 7))), lost('a', { exitCode: 7 })],
+      'does not count an ignored failure',
+      [job(policy(onCode('Ignore', 7))), failedPod('a', { exitCode: 7 })],
       { uncountedTerminatedPods: {} },
       [],
     ],
     [
       'indexes',
-      [job(indexed(5)), won('a', { index: 0 }), won('b', { index: 1 }), won('c', { index: 4 })],
+      [
+        job(indexed(5)),
+        succeededPod('a', { index: 0 }),
+        succeededPod('b', { index: 1 }),
+        succeededPod('c', { index: 4 }),
+      ],
       { completedIndexes: '0,1,4', succeeded: 3 },
       [],
     ],
@@ -226,59 +242,61 @@ describe('a Job', () => {
       'enough of the indexes',
       [
         job({ ...indexed(3), successPolicy: { rules: [{ succeededIndexes: '0' }] } }),
-        won('a', { index: 0 }),
+        succeededPod('a', { index: 0 }),
         pod('b', { index: 1 }),
       ],
       { completedIndexes: '0', succeeded: 1, terminating: 1 },
       ['SuccessCriteriaMet'],
     ],
     [
-      'one index lost, all others won',
+      'fails if one index failed and the rest succeeded',
       [
         job({ ...indexed(2), backoffLimitPerIndex: 0 }),
-        lost('a', { index: 0 }),
-        won('b', { index: 1 }),
+        failedPod('a', { index: 0 }),
+        succeededPod('b', { index: 1 }),
       ],
       { failedIndexes: '0', completedIndexes: '1' },
       ['FailureTarget'],
     ],
     ['suspended', [job({ suspend: true })], { ready: 0 }, ['Suspended']],
   ])('%s', (_, objects, status, conditions) => {
-    const looked = look(jobController, 'x/pi', objects).status;
-    expect(looked).toMatchObject(status);
-    const types = (looked as { conditions?: { type: string }[] }).conditions ?? [];
+    const result = runReconcile(jobController, 'x/pi', objects).status;
+    expect(result).toMatchObject(status);
+    const types = (result as { conditions?: { type: string }[] }).conditions ?? [];
     expect(types.map(({ type }) => type)).toEqual(conditions);
   });
 
   it.each<[string, object[], string]>([
     [
       'PodFailurePolicy',
-      [job(policy(onCode('FailJob', 42))), lost('a', { exitCode: 42 })],
+      [job(policy(onCode('FailJob', 42))), failedPod('a', { exitCode: 42 })],
       'Container c for pod x/a failed with exit code 42 matching FailJob rule at index 0',
     ],
     [
       'PodFailurePolicy',
       [
         job(policy({ action: 'FailJob', onPodConditions: [{ type: 'Sick', status: 'True' }] })),
-        lost('a', { conditions: [{ type: 'Sick', status: 'True' }] }),
+        failedPod('a', { conditions: [{ type: 'Sick', status: 'True' }] }),
       ],
       'Pod x/a has condition Sick matching FailJob rule at index 0',
     ],
     [
       'BackoffLimitExceeded',
-      [job({ backoffLimit: 0 }), lost('a')],
+      [job({ backoffLimit: 0 }), failedPod('a')],
       'Job has reached the specified backoff limit',
     ],
     [
       'MaxFailedIndexesExceeded',
       [
         job({ ...indexed(3), backoffLimitPerIndex: 0, maxFailedIndexes: 0 }),
-        lost('a', { index: 0 }),
+        failedPod('a', { index: 0 }),
       ],
       'Job has exceeded the specified maximal number of failed indexes',
     ],
-  ])('%s has its words', (reason, objects, message) => {
-    const { conditions } = look(jobController, 'x/pi', objects).status as { conditions: object[] };
+  ])("reports %s with upstream's message", (reason, objects, message) => {
+    const { conditions } = runReconcile(jobController, 'x/pi', objects).status as {
+      conditions: object[];
+    };
     expect(conditions).toMatchObject([{ type: 'FailureTarget', reason, message }]);
   });
 
@@ -287,16 +305,16 @@ describe('a Job', () => {
     [2, 20],
     [3, 40],
     [9, 600],
-  ])('after %i failures: %i s', (count, seconds) => {
+  ])('after %i failures, backs off for %i s', (count, seconds) => {
     const failures = Array.from({ length: count }, (_, at) =>
-      lost(`p${at}`, { isCounted: true, endedSecondsAgo: 1 }),
+      failedPod(`p${at}`, { isCounted: true, endedSecondsAgo: 1 }),
     );
     const objects = [job({ backoffLimit: 20 }, { failed: count }), ...failures];
-    expect(look(jobController, 'x/pi', objects).requeueAfterMs).toBe((seconds - 1) * 1000);
+    expect(runReconcile(jobController, 'x/pi', objects).requeueAfterMs).toBe((seconds - 1) * 1000);
   });
 
-  it('tells a Pod its index', () => {
-    const [body] = look(jobController, 'x/pi', [job(indexed(1))]).bodies;
+  it('gives a Pod its completion index', () => {
+    const [body] = runReconcile(jobController, 'x/pi', [job(indexed(1))]).bodies;
     expect(body).toMatchObject({
       metadata: {
         generateName: 'pi-0-',
@@ -316,15 +334,15 @@ it.each([
   ['0,1,2', '0-2', 3],
   ['1,3-5,7', '1,3-5,7', 5],
   ['0-99', '0-9', 10],
-])('indexes %s are %s', (text, written, total) => {
+])('formats the indexes %s as %s', (text, written, total) => {
   const intervals = parseIntervals(text, 10);
-  expect([formatIntervals(intervals), totalOf(intervals)]).toEqual([written, total]);
+  expect([formatIntervals(intervals), countIndexes(intervals)]).toEqual([written, total]);
 });
 
-it('indexes grow together', () => {
+it('merges adjacent indexes into one interval', () => {
   const intervals = withIndexes(parseIntervals('1,4', 10), [3, 2, 2, 8]);
   expect(formatIntervals(intervals)).toBe('1-4,8');
-  expect([0, 4, 5].map((index) => includes(intervals, index))).toEqual([false, true, false]);
+  expect([0, 4, 5].map((index) => containsIndex(intervals, index))).toEqual([false, true, false]);
 });
 
 it.each<[string, object, number, string[], number | undefined]>([
@@ -334,6 +352,6 @@ it.each<[string, object, number, string[], number | undefined]>([
 ])('time to live of a Job that %s', (_, condition, seconds, writes, wait) => {
   const conditions = [{ ...condition, status: 'True', lastTransitionTime: secondsAgo(0) }];
   const object = job({ ttlSecondsAfterFinished: seconds }, { conditions });
-  const looked = look(ttlAfterFinishedController, 'x/pi', [object], nowMs);
-  expect([looked.writes, looked.requeueAfterMs]).toEqual([writes, wait]);
+  const result = runReconcile(ttlAfterFinishedController, 'x/pi', [object], nowMs);
+  expect([result.writes, result.requeueAfterMs]).toEqual([writes, wait]);
 });

@@ -1,8 +1,8 @@
 /**
- * The Job controller: Pods until enough of them have succeeded, or too many have failed.
- * Simplified: the back-off after failures is read off the Pods that are still there; a Job of
- * another manager (`managedBy`) is left alone.
- * Upstream: pkg/controller/job/job_controller.go.
+ * The Job controller: runs Pods until enough have succeeded or too many have failed.
+ *
+ * Simplified: a Job's backoff after failures is computed from the Pods that still exist. A Job with
+ * another `managedBy` is ignored. Upstream: pkg/controller/job/job_controller.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
@@ -20,11 +20,21 @@ import {
   type Reason,
 } from '../../client/index.ts';
 import { claimObjects } from '../controller-ref-manager.ts';
-import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
-import { isTracked, trackingFinalizer } from './job-pods.ts';
-import { type JobLook, lookAt, untilDeadline, type Verdict } from './look.ts';
-import { manage, type Managed, stopAll, untrack } from './manage.ts';
-import { suspensionNews, track, type Tracked } from './track.ts';
+import { controllerRefOf, isTerminating, orphanIndex } from '../owner.ts';
+import { hasTrackingFinalizer, trackingFinalizer } from './job-pods.ts';
+import {
+  type JobSyncContext,
+  newJobSyncContext,
+  untilActiveDeadline,
+  type JobFinish,
+} from './sync-context.ts';
+import {
+  manageJob,
+  type ManageJobResult,
+  deleteActivePods,
+  removeTrackingFinalizer,
+} from './manage.ts';
+import { suspensionChange, trackJobStatus, type TrackedJobStatus } from './track.ts';
 
 const ofJob = enqueueOwner('Job');
 const jobNameLabel = 'batch.kubernetes.io/job-name';
@@ -32,7 +42,7 @@ const jobNameLabel = 'batch.kubernetes.io/job-name';
 export const jobController = defineController({
   name: 'job-controller',
   watches: { Job: enqueueSelf, Pod: keysOf },
-  indexes: { Pod: { orphans, tracked: trackedFor } },
+  indexes: { Pod: { orphans: orphanIndex, tracked: trackedFor } },
   reconcile,
 });
 
@@ -47,7 +57,7 @@ function keysOf(pod: Pod, view: ReconcileView): readonly string[] {
   return [...matching.map(keyOf), ...trackedFor(pod)];
 }
 
-/** The Job that a Pod's finalizer is of, also when that Job is no more. */
+/** Returns the key of the Job that tracks a Pod, even if that Job was deleted. */
 function trackedFor(pod: ApiObject): readonly string[] {
   const { finalizers, namespace, labels } = pod.metadata;
   if (!finalizers?.includes(trackingFinalizer)) return [];
@@ -61,13 +71,13 @@ export const isJobFinished = ({ status }: Job): boolean =>
     ({ type, status: is }) => (type === 'Complete' || type === 'Failed') && is === 'True',
   ) === true;
 
-const isOfOthers = ({ spec }: Job): boolean =>
+const isManagedExternally = ({ spec }: Job): boolean =>
   spec.managedBy !== undefined && spec.managedBy !== 'kubernetes.io/job-controller';
 
 function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const job = view.get('Job', key);
-  const stray = strayPods(view, key, job);
-  if (job === undefined || isJobFinished(job) || isOfOthers(job)) {
+  const stray = releaseOrphanPods(view, key, job);
+  if (job === undefined || isJobFinished(job) || isManagedExternally(job)) {
     return stray.length === 0 ? nothingToDo : { writes: stray };
   }
   const candidates = [
@@ -80,24 +90,34 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     candidates,
     selectorMatches(job.spec.selector),
   );
-  const look = lookAt(job, owned, view.nowMs);
-  const managed = step(look);
-  const verdict = look.verdict ?? completion(look, managed);
-  const tracked = track(look, managed, verdict);
-  const waits = [managed.waitMs, verdict === undefined ? untilDeadline(look) : undefined].filter(
-    (wait) => wait !== undefined,
-  );
+  const context = newJobSyncContext(job, owned, view.nowMs);
+  const managed = managePods(context);
+  const verdict = context.verdict ?? finishIfComplete(context, managed);
+  const tracked = trackJobStatus(context, managed, verdict);
+  const waits = [
+    managed.waitMs,
+    verdict === undefined ? untilActiveDeadline(context) : undefined,
+  ].filter((wait) => wait !== undefined);
   return {
     writes: [...stray, ...writes, ...managed.writes],
-    events: news(job, verdict),
+    events: suspensionEvents(job, verdict),
     finish: (failure) =>
-      report(job, failure === undefined ? tracked : track(look, stuck(look), look.verdict)),
+      updateStatus(
+        job,
+        failure === undefined
+          ? tracked
+          : trackJobStatus(context, unchanged(context), context.verdict),
+      ),
     ...(waits.length === 0 ? {} : { requeueAfterMs: Math.min(...waits) }),
   };
 }
 
-/** Nobody else takes the finalizer off a Pod whose Job is gone. */
-function strayPods(view: ReconcileView, key: string, job: Job | undefined): readonly ApiWrite[] {
+/** Removes the finalizer from Pods whose Job is gone. No other controller would. */
+function releaseOrphanPods(
+  view: ReconcileView,
+  key: string,
+  job: Job | undefined,
+): readonly ApiWrite[] {
   return view
     .of('Pod')
     .byIndex('tracked', key)
@@ -105,23 +125,26 @@ function strayPods(view: ReconcileView, key: string, job: Job | undefined): read
       const owner = controllerRefOf(pod);
       return job === undefined || (owner !== undefined && owner.uid !== job.metadata.uid);
     })
-    .map((pod) => untrack(pod, ['the Job of {} is no more', pod.metadata.name]));
+    .map((pod) => removeTrackingFinalizer(pod, ['the Job of {} is no more', pod.metadata.name]));
 }
 
-function step(look: JobLook): Managed {
-  const { job, verdict } = look;
-  if (verdict !== undefined) return stopAll(look, ['{} has ended', job.metadata.name]);
-  return isTerminating(job) ? stuck(look) : manage(look);
+function managePods(context: JobSyncContext): ManageJobResult {
+  const { job, verdict } = context;
+  if (verdict !== undefined) return deleteActivePods(context, ['{} has ended', job.metadata.name]);
+  return isTerminating(job) ? unchanged(context) : manageJob(context);
 }
 
-/** Nothing was done, or not all of it. */
-const stuck = ({ active }: JobLook): Managed => ({
+/** The result when no Pod was created or deleted, or a write failed. */
+const unchanged = ({ active }: JobSyncContext): ManageJobResult => ({
   writes: [],
   active: active.length,
   deleted: [],
 });
 
-function completion({ job, succeeded }: JobLook, managed: Managed): Verdict | undefined {
+function finishIfComplete(
+  { job, succeeded }: JobSyncContext,
+  managed: ManageJobResult,
+): JobFinish | undefined {
   const { completions } = job.spec;
   if (managed.active > 0 || succeeded < (completions ?? 1)) return undefined;
   return {
@@ -131,15 +154,15 @@ function completion({ job, succeeded }: JobLook, managed: Managed): Verdict | un
   };
 }
 
-function news(job: Job, verdict: Verdict | undefined): readonly ObjectEvent[] {
-  const reason = verdict === undefined && !isTerminating(job) ? suspensionNews(job) : undefined;
+function suspensionEvents(job: Job, verdict: JobFinish | undefined): readonly ObjectEvent[] {
+  const reason = verdict === undefined && !isTerminating(job) ? suspensionChange(job) : undefined;
   if (reason === undefined) return [];
   const message = reason === 'Suspended' ? 'Job suspended' : 'Job resumed';
   return [{ about: job, draft: { type: 'Normal', reason, message } }];
 }
 
-/** The status, and after it the finalizers of those that it has noted. */
-function report(job: Job, { status, counted, end }: Tracked): ApiWrite[] {
+/** Writes the status, and then removes the finalizers of the Pods that it records. */
+function updateStatus(job: Job, { status, counted, end }: TrackedJobStatus): ApiWrite[] {
   const because: Reason = ['{} Pods of {} are active', status.active ?? 0, job.metadata.name];
   const update: ApiWrite[] = isDeepEqual(job.status, status)
     ? []
@@ -158,14 +181,14 @@ function report(job: Job, { status, counted, end }: Tracked): ApiWrite[] {
         },
       ];
   const released = counted
-    .filter(isTracked)
-    .map((pod): ApiWrite => untrack(pod, ['{} is counted', pod.metadata.name]));
+    .filter(hasTrackingFinalizer)
+    .map((pod): ApiWrite => removeTrackingFinalizer(pod, ['{} is counted', pod.metadata.name]));
   return [...update, ...released];
 }
 
 const endEvent = (
   about: Job,
-  { type, reason = '', message = '' }: NonNullable<Tracked['end']>,
+  { type, reason = '', message = '' }: NonNullable<TrackedJobStatus['end']>,
 ): ObjectEvent => ({
   about,
   draft:

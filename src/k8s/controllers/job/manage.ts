@@ -1,13 +1,13 @@
 /**
- * Makes and deletes a Job's Pods so that as many run as shall.
- * Upstream: pkg/controller/job/job_controller.go (manageJob, deleteActivePods).
+ * Creates and deletes a Job's Pods so that the right number runs. Upstream:
+ * pkg/controller/job/job_controller.go (manageJob, deleteActivePods).
  */
 import { keyOf } from '../../../api/object.ts';
 import type { EnvVar, Job, Pod, PodSpec } from '../../../api/types.gen.ts';
 import type { ApiWrite, Reason } from '../../client/index.ts';
 import { createPod, deletePod, podFromTemplate } from '../pod-control.ts';
 import { rankForDeletion } from '../pod-ranking.ts';
-import { includes } from './intervals.ts';
+import { containsIndex } from './intervals.ts';
 import {
   allFailuresOf,
   failuresName,
@@ -16,7 +16,7 @@ import {
   hasLimitPerIndex,
   ignoredFailuresName,
   indexName,
-  indexOf,
+  completionIndexOf,
   isCountedFailure,
   isIndexed,
   jobDelay,
@@ -24,51 +24,65 @@ import {
   replacesOnlyFailed,
   trackingFinalizer,
 } from './job-pods.ts';
-import type { JobLook } from './look.ts';
+import type { JobSyncContext } from './sync-context.ts';
 
-/** At most so many at once. */
+/** The maximum number of Pods created or deleted in one sync. */
 const burst = 500;
 
-/** What is done about Pods, and how many run afterwards. */
-export interface Managed {
+/** The writes that create and delete Pods, and the number of active Pods afterwards. */
+export interface ManageJobResult {
   readonly writes: readonly ApiWrite[];
   readonly active: number;
   readonly deleted: readonly Pod[];
-  /** A failure is waited for: look again in so many ms. */
+  /** The ms of backoff after a failure, after which to reconcile again. */
   readonly waitMs?: number;
 }
 
-const idle = ({ active }: JobLook): Managed => ({ writes: [], active: active.length, deleted: [] });
+const idle = ({ active }: JobSyncContext): ManageJobResult => ({
+  writes: [],
+  active: active.length,
+  deleted: [],
+});
 
-/** All that runs goes: the Job has ended. Their finalizers stay until they are counted. */
-export function stopAll(look: JobLook, because: Reason): Managed {
-  const { job, active } = look;
+/** Deletes all active Pods of a finished Job. Their finalizers stay until they are counted. */
+export function deleteActivePods(context: JobSyncContext, because: Reason): ManageJobResult {
+  const { job, active } = context;
   return { writes: active.map((pod) => deletePod(job, pod, because)), active: 0, deleted: active };
 }
 
-export function manage(look: JobLook): Managed {
-  const { job, active } = look;
-  if (job.spec.suspend) return remove(look, active, ['{} is suspended', job.metadata.name]);
-  const wanted = wantedOf(look);
-  const surplus = surplusOf(look, Math.max(0, active.length - wanted)).slice(0, burst);
-  if (surplus.length > 0) return remove(look, surplus, ['{} wants {} Pods', keyOf(job), wanted]);
-  const waitedFor = replacesOnlyFailed(job) ? look.terminating : 0;
+export function manageJob(context: JobSyncContext): ManageJobResult {
+  const { job, active } = context;
+  if (job.spec.suspend) return remove(context, active, ['{} is suspended', job.metadata.name]);
+  const wanted = wantActive(context);
+  const surplus = activePodsForRemoval(context, Math.max(0, active.length - wanted)).slice(
+    0,
+    burst,
+  );
+  if (surplus.length > 0) return remove(context, surplus, ['{} wants {} Pods', keyOf(job), wanted]);
+  const waitedFor = replacesOnlyFailed(job) ? context.terminating : 0;
   const missing = Math.min(burst, wanted - waitedFor - active.length);
-  return missing > 0 ? grow(look, missing) : idle(look);
+  return missing > 0 ? createPods(context, missing) : idle(context);
 }
 
-/** How many Pods shall run now. */
-function wantedOf({ job, succeeded, active, failedIndexes }: JobLook): number {
+/** Returns how many Pods should be running now. */
+function wantActive({ job, succeeded, active, failedIndexes }: JobSyncContext): number {
   const { completions, parallelism = 1 } = job.spec;
   if (completions === undefined) return succeeded > 0 ? active.length : parallelism;
   const lost = failedIndexes.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   return Math.max(0, Math.min(parallelism, completions - succeeded - lost));
 }
 
-/** These never count as failures: they give up their finalizer before they go. */
-function remove({ job, active }: JobLook, pods: readonly Pod[], because: Reason): Managed {
-  const writes = pods.flatMap((pod) => [untrack(pod, because), deletePod(job, pod, because)]);
-  // All finalizers first, then all deletes: both in one go.
+/** Deletes Pods without counting them as failures, by removing their finalizers first. */
+function remove(
+  { job, active }: JobSyncContext,
+  pods: readonly Pod[],
+  because: Reason,
+): ManageJobResult {
+  const writes = pods.flatMap((pod) => [
+    removeTrackingFinalizer(pod, because),
+    deletePod(job, pod, because),
+  ]);
+  // Remove all finalizers first and then delete all Pods, in one sync.
   const ordered = [
     ...writes.filter(({ verb }) => verb === 'patch'),
     ...writes.filter(({ verb }) => verb === 'delete'),
@@ -76,8 +90,8 @@ function remove({ job, active }: JobLook, pods: readonly Pod[], because: Reason)
   return { writes: ordered, active: active.length - pods.length, deleted: pods };
 }
 
-/** Lets go of a Pod that has been counted, or need not be. */
-export const untrack = (pod: Pod, because: Reason): ApiWrite => ({
+/** Removes the tracking finalizer from a Pod that has been counted or need not be. */
+export const removeTrackingFinalizer = (pod: Pod, because: Reason): ApiWrite => ({
   verb: 'patch',
   kind: 'Pod',
   key: keyOf(pod),
@@ -86,25 +100,28 @@ export const untrack = (pod: Pod, because: Reason): ApiWrite => ({
   because,
 });
 
-/** Doubles of an index first, then those whose loss costs least. */
-function surplusOf({ job, active, nowMs }: JobLook, atLeast: number): readonly Pod[] {
+/** Returns the Pods to delete: duplicates of an index first, then in deletion order. */
+function activePodsForRemoval(
+  { job, active, nowMs }: JobSyncContext,
+  atLeast: number,
+): readonly Pod[] {
   const ranked = atLeast > 0 || isIndexed(job) ? rankForDeletion(active, active, nowMs) : active;
   if (!isIndexed(job)) return ranked.slice(0, atLeast);
   const kept = new Set<number>();
-  const doubles = ranked.toReversed().filter((pod) => {
-    const index = indexOf(job, pod);
+  const duplicates = ranked.toReversed().filter((pod) => {
+    const index = completionIndexOf(job, pod);
     if (index === undefined || kept.has(index)) return true;
     kept.add(index);
     return false;
   });
-  const rest = ranked.filter((pod) => !doubles.includes(pod));
-  return [...doubles, ...rest.slice(0, Math.max(0, atLeast - doubles.length))];
+  const rest = ranked.filter((pod) => !duplicates.includes(pod));
+  return [...duplicates, ...rest.slice(0, Math.max(0, atLeast - duplicates.length))];
 }
 
-function grow(look: JobLook, missing: number): Managed {
-  const { job, pods, active, nowMs } = look;
+function createPods(context: JobSyncContext, missing: number): ManageJobResult {
+  const { job, pods, active, nowMs } = context;
   const waitMs = hasLimitPerIndex(job) ? 0 : jobDelay(job, pods, nowMs);
-  if (waitMs > 0) return { ...idle(look), waitMs };
+  if (waitMs > 0) return { ...idle(context), waitMs };
   const because: Reason = [
     '{} wants {} Pods at a time',
     job.metadata.name,
@@ -115,26 +132,26 @@ function grow(look: JobLook, missing: number): Managed {
     const writes = Array.from({ length: missing }, () => createPod(job, body, because));
     return { writes, active: active.length + missing, deleted: [] };
   }
-  const { indexes, waitMs: indexWait } = nextIndexes(look, missing);
-  const writes = indexes.map((index) => createPod(job, indexedPod(look, index), because));
+  const { indexes, waitMs: indexWait } = nextIndexes(context, missing);
+  const writes = indexes.map((index) => createPod(job, indexedPod(context, index), because));
   const waiting = indexWait === undefined ? {} : { waitMs: indexWait };
   return { writes, active: active.length + indexes.length, deleted: [], ...waiting };
 }
 
-/** The lowest indexes without a Pod; those that failed lately wait. */
+/** Returns the lowest indexes without a Pod, except those in backoff. */
 function nextIndexes(
-  look: JobLook,
+  context: JobSyncContext,
   count: number,
 ): {
   readonly indexes: readonly number[];
   readonly waitMs?: number;
 } {
-  const { job, active, succeededIndexes, failedIndexes, lastFailed, nowMs } = look;
-  const running = new Set(active.map((pod) => indexOf(job, pod)));
+  const { job, active, succeededIndexes, failedIndexes, lastFailed, nowMs } = context;
+  const running = new Set(active.map((pod) => completionIndexOf(job, pod)));
   const pending: number[] = [];
   for (let index = 0; index < (job.spec.completions ?? 0) && pending.length < count; index++) {
-    if (running.has(index) || includes(succeededIndexes, index)) continue;
-    if (!includes(failedIndexes, index)) pending.push(index);
+    if (running.has(index) || containsIndex(succeededIndexes, index)) continue;
+    if (!containsIndex(failedIndexes, index)) pending.push(index);
   }
   const delayOf = (index: number): number => {
     const pod = lastFailed.get(index);
@@ -163,7 +180,7 @@ const indexVariable: EnvVar = {
   valueFrom: { fieldRef: { fieldPath: `metadata.labels['${indexName}']` } },
 };
 
-function indexedPod({ job, lastFailed }: JobLook, index: number): Body {
+function indexedPod({ job, lastFailed }: JobSyncContext, index: number): Body {
   const body = plainPod(job);
   const { initContainers, containers, ...spec } = body.spec;
   const withIndex = <T extends { readonly env?: readonly EnvVar[] }>(container: T): T =>
@@ -192,7 +209,7 @@ function indexedPod({ job, lastFailed }: JobLook, index: number): Body {
   };
 }
 
-/** The failures of the Pods that this one follows. */
+/** Returns the failure count annotations for the Pod that replaces `before`. */
 function countsOf(job: Job, before: Pod | undefined): Readonly<Record<string, string>> {
   if (!hasLimitPerIndex(job)) return {};
   if (before === undefined) return { [failuresName]: '0' };

@@ -1,18 +1,18 @@
 /**
- * podFailurePolicy and successPolicy: rules for when a Job is lost or won before its time.
- * Upstream: pkg/controller/job (pod_failure_policy.go, success_policy.go).
+ * podFailurePolicy and successPolicy: rules that fail or complete a Job early. Upstream:
+ * pkg/controller/job (pod_failure_policy.go, success_policy.go).
  */
 import type { ContainerStatus, Job, Pod, PodFailurePolicyRule } from '../../../api/types.gen.ts';
-import { includes, type Intervals, parseIntervals, totalOf } from './intervals.ts';
+import { containsIndex, type Intervals, parseIntervals, countIndexes } from './intervals.ts';
 
 export interface FailureMatch {
   readonly isCounted: boolean;
   readonly action?: string;
-  /** With FailJob: why. */
+  /** The failure message, for the FailJob action. */
   readonly message?: string;
 }
 
-/** The first rule that speaks of this Pod; without one the failure counts. */
+/** Applies the first rule that matches the Pod. If none does, the failure counts. */
 export function matchFailurePolicy(job: Job, pod: Pod): FailureMatch {
   for (const [at, rule] of (job.spec.podFailurePolicy?.rules ?? []).entries()) {
     const why = reasonOf(rule, pod);
@@ -54,14 +54,14 @@ function matchingContainer(
   });
 }
 
-/** Why the Job is won already: `Matched rules at index 0`. */
+/** Returns a message such as `Matched rules at index 0` if the success policy is met. */
 export function matchSuccessPolicy({ spec }: Job, succeeded: Intervals): string | undefined {
   const rules = spec.successPolicy?.rules ?? [];
   const at = rules.findIndex(({ succeededIndexes, succeededCount }) => {
-    if (succeededIndexes === undefined) return totalOf(succeeded) >= (succeededCount ?? 0);
+    if (succeededIndexes === undefined) return countIndexes(succeeded) >= (succeededCount ?? 0);
     const wanted = parseIntervals(succeededIndexes, spec.completions ?? 0);
-    const done = indexesOf(wanted).filter((index) => includes(succeeded, index)).length;
-    return done >= (succeededCount ?? totalOf(wanted));
+    const done = indexesOf(wanted).filter((index) => containsIndex(succeeded, index)).length;
+    return done >= (succeededCount ?? countIndexes(wanted));
   });
   return at < 0 ? undefined : `Matched rules at index ${at}`;
 }

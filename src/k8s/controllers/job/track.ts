@@ -1,45 +1,51 @@
 /**
- * A Job's status: each ended Pod is first noted by uid, then loses its finalizer, then is counted.
- * So no Pod is counted twice, nor lost, whatever fails in between.
- * Upstream: pkg/controller/job/job_controller.go (trackJobStatusAndRemoveFinalizers).
+ * Tracks finished Pods in a Job's status. Each is first recorded by UID, then loses its finalizer,
+ * and is then counted. So no Pod is missed or counted twice, whatever fails in between. Upstream:
+ * pkg/controller/job/job_controller.go (trackJobStatusAndRemoveFinalizers).
  */
 import type { Job, JobCondition, JobStatus, Pod } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import { findCondition } from '../condition.ts';
-import { formatIntervals, totalOf } from './intervals.ts';
+import { formatIntervals, countIndexes } from './intervals.ts';
 import {
   countReady,
   hasLimitPerIndex,
-  indexOf,
+  completionIndexOf,
   isCountedFailure,
-  isFailed,
+  isJobPodFailed,
   isIndexed,
-  isTracked,
+  hasTrackingFinalizer,
 } from './job-pods.ts';
-import type { JobLook, Verdict } from './look.ts';
-import type { Managed } from './manage.ts';
+import type { JobSyncContext, JobFinish } from './sync-context.ts';
+import type { ManageJobResult } from './manage.ts';
 
-/** Uids in the status are kept few. */
+/** The maximum number of uncounted UIDs in the status. */
 const uncountedMax = 500;
 
-export interface Tracked {
+export interface TrackedJobStatus {
   readonly status: JobStatus;
-  /** Pods that are noted, and whose finalizers may go. */
+  /** The recorded Pods, whose finalizers can be removed. */
   readonly counted: readonly Pod[];
-  /** The Job has come to its end with this status. */
+  /** The final condition, if the Job finishes with this status. */
   readonly end?: JobCondition;
 }
 
-/** @param verdict how the Job ends, when it may be said now. */
-export function track(look: JobLook, managed: Managed, verdict: Verdict | undefined): Tracked {
-  const { job } = look;
-  const tracked = new Set(look.pods.filter(isTracked).map(({ metadata }) => metadata.uid));
+/** @param verdict how the Job finishes, if that is decided. */
+export function trackJobStatus(
+  context: JobSyncContext,
+  managed: ManageJobResult,
+  verdict: JobFinish | undefined,
+): TrackedJobStatus {
+  const { job } = context;
+  const tracked = new Set(
+    context.pods.filter(hasTrackingFinalizer).map(({ metadata }) => metadata.uid),
+  );
   const before = job.status?.uncountedTerminatedPods ?? {};
   const still = (uids: readonly string[] = []) => uids.filter((uid) => tracked.has(uid));
-  const noted = note(look, still(before.succeeded), still(before.failed), verdict);
+  const noted = recordFinishedPods(context, still(before.succeeded), still(before.failed), verdict);
   const gone = (uids: readonly string[] = []) => uids.length - still(uids).length;
   const status = {
-    ...counts(look, managed, {
+    ...counts(context, managed, {
       succeeded: (job.status?.succeeded ?? 0) + gone(before.succeeded),
       failed: (job.status?.failed ?? 0) + gone(before.failed),
     }),
@@ -48,7 +54,7 @@ export function track(look: JobLook, managed: Managed, verdict: Verdict | undefi
       ...(noted.failed.length === 0 ? {} : { failed: noted.failed }),
     },
   };
-  const conditions = suspension(look, interim(look, verdict));
+  const conditions = withSuspendedCondition(context, withInterimCondition(context, verdict));
   const isOpen =
     noted.counted.length > 0 ||
     noted.succeeded.length + noted.failed.length > 0 ||
@@ -56,8 +62,8 @@ export function track(look: JobLook, managed: Managed, verdict: Verdict | undefi
   if (verdict === undefined || isOpen) {
     return { status: withConditions(status, conditions), counted: noted.counted };
   }
-  const end = condition(verdict.isSuccess ? 'Complete' : 'Failed', verdict, look.nowMs);
-  const time = formatTime(look.nowMs);
+  const end = condition(verdict.isSuccess ? 'Complete' : 'Failed', verdict, context.nowMs);
+  const time = formatTime(context.nowMs);
   return {
     status: {
       ...withConditions(status, [...conditions, end]),
@@ -73,72 +79,77 @@ interface Counts {
   readonly failed: number;
 }
 
-function counts(look: JobLook, managed: Managed, known: Counts): JobStatus {
-  const { job, active, nowMs } = look;
+function counts(context: JobSyncContext, managed: ManageJobResult, known: Counts): JobStatus {
+  const { job, active, nowMs } = context;
   const deleted = new Set(managed.deleted);
   const ready = countReady(active.filter((pod) => !deleted.has(pod)));
-  const succeeded = isIndexed(job) ? totalOf(look.succeededIndexes) : known.succeeded;
+  const succeeded = isIndexed(job) ? countIndexes(context.succeededIndexes) : known.succeeded;
   const { startTime } = job.status ?? {};
   const started = isResumed(job) || startTime === undefined ? formatTime(nowMs) : startTime;
   return {
     ...(managed.active === 0 ? {} : { active: managed.active }),
-    ...(isIndexed(job) && look.succeededIndexes.length > 0
-      ? { completedIndexes: formatIntervals(look.succeededIndexes) }
+    ...(isIndexed(job) && context.succeededIndexes.length > 0
+      ? { completedIndexes: formatIntervals(context.succeededIndexes) }
       : {}),
     ...(known.failed === 0 ? {} : { failed: known.failed }),
-    ...(hasLimitPerIndex(job) ? { failedIndexes: formatIntervals(look.failedIndexes) } : {}),
+    ...(hasLimitPerIndex(job) ? { failedIndexes: formatIntervals(context.failedIndexes) } : {}),
     ready,
     ...(job.spec.suspend && startTime === undefined ? {} : { startTime: started }),
     ...(succeeded === 0 ? {} : { succeeded }),
-    terminating: look.terminating + managed.deleted.length,
+    terminating: context.terminating + managed.deleted.length,
   };
 }
 
-/** Ended Pods enter the list of the uncounted. */
-function note(
-  look: JobLook,
+/** Adds finished Pods to the list of uncounted Pods. */
+function recordFinishedPods(
+  context: JobSyncContext,
   succeeded: readonly string[],
   failed: readonly string[],
-  verdict: Verdict | undefined,
+  verdict: JobFinish | undefined,
 ): { succeeded: readonly string[]; failed: readonly string[]; counted: readonly Pod[] } {
-  const { job } = look;
-  const won = [...succeeded];
-  const lost = [...failed];
+  const { job } = context;
+  const succeededUids = [...succeeded];
+  const failedUids = [...failed];
   const counted: Pod[] = [];
-  const isLost = verdict !== undefined && !verdict.isSuccess;
-  for (const pod of look.pods) {
-    if (!isTracked(pod) || !mayBeReleased(look, pod, verdict)) continue;
+  const isJobFailed = verdict !== undefined && !verdict.isSuccess;
+  for (const pod of context.pods) {
+    if (!hasTrackingFinalizer(pod) || !mayBeReleased(context, pod, verdict)) continue;
     counted.push(pod);
     const { uid } = pod.metadata;
-    const isKnown = isIndexed(job) && indexOf(job, pod) === undefined;
+    const isKnown = isIndexed(job) && completionIndexOf(job, pod) === undefined;
     if (pod.status?.phase === 'Succeeded' && !failed.includes(uid)) {
-      // The index is enough to count a Pod once.
-      if (!isIndexed(job) && !won.includes(uid)) won.push(uid);
+      // In an indexed Job, the index is enough to count a Pod only once.
+      if (!isIndexed(job) && !succeededUids.includes(uid)) succeededUids.push(uid);
     } else if (
-      (isCountedFailure(job, pod) || (isLost && !isFailed(job, pod))) &&
+      (isCountedFailure(job, pod) || (isJobFailed && !isJobPodFailed(job, pod))) &&
       !isKnown &&
-      !lost.includes(uid)
+      !failedUids.includes(uid)
     )
-      lost.push(uid);
-    if (won.length + lost.length >= uncountedMax) break;
+      failedUids.push(uid);
+    if (succeededUids.length + failedUids.length >= uncountedMax) break;
   }
-  return { succeeded: won, failed: lost, counted };
+  return { succeeded: succeededUids, failed: failedUids, counted };
 }
 
 function mayBeReleased(
-  { job, lastFailed }: JobLook,
+  { job, lastFailed }: JobSyncContext,
   pod: Pod,
-  verdict: Verdict | undefined,
+  verdict: JobFinish | undefined,
 ): boolean {
   if (job.metadata.deletionTimestamp !== undefined || verdict !== undefined) return true;
   if (pod.status?.phase === 'Succeeded') return true;
-  if (!isFailed(job, pod)) return false;
-  const index = indexOf(job, pod);
+  if (!isJobPodFailed(job, pod)) return false;
+  const index = completionIndexOf(job, pod);
   return index === undefined || lastFailed.get(index) !== pod;
 }
 
-/** What is said before the end itself may be: no Pod is running on, all are counted. */
-function interim({ job, nowMs }: JobLook, verdict: Verdict | undefined): readonly JobCondition[] {
+/**
+ * Adds SuccessCriteriaMet or FailureTarget, which hold until all Pods have stopped and are counted.
+ */
+function withInterimCondition(
+  { job, nowMs }: JobSyncContext,
+  verdict: JobFinish | undefined,
+): readonly JobCondition[] {
   const conditions = job.status?.conditions ?? [];
   if (verdict === undefined) return conditions;
   const type = verdict.isSuccess ? 'SuccessCriteriaMet' : 'FailureTarget';
@@ -146,30 +157,30 @@ function interim({ job, nowMs }: JobLook, verdict: Verdict | undefined): readonl
   return [...conditions, condition(type, verdict, nowMs)];
 }
 
-/** The Job was suspended and runs again. */
+/** Whether the Job was suspended and is no longer. */
 const isResumed = (job: Job): boolean =>
   !job.spec.suspend && findCondition(job.status?.conditions, 'Suspended')?.status === 'True';
 
-/** Whether the Job's being suspended must be said anew: the word for the event. */
-export function suspensionNews(job: Job): 'Suspended' | 'Resumed' | undefined {
+/** Returns the Event reason if the Suspended condition must change. */
+export function suspensionChange(job: Job): 'Suspended' | 'Resumed' | undefined {
   if (isResumed(job)) return 'Resumed';
   const known = findCondition(job.status?.conditions, 'Suspended')?.status === 'True';
   return job.spec.suspend && !known ? 'Suspended' : undefined;
 }
 
-function suspension(
-  { job, nowMs }: JobLook,
+function withSuspendedCondition(
+  { job, nowMs }: JobSyncContext,
   conditions: readonly JobCondition[],
 ): readonly JobCondition[] {
-  const news = suspensionNews(job);
-  if (news === undefined) return conditions;
-  const words =
-    news === 'Suspended'
+  const change = suspensionChange(job);
+  if (change === undefined) return conditions;
+  const details =
+    change === 'Suspended'
       ? { reason: 'JobSuspended', message: 'Job suspended' }
       : { reason: 'JobResumed', message: 'Job resumed' };
   const next = {
-    ...condition('Suspended', words, nowMs),
-    status: news === 'Suspended' ? 'True' : 'False',
+    ...condition('Suspended', details, nowMs),
+    status: change === 'Suspended' ? 'True' : 'False',
   };
   const at = conditions.findIndex(({ type }) => type === 'Suspended');
   return at < 0 ? [...conditions, next] : conditions.with(at, next);
@@ -177,7 +188,7 @@ function suspension(
 
 const condition = (
   type: string,
-  { reason, message }: Omit<Verdict, 'isSuccess'>,
+  { reason, message }: Omit<JobFinish, 'isSuccess'>,
   nowMs: number,
 ): JobCondition => ({
   type,

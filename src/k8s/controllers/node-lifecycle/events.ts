@@ -1,4 +1,4 @@
-/** What the node controllers tell. Upstream: pkg/controller/util/node/controller_utils.go. */
+/** The node controllers' Events. Upstream: pkg/controller/util/node/controller_utils.go. */
 import type { EventDraft } from '../../client/index.ts';
 
 const node = (name: string, reason: string, message: string): EventDraft => ({

@@ -1,7 +1,7 @@
 /**
- * Watches over the nodes: every 5 s it asks who has sent a sign of life (Lease or status). Who has
- * not for the grace period is declared Unknown, tainted, and its Pods are called not ready.
- * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go (monitorNodeHealth).
+ * The node lifecycle controller: checks every 5 s for node heartbeats (Lease or status). A node
+ * without one for the grace period is marked Unknown and tainted, and its Pods are marked not
+ * ready. Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go (monitorNodeHealth).
  */
 import { podCondition } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
@@ -17,29 +17,29 @@ import {
   type ApiWrite,
   type Reason,
 } from '../../client/index.ts';
-import type { Loop, LoopOptions } from '../options.ts';
+import type { StartController, ControllerManagerOptions } from '../options.ts';
 import { nodeEvents } from './events.ts';
 import {
   nodeTaintController,
-  notReady,
+  notReadyTaint,
   readyCondition,
   swapNoExecute,
-  unreachable,
+  unreachableTaint,
   writeTaints,
 } from './taints.ts';
-import { Zones } from './zones.ts';
+import { ZoneEvictionLimiter } from './zones.ts';
 
 const startupGraceMs = 60_000;
 const watchedConditions = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
-/** When the controller itself last saw a sign of life: other clocks are not to be trusted. */
-interface Health {
+/** A node's last heartbeat, and when the controller saw it. It does not trust other clocks. */
+interface NodeHealth {
   heartbeat: string | undefined;
   renewTime: string | undefined;
   probedAt: number;
 }
 
-export const nodeLifecycle: Loop = (context, options) => {
+export const nodeLifecycle: StartController = (context, options) => {
   new ControllerRunner(context, nodeTaintController).start();
   new NodeLifecycle(context, options).start();
 };
@@ -47,17 +47,17 @@ export const nodeLifecycle: Loop = (context, options) => {
 class NodeLifecycle {
   private readonly client: ApiClient;
   private readonly informers: InformerFactory;
-  private readonly options: LoopOptions;
+  private readonly options: ControllerManagerOptions;
   private readonly recorder: EventRecorder;
   private readonly address: number;
-  private readonly health = new Map<string, Health>();
-  /** Nodes that were Ready until nobody heard from them any more. */
+  private readonly health = new Map<string, NodeHealth>();
+  /** Nodes that were Ready until their heartbeats stopped. */
   private readonly lost = new Set<string>();
   private readonly known = new Map<string, Node>();
   private readonly toTaint = new Set<string>();
-  private readonly zones = new Zones();
+  private readonly zones = new ZoneEvictionLimiter();
 
-  constructor({ client, informers }: ControllerContext, options: LoopOptions) {
+  constructor({ client, informers }: ControllerContext, options: ControllerManagerOptions) {
     this.client = client;
     this.informers = informers;
     this.options = options;
@@ -69,30 +69,30 @@ class NodeLifecycle {
 
   start(): void {
     for (const kind of ['Node', 'Lease', 'Pod'] as const) this.informers.of(kind);
-    this.rest();
+    this.scheduleNextRound();
   }
 
-  /** Called by the kernel only: one round. */
+  /** Called by the kernel only: checks the health of all nodes. */
   receive(): void {
-    this.rest();
+    this.scheduleNextRound();
     const isReady = ['Node', 'Lease', 'Pod'].every(
       (kind) => this.informers.of(kind as 'Node').hasSynced,
     );
     if (!isReady) return;
     const nodes = this.informers.of('Node').store.list();
     this.register(nodes);
-    this.zones.assess(nodes);
-    // All zones at once: more likely we are cut off. Nobody new is driven off.
+    this.zones.update(nodes);
+    // If all zones are down, the controller is probably the one cut off, so taint no more nodes.
     if (this.zones.isAllDown) this.toTaint.clear();
-    for (const node of nodes) this.watchOver(node);
-    for (const name of [...this.toTaint]) this.driveOff(name);
+    for (const node of nodes) this.monitorNodeHealth(node);
+    for (const name of [...this.toTaint]) this.addNoExecuteTaint(name);
   }
 
   private get now(): number {
     return this.client.process.site.now;
   }
 
-  private rest(): void {
+  private scheduleNextRound(): void {
     this.client.process.site.after(this.options.nodeMonitorPeriodMs, this.address, {});
   }
 
@@ -101,12 +101,12 @@ class NodeLifecycle {
     for (const node of nodes) {
       const { name } = node.metadata;
       names.add(name);
-      if (!this.known.has(name)) this.tellOf(node, nodeEvents.registered(name));
+      if (!this.known.has(name)) this.recordNodeEvent(node, nodeEvents.registered(name));
       this.known.set(name, node);
     }
     for (const [name, node] of [...this.known]) {
       if (names.has(name)) continue;
-      this.tellOf(node, nodeEvents.removing(name));
+      this.recordNodeEvent(node, nodeEvents.removing(name));
       this.known.delete(name);
       this.health.delete(name);
       this.lost.delete(name);
@@ -114,23 +114,23 @@ class NodeLifecycle {
     }
   }
 
-  private watchOver(node: Node): void {
+  private monitorNodeHealth(node: Node): void {
     const observed = readyCondition(node);
-    const silentMs = this.now - this.signOfLife(node).probedAt;
+    const silentMs = this.now - this.updateHealth(node).probedAt;
     const graceMs = observed === undefined ? startupGraceMs : this.options.nodeMonitorGracePeriodMs;
     const isSilent = silentMs > graceMs;
     if (isSilent && observed?.status !== 'Unknown') this.declareUnknown(node);
-    this.taintBy(node, isSilent ? 'Unknown' : observed?.status);
+    this.processTaintBaseEviction(node, isSilent ? 'Unknown' : observed?.status);
     const wasReady = observed?.status === 'True';
     const isReady = wasReady && !isSilent;
-    if (wasReady && !isReady) this.tellOf(node, nodeEvents.notReady(node.metadata.name));
+    if (wasReady && !isReady) this.recordNodeEvent(node, nodeEvents.notReady(node.metadata.name));
     if (wasReady && !isReady) this.lost.add(node.metadata.name);
     else if (wasReady) this.lost.delete(node.metadata.name);
-    // A kubelet that calls its node not ready speaks for its Pods itself.
-    if (this.lost.has(node.metadata.name)) this.markPods(node, wasReady);
+    // A kubelet that reports its node as not ready updates its Pods itself.
+    if (this.lost.has(node.metadata.name)) this.markPodsNotReady(node, wasReady);
   }
 
-  private signOfLife(node: Node): Health {
+  private updateHealth(node: Node): NodeHealth {
     const { name } = node.metadata;
     const lease: Lease | undefined = this.informers
       .of('Lease')
@@ -154,7 +154,7 @@ class NodeLifecycle {
     const unknown = watchedConditions.map((type) => this.unknown(node, type, time));
     const before = node.status?.conditions ?? [];
     const isOf = (type: string) => (condition: NodeCondition) => condition.type === type;
-    // In their places, which an update keeps; those that never were come last.
+    // Keep the order of the existing conditions, and append new ones.
     const conditions = [
       ...before.map((condition) => unknown.find(isOf(condition.type)) ?? condition),
       ...unknown.filter(({ type }) => !before.some(isOf(type))),
@@ -195,33 +195,49 @@ class NodeLifecycle {
     };
   }
 
-  /** Taints of nodes that are not ready wait for the zone's token; well nodes lose them at once. */
-  private taintBy(node: Node, status: string | undefined): void {
+  /**
+   * Queues an unready node for its zone's rate-limited tainting. A ready node loses its taints at
+   * once.
+   */
+  private processTaintBaseEviction(node: Node, status: string | undefined): void {
     const { name } = node.metadata;
     const has = (key: string) =>
       node.spec.taints?.some((taint) => taint.key === key && taint.effect === 'NoExecute') ?? false;
     if (status === 'True') {
       this.toTaint.delete(name);
-      this.swap(node, undefined, [notReady, unreachable], ['{} is ready again', name]);
+      this.swapTaints(
+        node,
+        undefined,
+        [notReadyTaint, unreachableTaint],
+        ['{} is ready again', name],
+      );
       return;
     }
-    const [wanted, other] = status === 'False' ? [notReady, unreachable] : [unreachable, notReady];
-    if (has(other)) this.swap(node, wanted, [other], ['{} is now {}', name, wanted]);
+    const [wanted, other] =
+      status === 'False' ? [notReadyTaint, unreachableTaint] : [unreachableTaint, notReadyTaint];
+    if (has(other)) this.swapTaints(node, wanted, [other], ['{} is now {}', name, wanted]);
     else if (!has(wanted)) this.toTaint.add(name);
   }
 
-  private driveOff(name: string): void {
+  private addNoExecuteTaint(name: string): void {
     const node = this.informers.of('Node').store.get(name);
     const status = node === undefined ? undefined : readyCondition(node)?.status;
-    // What was declared this round must come through the cache first: 5 s later, as upstream.
+    // A status set in this round must reach the cache first, so the taint comes 5 s later, as
+    // upstream.
     if (node === undefined || (status !== 'False' && status !== 'Unknown')) return;
     if (!this.zones.tryTaint(node, this.now)) return;
     this.toTaint.delete(name);
-    const [add, remove] = status === 'False' ? [notReady, unreachable] : [unreachable, notReady];
-    this.swap(node, add, [remove], ['{} is {}: Pods that do not tolerate it must go', name, add]);
+    const [add, remove] =
+      status === 'False' ? [notReadyTaint, unreachableTaint] : [unreachableTaint, notReadyTaint];
+    this.swapTaints(
+      node,
+      add,
+      [remove],
+      ['{} is {}: Pods that do not tolerate it must go', name, add],
+    );
   }
 
-  private swap(
+  private swapTaints(
     node: Node,
     add: string | undefined,
     remove: readonly string[],
@@ -231,24 +247,24 @@ class NodeLifecycle {
     if (taints !== undefined) this.write(writeTaints(node, taints, because));
   }
 
-  /** Pods on a node that is lost are not ready either: Services stop sending to them. */
-  private markPods(node: Node, isNews: boolean): void {
+  /** Marks the Pods of an unreachable node as not ready, so that Services stop using them. */
+  private markPodsNotReady(node: Node, isFirstTime: boolean): void {
     for (const pod of this.informers.of('Pod').store.byIndex('onNode', node.metadata.name)) {
       const ready = podCondition(pod, 'Ready');
       if (ready?.status !== 'True') continue;
       this.write(markNotReady(pod, formatTime(this.client.process.site.clock)));
-      if (isNews) this.recorder.record(pod, nodeEvents.podOnNotReady());
+      if (isFirstTime) this.recorder.record(pod, nodeEvents.podOnNotReady());
     }
   }
 
-  private tellOf(node: Node, draft: Parameters<EventRecorder['record']>[1]): void {
-    // Upstream's node events are about the name, without a version.
+  private recordNodeEvent(node: Node, draft: Parameters<EventRecorder['record']>[1]): void {
+    // Upstream's node Events refer to the name and UID, without a resourceVersion.
     const { name, uid } = node.metadata;
     this.recorder.recordAbout({ kind: 'Node', name, uid }, draft);
   }
 
   private write(write: ApiWrite): void {
-    // What fails is tried again in the next round.
+    // A failed write is retried in the next round.
     performWrites(
       this.client,
       [write],

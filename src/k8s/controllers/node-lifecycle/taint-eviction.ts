@@ -1,6 +1,6 @@
 /**
- * Drives Pods off nodes with NoExecute taints: at once, or when their toleration runs out. It
- * only deletes the API object; on a dead node the Pod stays Terminating until the node is back.
+ * Evicts Pods from nodes with NoExecute taints, at once or when their toleration expires. It only
+ * deletes the API object: on a dead node the Pod stays Terminating until the node is back.
  * Upstream: pkg/controller/tainteviction/taint_eviction.go.
  */
 import { isPodTerminating } from '../../../api/kinds/pod/facts.ts';
@@ -17,10 +17,10 @@ import {
   resources,
   tolerates,
 } from '../../client/index.ts';
-import type { Loop } from '../options.ts';
+import type { StartController } from '../options.ts';
 import { nodeEvents } from './events.ts';
 
-export const taintEviction: Loop = (context) => new TaintEviction(context).start();
+export const taintEviction: StartController = (context) => new TaintEviction(context).start();
 
 interface Scheduled {
   readonly ticket: TimerHandle;
@@ -44,7 +44,8 @@ class TaintEviction {
   start(): void {
     const { informers } = this.context;
     const ofNode = (name: string) => {
-      for (const pod of informers.of('Pod').store.byIndex('onNode', name)) this.look(pod);
+      for (const pod of informers.of('Pod').store.byIndex('onNode', name))
+        this.processPodOnNode(pod);
     };
     informers.of('Node').on({
       added: ({ metadata }) => ofNode(metadata.name),
@@ -53,17 +54,17 @@ class TaintEviction {
       },
     });
     informers.of('Pod').on({
-      added: (pod) => this.look(pod),
+      added: (pod) => this.processPodOnNode(pod),
       updated: (pod, old) => {
         const isSame =
           pod.spec.nodeName === old.spec.nodeName && pod.spec.tolerations === old.spec.tolerations;
-        if (!isSame || isPodTerminating(pod) !== isPodTerminating(old)) this.look(pod);
+        if (!isSame || isPodTerminating(pod) !== isPodTerminating(old)) this.processPodOnNode(pod);
       },
       deleted: (pod) => this.cancel(pod, false),
     });
   }
 
-  /** Called by the kernel only: a toleration has run out. */
+  /** Called by the kernel only: a toleration has expired. */
   receive({ key }: { readonly key: string }): void {
     this.due.delete(key);
     const pod = this.context.informers.of('Pod').store.get(key);
@@ -71,7 +72,7 @@ class TaintEviction {
     this.evict(pod);
   }
 
-  private look(pod: Pod): void {
+  private processPodOnNode(pod: Pod): void {
     const { nodeName } = pod.spec;
     if (!nodeName) return;
     const node = this.context.informers.of('Node').store.get(nodeName);
@@ -88,19 +89,20 @@ class TaintEviction {
     const known = this.due.get(key);
     const since = known?.since ?? site.now;
     const left = Math.max(0, since + delayMs - site.now);
-    // Taints that come later do not give more time, unless the Pod was to go later anyway.
+    // A later taint can bring a scheduled eviction forward, but never delays it.
     if (known !== undefined && known.ticket.at <= site.now + left) return;
     if (known !== undefined) site.cancel(known.ticket);
     this.due.set(key, { since, ticket: site.after(left, this.address, { key }) });
   }
 
-  private cancel(pod: Pod, isTold: boolean): void {
+  private cancel(pod: Pod, recordsEvent: boolean): void {
     const key = keyOf(pod);
     const known = this.due.get(key);
     if (known === undefined) return;
     this.context.client.process.site.cancel(known.ticket);
     this.due.delete(key);
-    if (isTold && !isPodTerminating(pod)) this.recorder.record(pod, nodeEvents.cancelled(key));
+    if (recordsEvent && !isPodTerminating(pod))
+      this.recorder.record(pod, nodeEvents.cancelled(key));
   }
 
   private evict(pod: Pod): void {
@@ -146,7 +148,7 @@ class TaintEviction {
   }
 }
 
-/** How long the Pod may stay: 0 with a taint that it does not tolerate, Infinity without limit. */
+/** Returns how long the Pod may stay: 0 if it does not tolerate a taint, Infinity for no limit. */
 export function toleratedSeconds({ spec }: Pod, taints: readonly Taint[]): number {
   let least = Infinity;
   for (const taint of taints) {

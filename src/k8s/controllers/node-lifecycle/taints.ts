@@ -1,6 +1,6 @@
 /**
- * Conditions as taints: what keeps Pods off a node that is not well.
- * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go.
+ * Converts node conditions into taints, which keep Pods off unhealthy nodes. Upstream:
+ * pkg/controller/nodelifecycle/node_lifecycle_controller.go.
  */
 import { keyOf } from '../../../api/object.ts';
 import type { Node, Taint } from '../../../api/types.gen.ts';
@@ -15,13 +15,13 @@ import {
   type Reason,
 } from '../../client/index.ts';
 
-export const notReady = 'node.kubernetes.io/not-ready';
-export const unreachable = 'node.kubernetes.io/unreachable';
+export const notReadyTaint = 'node.kubernetes.io/not-ready';
+export const unreachableTaint = 'node.kubernetes.io/unreachable';
 const unschedulable = 'node.kubernetes.io/unschedulable';
 
 /** Condition → status → taint key. */
 const taintKeys: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  Ready: { False: notReady, Unknown: unreachable },
+  Ready: { False: notReadyTaint, Unknown: unreachableTaint },
   MemoryPressure: { True: 'node.kubernetes.io/memory-pressure' },
   DiskPressure: { True: 'node.kubernetes.io/disk-pressure' },
   NetworkUnavailable: { True: 'node.kubernetes.io/network-unavailable' },
@@ -35,7 +35,7 @@ const managed = new Set([
 export const readyCondition = ({ status }: Node) =>
   status?.conditions?.find(({ type }) => type === 'Ready');
 
-/** Keeps the NoSchedule taints of a node as its conditions say. */
+/** Keeps a node's NoSchedule taints in sync with its conditions. */
 export const nodeTaintController = defineController({
   name: 'node-controller',
   workers: 8,
@@ -77,7 +77,7 @@ function describe(name: string, missing: readonly string[], surplus: readonly Ta
   return changes.length > 1 ? ['{}', changes.map(formatReason).join(', ')] : (changes[0] as Reason);
 }
 
-/** Replaces a node's taints, if nobody else has changed the node meanwhile. */
+/** Replaces a node's taints, unless the node has changed in the meantime. */
 export const writeTaints = (node: Node, taints: readonly Taint[], because: Reason): ApiWrite => ({
   verb: 'patch',
   kind: 'Node',
@@ -90,7 +90,7 @@ export const writeTaints = (node: Node, taints: readonly Taint[], because: Reaso
   because,
 });
 
-/** The node's taints with one NoExecute taint in place of another. */
+/** Returns the taints with NoExecute taints swapped, or undefined if nothing changes. */
 export function swapNoExecute(
   node: Node,
   add: string | undefined,

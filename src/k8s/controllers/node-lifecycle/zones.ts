@@ -1,5 +1,5 @@
 /**
- * How fast nodes may be given up: if most of a zone is down, it is probably the network.
+ * Rate-limits node evictions by zone: if most of a zone is down, the cause is probably the network.
  * Upstream: node_lifecycle_controller.go (ComputeZoneState, handleDisruption, ReducedQPSFunc).
  */
 import type { Node } from '../../../api/types.gen.ts';
@@ -16,16 +16,16 @@ type ZoneState = 'normal' | 'partial' | 'full';
 const zoneOf = ({ metadata }: Node): string =>
   metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
 
-/** Decides when a node's Pods may be driven off: a token a zone, refilled slowly. */
-export class Zones {
+/** Decides when a node may be tainted for eviction, with a slow token bucket per zone. */
+export class ZoneEvictionLimiter {
   private readonly buckets = new Map<
     string,
     { readonly qps: number; readonly bucket: TokenBucket }
   >();
   private states = new Map<string, { readonly state: ZoneState; readonly size: number }>();
 
-  /** Looks at all nodes once a round. */
-  assess(nodes: readonly Node[]): void {
+  /** Updates the state of each zone, once per round. */
+  update(nodes: readonly Node[]): void {
     const members = new Map<string, Node[]>();
     for (const node of nodes) {
       const zone = zoneOf(node);
@@ -36,7 +36,7 @@ export class Zones {
     );
   }
 
-  /** Every zone is down: then it is us, and nobody is driven off. */
+  /** Whether every zone is down. The controller is then probably cut off, and evicts nothing. */
   get isAllDown(): boolean {
     return this.states.size > 0 && [...this.states.values()].every(({ state }) => state === 'full');
   }

@@ -1,9 +1,10 @@
 /**
- * Brings claims and volumes together, and says what becomes of a volume whose claim is gone.
- * A claim that finds nothing is looked at again every 15 s. Simplified: nothing is provisioned
- * (there is no provisioner), nothing recycled; of hostPath volumes under /tmp that are to be
- * deleted only the object goes.
- * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go.
+ * Binds claims to volumes, and reclaims volumes whose claim is gone. An unbound claim is retried
+ * every 15 s.
+ *
+ * Simplified: the volume controller has no built-in provisioners and does not recycle volumes. When
+ * it deletes a hostPath volume under /tmp, it removes only the API object. Upstream:
+ * pkg/controller/volume/persistentvolume/pv_controller.go.
  */
 import { keyOf } from '../../../api/object.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
@@ -25,9 +26,9 @@ import {
   type Reason,
   objectEvent,
 } from '../../client/index.ts';
-import { provisioning, withDefaultClass } from './provisioning.ts';
-import { volumePhase } from './phase.ts';
-import { reclaim } from './reclaim.ts';
+import { provisionClaim, withDefaultClass } from './provisioning.ts';
+import { updateVolumePhase } from './phase.ts';
+import { reclaimVolume } from './reclaim.ts';
 import { storageClassOf } from '../../../api/storage.ts';
 
 /** --pvclaimbinder-sync-period. */
@@ -46,17 +47,17 @@ export const persistentVolumeBinder = defineController({
       claim.spec.volumeName ? [...enqueueSelf(claim), claim.spec.volumeName] : enqueueSelf(claim),
   },
   reads: ['StorageClass', 'Pod'],
-  reconcile: (view, key) => (key.includes('/') ? claimed(view, key) : volumed(view, key)),
+  reconcile: (view, key) => (key.includes('/') ? syncClaim(view, key) : syncVolume(view, key)),
 });
 
-function claimed(view: ReconcileView, key: string): ReconcileResult {
+function syncClaim(view: ReconcileView, key: string): ReconcileResult {
   const claim = view.get('PersistentVolumeClaim', key);
   if (claim === undefined) return nothingToDo;
-  if (claim.metadata.annotations?.[bindCompleted] !== undefined) return boundClaim(view, claim);
-  return claim.spec.volumeName ? askedByName(view, claim) : unbound(view, claim);
+  if (claim.metadata.annotations?.[bindCompleted] !== undefined) return syncBoundClaim(view, claim);
+  return claim.spec.volumeName ? syncPreboundClaim(view, claim) : syncUnboundClaim(view, claim);
 }
 
-function unbound(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
+function syncUnboundClaim(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
   const storageClass = view.get('StorageClass', storageClassOf(claim));
   const isDelayed = waitsForConsumer(storageClass);
   const volume = findMatchingVolume(claim, view.of('PersistentVolume').list(), { isDelayed });
@@ -65,12 +66,12 @@ function unbound(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileRe
   if (classed !== undefined) return { writes: [classed] };
   const { annotations } = claim.metadata;
   const isPlaced = annotations?.['volume.kubernetes.io/selected-node'] !== undefined;
-  if (isDelayed && !isPlaced) return pending(claim, [waiting(view, claim)]);
+  if (isDelayed && !isPlaced) return keepPending(claim, [waitingEvent(view, claim)]);
   if (storageClassOf(claim) !== '') {
-    const { event, write } = provisioning(claim, storageClass);
-    return write === undefined ? pending(claim, [event]) : { writes: [write], events: [event] };
+    const { event, write } = provisionClaim(claim, storageClass);
+    return write === undefined ? keepPending(claim, [event]) : { writes: [write], events: [event] };
   }
-  return pending(claim, [
+  return keepPending(claim, [
     objectEvent(
       claim,
       'Normal',
@@ -80,8 +81,8 @@ function unbound(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileRe
   ]);
 }
 
-/** Why a claim that waits for its consumer still waits. */
-function waiting(view: ReconcileView, claim: PersistentVolumeClaim): ObjectEvent {
+/** Returns the Event that explains why a WaitForFirstConsumer claim still waits. */
+function waitingEvent(view: ReconcileView, claim: PersistentVolumeClaim): ObjectEvent {
   const uses = ({ spec, metadata }: Pod) =>
     !spec.nodeName &&
     metadata.deletionTimestamp === undefined &&
@@ -106,23 +107,23 @@ function waiting(view: ReconcileView, claim: PersistentVolumeClaim): ObjectEvent
   return objectEvent(claim, 'Normal', 'WaitForPodScheduled', message);
 }
 
-const pending = (
+const keepPending = (
   claim: PersistentVolumeClaim,
   events: readonly ObjectEvent[],
 ): ReconcileResult => ({
-  writes: claim.status?.phase === 'Pending' ? [] : [phased(claim, { phase: 'Pending' })],
+  writes: claim.status?.phase === 'Pending' ? [] : [updateClaimStatus(claim, { phase: 'Pending' })],
   events,
   requeueAfterMs: syncPeriodMs,
 });
 
-function askedByName(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
+function syncPreboundClaim(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
   const name = claim.spec.volumeName ?? '';
   const volume = view.get('PersistentVolume', name);
-  if (volume === undefined) return pending(claim, []);
+  if (volume === undefined) return keepPending(claim, []);
   if (volume.spec.claimRef === undefined) {
     const why = volumeMismatch(volume, claim);
     if (why === undefined) return bind(volume, claim, view.nowMs);
-    return pending(claim, [
+    return keepPending(claim, [
       objectEvent(
         claim,
         'Warning',
@@ -132,7 +133,7 @@ function askedByName(view: ReconcileView, claim: PersistentVolumeClaim): Reconci
     ]);
   }
   if (isVolumeBoundToClaim(volume, claim)) return bind(volume, claim, view.nowMs);
-  return pending(claim, [
+  return keepPending(claim, [
     objectEvent(
       claim,
       'Warning',
@@ -142,18 +143,18 @@ function askedByName(view: ReconcileView, claim: PersistentVolumeClaim): Reconci
   ]);
 }
 
-function boundClaim(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
+function syncBoundClaim(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
   const name = claim.spec.volumeName ?? '';
   const volume = view.get('PersistentVolume', name);
   if (name === '') {
-    return lost(
+    return markLost(
       claim,
       'ClaimLost',
       'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!',
     );
   }
   if (volume === undefined) {
-    return lost(
+    return markLost(
       claim,
       'ClaimLost',
       'Bound claim has lost its PersistentVolume. Data on the volume is lost!',
@@ -161,22 +162,29 @@ function boundClaim(view: ReconcileView, claim: PersistentVolumeClaim): Reconcil
   }
   const owner = volume.spec.claimRef?.uid;
   if (owner === undefined || owner === claim.metadata.uid) return bind(volume, claim, view.nowMs);
-  return lost(
+  return markLost(
     claim,
     'ClaimMisbound',
     'Two claims are bound to the same volume, this one is bound incorrectly',
   );
 }
 
-const lost = (claim: PersistentVolumeClaim, reason: string, message: string): ReconcileResult =>
+const markLost = (
+  claim: PersistentVolumeClaim,
+  reason: string,
+  message: string,
+): ReconcileResult =>
   claim.status?.phase === 'Lost'
     ? nothingToDo
     : {
-        writes: [phased(claim, { phase: 'Lost' })],
+        writes: [updateClaimStatus(claim, { phase: 'Lost' })],
         events: [objectEvent(claim, 'Warning', reason, message)],
       };
 
-/** The next of four steps: the volume's side, its phase, the claim's side, its phase. */
+/**
+ * Performs the next of four steps: the volume's claimRef, its phase, the claim's volumeName, its
+ * phase.
+ */
 function bind(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
@@ -190,7 +198,7 @@ function bind(
     return { writes: [{ verb: 'update', kind: 'PersistentVolume', key, body, because }] };
   }
   if (volume.status?.phase !== 'Bound') {
-    return { writes: [volumePhase(volume, 'Bound', nowMs)] };
+    return { writes: [updateVolumePhase(volume, 'Bound', nowMs)] };
   }
   const { annotations } = claim.metadata;
   if (
@@ -217,10 +225,10 @@ function bind(
   }
   if (claim.status?.phase === 'Bound') return nothingToDo;
   const { accessModes, capacity } = volume.spec;
-  return { writes: [phased(claim, { accessModes, capacity, phase: 'Bound' })] };
+  return { writes: [updateClaimStatus(claim, { accessModes, capacity, phase: 'Bound' })] };
 }
 
-const phased = (claim: PersistentVolumeClaim, status: object): ApiWrite => ({
+const updateClaimStatus = (claim: PersistentVolumeClaim, status: object): ApiWrite => ({
   verb: 'update',
   kind: 'PersistentVolumeClaim',
   key: keyOf(claim),
@@ -229,23 +237,23 @@ const phased = (claim: PersistentVolumeClaim, status: object): ApiWrite => ({
   because: ['{} is {}', claim.metadata.name, (status as { phase: string }).phase],
 });
 
-function volumed(view: ReconcileView, name: string): ReconcileResult {
+function syncVolume(view: ReconcileView, name: string): ReconcileResult {
   const volume = view.get('PersistentVolume', name);
   if (volume === undefined) return nothingToDo;
   const { claimRef } = volume.spec;
-  const turn = (phase: string): ReconcileResult =>
+  const setPhase = (phase: string): ReconcileResult =>
     volume.status?.phase === phase
       ? nothingToDo
-      : { writes: [volumePhase(volume, phase, view.nowMs)] };
-  if (claimRef === undefined || !claimRef.uid) return turn('Available');
+      : { writes: [updateVolumePhase(volume, phase, view.nowMs)] };
+  if (claimRef === undefined || !claimRef.uid) return setPhase('Available');
   const claim = view.get('PersistentVolumeClaim', `${claimRef.namespace}/${claimRef.name}`);
   if (claim === undefined || claim.metadata.uid !== claimRef.uid)
-    return reclaim(volume, view.nowMs);
+    return reclaimVolume(volume, view.nowMs);
   if (!claim.spec.volumeName) return nothingToDo;
-  return claim.spec.volumeName === name ? turn('Bound') : unbind(volume, view.nowMs);
+  return claim.spec.volumeName === name ? setPhase('Bound') : unbind(volume, view.nowMs);
 }
 
-/** The claim has another volume: this one is free again, or reserved as its maker wrote it. */
+/** Frees a volume whose claim is bound elsewhere. A claimRef that the user wrote keeps its name. */
 function unbind(volume: PersistentVolume, nowMs: number): ReconcileResult {
   const { claimRef, ...spec } = volume.spec;
   const { [boundByController]: ours, ...annotations } = volume.metadata.annotations ?? {};
@@ -256,7 +264,7 @@ function unbind(volume: PersistentVolume, nowMs: number): ReconcileResult {
     spec: ours === undefined ? { ...spec, claimRef: reserved } : spec,
   };
   if (volume.status?.phase !== 'Available') {
-    return { writes: [volumePhase(volume, 'Available', nowMs)], requeueAfterMs: 1 };
+    return { writes: [updateVolumePhase(volume, 'Available', nowMs)], requeueAfterMs: 1 };
   }
   return {
     writes: [

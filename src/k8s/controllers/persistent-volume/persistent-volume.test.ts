@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { look, meta, secondsAgo } from '../testing.ts';
+import { runReconcile, meta, secondsAgo } from '../testing.ts';
 import { persistentVolumeBinder } from './binder.ts';
 import { claimProtection, volumeProtection } from './protection.ts';
 
@@ -72,25 +72,25 @@ describe('a claim', () => {
       [],
     ],
     [
-      'of no class finds nothing',
+      'without a class finds no volume',
       [claim({ storageClassName: '' }), volume('a')],
       [],
       ['FailedBinding: no persistent volumes available for this claim and no storage class is set'],
     ],
     [
-      'of a class that is not there',
+      'reports a missing class',
       [claim()],
       [],
       ['ProvisioningFailed: storageclass.storage.k8s.io "manual" not found'],
     ],
     [
-      'of a class that provides nothing',
+      'reports a class without a provisioner',
       [claim(), storageClass()],
       [],
       ['ProvisioningFailed: no volume plugin matched name: kubernetes.io/no-provisioner'],
     ],
     [
-      'of a driver that is to provide',
+      'waits for an external provisioner',
       [claim(), storageClass({ provisioner: 'ebs.csi.aws.com' })],
       ['update PersistentVolumeClaim x/c'],
       [
@@ -122,13 +122,13 @@ describe('a claim', () => {
       [],
     ],
     [
-      'by name, but it will not do',
+      'reports a named volume that is too small',
       [claim({ volumeName: 'small' }), small],
       [],
       ['VolumeMismatch: Cannot bind to requested volume "small": requested PV is too small'],
     ],
     [
-      'by name, but it is taken',
+      'reports a named volume that is already bound',
       [claim({ volumeName: 'a' }), volume('a', theirs)],
       [],
       ['FailedBinding: volume "a" already bound to a different claim.'],
@@ -175,7 +175,7 @@ describe('a claim', () => {
       [],
     ],
   ])('%s', (_, objects, writes, events) => {
-    const { status, ...looked } = look(persistentVolumeBinder, 'x/c', objects);
+    const { status, ...looked } = runReconcile(persistentVolumeBinder, 'x/c', objects);
     const written =
       status === undefined
         ? looked.writes
@@ -219,7 +219,7 @@ it.each<[string, object[], object | undefined, string[]]>([
     ['update PersistentVolume a'],
   ],
 ])('a volume: %s', (_, objects, status, writes) => {
-  const looked = look(persistentVolumeBinder, 'a', objects);
+  const looked = runReconcile(persistentVolumeBinder, 'a', objects);
   expect(looked.writes).toEqual(writes);
   if (status === undefined) expect(looked.status).toBeUndefined();
   else expect(looked.status).toMatchObject(status);
@@ -234,18 +234,18 @@ it.each<[string, object[], string[]]>([
   ['a new claim is protected', [claim()], ['update PersistentVolumeClaim x/c']],
   ['a claim in use stays', [claim({}, {}, going('pvc-protection')), pod('n1')], []],
   [
-    'a claim that nobody uses goes',
+    'an unused claim loses its finalizer',
     [claim({}, {}, going('pvc-protection')), pod('')],
     ['update PersistentVolumeClaim x/c'],
   ],
 ])('%s', (_, objects, writes) =>
-  expect(look(claimProtection, 'x/c', objects).writes).toEqual(writes),
+  expect(runReconcile(claimProtection, 'x/c', objects).writes).toEqual(writes),
 );
 
 it.each<[string, string, string[]]>([
   ['a bound volume stays', 'Bound', []],
-  ['a free one goes', 'Available', ['update PersistentVolume a']],
+  ['an available volume loses its finalizer', 'Available', ['update PersistentVolume a']],
 ])('%s', (_, phase, writes) => {
   const objects = [volume('a', {}, { phase }, going('pv-protection'))];
-  expect(look(volumeProtection, 'a', objects).writes).toEqual(writes);
+  expect(runReconcile(volumeProtection, 'a', objects).writes).toEqual(writes);
 });

@@ -1,9 +1,9 @@
-/** A volume's phase, written. */
+/** Returns the write that sets a volume's phase. */
 import type { PersistentVolume } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { ApiWrite } from '../../client/index.ts';
 
-export const volumePhase = (
+export const updateVolumePhase = (
   volume: PersistentVolume,
   phase: string,
   nowMs: number,

@@ -1,7 +1,7 @@
 /**
- * Nobody pulls storage out from under a Pod: claims that Pods use, and volumes that are bound,
- * keep a finalizer until they are free.
- * Upstream: pkg/controller/volume/pvcprotection, pkg/controller/volume/pvprotection.
+ * Storage object protection: claims that Pods use, and volumes that are bound, keep a finalizer
+ * until they are free. Upstream: pkg/controller/volume/pvcprotection,
+ * pkg/controller/volume/pvprotection.
  */
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
@@ -35,7 +35,7 @@ export const claimProtection = defineController({
   reconcile: (view: ReconcileView, key: string): ReconcileResult => {
     const claim = view.get('PersistentVolumeClaim', key);
     if (claim === undefined) return nothingToDo;
-    // A Pod that no node has seen will not start with a claim that is being deleted.
+    // An unscheduled Pod does not count: it cannot start with a claim that is being deleted.
     const isUsed = () =>
       view
         .of('Pod')
@@ -65,9 +65,11 @@ function protect(
 ): ReconcileResult {
   const { finalizers = [], name, deletionTimestamp } = object.metadata;
   const hasIt = finalizers.includes(finalizer);
-  const isGoing = deletionTimestamp !== undefined;
-  if (hasIt !== isGoing || (isGoing && isUsed())) return nothingToDo;
-  const next = isGoing ? finalizers.filter((one) => one !== finalizer) : [...finalizers, finalizer];
+  const isDeleting = deletionTimestamp !== undefined;
+  if (hasIt !== isDeleting || (isDeleting && isUsed())) return nothingToDo;
+  const next = isDeleting
+    ? finalizers.filter((one) => one !== finalizer)
+    : [...finalizers, finalizer];
   return {
     writes: [
       {
@@ -75,8 +77,8 @@ function protect(
         kind,
         key: keyOf(object),
         body: { ...object, metadata: { ...object.metadata, finalizers: next } },
-        accepts: isGoing ? [404] : [],
-        because: isGoing ? ['nobody uses {} any more', name] : ['{} is to be protected', name],
+        accepts: isDeleting ? [404] : [],
+        because: isDeleting ? ['nobody uses {} any more', name] : ['{} is to be protected', name],
       },
     ],
   };

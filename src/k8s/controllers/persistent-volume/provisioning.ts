@@ -1,6 +1,6 @@
 /**
- * What is said of a claim whose class ought to make it a volume: nobody here does.
- * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go (provisionClaim).
+ * Handles a claim that needs dynamic provisioning: hands it to an external provisioner, or reports
+ * an error. Upstream: pkg/controller/volume/persistentvolume/pv_controller.go (provisionClaim).
  */
 import { keyOf } from '../../../api/object.ts';
 import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
@@ -13,11 +13,11 @@ const oldProvisionerAnnotation = 'volume.beta.kubernetes.io/storage-provisioner'
 
 export interface Provisioning {
   readonly event: ObjectEvent;
-  /** The claim learns who is to make its volume. */
+  /** Annotates the claim with its provisioner. */
   readonly write?: ApiWrite;
 }
 
-export function provisioning(
+export function provisionClaim(
   claim: PersistentVolumeClaim,
   storageClass: StorageClass | undefined,
 ): Provisioning {
@@ -58,7 +58,7 @@ export function provisioning(
   return { event, write };
 }
 
-/** A claim that says nothing of classes gets the default one, also when that came later. */
+/** Assigns the default class to a claim without storageClassName, even if the class is newer. */
 export function withDefaultClass(
   view: ReconcileView,
   claim: PersistentVolumeClaim,

@@ -1,22 +1,22 @@
 /**
- * A volume whose claim is gone: Released, and then what its reclaim policy says.
- * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go (reclaimVolume).
+ * Marks a volume whose claim is gone as Released, and then applies its reclaim policy. Upstream:
+ * pkg/controller/volume/persistentvolume/pv_controller.go (reclaimVolume).
  */
 import type { PersistentVolume } from '../../../api/types.gen.ts';
 import { type ReconcileResult, nothingToDo } from '../../client/index.ts';
-import { volumePhase } from './phase.ts';
+import { updateVolumePhase } from './phase.ts';
 
-export function reclaim(volume: PersistentVolume, nowMs: number): ReconcileResult {
+export function reclaimVolume(volume: PersistentVolume, nowMs: number): ReconcileResult {
   const phase = volume.status?.phase;
   if (phase !== 'Released' && phase !== 'Failed') {
-    return { writes: [volumePhase(volume, 'Released', nowMs)] };
+    return { writes: [updateVolumePhase(volume, 'Released', nowMs)] };
   }
   const { persistentVolumeReclaimPolicy: policy } = volume.spec;
   if (policy !== 'Delete' || volume.metadata.deletionTimestamp !== undefined) return nothingToDo;
   const { name, annotations } = volume.metadata;
-  // Whoever made it deletes it.
-  const maker = annotations?.['pv.kubernetes.io/provisioned-by'];
-  if (maker !== undefined && !maker.startsWith('kubernetes.io/')) return nothingToDo;
+  // An external provisioner deletes the volumes that it created.
+  const provisioner = annotations?.['pv.kubernetes.io/provisioned-by'];
+  if (provisioner !== undefined && !provisioner.startsWith('kubernetes.io/')) return nothingToDo;
   const problem = deletionProblem(volume);
   if (problem === undefined) {
     return {
@@ -33,7 +33,7 @@ export function reclaim(volume: PersistentVolume, nowMs: number): ReconcileResul
   }
   if (phase === 'Failed') return nothingToDo;
   return {
-    writes: [volumePhase(volume, 'Failed', nowMs, problem)],
+    writes: [updateVolumePhase(volume, 'Failed', nowMs, problem)],
     events: [
       {
         about: volume,
@@ -43,7 +43,7 @@ export function reclaim(volume: PersistentVolume, nowMs: number): ReconcileResul
   };
 }
 
-/** Drivers delete their own volumes; of the kinds that need none, only files in /tmp can go. */
+/** Returns why a volume cannot be deleted here. Only hostPath volumes under /tmp can be. */
 function deletionProblem({ metadata, spec }: PersistentVolume): string | undefined {
   if (spec.hostPath === undefined) {
     return (

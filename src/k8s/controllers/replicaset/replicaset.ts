@@ -1,8 +1,8 @@
 /**
- * The ReplicaSet controller: so many Pods like this one. It counts the Pods that its selector
- * matches and that it owns, makes what is missing, deletes what is too much, and reports.
- * ReplicationControllers are the same under an older name.
- * Upstream: pkg/controller/replicaset (replica_set.go, replica_set_utils.go).
+ * The ReplicaSet controller: counts the Pods that it owns and that match its selector, creates
+ * missing ones, deletes surplus ones and updates the status. It also serves ReplicationControllers,
+ * the older name for the same thing. Upstream: pkg/controller/replicaset (replica_set.go,
+ * replica_set_utils.go).
  */
 import { isPodActive, isPodAvailable, isPodReady } from '../../../api/kinds/pod/facts.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
@@ -32,7 +32,7 @@ import {
 } from '../../client/index.ts';
 import { claimObjects, setsThatSelect } from '../controller-ref-manager.ts';
 import { withCondition, withoutCondition } from '../condition.ts';
-import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
+import { controllerRefOf, isTerminating, orphanIndex } from '../owner.ts';
 import { createPod, deletePod, podFromTemplate } from '../pod-control.ts';
 import { rankForDeletion } from '../pod-ranking.ts';
 
@@ -41,7 +41,7 @@ const burstReplicas = 500;
 /** The two kinds that this file serves. */
 type SetKind = 'ReplicaSet' | 'ReplicationController';
 
-/** What the core needs of either kind. */
+/** The fields that both kinds share. */
 interface PodSet extends ApiObject {
   readonly spec: {
     readonly replicas?: number;
@@ -66,7 +66,7 @@ function podSetController(kind: SetKind, name: string): Controller {
       Pod: (pod: Pod, view: ReconcileView) =>
         controllerRefOf(pod) === undefined ? setsFor(view, kind, pod) : ofOwner(pod),
     },
-    indexes: { Pod: { orphans } },
+    indexes: { Pod: { orphans: orphanIndex } },
     reconcile: (view, key) => reconcile(view, kind, key),
   });
 }
@@ -98,24 +98,29 @@ function reconcile(view: ReconcileView, kind: SetKind, key: string): ReconcileRe
     isTerminating(set) || missing === 0
       ? []
       : missing > 0
-        ? grow(set, Math.min(missing, burstReplicas))
-        : shrink(view, set, owned, Math.min(-missing, burstReplicas));
-  const status = measure(set, owned, view.nowMs);
+        ? createPods(set, Math.min(missing, burstReplicas))
+        : deletePods(view, set, owned, Math.min(-missing, burstReplicas));
+  const status = calculateStatus(set, owned, view.nowMs);
   const wait = untilAvailable(set, owned, status, view.nowMs);
   return {
     writes: [...writes, ...changes],
-    finish: (failure) => report(kind, set, status, missing, failure, view.nowMs),
+    finish: (failure) => updateStatus(kind, set, status, missing, failure, view.nowMs),
     ...(wait === undefined ? {} : { requeueAfterMs: wait }),
   };
 }
 
-function grow(set: PodSet, count: number): ApiWrite[] {
+function createPods(set: PodSet, count: number): ApiWrite[] {
   const body = podFromTemplate(set, set.spec.template);
   const because: Reason = ['{} wants {} replicas', set.metadata.name, set.spec.replicas ?? 1];
   return Array.from({ length: count }, () => createPod(set, body, because));
 }
 
-function shrink(view: ReconcileView, set: PodSet, pods: readonly Pod[], count: number): ApiWrite[] {
+function deletePods(
+  view: ReconcileView,
+  set: PodSet,
+  pods: readonly Pod[],
+  count: number,
+): ApiWrite[] {
   const because: Reason = [
     '{} wants {} replicas, not {}',
     set.metadata.name,
@@ -129,8 +134,8 @@ function shrink(view: ReconcileView, set: PodSet, pods: readonly Pod[], count: n
 }
 
 /**
- * Active Pods of all sets with the same controller: those of one Deployment's ReplicaSets. A set on
- * its own has no relatives, so it does not mind which node is crowded.
+ * Returns the active Pods of all ReplicaSets with the same owner, such as a Deployment. A
+ * ReplicaSet without an owner has none, so it ignores how crowded a node is.
  */
 function relatedPods(view: ReconcileView, set: PodSet): readonly Pod[] {
   const owner = controllerRefOf(set);
@@ -139,7 +144,7 @@ function relatedPods(view: ReconcileView, set: PodSet): readonly Pod[] {
   return sets.flatMap((each) => view.of('Pod').ownedBy(each.metadata.uid)).filter(isPodActive);
 }
 
-function measure(set: PodSet, pods: readonly Pod[], nowMs: number): ReplicaSetStatus {
+function calculateStatus(set: PodSet, pods: readonly Pod[], nowMs: number): ReplicaSetStatus {
   const template = Object.entries(set.spec.template?.metadata?.labels ?? {});
   let [fullyLabeled, ready, available] = [0, 0, 0];
   for (const pod of pods) {
@@ -157,7 +162,7 @@ function measure(set: PodSet, pods: readonly Pod[], nowMs: number): ReplicaSetSt
   };
 }
 
-/** Ready Pods become available with time alone: look again then. */
+/** Returns when to reconcile again, because ready Pods become available without any event. */
 function untilAvailable(
   set: PodSet,
   pods: readonly Pod[],
@@ -170,8 +175,10 @@ function untilAvailable(
   return isWaiting ? seconds * 1000 : undefined;
 }
 
-/** No change, no write: a status that is always written would wake its own controller for ever. */
-function report(
+/**
+ * Writes the status only if it has changed. Otherwise the controller would trigger itself for ever.
+ */
+function updateStatus(
   kind: SetKind,
   set: PodSet,
   counted: ReplicaSetStatus,
@@ -222,7 +229,7 @@ function failureCondition(
   });
 }
 
-/** Zeros are left out on the wire (omitempty). */
+/** Omits zeros, as omitempty does. */
 function nonZero(status: object): object {
   return Object.fromEntries(Object.entries(status).filter(([, value]) => value !== 0));
 }

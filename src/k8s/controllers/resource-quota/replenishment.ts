@@ -1,13 +1,13 @@
 /**
- * Changes of an object after which it uses less, or other things, than before.
- * Upstream: pkg/quota/v1/install/update_filter.go.
+ * Whether an update may reduce or change the quota that an object uses. Upstream:
+ * pkg/quota/v1/install/update_filter.go.
  */
 import type { ApiObject } from '../../../api/object.ts';
 import { isCharged } from '../../../api/quota/pods.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { PersistentVolumeClaim, Pod, Service } from '../../../api/types.gen.ts';
 
-export function isReleased(
+export function needsReplenishment(
   kind: string,
   object: ApiObject,
   old: ApiObject,
@@ -25,7 +25,7 @@ export function isReleased(
   }
 }
 
-/** Those that a quota tells apart. */
+/** Returns the Service's type if quotas count it separately. */
 const typeOf = ({ spec }: Service): string =>
   spec?.type === 'NodePort' || spec?.type === 'LoadBalancer' ? spec.type : '';
 

@@ -1,4 +1,4 @@
-/** Quotas from end to end: the real API server and its controllers. */
+/** Tests quotas end to end, with the simulated API server and controller manager. */
 import { describe, expect, it } from 'vitest';
 import type { ApiObject } from '../../../api/object.ts';
 import type { JsonObject } from '../../../lib/json.ts';
@@ -6,7 +6,7 @@ import type { ResourceQuota } from '../../../api/types.gen.ts';
 import { type Rig, startRig } from '../../apiserver/testing.ts';
 import { writeKubeconfig } from '../../client/kubeconfig.ts';
 import { kubeControllerManager } from '../kube-controller-manager.ts';
-import { isReleased } from './replenishment.ts';
+import { needsReplenishment } from './replenishment.ts';
 
 function startControllers(): Rig {
   const rig = startRig({ apiserverArgs: ['--authorization-mode=Node,RBAC'] });
@@ -48,7 +48,7 @@ const remove = (rig: Rig, name: string) =>
 
 describe('the quota controller', () => {
   const rig = startControllers();
-  it('counts what is there when a quota comes', () => {
+  it('counts existing objects when a quota is created', () => {
     rig.create(path('pods'), pod('a'));
     rig.create(path('pods'), pod('b'));
     addQuota(rig, { pods: '5', 'requests.cpu': '1', 'count/deployments.apps': '1' });
@@ -59,7 +59,7 @@ describe('the quota controller', () => {
     });
   });
 
-  it('gives back what is deleted, or has ended', () => {
+  it('releases the quota of deleted and finished Pods', () => {
     remove(rig, 'a');
     rig.run(1_000);
     expect(statusOf(rig)?.used).toMatchObject({ pods: '1', 'requests.cpu': '100m' });
@@ -68,7 +68,7 @@ describe('the quota controller', () => {
     expect(statusOf(rig)?.used).toMatchObject({ pods: '0', 'requests.cpu': '0' });
   });
 
-  it('takes new bounds', () => {
+  it('applies changed limits', () => {
     rig.patch(`${path('resourcequotas')}/q`, { spec: { hard: { pods: '9', secrets: '3' } } });
     rig.run(1_000);
     expect(statusOf(rig)).toMatchObject({ hard: { pods: '9' }, used: { pods: '0', secrets: '0' } });
@@ -108,7 +108,7 @@ describe('the quota controller', () => {
     expect(make('b')).toBe(201);
   });
 
-  it('has more with time: a request that failed behind the charge is forgotten', () => {
+  it('releases the charge of a failed request at the next full resync', () => {
     const body = pod('b') as JsonObject;
     expect(rig.request({ method: 'POST', path: path('pods'), body }).status).toBe(409);
     expect(statusOf(rig)?.used).toMatchObject({ pods: '1' });
@@ -117,7 +117,7 @@ describe('the quota controller', () => {
   });
 });
 
-it('no flood of creations and deletions oversteps a quota', () => {
+it('many concurrent creations and deletions never exceed a quota', () => {
   const rig = startControllers();
   addQuota(rig, { pods: '10' });
   let made = 0;
@@ -148,7 +148,7 @@ it.each([
   ],
   ['a type stays', 'Service', { spec: { type: 'ClusterIP' } }, { spec: {} }, false],
   ['anything else', 'Secret', { a: 1 }, {}, false],
-])('when %s', (_, kind, object, old, expected) => {
+])('decides whether to recount when %s', (_, kind, object, old, expected) => {
   const whole = (part: object) => ({ metadata: {}, spec: {}, ...part }) as unknown as ApiObject;
-  expect(isReleased(kind, whole(object), whole(old), 0)).toBe(expected);
+  expect(needsReplenishment(kind, whole(object), whole(old), 0)).toBe(expected);
 });

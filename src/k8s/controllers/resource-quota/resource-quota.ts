@@ -1,9 +1,9 @@
 /**
- * Says in every quota's status what its namespace uses: for a new quota or a new bound at once,
- * again when something that it counts is deleted or ends, and all of them every five minutes. What
- * is created is charged by the API server itself. Upstream: pkg/controller/resourcequota
- * (resource_quota_controller.go, resource_quota_monitor.go). Stricter than it: while the server
- * charges a quota, what it has admitted may not be in our caches yet, so we look a moment later.
+ * The resource quota controller: writes a namespace's usage into each quota's status. It counts at
+ * once for a new quota or limit, again when a counted object is deleted or finishes, and every five
+ * minutes. The API server itself charges new objects. Upstream: pkg/controller/resourcequota
+ * (resource_quota_controller.go, resource_quota_monitor.go). Unlike upstream, it waits briefly
+ * after a charge, because the admitted object may not be in its caches yet.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { resourceOf } from '../../../api/kind.ts';
@@ -31,21 +31,21 @@ import {
   WorkQueue,
 } from '../../client/index.ts';
 import { isCrd, isSameResource, servedResourceOf } from '../custom-resources.ts';
-import type { Loop } from '../options.ts';
-import { isReleased } from './replenishment.ts';
+import type { StartController } from '../options.ts';
+import { needsReplenishment } from './replenishment.ts';
 
 const workers = 5;
 const neededVerbs = ['create', 'list', 'watch', 'delete'];
 const resyncMs = 300_000;
-/** So long after the server's last charge our caches have surely heard of what it was for. */
+/** The time after the API server's last charge by which the caches have the admitted object. */
 const settleMs = 100;
-/** However much is charged, a quota is looked at after so long. */
+/** The longest that a count is postponed, however many charges arrive. */
 const settleMaxMs = 1_000;
 
-export const resourceQuotaController: Loop = (context, { served }) =>
+export const resourceQuotaController: StartController = (context, { served }) =>
   new QuotaController(context, served).start();
 
-interface Counted {
+interface Monitor {
   readonly resource: ServedResource;
   readonly evaluator: Evaluator;
   readonly informer: Informer<ApiObject>;
@@ -56,10 +56,10 @@ class QuotaController {
   private readonly context: ControllerContext;
   private readonly served: readonly ServedResource[];
   private readonly quotas: Informer<ResourceQuota>;
-  private counted: readonly Counted[] = [];
+  private monitors: readonly Monitor[] = [];
   private readonly queue: WorkQueue;
   private readonly address: number;
-  /** When a quota's use was last changed, and since when we have put off looking at it. */
+  /** When each quota's usage last changed, and since when its count has been postponed. */
   private readonly charged = new Map<string, number>();
   private readonly postponed = new Map<string, number>();
 
@@ -78,65 +78,65 @@ class QuotaController {
   }
 
   start(): void {
-    for (const resource of this.served) this.follow(resource);
-    this.followDefinitions();
+    for (const resource of this.served) this.monitor(resource);
+    this.monitorDefinitions();
     this.quotas.on({
       added: (quota) => this.queue.add(keyOf(quota)),
-      updated: (quota, old) => this.changed(quota, old),
+      updated: (quota, old) => this.onQuotaUpdate(quota, old),
       deleted: (quota) => this.forget(keyOf(quota)),
       replaced: () => this.enqueueAll(),
     });
-    this.rest();
+    this.scheduleResync();
   }
 
   /** Called by the kernel only: time for a full count. */
   receive(): void {
     this.enqueueAll();
-    this.rest();
+    this.scheduleResync();
   }
 
-  private rest(): void {
+  private scheduleResync(): void {
     this.client.process.site.after(resyncMs, this.address, {});
   }
 
-  /** What definitions bring and take away. */
-  private followDefinitions(): void {
+  /** Monitors custom resources as their definitions are added and removed. */
+  private monitorDefinitions(): void {
     const definitions = this.served.find(({ kind }) => kind === 'CustomResourceDefinition');
     if (definitions === undefined) return;
-    const look = (object: ApiObject): void => {
+    const onDefinition = (object: ApiObject): void => {
       const resource = isCrd(object) ? servedResourceOf(object) : undefined;
-      if (resource !== undefined) this.follow(resource);
+      if (resource !== undefined) this.monitor(resource);
     };
     this.context.informers.select(definitions).on({
-      added: look,
-      updated: look,
+      added: onDefinition,
+      updated: onDefinition,
       deleted: (object) => {
         const gone = isCrd(object) ? servedResourceOf(object) : undefined;
         if (gone === undefined) return;
-        this.counted = this.counted.filter(({ resource }) => !isSameResource(resource, gone));
+        this.monitors = this.monitors.filter(({ resource }) => !isSameResource(resource, gone));
       },
     });
   }
 
-  private follow(resource: ServedResource): void {
+  private monitor(resource: ServedResource): void {
     const evaluator = evaluatorOf(resourceOf(resource));
     if (!resource.namespaced || evaluator === undefined) return;
     if (!neededVerbs.every((verb) => resource.verbs.includes(verb))) return;
-    if (this.counted.some((one) => isSameResource(one.resource, resource))) return;
+    if (this.monitors.some((one) => isSameResource(one.resource, resource))) return;
     const informer = this.context.informers.select(resource);
-    this.counted = [...this.counted, { resource, evaluator, informer }];
+    this.monitors = [...this.monitors, { resource, evaluator, informer }];
     const { site } = this.client.process;
     informer.on({
       deleted: ({ metadata }) => this.replenish(evaluator, metadata.namespace),
       updated: (object, old) => {
-        if (!isReleased(resource.kind, object, old, site.clock)) return;
+        if (!needsReplenishment(resource.kind, object, old, site.clock)) return;
         this.replenish(evaluator, object.metadata.namespace);
       },
       replaced: () => this.enqueueAll(),
     });
   }
 
-  private changed(quota: ResourceQuota, old: ResourceQuota): void {
+  private onQuotaUpdate(quota: ResourceQuota, old: ResourceQuota): void {
     const key = keyOf(quota);
     if (!isDeepEqual(quota.status?.used, old.status?.used)) {
       this.charged.set(key, this.client.process.site.now);
@@ -160,12 +160,12 @@ class QuotaController {
   }
 
   private get hasSynced(): boolean {
-    return this.quotas.hasSynced && this.counted.every(({ informer }) => informer.hasSynced);
+    return this.quotas.hasSynced && this.monitors.every(({ informer }) => informer.hasSynced);
   }
 
   private sync(key: string): void {
     const quota = this.quotas.store.get(key);
-    // What is not known yet will be: every first list puts all quotas into the queue again.
+    // Skipping is safe before the caches have synced: each first list requeues all quotas.
     if (quota === undefined || !this.hasSynced || this.postpones(key, quota)) {
       return this.queue.done(key);
     }
@@ -201,7 +201,7 @@ class QuotaController {
     return true;
   }
 
-  /** Undefined when the status is as it should be. */
+  /** Returns the new status, or undefined if it is up to date. */
   private statusOf(quota: ResourceQuota): object | undefined {
     const hard = readResources(quota.spec?.hard);
     const before = readResources(quota.status?.used);
@@ -217,7 +217,7 @@ class QuotaController {
     const { namespace = '' } = quota.metadata;
     const nowMs = this.client.process.site.clock;
     let total = nothing;
-    for (const { evaluator, informer } of this.counted) {
+    for (const { evaluator, informer } of this.monitors) {
       if (evaluator.matching(namesOf(quota.spec?.hard)).length === 0) continue;
       const objects = informer.store.inNamespace(namespace);
       total = addResources(total, usageOf(evaluator, quota, objects, nowMs) ?? nothing);

@@ -1,6 +1,6 @@
 /**
- * Who a Pod of a StatefulSet is: its name and number, its labels, its claims.
- * Upstream: pkg/controller/statefulset/stateful_set_utils.go.
+ * The identity of a StatefulSet's Pod: its name, ordinal, labels and claims. Upstream:
+ * pkg/controller/statefulset/stateful_set_utils.go.
  */
 import type {
   PersistentVolumeClaim,
@@ -14,18 +14,18 @@ import { podFromTemplate } from '../pod-control.ts';
 
 export const podNameLabel = 'statefulset.kubernetes.io/pod-name';
 export const indexLabel = 'apps.kubernetes.io/pod-index';
-/** Of a Pod: the name of its ControllerRevision. */
+/** The Pod label that holds the name of its ControllerRevision. */
 export const revisionLabel = 'controller-revision-hash';
 
 const numbered = /^(.*)-([0-9]+)$/;
 
-/** The number of a Pod of this set; -1 when the name is not one of the set's. */
+/** Returns a Pod's ordinal, or -1 if its name does not belong to this set. */
 export function ordinalOf(set: StatefulSet, { metadata }: Pod): number {
   const [, parent, number] = numbered.exec(metadata.name) ?? [];
   return parent === set.metadata.name ? Number(number) : -1;
 }
 
-export const startOf = ({ spec }: StatefulSet): number => spec.ordinals?.start ?? 0;
+export const startOrdinalOf = ({ spec }: StatefulSet): number => spec.ordinals?.start ?? 0;
 
 export const podNameOf = ({ metadata }: StatefulSet, ordinal: number): string =>
   `${metadata.name}-${ordinal}`;
@@ -35,7 +35,7 @@ export const revisionOf = ({ metadata }: Pod): string => metadata.labels?.[revis
 const claimName = (template: PersistentVolumeClaim, podName: string): string =>
   `${template.metadata.name}-${podName}`;
 
-/** The claims that a Pod needs: bodies to create, and the names of the volumes they fill. */
+/** A claim that a Pod needs: the volume that it backs, its name, and the body to create. */
 export interface PodClaim {
   readonly volume: string;
   readonly name: string;
@@ -58,7 +58,10 @@ export function claimsOf(set: StatefulSet, podName: string): readonly PodClaim[]
   });
 }
 
-/** The body of a new Pod. @param template of the revision that it shall have. */
+/**
+ * Builds the body of a new Pod.
+ * @param template the template of the Pod's revision.
+ */
 export function statefulPod(
   set: StatefulSet,
   template: PodTemplateSpec,
@@ -88,7 +91,7 @@ const identityLabels = (name: string, ordinal: number): Readonly<Record<string, 
   [indexLabel]: String(ordinal),
 });
 
-/** The claims' volumes first; they take the place of the template's own of the same name. */
+/** Returns the claims' volumes, then the template's volumes that have other names. */
 function volumesOf(
   set: StatefulSet,
   podName: string,
@@ -104,7 +107,7 @@ function volumesOf(
   ];
 }
 
-/** The Pod with its labels put right; undefined when it has them. */
+/** Returns the Pod with its identity labels restored, or undefined if it has them. */
 export function withIdentity(pod: Pod, ordinal: number): Pod | undefined {
   const { labels, name } = pod.metadata;
   if (labels?.[podNameLabel] === name) return undefined;

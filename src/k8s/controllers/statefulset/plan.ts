@@ -1,7 +1,8 @@
 /**
- * The next step of a StatefulSet: one Pod at a time and in order, or (Parallel) all at once.
- * Upstream: pkg/controller/statefulset/stateful_set_control.go (updateStatefulSet).
- * Simplified: maxUnavailable is not looked at (its feature gate is off by default).
+ * Plans the next step of a StatefulSet: one Pod at a time and in order or, with Parallel, all at
+ * once. Upstream: pkg/controller/statefulset/stateful_set_control.go (updateStatefulSet).
+ *
+ * Simplified: a StatefulSet's maxUnavailable is ignored (its feature gate is off by default).
  */
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import { keyOf } from '../../../api/object.ts';
@@ -11,30 +12,30 @@ import {
   ordinalOf,
   podNameOf,
   revisionOf,
-  startOf,
+  startOrdinalOf,
   statefulPod,
   withIdentity,
 } from './identity.ts';
-import { retain, isStale } from './retention.ts';
+import { updateClaimOwners, hasStaleClaim } from './retention.ts';
 import { createStatefulPod, deleteStatefulPod, updateStatefulPod } from './writes.ts';
 
-/** The two templates between which a set may be. */
+/** The current and the update revision of a set. */
 export interface Revisions {
   readonly current: string;
   readonly currentTemplate: PodTemplateSpec;
   readonly update: string;
 }
 
-export interface Plan {
+export interface StatefulSetPlan {
   readonly writes: readonly ApiWrite[];
   readonly events: readonly ObjectEvent[];
 }
 
-/** In one round, as upstream's MaxBatchSize. */
-const mostNewPods = 500;
+/** The maximum number of new Pods per sync: upstream's MaxBatchSize. */
+const maxBatchSize = 500;
 
-/** A place in the row; undefined while no Pod has it. */
-interface Place {
+/** An ordinal and its Pod, if it has one. */
+interface Replica {
   readonly ordinal: number;
   readonly pod: Pod | undefined;
 }
@@ -44,11 +45,11 @@ const isRunningAndReady = (pod: Pod | undefined): pod is Pod =>
 const isHealthy = (pod: Pod | undefined): boolean =>
   isRunningAndReady(pod) && !isPodTerminating(pod);
 
-/** Carries the looks of one round: what it found, and what it has decided so far. */
-class Round {
+/** One sync of a StatefulSet: its Pods, and the writes planned so far. */
+class StatefulSetSync {
   readonly writes: ApiWrite[] = [];
   readonly events: ObjectEvent[] = [];
-  readonly places: readonly Place[];
+  readonly replicas: readonly Replica[];
   readonly condemned: readonly Pod[];
   private readonly view: ReconcileView;
   private readonly set: StatefulSet;
@@ -61,11 +62,11 @@ class Round {
     this.revisions = revisions;
     this.isMonotonic = set.spec.podManagementPolicy !== 'Parallel';
     const byOrdinal = new Map(pods.map((pod) => [ordinalOf(set, pod), pod]));
-    const start = startOf(set);
+    const start = startOrdinalOf(set);
     const end = start + (set.spec.replicas ?? 1);
-    // Any number may be wanted; a round looks no further than it could get.
-    const length = Math.min(end - start, pods.length + mostNewPods);
-    this.places = Array.from({ length }, (_, at) => ({
+    // `replicas` can be huge, so consider only the ordinals that this sync could reach.
+    const length = Math.min(end - start, pods.length + maxBatchSize);
+    this.replicas = Array.from({ length }, (_, at) => ({
       ordinal: start + at,
       pod: byOrdinal.get(start + at),
     }));
@@ -74,20 +75,22 @@ class Round {
       .toSorted((a, b) => ordinalOf(set, a) - ordinalOf(set, b));
   }
 
-  /** Each step says whether the next may be looked at. */
+  /** Each step returns whether the next one may run. */
   run(): void {
-    if (this.fill() && this.shrink()) this.roll();
+    if (this.processReplicas() && this.processCondemned()) this.rollingUpdate();
   }
 
-  /** Every place gets its Pod. */
-  private fill(): boolean {
-    return this.places.every((place) => this.fillOne(place)) && this.release();
+  /** Ensures that every ordinal has its Pod. */
+  private processReplicas(): boolean {
+    return (
+      this.replicas.every((replica) => this.processReplica(replica)) && this.updateCondemnedClaims()
+    );
   }
 
-  private fillOne({ ordinal, pod }: Place): boolean {
+  private processReplica({ ordinal, pod }: Replica): boolean {
     const { set, view } = this;
     if (pod === undefined) {
-      if (isStale(view, set, podNameOf(set, ordinal))) return false;
+      if (hasStaleClaim(view, set, podNameOf(set, ordinal))) return false;
       this.writes.push(...createStatefulPod(view, set, this.body(ordinal), !this.isMonotonic));
       return !this.isMonotonic;
     }
@@ -96,7 +99,7 @@ class Round {
     if (this.isMonotonic && !this.isAvailable(pod)) return false;
     const fixed = withIdentity(pod, ordinal);
     if (fixed !== undefined) this.writes.push(updateStatefulPod(set, fixed));
-    this.writes.push(...retain(view, set, pod, false));
+    this.writes.push(...updateClaimOwners(view, set, pod, false));
     return true;
   }
 
@@ -106,7 +109,7 @@ class Round {
     );
   }
 
-  /** The place is filled anew when the ended Pod is gone. */
+  /** Deletes a finished Pod. It is recreated once it is gone. */
   private recreate(pod: Pod, phase: 'Failed' | 'Succeeded'): false {
     if (isPodTerminating(pod)) return false;
     const { set } = this;
@@ -126,10 +129,10 @@ class Round {
     return false;
   }
 
-  /** The claims of those that go learn whom to go with. */
-  private release(): true {
+  /** Updates the owners of the claims of Pods that are being scaled away. */
+  private updateCondemnedClaims(): true {
     for (const pod of this.condemned) {
-      this.writes.push(...retain(this.view, this.set, pod, true));
+      this.writes.push(...updateClaimOwners(this.view, this.set, pod, true));
     }
     return true;
   }
@@ -141,15 +144,15 @@ class Round {
       rollingUpdate === undefined
         ? (set.status?.currentReplicas ?? 0)
         : (rollingUpdate.partition ?? 0);
-    const isOld = type !== 'OnDelete' && ordinal < startOf(set) + kept;
+    const isOld = type !== 'OnDelete' && ordinal < startOrdinalOf(set) + kept;
     return isOld
       ? statefulPod(set, revisions.currentTemplate, ordinal, revisions.current)
       : statefulPod(set, set.spec.template, ordinal, revisions.update);
   }
 
-  /** Those above the wanted number go, the last first. */
-  private shrink(): boolean {
-    const all = [...this.places.map(({ pod }) => pod), ...this.condemned];
+  /** Deletes the Pods beyond the desired replicas, highest ordinal first. */
+  private processCondemned(): boolean {
+    const all = [...this.replicas.map(({ pod }) => pod), ...this.condemned];
     const firstUnhealthy = all.find((pod) => !isHealthy(pod));
     const { set } = this;
     for (const pod of this.condemned.toReversed()) {
@@ -165,12 +168,12 @@ class Round {
     return true;
   }
 
-  /** The highest Pod of an old template goes; its place is then filled with the new one. */
-  private roll(): void {
+  /** Deletes the outdated Pod with the highest ordinal. It is recreated from the new template. */
+  private rollingUpdate(): void {
     const { set, revisions } = this;
     if (set.spec.updateStrategy?.type === 'OnDelete') return;
     const from = set.spec.updateStrategy?.rollingUpdate?.partition ?? 0;
-    for (const { pod } of this.places.slice(from).toReversed()) {
+    for (const { pod } of this.replicas.slice(from).toReversed()) {
       if (pod !== undefined && revisionOf(pod) !== revisions.update && !isPodTerminating(pod)) {
         const because: Reason = [
           '{} is of an old template of {}',
@@ -185,14 +188,14 @@ class Round {
   }
 }
 
-/** @param pods all that the set owns. */
-export function plan(
+/** @param pods all Pods that the set owns. */
+export function planStatefulSet(
   view: ReconcileView,
   set: StatefulSet,
   pods: readonly Pod[],
   revisions: Revisions,
-): Plan {
-  const round = new Round(view, set, pods, revisions);
-  round.run();
-  return { writes: round.writes, events: round.events };
+): StatefulSetPlan {
+  const sync = new StatefulSetSync(view, set, pods, revisions);
+  sync.run();
+  return { writes: sync.writes, events: sync.events };
 }

@@ -1,15 +1,18 @@
 /**
- * What becomes of a Pod's claims when it is scaled away, or its set is deleted: an owner reference
- * lets the garbage collector take them along.
- * Upstream: pkg/controller/statefulset/stateful_set_utils.go (claimOwnerMatchesSetAndPod…).
+ * The retention policy of a Pod's claims when the set is scaled down or deleted: an owner reference
+ * makes the garbage collector delete them. Upstream:
+ * pkg/controller/statefulset/stateful_set_utils.go (claimOwnerMatchesSetAndPod…).
  */
 import { type ApiObject, keyOf, type OwnerReference } from '../../../api/object.ts';
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../../api/types.gen.ts';
 import type { ReconcileView, ApiWrite } from '../../client/index.ts';
 import { claimsOf } from './identity.ts';
 
-/** Puts the owners of a Pod's claims right. @param isCondemned the Pod is being scaled away. */
-export function retain(
+/**
+ * Updates the owners of a Pod's claims.
+ * @param isCondemned whether the Pod is being scaled away.
+ */
+export function updateClaimOwners(
   view: ReconcileView,
   set: StatefulSet,
   pod: Pod,
@@ -21,7 +24,7 @@ export function retain(
   return claimsOf(set, pod.metadata.name).flatMap(({ name }): ApiWrite[] => {
     const claim = view.get('PersistentVolumeClaim', `${set.metadata.namespace}/${name}`);
     if (claim === undefined) return [];
-    const next = owned(owned(claim, set, bySet), pod, byPod);
+    const next = withOwner(withOwner(claim, set, bySet), pod, byPod);
     if (next === claim) return [];
     return [
       {
@@ -35,8 +38,10 @@ export function retain(
   });
 }
 
-/** A claim of an earlier Pod of this name is about to go: the new Pod must wait for that. */
-export function isStale(view: ReconcileView, set: StatefulSet, podName: string): boolean {
+/**
+ * Whether a claim of an earlier Pod with this name is about to be deleted. The new Pod must wait.
+ */
+export function hasStaleClaim(view: ReconcileView, set: StatefulSet, podName: string): boolean {
   if (set.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete') return false;
   return claimsOf(set, podName).some(({ name }) =>
     view
@@ -45,17 +50,17 @@ export function isStale(view: ReconcileView, set: StatefulSet, podName: string):
   );
 }
 
-function owned(
+function withOwner(
   claim: PersistentVolumeClaim,
   owner: ApiObject,
-  shallBe: boolean,
+  shouldOwn: boolean,
 ): PersistentVolumeClaim {
   const references = claim.metadata.ownerReferences ?? [];
   const { uid, name } = owner.metadata;
   const isOwned = references.some((reference) => reference.uid === uid);
-  if (isOwned === shallBe) return claim;
+  if (isOwned === shouldOwn) return claim;
   const { apiVersion, kind } = owner;
-  const ownerReferences: readonly OwnerReference[] = shallBe
+  const ownerReferences: readonly OwnerReference[] = shouldOwn
     ? [...references, { apiVersion, kind, name, uid }]
     : references.filter((reference) => reference.uid !== uid);
   return { ...claim, metadata: { ...claim.metadata, ownerReferences } };

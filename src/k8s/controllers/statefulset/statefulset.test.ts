@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { look, meta, ownedBy, secondsAgo } from '../testing.ts';
+import { runReconcile, meta, ownedBy, secondsAgo } from '../testing.ts';
 import { statefulSetController } from './statefulset.ts';
 
 const labels = { app: 'web' };
@@ -32,32 +32,32 @@ const revision = (image: string, number: number, isOrphan = false) => ({
   data: { spec: { template: { ...template(image), $patch: 'replace' } } },
   revision: number,
 });
-interface PodFacts {
+interface PodOptions {
   readonly at?: string;
   readonly isReady?: boolean;
   readonly phase?: string;
   readonly isGoing?: boolean;
   readonly owner?: boolean;
 }
-const pod = (ordinal: number, facts: PodFacts = {}) => ({
+const pod = (ordinal: number, options: PodOptions = {}) => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: meta(`web-${ordinal}`, {
-    ...(facts.owner === false ? {} : ownedBy('apps/v1', 'StatefulSet', 'web')),
+    ...(options.owner === false ? {} : ownedBy('apps/v1', 'StatefulSet', 'web')),
     labels: {
       ...labels,
       'statefulset.kubernetes.io/pod-name': `web-${ordinal}`,
-      'controller-revision-hash': `web-${facts.at ?? 'v2'}`,
+      'controller-revision-hash': `web-${options.at ?? 'v2'}`,
     },
-    ...(facts.isGoing ? { deletionTimestamp: secondsAgo(1) } : {}),
+    ...(options.isGoing ? { deletionTimestamp: secondsAgo(1) } : {}),
   }),
   spec: { containers: [{ name: 'c' }] },
   status: {
-    phase: facts.phase ?? 'Running',
+    phase: options.phase ?? 'Running',
     conditions: [
       {
         type: 'Ready',
-        status: facts.isReady === false ? 'False' : 'True',
+        status: options.isReady === false ? 'False' : 'True',
         lastTransitionTime: secondsAgo(60),
       },
     ],
@@ -81,39 +81,43 @@ const deleting = {
 
 describe('StatefulSet', () => {
   it.each<[string, object[], string[]]>([
-    ['the first, and only the first', [set(), v2], ['create Pod x/web-0']],
+    ['creates only the first Pod', [set(), v2], ['create Pod x/web-0']],
     ['no second before the first is ready', [set(), v2, pod(0, { isReady: false })], []],
-    ['the second', [set(), v2, pod(0)], ['create Pod x/web-1']],
+    ['creates the second Pod once the first is ready', [set(), v2, pod(0)], ['create Pod x/web-1']],
     ['a gap is filled', [set(), v2, pod(0), pod(2)], ['create Pod x/web-1']],
     [
       'Parallel: all at once',
       [set(parallel), v2, pod(1, { isReady: false })],
       ['create Pod x/web-0', 'create Pod x/web-2'],
     ],
-    ['from another number on', [set({ ordinals: { start: 5 } }), v2], ['create Pod x/web-5']],
-    ['a failed one is made anew', [set(), v2, pod(0, { phase: 'Failed' })], ['delete Pod x/web-0']],
+    ['starts at ordinals.start', [set({ ordinals: { start: 5 } }), v2], ['create Pod x/web-5']],
     [
-      'too many: the last goes',
+      'deletes a failed Pod to recreate it',
+      [set(), v2, pod(0, { phase: 'Failed' })],
+      ['delete Pod x/web-0'],
+    ],
+    [
+      'scales down from the highest ordinal',
       [set({ replicas: 1 }), v2, pod(0), pod(1), pod(2)],
       ['delete Pod x/web-2'],
     ],
     [
-      'one goes at a time',
+      'deletes one Pod at a time',
       [set({ replicas: 1 }), v2, pod(0), pod(1), pod(2, { isGoing: true })],
       [],
     ],
     [
-      'Parallel: all that are too many',
+      'Parallel: deletes all surplus Pods at once',
       [set({ replicas: 1, ...parallel }), v2, pod(0), pod(1), pod(2)],
       ['delete Pod x/web-2', 'delete Pod x/web-1'],
     ],
     [
-      'a new template begins at the end',
+      'a rolling update starts at the highest ordinal',
       [set(), v1, v2, ...[0, 1, 2].map((n) => pod(n, { at: 'v1' }))],
       ['delete Pod x/web-2'],
     ],
     [
-      'and waits for what it made',
+      'a rolling update waits for a terminating Pod',
       [set(), v1, v2, pod(0, { at: 'v1' }), pod(1, { at: 'v1' }), pod(2, { isGoing: true })],
       [],
     ],
@@ -140,7 +144,7 @@ describe('StatefulSet', () => {
       [],
     ],
     [
-      'a template that nobody knows is recorded',
+      'a new template gets a ControllerRevision',
       [set({ replicas: 0 }), v1],
       ['create ControllerRevision x/web-'],
     ],
@@ -155,7 +159,7 @@ describe('StatefulSet', () => {
       ['create Pod x/web-0'],
     ],
     [
-      'scaled away, the claim learns to go with its Pod',
+      'whenScaled Delete makes the Pod own its claim',
       [set({ ...claims, ...deleting, replicas: 0 }), v2, pod(0), claim(0)],
       ['update PersistentVolumeClaim x/www-web-0', 'delete Pod x/web-0'],
     ],
@@ -174,12 +178,12 @@ describe('StatefulSet', () => {
       ['patch Pod x/web-0'],
     ],
   ])('%s', (_, objects, writes) => {
-    const looked = look(statefulSetController, 'x/web', objects).writes;
+    const looked = runReconcile(statefulSetController, 'x/web', objects).writes;
     expect(looked.map((line) => line.replace(/(web-)[a-z0-9]{6,}$/, '$1'))).toEqual(writes);
   });
 
   it('gives a Pod its identity', () => {
-    const [body] = look(statefulSetController, 'x/web', [set(claims), v2, claim(0)]).bodies;
+    const [body] = runReconcile(statefulSetController, 'x/web', [set(claims), v2, claim(0)]).bodies;
     expect(body).toMatchObject({
       metadata: {
         name: 'web-0',
@@ -197,36 +201,36 @@ describe('StatefulSet', () => {
     });
   });
 
-  it('a place below the partition gets the old template', () => {
+  it('a Pod below the partition gets the old template', () => {
     const rolling = { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 2 } } };
     const objects = [set(rolling, { currentRevision: 'web-v1' }), v1, v2];
-    const [body] = look(statefulSetController, 'x/web', objects).bodies;
+    const [body] = runReconcile(statefulSetController, 'x/web', objects).bodies;
     expect(body).toMatchObject({
       metadata: { labels: { 'controller-revision-hash': 'web-v1' } },
       spec: { containers: [{ image: 'v1' }] },
     });
   });
 
-  it('goes on with the history that an orphaning deletion left', () => {
+  it('adopts the revisions left by an orphaning deletion', () => {
     const objects = [set({ replicas: 0 }, {}), revision('v2', 1, true), revision('v3', 2, true)];
-    expect(look(statefulSetController, 'x/web', objects).writes).toEqual([
+    expect(runReconcile(statefulSetController, 'x/web', objects).writes).toEqual([
       'patch ControllerRevision x/web-v2',
       'patch ControllerRevision x/web-v3',
       'patch ControllerRevision x/web-v2',
     ]);
   });
 
-  it('keeps as much history as it is told to', () => {
+  it('deletes revisions beyond revisionHistoryLimit', () => {
     const old = [revision('a', 1), revision('b', 2), revision('c', 3), revision('v2', 4)];
     const objects = [set({ replicas: 0, revisionHistoryLimit: 1 }), ...old];
-    expect(look(statefulSetController, 'x/web', objects).writes).toEqual([
+    expect(runReconcile(statefulSetController, 'x/web', objects).writes).toEqual([
       'delete ControllerRevision x/web-a',
       'delete ControllerRevision x/web-b',
     ]);
   });
 
-  it('counts; a finished rollout makes the new template the current one', () => {
-    const half = look(statefulSetController, 'x/web', [
+  it('counts Pods by revision, and updates currentRevision when the rollout is done', () => {
+    const half = runReconcile(statefulSetController, 'x/web', [
       set({}, { currentRevision: 'web-v1' }),
       v1,
       v2,
@@ -242,7 +246,7 @@ describe('StatefulSet', () => {
       currentRevision: 'web-v1',
       updateRevision: 'web-v2',
     });
-    const whole = look(statefulSetController, 'x/web', [
+    const whole = runReconcile(statefulSetController, 'x/web', [
       set({}, { currentRevision: 'web-v1' }),
       v1,
       v2,

@@ -1,6 +1,8 @@
 /**
- * The StatefulSet controller: Pods with names and claims of their own, made in order, renewed in
- * reverse order. Simplified: a claim template that changed is not compared with old claims.
+ * The StatefulSet controller: Pods with stable names and their own claims, created in order and
+ * updated in reverse order.
+ *
+ * Simplified: a StatefulSet's changed claim template is not compared with existing claims.
  * Upstream: pkg/controller/statefulset (stateful_set.go, stateful_set_control.go).
  */
 import { isDeepEqual } from '../../../api/equal.ts';
@@ -26,9 +28,9 @@ import {
   ensureRevision,
   templateOf,
 } from '../history.ts';
-import { controllerRefOf, isTerminating, orphans } from '../owner.ts';
+import { controllerRefOf, isTerminating, orphanIndex } from '../owner.ts';
 import { ordinalOf, revisionOf } from './identity.ts';
-import { plan, type Revisions } from './plan.ts';
+import { planStatefulSet, type Revisions } from './plan.ts';
 
 const ofSet = enqueueOwner('StatefulSet');
 
@@ -45,7 +47,7 @@ export const statefulSetController = defineController({
     ControllerRevision: ofSet,
   },
   reads: ['PersistentVolumeClaim'],
-  indexes: { Pod: { orphans }, ControllerRevision: { orphans } },
+  indexes: { Pod: { orphans: orphanIndex }, ControllerRevision: { orphans: orphanIndex } },
   reconcile,
 });
 
@@ -68,19 +70,23 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     selectorMatches(set.spec.selector),
   );
   const { revisions, made, old } = revisionsOf(view, set, owned);
-  const step = isTerminating(set) ? { writes: [], events: [] } : plan(view, set, owned, revisions);
-  const status = measure(set, owned, revisions, view.nowMs);
+  const step = isTerminating(set)
+    ? { writes: [], events: [] }
+    : planStatefulSet(view, set, owned, revisions);
+  const status = calculateStatus(set, owned, revisions, view.nowMs);
   const wait = (set.spec.minReadySeconds ?? 0) * 1000;
   const isWaiting = wait > 0 && status.readyReplicas !== status.availableReplicas;
   return {
     writes: [...writes, ...made, ...step.writes],
     events: step.events,
-    finish: () => [...report(set, status), ...old],
+    finish: () => [...updateStatus(set, status), ...old],
     ...(isWaiting ? { requeueAfterMs: wait } : {}),
   };
 }
 
-/** Today's template and that of before, the writes that record them and that forget old ones. */
+/**
+ * Returns the current and update revisions, and the writes that record them and delete old ones.
+ */
 function revisionsOf(
   view: ReconcileView,
   set: StatefulSet,
@@ -107,8 +113,8 @@ function revisionsOf(
   };
 }
 
-/** What is there, as status; a finished rollout makes the new revision the current one. */
-function measure(
+/** Calculates the status. A finished rollout makes the update revision the current one. */
+function calculateStatus(
   set: StatefulSet,
   pods: readonly Pod[],
   { current, update }: Revisions,
@@ -144,7 +150,7 @@ function measure(
 const nonZero = (counts: Readonly<Record<string, number>>): Partial<StatefulSetStatus> =>
   Object.fromEntries(Object.entries(counts).filter(([, count]) => count !== 0));
 
-function report(set: StatefulSet, status: StatefulSetStatus): ApiWrite[] {
+function updateStatus(set: StatefulSet, status: StatefulSetStatus): ApiWrite[] {
   const { conditions } = set.status ?? {};
   const next = conditions === undefined ? status : { ...status, conditions };
   if (isDeepEqual(set.status, next)) return [];

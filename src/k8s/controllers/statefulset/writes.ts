@@ -1,6 +1,6 @@
 /**
- * What a StatefulSet writes, and what is told of it.
- * Upstream: pkg/controller/statefulset/stateful_pod_control.go.
+ * A StatefulSet's writes and their Events. Upstream:
+ * pkg/controller/statefulset/stateful_pod_control.go.
  */
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
@@ -35,8 +35,12 @@ const failed = (
   },
 });
 
-/** What to tell of a Pod's write; somebody was faster (409) is not told. */
-function telling(set: StatefulSet, verb: Verb, podName: string): Pick<ApiWrite, 'done' | 'failed'> {
+/** Returns the Event callbacks for a write of a Pod. A conflict (409) is not reported. */
+function eventCallbacks(
+  set: StatefulSet,
+  verb: Verb,
+  podName: string,
+): Pick<ApiWrite, 'done' | 'failed'> {
   const what = `Pod ${podName} in StatefulSet ${set.metadata.name}`;
   return {
     done: () => succeeded(set, verb, `${verb} ${what} successful`),
@@ -44,7 +48,7 @@ function telling(set: StatefulSet, verb: Verb, podName: string): Pick<ApiWrite, 
   };
 }
 
-/** The Pod, and before it the claims that are not there yet. */
+/** Creates the Pod's missing claims, and then the Pod. */
 export function createStatefulPod(
   view: ReconcileView,
   set: StatefulSet,
@@ -65,7 +69,7 @@ export function createStatefulPod(
       body,
       ...(isBatched ? { isBatched } : {}),
       because: ['{} wants {} replicas', set.metadata.name, set.spec.replicas ?? 1],
-      ...telling(set, 'create', name),
+      ...eventCallbacks(set, 'create', name),
     },
   ];
 }
@@ -98,7 +102,7 @@ export const deleteStatefulPod = (set: StatefulSet, pod: Pod, because: Reason): 
   key: keyOf(pod),
   accepts: [404],
   because,
-  ...telling(set, 'delete', pod.metadata.name),
+  ...eventCallbacks(set, 'delete', pod.metadata.name),
 });
 
 export const updateStatefulPod = (set: StatefulSet, pod: Pod): ApiWrite => ({
@@ -107,5 +111,5 @@ export const updateStatefulPod = (set: StatefulSet, pod: Pod): ApiWrite => ({
   key: keyOf(pod),
   body: pod,
   because: ['{} lost its identity', pod.metadata.name],
-  ...telling(set, 'update', pod.metadata.name),
+  ...eventCallbacks(set, 'update', pod.metadata.name),
 });

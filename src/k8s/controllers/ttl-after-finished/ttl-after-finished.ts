@@ -1,6 +1,6 @@
 /**
- * Deletes Jobs that have ended, so many seconds after their end (`ttlSecondsAfterFinished`).
- * Upstream: pkg/controller/ttlafterfinished/ttlafterfinished_controller.go.
+ * Deletes a Job `ttlSecondsAfterFinished` after it has finished. Upstream:
+ * pkg/controller/ttlafterfinished/ttlafterfinished_controller.go.
  */
 import { keyOf } from '../../../api/object.ts';
 import { parseTime } from '../../../kernel/calendar.ts';

@@ -1,58 +1,64 @@
 /**
- * What a Job has come to: its Pods counted, its indexes sorted, the verdict if there is one.
+ * A Job's state at the start of a sync: its Pod counts, its indexes, and whether it must finish.
  * Upstream: pkg/controller/job/job_controller.go (syncJob, before it manages Pods).
  */
 import { isPodActive, isPodFinished, isPodTerminating } from '../../../api/kinds/pod/facts.ts';
 import type { Job, JobCondition, Pod } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import { findCondition } from '../condition.ts';
-import { includes, type Intervals, parseIntervals, totalOf, withIndexes } from './intervals.ts';
+import {
+  containsIndex,
+  type Intervals,
+  parseIntervals,
+  countIndexes,
+  withIndexes,
+} from './intervals.ts';
 import {
   allFailuresOf,
   finishedAt,
   hasLimitPerIndex,
-  indexOf,
+  completionIndexOf,
   isCountedFailure,
-  isFailed,
+  isJobPodFailed,
   isIndexed,
-  isIndexLost,
-  isTracked,
+  isIndexFailed,
+  hasTrackingFinalizer,
 } from './job-pods.ts';
 import { matchFailurePolicy, matchSuccessPolicy } from './policies.ts';
 
-/** How a Job ends: why, and in which words. */
-export interface Verdict {
+/** Whether a Job succeeds or fails, with the condition's reason and message. */
+export interface JobFinish {
   readonly isSuccess: boolean;
   readonly reason: string;
   readonly message: string;
 }
 
-export interface JobLook {
+export interface JobSyncContext {
   readonly job: Job;
   readonly pods: readonly Pod[];
   readonly active: readonly Pod[];
   readonly terminating: number;
   readonly succeeded: number;
   readonly failed: number;
-  /** Those that the status knows, and those of Pods that have ended since. */
+  /** The succeeded indexes in the status. `succeededIndexes` adds those that succeeded since. */
   readonly knownIndexes: Intervals;
   readonly succeededIndexes: Intervals;
   readonly failedIndexes: Intervals;
-  /** The last failed Pod of each index that will be tried again: it holds the count. */
+  /** The last failed Pod of each index that will be retried. It holds the index's failure count. */
   readonly lastFailed: ReadonlyMap<number, Pod>;
   readonly nowMs: number;
-  readonly verdict: Verdict | undefined;
+  readonly verdict: JobFinish | undefined;
 }
 
-export function lookAt(job: Job, pods: readonly Pod[], nowMs: number): JobLook {
+export function newJobSyncContext(job: Job, pods: readonly Pod[], nowMs: number): JobSyncContext {
   const active = pods.filter(isPodActive);
   const succeededUncounted = new Set(job.status?.uncountedTerminatedPods?.succeeded);
   const failedUncounted = new Set(job.status?.uncountedTerminatedPods?.failed);
   const isNew = (known: ReadonlySet<string>, pod: Pod) =>
-    isTracked(pod) &&
+    hasTrackingFinalizer(pod) &&
     !known.has(pod.metadata.uid) &&
-    (!isIndexed(job) || indexOf(job, pod) !== undefined);
-  const won = pods.filter(
+    (!isIndexed(job) || completionIndexOf(job, pod) !== undefined);
+  const succeededPods = pods.filter(
     (pod) => pod.status?.phase === 'Succeeded' && isNew(succeededUncounted, pod),
   );
   const lost = pods.filter((pod) => isCountedFailure(job, pod) && isNew(failedUncounted, pod));
@@ -61,10 +67,10 @@ export function lookAt(job: Job, pods: readonly Pod[], nowMs: number): JobLook {
   const succeededIndexes = isIndexed(job)
     ? withIndexes(
         knownIndexes,
-        won.flatMap((pod) => indexOf(job, pod) ?? []),
+        succeededPods.flatMap((pod) => completionIndexOf(job, pod) ?? []),
       )
     : [];
-  const failedIndexes = hasLimitPerIndex(job) ? lostIndexes(job, pods) : [];
+  const failedIndexes = hasLimitPerIndex(job) ? calculateFailedIndexes(job, pods) : [];
   const counted = {
     job,
     pods,
@@ -75,21 +81,21 @@ export function lookAt(job: Job, pods: readonly Pod[], nowMs: number): JobLook {
     failedIndexes,
     terminating: pods.filter((pod) => isPodTerminating(pod) && !isPodFinished(pod)).length,
     succeeded: isIndexed(job)
-      ? totalOf(succeededIndexes)
-      : (job.status?.succeeded ?? 0) + succeededUncounted.size + won.length,
+      ? countIndexes(succeededIndexes)
+      : (job.status?.succeeded ?? 0) + succeededUncounted.size + succeededPods.length,
     failed: (job.status?.failed ?? 0) + failedUncounted.size + lost.length,
     lastFailed: lastFailedOf(job, pods, succeededIndexes, failedIndexes),
     verdict: undefined,
   };
-  return { ...counted, verdict: verdictOf(counted) };
+  return { ...counted, verdict: finishOf(counted) };
 }
 
-function lostIndexes(job: Job, pods: readonly Pod[]): Intervals {
+function calculateFailedIndexes(job: Job, pods: readonly Pod[]): Intervals {
   const known = parseIntervals(job.status?.failedIndexes, job.spec.completions ?? 0);
-  const lost = pods.filter((pod) => isTracked(pod) && isIndexLost(job, pod));
+  const lost = pods.filter((pod) => hasTrackingFinalizer(pod) && isIndexFailed(job, pod));
   return withIndexes(
     known,
-    lost.flatMap((pod) => indexOf(job, pod) ?? []),
+    lost.flatMap((pod) => completionIndexOf(job, pod) ?? []),
   );
 }
 
@@ -101,11 +107,12 @@ function lastFailedOf(
 ): ReadonlyMap<number, Pod> {
   const last = new Map<number, Pod>();
   if (!hasLimitPerIndex(job)) return last;
-  const running = new Set(pods.filter(isPodActive).map((pod) => indexOf(job, pod)));
+  const running = new Set(pods.filter(isPodActive).map((pod) => completionIndexOf(job, pod)));
   for (const pod of pods) {
-    const index = indexOf(job, pod);
-    if (index === undefined || !isTracked(pod) || !isFailed(job, pod)) continue;
-    if (running.has(index) || includes(succeeded, index) || includes(failed, index)) continue;
+    const index = completionIndexOf(job, pod);
+    if (index === undefined || !hasTrackingFinalizer(pod) || !isJobPodFailed(job, pod)) continue;
+    if (running.has(index) || containsIndex(succeeded, index) || containsIndex(failed, index))
+      continue;
     const other = last.get(index);
     const isLater =
       other === undefined ||
@@ -116,51 +123,62 @@ function lastFailedOf(
   return last;
 }
 
-/** What was said before stays said; a failure comes before a limit, a limit before a deadline. */
-function verdictOf(look: JobLook): Verdict | undefined {
-  const { job, pods } = look;
+/** An existing condition wins. Then come the failure policy, the backoff limit and the deadline. */
+function finishOf(context: JobSyncContext): JobFinish | undefined {
+  const { job, pods } = context;
   const met = findCondition(job.status?.conditions, 'SuccessCriteriaMet');
-  if (met?.status === 'True') return said(met, true);
+  if (met?.status === 'True') return fromCondition(met, true);
   const target = findCondition(job.status?.conditions, 'FailureTarget');
-  if (target?.status === 'True') return said(target, false);
+  if (target?.status === 'True') return fromCondition(target, false);
   for (const pod of pods) {
-    const { message } = isFailed(job, pod) ? matchFailurePolicy(job, pod) : {};
-    if (message !== undefined) return lost('PodFailurePolicy', message);
+    const { message } = isJobPodFailed(job, pod) ? matchFailurePolicy(job, pod) : {};
+    if (message !== undefined) return failWith('PodFailurePolicy', message);
   }
-  if (look.failed > (job.spec.backoffLimit ?? 6) || isRestartedTooOften(look)) {
-    return lost('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
+  if (context.failed > (job.spec.backoffLimit ?? 6) || pastBackoffLimitOnFailure(context)) {
+    return failWith('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
   }
-  if (untilDeadline(look) === 0) {
-    return lost('DeadlineExceeded', 'Job was active longer than specified deadline');
+  if (untilActiveDeadline(context) === 0) {
+    return failWith('DeadlineExceeded', 'Job was active longer than specified deadline');
   }
-  return isIndexed(job) ? indexVerdict(look) : undefined;
+  return isIndexed(job) ? indexedFinishOf(context) : undefined;
 }
 
-const said = ({ reason = '', message = '' }: JobCondition, isSuccess: boolean): Verdict => ({
+const fromCondition = (
+  { reason = '', message = '' }: JobCondition,
+  isSuccess: boolean,
+): JobFinish => ({
   isSuccess,
   reason,
   message,
 });
-const lost = (reason: string, message: string): Verdict => ({ isSuccess: false, reason, message });
+const failWith = (reason: string, message: string): JobFinish => ({
+  isSuccess: false,
+  reason,
+  message,
+});
 
-function indexVerdict({ job, failedIndexes, succeededIndexes }: JobLook): Verdict | undefined {
+function indexedFinishOf({
+  job,
+  failedIndexes,
+  succeededIndexes,
+}: JobSyncContext): JobFinish | undefined {
   const { maxFailedIndexes, completions = 0 } = job.spec;
-  const failed = totalOf(failedIndexes);
+  const failed = countIndexes(failedIndexes);
   if (maxFailedIndexes !== undefined && failed > maxFailedIndexes) {
-    return lost(
+    return failWith(
       'MaxFailedIndexesExceeded',
       'Job has exceeded the specified maximal number of failed indexes',
     );
   }
-  if (failed > 0 && failed + totalOf(succeededIndexes) >= completions) {
-    return lost('FailedIndexes', 'Job has failed indexes');
+  if (failed > 0 && failed + countIndexes(succeededIndexes) >= completions) {
+    return failWith('FailedIndexes', 'Job has failed indexes');
   }
   const message = matchSuccessPolicy(job, succeededIndexes);
   return message === undefined ? undefined : { isSuccess: true, reason: 'SuccessPolicy', message };
 }
 
-/** With restartPolicy OnFailure the containers' restarts are what is limited. */
-function isRestartedTooOften({ job, pods }: JobLook): boolean {
+/** With restartPolicy OnFailure, the backoff limit applies to container restarts. */
+function pastBackoffLimitOnFailure({ job, pods }: JobSyncContext): boolean {
   if (job.spec.template.spec?.restartPolicy !== 'OnFailure') return false;
   let restarts = 0;
   for (const { status } of pods) {
@@ -171,8 +189,8 @@ function isRestartedTooOften({ job, pods }: JobLook): boolean {
   return restarts > 0 && restarts >= (job.spec.backoffLimit ?? 6);
 }
 
-/** Milliseconds until activeDeadlineSeconds are over; undefined without such a deadline. */
-export function untilDeadline({ job, nowMs }: JobLook): number | undefined {
+/** Returns the ms until activeDeadlineSeconds, or undefined if there is no deadline. */
+export function untilActiveDeadline({ job, nowMs }: JobSyncContext): number | undefined {
   const { activeDeadlineSeconds, suspend } = job.spec;
   if (activeDeadlineSeconds === undefined || suspend) return undefined;
   const since = parseTime(job.status?.startTime ?? '') ?? nowMs;
