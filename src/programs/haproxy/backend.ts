@@ -1,4 +1,4 @@
-/** The servers behind a proxy: which of them are well, and whose turn it is. Upstream: src/check.c. */
+/** A backend's servers: their health checks, and round-robin selection. Upstream: src/check.c. */
 import type { CloseReason, Connection, Process } from '../../host/index.ts';
 import { httpRequest, type HttpResponse } from '../../host/net/http.ts';
 import type { TimerHandle } from '../../kernel/index.ts';
@@ -8,21 +8,25 @@ import { fromTls, overTls } from '../../k8s/client/tls-port.ts';
 export interface Server extends ServerConfiguration {
   readonly sessions: Set<{ end(): void }>;
   isUp: boolean;
-  /** Checks in a row that have said otherwise. */
-  doubts: number;
+  /** The number of consecutive checks that contradict `isUp`. */
+  contraryChecks: number;
   check:
     | { readonly connection: Connection; readonly at: number; readonly limit: TimerHandle }
     | undefined;
 }
 
-/** A server's next check is due, or the one that is under way is late. */
+/** A timer event: a server's next check is due, or its running check has timed out. */
 export interface CheckEvent {
   readonly backend: Backend;
   readonly server: Server;
 }
 
-/** A line of HAProxy's log. */
-export function tell(process: Process, level: 'NOTICE' | 'WARNING' | 'ALERT', text: string): void {
+/** Writes a line to HAProxy's log. */
+export function logLine(
+  process: Process,
+  level: 'NOTICE' | 'WARNING' | 'ALERT',
+  text: string,
+): void {
   process.printError(`${`[${level}]`.padEnd(10)} (${process.pid}) : ${text}\n`);
 }
 
@@ -35,22 +39,23 @@ export class Backend {
   constructor(process: Process, proxy: Proxy) {
     this.process = process;
     this.proxy = proxy;
-    // At the start a server is believed, until its first check fails.
+    // A server starts as up, but its first failed check takes it down.
     this.servers = proxy.servers.map((server) => {
       return {
         ...server,
         sessions: new Set(),
         isUp: true,
-        doubts: server.fall - 1,
+        contraryChecks: server.fall - 1,
         check: undefined,
       };
     });
     for (const [i, server] of this.servers.entries()) {
-      if (server.isChecked) this.wake(server, (i * server.downIntervalMs) / this.servers.length);
+      if (server.isChecked)
+        this.schedule(server, (i * server.downIntervalMs) / this.servers.length);
     }
   }
 
-  /** Whose turn it is; if there is a choice, not the one that has just failed. */
+  /** Returns the next server in turn, avoiding the one that just failed if possible. */
   next(failed?: Server): Server | undefined {
     const up = this.servers.filter(({ isUp }) => isUp);
     const choice = up.length > 1 ? up.filter((server) => server !== failed) : up;
@@ -58,12 +63,12 @@ export class Backend {
     return choice[this.turn % choice.length];
   }
 
-  due(server: Server): void {
+  onTimer(server: Server): void {
     if (server.check === undefined) this.check(server);
-    else this.judge(server, false, `Layer${server.check.connection.isOpen ? 7 : 4} timeout`);
+    else this.finishCheck(server, false, `Layer${server.check.connection.isOpen ? 7 : 4} timeout`);
   }
 
-  private wake(server: Server, ms: number): TimerHandle {
+  private schedule(server: Server, ms: number): TimerHandle {
     return this.process.after(ms, { backend: this, server } satisfies CheckEvent);
   }
 
@@ -73,52 +78,59 @@ export class Backend {
     const isSecure = server.isCheckedOverTls || this.proxy.checksOverTls === true;
     const handler = {
       opened: (opened: Connection) => {
-        if (path === undefined) return this.judge(server, true, 'Layer4 check passed');
+        if (path === undefined) return this.finishCheck(server, true, 'Layer4 check passed');
         const request = httpRequest('GET', path);
         opened.send(isSecure ? overTls(request) : request, `GET ${path}`);
       },
       received: (payload: unknown) => {
         const { status, reason } = fromTls(payload) ?? (payload as HttpResponse);
-        if (status < 400) this.judge(server, true, `Layer7 check passed, code: ${status}`);
-        else this.judge(server, false, `Layer7 wrong status, code: ${status}, info: "${reason}"`);
+        if (status < 400) this.finishCheck(server, true, `Layer7 check passed, code: ${status}`);
+        else
+          this.finishCheck(
+            server,
+            false,
+            `Layer7 wrong status, code: ${status}, info: "${reason}"`,
+          );
       },
-      closed: (reason: CloseReason) => this.judge(server, false, failureText(reason)),
+      closed: (reason: CloseReason) => this.finishCheck(server, false, failureText(reason)),
     };
     const options = { detail: 'brief', timeoutMs: connectMs } as const;
     const connection = process.net.connect(process, server.endpoint, handler, options);
-    server.check = { connection, at: process.site.now, limit: this.wake(server, checkMs) };
+    server.check = { connection, at: process.site.now, limit: this.schedule(server, checkMs) };
   }
 
-  private judge(server: Server, isWell: boolean, reason: string): void {
+  private finishCheck(server: Server, isHealthy: boolean, reason: string): void {
     const { process } = this;
     const { check } = server;
     if (check === undefined) return;
     server.check = undefined;
     check.connection.close();
     process.cancel(check.limit);
-    server.doubts = isWell === server.isUp ? 0 : server.doubts + 1;
-    const isInDoubt = server.doubts > 0 && server.doubts < (isWell ? server.rise : server.fall);
-    const usualMs = isWell ? server.intervalMs : server.downIntervalMs;
-    this.wake(server, isInDoubt ? server.fastIntervalMs : usualMs);
-    if (isInDoubt || isWell === server.isUp) return;
-    server.isUp = isWell;
-    server.doubts = 0;
+    server.contraryChecks = isHealthy === server.isUp ? 0 : server.contraryChecks + 1;
+    const isTransitioning =
+      server.contraryChecks > 0 && server.contraryChecks < (isHealthy ? server.rise : server.fall);
+    const usualMs = isHealthy ? server.intervalMs : server.downIntervalMs;
+    this.schedule(server, isTransitioning ? server.fastIntervalMs : usualMs);
+    if (isTransitioning || isHealthy === server.isUp) return;
+    server.isUp = isHealthy;
+    server.contraryChecks = 0;
     this.announce(
       server,
       `${reason}, check duration: ${Math.round(process.site.now - check.at)}ms`,
     );
-    if (!isWell && server.shutsSessionsDown) for (const session of server.sessions) session.end();
+    if (!isHealthy && server.shutsSessionsDown)
+      for (const session of server.sessions) session.end();
   }
 
   private announce({ name, isUp, sessions }: Server, reason: string): void {
     const { process, proxy } = this;
     const active = this.servers.filter((server) => server.isUp).length;
-    const news = `Server ${proxy.name}/${name} is ${isUp ? 'UP' : 'DOWN'}, reason: ${reason}`;
+    const message = `Server ${proxy.name}/${name} is ${isUp ? 'UP' : 'DOWN'}, reason: ${reason}`;
     const rest = isUp
       ? 'online. 0 sessions requeued, 0 total in queue.'
       : `left. ${sessions.size} sessions active, 0 requeued, 0 remaining in queue.`;
-    tell(process, 'WARNING', `${news}. ${active} active and 0 backup servers ${rest}`);
-    if (active === 0) tell(process, 'ALERT', `backend '${proxy.name}' has no server available!`);
+    logLine(process, 'WARNING', `${message}. ${active} active and 0 backup servers ${rest}`);
+    if (active === 0) logLine(process, 'ALERT', `backend '${proxy.name}' has no server available!`);
   }
 }
 

@@ -1,4 +1,4 @@
-/** Reads haproxy.cfg, as far as a proxy of TCP connections needs it. See HAProxy's configuration.txt. */
+/** Parses the parts of haproxy.cfg that a TCP proxy needs. See HAProxy's configuration.txt. */
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Endpoint } from '../../host/index.ts';
 
@@ -7,14 +7,14 @@ export interface ServerConfiguration {
   readonly endpoint: Endpoint;
   readonly isChecked: boolean;
   readonly isCheckedOverTls: boolean;
-  /** Between two checks: while it is up, while that is in doubt, and while it is down. */
+  /** The intervals between checks: while the server is up, changing state, and down. */
   readonly intervalMs: number;
   readonly fastIntervalMs: number;
   readonly downIntervalMs: number;
-  /** So many checks in a row take it out, and bring it back. */
+  /** The numbers of consecutive checks that mark it down, and up. */
   readonly fall: number;
   readonly rise: number;
-  /** Its connections are ended when it is taken out. */
+  /** Whether its connections are closed when it is marked down. */
   readonly shutsSessionsDown: boolean;
 }
 
@@ -25,7 +25,7 @@ export interface Proxy {
   readonly ports: number[];
   readonly servers: ServerConfiguration[];
   backend?: string;
-  /** What a check asks for; without it, a connection is enough. */
+  /** The path of the HTTP check. Without it, a TCP connection is enough. */
   checkPath?: string;
   /** `http-check connect ssl`. */
   checksOverTls?: boolean;
@@ -40,7 +40,7 @@ type Lookup = (host: string) => string | undefined;
 const msOf = (text: string): number =>
   Math.max(1, /^\d+$/.test(text) ? Number(text) : (parseGoDuration(text) ?? 2_000));
 
-/** Its sections; or, as a text, what is wrong with it. */
+/** Parses a configuration. Returns its sections, or an error message. */
 export function readConfiguration(path: string, text: string, lookup: Lookup): Proxy[] | string {
   const proxies: Proxy[] = [];
   for (const [i, line] of text.split('\n').entries()) {
@@ -63,13 +63,13 @@ export function readConfiguration(path: string, text: string, lookup: Lookup): P
   return `Proxy '${lost.name}': unable to find required default_backend: '${lost.backend}'.`;
 }
 
-/** The section whose servers take what comes to this one. */
+/** Returns the section whose servers receive a proxy's connections. */
 export const backendOf = (all: readonly Proxy[], proxy: Proxy): Proxy | undefined =>
   proxy.backend === undefined
     ? proxy
     : all.find(({ kind, name }) => kind !== 'frontend' && name === proxy.backend);
 
-/** Takes one line into its section. @returns what is wrong with it. */
+/** Applies one line to its section. Returns an error message if it is invalid. */
 function set(proxy: Proxy, [keyword = '', ...rest]: string[], lookup: Lookup): string | undefined {
   const [first = '', second = ''] = rest;
   const path = rest.find((word) => word.startsWith('/'));

@@ -1,4 +1,4 @@
-/** What the load balancer's machine has besides its system: HAProxy, set up for the control planes. */
+/** The files on the load balancer's machine: HAProxy, configured for the control planes. */
 import { type FileTable, executable } from '../../host/index.ts';
 import { packagedUnits } from '../../host/unit-file.ts';
 

@@ -1,7 +1,7 @@
 /**
- * HAProxy: the one address of a cluster that has several control planes. It hands each connection
- * to a server that is well. Simplified: always `mode tcp`, `balance roundrobin` and `option
- * redispatch`; idle connections stay; no statistics.
+ * HAProxy, the single address of a cluster with several control planes. It forwards each connection
+ * to a healthy server. Simplified: HAProxy always uses `mode tcp`, `balance roundrobin` and `option
+ * redispatch`. It never closes idle connections, and has no statistics.
  */
 import {
   type Connection,
@@ -22,7 +22,7 @@ import {
   type ServerMessage,
   describeApiMessage,
 } from '../../k8s/client/wire.ts';
-import { Backend, type CheckEvent, type Server, tell } from './backend.ts';
+import { Backend, type CheckEvent, type Server, logLine } from './backend.ts';
 import { type Proxy, backendOf, readConfiguration } from './configuration.ts';
 
 export const haproxy: Program = {
@@ -39,7 +39,7 @@ export const haproxy: Program = {
   },
 };
 
-/** Undefined when there is none to run with, which has then been said. */
+/** Loads the configuration. On an error, it logs that and returns undefined. */
 function configurationOf(process: Process): readonly Proxy[] | undefined {
   const { args, files, cwd } = process;
   const path = args.find((_, i) => args[i - 1] === '-f');
@@ -55,8 +55,9 @@ function configurationOf(process: Process): readonly Proxy[] | undefined {
           isIp(host) ? host : addressInHosts(process, host),
         );
   if (typeof read !== 'string') return read;
-  tell(process, 'ALERT', `config : ${read}`);
-  if (text !== undefined) tell(process, 'ALERT', 'config : Fatal errors found in configuration.');
+  logLine(process, 'ALERT', `config : ${read}`);
+  if (text !== undefined)
+    logLine(process, 'ALERT', 'config : Fatal errors found in configuration.');
   return undefined;
 }
 
@@ -69,12 +70,16 @@ class Haproxy implements Daemon {
     this.process = process;
   }
 
-  /** New connections go by this configuration; the old ones go on. False when a port is taken. */
+  /**
+   * Applies a configuration to new connections; old ones continue. Returns false if a port is in
+   * use.
+   */
   serve(proxies: readonly Proxy[]): boolean {
     const { process } = this;
     for (const listener of this.listeners.splice(0)) listener.close();
     this.backends = new Map(proxies.map((proxy) => [proxy, new Backend(process, proxy)]));
-    // It shares its ports with itself (SO_REUSEPORT); here the last who binds one gets all.
+    // HAProxy can bind a port twice (SO_REUSEPORT). Here the last section to bind it gets all
+    // traffic.
     for (const proxy of proxies.toReversed()) {
       const backend = this.backends.get(backendOf(proxies, proxy) as Proxy) as Backend;
       for (const port of proxy.ports) {
@@ -86,41 +91,41 @@ class Haproxy implements Daemon {
         );
         if (listener === undefined) {
           const problem = `cannot bind socket (Address already in use) for [0.0.0.0:${port}]`;
-          tell(process, 'ALERT', `Binding for frontend ${proxy.name}: ${problem}`);
+          logLine(process, 'ALERT', `Binding for frontend ${proxy.name}: ${problem}`);
           return false;
         }
         this.listeners.push(listener);
       }
     }
-    tell(process, 'NOTICE', 'Loading success.');
+    logLine(process, 'NOTICE', 'Loading success.');
     return true;
   }
 
   receive({ backend, server }: CheckEvent): void {
-    if (this.backends.has(backend.proxy)) backend.due(server);
+    if (this.backends.has(backend.proxy)) backend.onTimer(server);
   }
 
   signal(signal: Signal): boolean {
     if (signal !== 'SIGHUP') return endOnSignal(this.process)(signal);
-    tell(this.process, 'NOTICE', 'Reloading HAProxy');
+    logLine(this.process, 'NOTICE', 'Reloading HAProxy');
     const proxies = configurationOf(this.process);
     if (proxies !== undefined && !this.serve(proxies)) this.process.end(1);
     return true;
   }
 }
 
-/** HAProxy does not look into what it passes on; the note is for whoever watches the wire. */
-function pass(payload: unknown, to: Connection): void {
+/** Forwards a payload unchanged. The note only labels the packet in the trace. */
+function forward(payload: unknown, to: Connection): void {
   to.send(payload, describeApiMessage(payload as ClientMessage | ServerMessage));
 }
 
-/** A client's connection, and the one to a server that goes with it. */
+/** A client's connection, and the matching connection to a server. */
 class Session implements ConnectionHandler {
   private readonly backend: Backend;
   private readonly client: Connection;
   private server: Server | undefined;
   private onward: Connection | undefined;
-  /** What the client has said while no server had answered; undefined once one has. */
+  /** The client's data that is buffered until a server connects; undefined after that. */
   private early: unknown[] | undefined = [];
 
   constructor(backend: Backend, client: Connection) {
@@ -129,7 +134,7 @@ class Session implements ConnectionHandler {
   }
 
   received(payload: unknown): void {
-    if (this.early === undefined) return pass(payload, this.onward as Connection);
+    if (this.early === undefined) return forward(payload, this.onward as Connection);
     this.early.push(payload);
     if (this.onward === undefined) this.dial(this.backend.proxy.retries);
   }
@@ -152,10 +157,10 @@ class Session implements ConnectionHandler {
     const handler: ConnectionHandler = {
       opened: (onward) => {
         server.sessions.add(this);
-        for (const payload of this.early ?? []) pass(payload, onward);
+        for (const payload of this.early ?? []) forward(payload, onward);
         this.early = undefined;
       },
-      received: (payload) => pass(payload, this.client),
+      received: (payload) => forward(payload, this.client),
       closed: () => (this.early !== undefined && retries > 0 ? this.dial(retries - 1) : this.end()),
     };
     const options = { detail: 'brief', timeoutMs: proxy.connectMs } as const;

@@ -1,7 +1,7 @@
 /**
- * The last phases of `kubeadm init`, as a program of the control plane's machine: waits for the
- * API server, then creates what the cluster needs beside the control plane. Runs at every boot;
- * what is there already stays as it is. The rig's one Node comes in the same way.
+ * The last phases of `kubeadm init`, as a program on the control plane: it waits for the API
+ * server, then creates the add-ons and other objects. It starts at every boot, and leaves existing
+ * objects unchanged. The rig's Node is created in the same way.
  */
 import { lastAppliedKey } from '../../api/last-applied.ts';
 import type { JsonObject } from '../../lib/json.ts';
@@ -26,28 +26,28 @@ import { collectionOf, markNode, type NodeMark } from './requests.ts';
 
 const doneFile = '/var/lib/kubeadm-addons-done';
 
-/** Who creates, with which kubeconfig, what, and as which field manager. */
-interface Creator {
+/** The objects that a program creates, and the kubeconfig and field manager that it uses. */
+interface BootstrapObjects {
   readonly name: string;
   readonly kubeconfig: string;
   readonly objects: readonly JsonObject[] | ((process: Process) => readonly JsonObject[]);
   readonly fieldManager: string;
   readonly because: Reason;
-  /** Nodes to patch, once they have registered themselves. */
+  /** The patches to apply to Nodes once they have registered. */
   readonly marks?: readonly NodeMark[];
 }
 
-/** The CA of a cluster whose disk shows none. */
-const ownCa = encodeCertificate({ commonName: 'kubernetes', organizations: [] });
+/** The CA to use if the disk has none. */
+const fallbackCa = encodeCertificate({ commonName: 'kubernetes', organizations: [] });
 
 export const addonsProgram = (finished: FinishedCluster): Program =>
-  creatorProgram({
+  bootstrapProgram({
     name: 'kubeadm',
     kubeconfig: '/etc/kubernetes/super-admin.conf',
     objects: (process) =>
       finishedObjects(
         finished,
-        process.files.read('/etc/kubernetes/pki/ca.crt') ?? ownCa,
+        process.files.read('/etc/kubernetes/pki/ca.crt') ?? fallbackCa,
         process.site.clock,
       ),
     fieldManager: 'kubeadm',
@@ -69,8 +69,8 @@ export const addonsProgram = (finished: FinishedCluster): Program =>
 
 const markTries = 60;
 
-/** A program that creates objects once the API server answers, and once in a disk's life. */
-export const creatorProgram = (creator: Creator): Program => ({
+/** Returns a program that creates objects once the API server is ready, and only once per disk. */
+export const bootstrapProgram = (creator: BootstrapObjects): Program => ({
   name: creator.name,
   *main(process) {
     if (process.files.read(doneFile) !== undefined) return 0;
@@ -87,25 +87,29 @@ export const creatorProgram = (creator: Creator): Program => ({
   },
 });
 
-function ask(process: Process, config: ClientConfig, request: ApiRequest): Coroutine<ApiResponse> {
+function sendRequest(
+  process: Process,
+  config: ClientConfig,
+  request: ApiRequest,
+): Coroutine<ApiResponse> {
   const { server, credential } = config;
   return callApi(process, { server, credential, userAgent: 'kubeadm/v1.33.1' }, request);
 }
 
 function* isUp(process: Process, config: ClientConfig): Coroutine<boolean> {
-  const { status } = yield* ask(process, config, { method: 'GET', path: '/readyz' });
+  const { status } = yield* sendRequest(process, config, { method: 'GET', path: '/readyz' });
   return status === 200;
 }
 
-/** Creates an object; tries again while something that it needs is not there yet. */
+/** Creates an object. Retries while something that it depends on does not exist yet. */
 function* create(
   process: Process,
   config: ClientConfig,
   object: JsonObject,
-  { fieldManager, because }: Creator,
+  { fieldManager, because }: BootstrapObjects,
 ): Coroutine {
   for (let tries = 0; tries < 20; tries++) {
-    const { status } = yield* ask(process, config, {
+    const { status } = yield* sendRequest(process, config, {
       method: 'POST',
       path: collectionOf(object),
       query: { fieldManager: isApplied(object) ? 'kubectl-client-side-apply' : fieldManager },
@@ -118,14 +122,14 @@ function* create(
   }
 }
 
-/** flannel is not kubeadm's: the user applies its manifest. */
+/** Whether an object counts as applied by the user, like flannel, instead of created by kubeadm. */
 const isApplied = ({ metadata }: JsonObject): boolean =>
   lastAppliedKey in ((metadata as { annotations?: JsonObject }).annotations ?? {});
 
-/** A node that never comes is left alone. */
+/** Patches a Node, and gives up if it never registers. */
 function* mark(process: Process, config: ClientConfig, wanted: NodeMark): Coroutine {
   for (let tries = 0; tries < markTries; tries++) {
-    if (isOk(yield* markNode((request) => ask(process, config, request), wanted))) return;
+    if (isOk(yield* markNode((request) => sendRequest(process, config, request), wanted))) return;
     yield* sleep(500);
   }
 }

@@ -1,6 +1,7 @@
 /**
- * What `kubeadm init` and `join` are told, in the shape of kubeadm.k8s.io/v1beta4: from it all phases
- * take what they write. Defaults are kubeadm 1.33's (cmd/kubeadm/app/apis/kubeadm/v1beta4/defaults.go).
+ * The configuration of `kubeadm init` and `join`, in the shape of kubeadm.k8s.io/v1beta4. All
+ * phases derive their output from it. The defaults are kubeadm 1.33's
+ * (cmd/kubeadm/app/apis/kubeadm/v1beta4/defaults.go).
  */
 import type { JsonObject } from '../../lib/json.ts';
 import { writeSortedYaml } from '../../lib/yaml/write.ts';
@@ -12,7 +13,7 @@ export interface Argument {
   readonly value: string;
 }
 
-/** A folder or file of the machine that a component sees besides its own. */
+/** An extra host directory or file to mount into a component. */
 export interface HostPathMount {
   readonly name: string;
   readonly hostPath: string;
@@ -21,7 +22,7 @@ export interface HostPathMount {
   readonly pathType?: string;
 }
 
-/** What can be said of each component of the control plane. */
+/** The settings of a control plane component. */
 export interface ComponentConfiguration {
   readonly extraArgs?: readonly Argument[];
   readonly extraEnvs?: readonly Argument[];
@@ -29,20 +30,20 @@ export interface ComponentConfiguration {
   readonly certSANs?: readonly string[];
 }
 
-/** An image that is not the usual one. */
+/** Overrides a component's image. */
 interface ImageMeta {
   readonly imageRepository?: string;
   readonly imageTag?: string;
 }
 
-/** The cluster: the same on all machines; kept in the ConfigMap kubeadm-config. */
+/** The cluster-wide configuration, stored in the ConfigMap kubeadm-config. */
 export interface ClusterConfiguration {
   readonly apiServer: ComponentConfiguration;
   readonly caCertificateValidityPeriod: string;
   readonly certificateValidityPeriod: string;
   readonly certificatesDir: string;
   readonly clusterName: string;
-  /** What the user's documents for kubelets and kube-proxy say; each has a ConfigMap of its own. */
+  /** The user's documents for the kubelet and kube-proxy. Each has its own ConfigMap. */
   readonly componentConfigs?: { readonly kubelet?: JsonObject; readonly proxy?: JsonObject };
   readonly controlPlaneEndpoint?: string;
   readonly controllerManager: ComponentConfiguration;
@@ -76,7 +77,7 @@ export interface ControlPlaneMachine {
   readonly bindPort: number;
 }
 
-/** As nobody has said anything: without a podSubnet, which flannel needs. */
+/** The default configuration. It has no podSubnet, which flannel needs. */
 export const defaultCluster: ClusterConfiguration = {
   apiServer: {},
   caCertificateValidityPeriod: '87600h0m0s',
@@ -94,13 +95,13 @@ export const defaultCluster: ClusterConfiguration = {
   scheduler: {},
 };
 
-/** Of the worlds that open as a finished cluster. */
+/** The configuration of the worlds that start with a finished cluster. */
 export const finishedCluster: ClusterConfiguration = {
   ...defaultCluster,
   networking: { ...defaultCluster.networking, podSubnet: '10.244.0.0/16' },
 };
 
-/** As `kubeadm config print` and the ConfigMap have it: keys in their order. */
+/** Returns the YAML of `kubeadm config print` and of the ConfigMap, with sorted keys. */
 export function clusterYaml({ componentConfigs: _, ...cluster }: ClusterConfiguration): string {
   const document = {
     ...cluster,
@@ -110,7 +111,7 @@ export function clusterYaml({ componentConfigs: _, ...cluster }: ClusterConfigur
   return writeSortedYaml(document);
 }
 
-/** Where clients of the cluster reach it: the endpoint that all control planes share, or the first. */
+/** Returns the API's URL for clients: the controlPlaneEndpoint, or else this machine's address. */
 export function serverUrlOf(
   { controlPlaneEndpoint }: ClusterConfiguration,
   { advertiseAddress, bindPort }: Omit<ControlPlaneMachine, 'node'>,
@@ -121,14 +122,14 @@ export function serverUrlOf(
     : `https://${controlPlaneEndpoint}:${bindPort}`;
 }
 
-/** An address of a range by its place: the API's Service is the first, the cluster's DNS the tenth. */
-export function addressIn(range: string, place: number): string {
+/** Returns the n-th address of a range. The API's Service has the first, and DNS the tenth. */
+export function addressIn(range: string, offset: number): string {
   const [network = '0.0.0.0'] = range.split('/');
-  const number = network.split('.').reduce((sum, part) => sum * 256 + Number(part), 0) + place;
+  const number = network.split('.').reduce((sum, part) => sum * 256 + Number(part), 0) + offset;
   return [24, 16, 8, 0].map((by) => Math.floor(number / 2 ** by) % 256).join('.');
 }
 
-/** The images of a control plane and its add-ons, in the order in which kubeadm names them. */
+/** Returns the images of a control plane and its add-ons, in kubeadm's order. */
 export function imagesOf({ imageRepository, kubernetesVersion, dns, etcd }: ClusterConfiguration): {
   readonly [name in ImageName]: string;
 } {

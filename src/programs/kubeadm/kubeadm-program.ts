@@ -1,7 +1,7 @@
 /**
- * `kubeadm`: makes a machine a control plane or a node, and undoes it. Simplified: etcd is always
- * stacked; feature gates, `--rootfs` and the flags for its log change nothing.
- * Follows cmd/kubeadm/app/cmd.
+ * `kubeadm`: makes a machine a control plane or a node, and undoes that. Follows
+ * cmd/kubeadm/app/cmd. Simplified: kubeadm always runs etcd on the control planes (stacked), never
+ * externally. Its feature gates, `--rootfs` and logging flags have no effect.
  */
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -9,7 +9,7 @@ import { CommandError } from '../../lib/command-error.ts';
 import { parseFlags } from '../../lib/flags.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
 import type { KubeadmEvent } from '../../trace/setup-records.ts';
-import { Call, Refusal } from './commands/call.ts';
+import { KubeadmCall, KubeadmError } from './commands/call.ts';
 import { randomCertificateKey } from './commands/certificates-secret.ts';
 import { findCommand, isGroup } from './commands/command-tree.ts';
 import {
@@ -31,11 +31,11 @@ import { plan } from './commands/upgrade-plan.ts';
 import { upgradeApply, upgradeDiff, upgradeNode } from './commands/upgrade.ts';
 import { printVersion } from './commands/version.ts';
 
-type Run = (call: Call) => Coroutine<void> | void;
+type Run = (call: KubeadmCall) => Coroutine<void> | void;
 
-/** What the commands of the outline do; each finds the phase or certificate that is named below it. */
-const runs = (): Readonly<Record<string, Run>> => ({
-  'certs certificate-key': (call) => call.say(randomCertificateKey(call)),
+/** The handler of each command. A handler finds its subcommand or phase in the arguments. */
+const handlers = (): Readonly<Record<string, Run>> => ({
+  'certs certificate-key': (call) => call.println(randomCertificateKey(call)),
   'certs check-expiration': checkExpiration,
   'certs generate-csr': generateRequests,
   'certs renew': renewCertificates,
@@ -51,7 +51,7 @@ const runs = (): Readonly<Record<string, Run>> => ({
   reset,
   'token create': createToken,
   'token delete': deleteTokens,
-  'token generate': (call) => call.say(randomToken(call.process)),
+  'token generate': (call) => call.println(randomToken(call.process)),
   'token list': listTokens,
   'upgrade apply': upgradeApply,
   'upgrade diff': upgradeDiff,
@@ -60,8 +60,8 @@ const runs = (): Readonly<Record<string, Run>> => ({
   version: printVersion,
 });
 
-/** Runs a command, and tells history how it has ended: by Ctrl-C, too. */
-function* runToEnd(run: Run, call: Call): Coroutine {
+/** Runs a command, and traces how it ended, including by Ctrl-C. */
+function* runToEnd(run: Run, call: KubeadmCall): Coroutine {
   let end: KubeadmEvent = { event: 'end', outcome: 'interrupted' };
   try {
     const running = run(call);
@@ -75,7 +75,7 @@ function* runToEnd(run: Run, call: Call): Coroutine {
   }
 }
 
-function* obey(process: Process): Coroutine {
+function* dispatch(process: Process): Coroutine {
   const isHelp = process.args[1] === 'help';
   const line = process.args.slice(isHelp ? 2 : 1);
   const command = findCommand(line);
@@ -85,25 +85,27 @@ function* obey(process: Process): Coroutine {
   const extra = words.args[path.split(' ').length - 1];
   if (extra !== undefined && argument === undefined) {
     const names = path === 'kubeadm' ? below.map(({ name }) => name) : [];
-    throw new Refusal(`unknown command "${extra}" for "${path}"${suggestionsFor(extra, names)}`);
+    throw new KubeadmError(
+      `unknown command "${extra}" for "${path}"${suggestionsFor(extra, names)}`,
+    );
   }
-  const [, run] = Object.entries(runs()).find(([name]) => path.startsWith(`kubeadm ${name}`)) ?? [];
+  const [, run] =
+    Object.entries(handlers()).find(([name]) => path.startsWith(`kubeadm ${name}`)) ?? [];
   if (run === undefined || isGroup(command)) {
     process.print(`${helpOf(command)}\n`);
-    throw new Refusal('error: subcommand is required');
+    throw new KubeadmError('error: subcommand is required');
   }
-  yield* runToEnd(run, new Call(process, words));
+  yield* runToEnd(run, new KubeadmCall(process, words));
 }
 
-/** The program. */
 export const kubeadm: Program = {
   name: 'kubeadm',
   *main(process) {
     try {
-      yield* obey(process);
+      yield* dispatch(process);
       return 0;
     } catch (problem) {
-      if (!(problem instanceof Refusal) && !(problem instanceof CommandError)) throw problem;
+      if (!(problem instanceof KubeadmError) && !(problem instanceof CommandError)) throw problem;
       process.printError(
         `${textOf(problem)}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
       );
@@ -112,6 +114,6 @@ export const kubeadm: Program = {
   },
 };
 
-/** kubectl's flags are read by the same rules, and complained of in two lines. */
+/** Converts an error of kubectl's flag parser, which kubeadm shares, to kubeadm's one-line form. */
 const textOf = ({ message }: Error): string =>
   message.replace(/^error: (unknown|flag|invalid|bad)/, '$1').replace(/\nSee '.*$/s, '');

@@ -1,10 +1,10 @@
-/** What the command and the boot of a finished cluster ask of the API alike. */
+/** API requests that the kubeadm command and the boot of a finished cluster share. */
 import { kindByGvk } from '../../api/kinds/index.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { type ApiRequest, type ApiResponse, type Reason, isOk } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 
-/** The address of an object's kind, in its namespace. */
+/** Returns the API path of the collection that an object belongs to. */
 export function collectionOf(object: JsonObject): string {
   const kind = kindByGvk(String(object['apiVersion']), String(object['kind']));
   const { namespace } = object['metadata'] as { readonly namespace?: string };
@@ -12,23 +12,23 @@ export function collectionOf(object: JsonObject): string {
   return `${base}${namespace === undefined ? '' : `/namespaces/${namespace}`}/${kind?.plural ?? ''}`;
 }
 
-/** Something that kubeadm writes on a Node. */
+/** A change that kubeadm makes to a Node. */
 export interface NodeMark {
   readonly node: string;
-  /** A merge patch, given the Node as it is. */
+  /** Returns a merge patch for the current Node. */
   readonly patch: (found: unknown) => JsonObject;
   readonly because: Reason;
 }
 
-/** One try: reads the Node, and patches it. */
+/** Reads a Node and patches it, without retrying. */
 export function* markNode(
-  ask: (request: ApiRequest) => Coroutine<ApiResponse>,
+  send: (request: ApiRequest) => Coroutine<ApiResponse>,
   { node, patch, because }: NodeMark,
 ): Coroutine<ApiResponse> {
   const path = `/api/v1/nodes/${node}`;
-  const found = yield* ask({ method: 'GET', path });
+  const found = yield* send({ method: 'GET', path });
   if (!isOk(found)) return found;
-  return yield* ask({
+  return yield* send({
     method: 'PATCH',
     path,
     query: { fieldManager: 'kubeadm' },

@@ -6,7 +6,7 @@
 import type { Program } from '../../host/index.ts';
 import type { Unit } from '../../host/systemd.ts';
 import { kubeControllerManager } from '../../k8s/controllers/kube-controller-manager.ts';
-import { creatorProgram } from '../../programs/kubeadm/addons-program.ts';
+import { bootstrapProgram } from '../../programs/kubeadm/addons-program.ts';
 import { rigPaths } from './files.ts';
 
 /** The admission plugins that upstream's rig does without. */
@@ -39,7 +39,7 @@ export function rigUnits(servers: { etcd: Program; apiserver: Program }, ip: str
     restartSec: 1,
     isEnabled: true,
   });
-  const createNode = creatorProgram({
+  const createNode = bootstrapProgram({
     name: 'create-node',
     kubeconfig: rigPaths.kubeconfig,
     objects: [node],

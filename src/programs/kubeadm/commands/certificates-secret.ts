@@ -1,6 +1,6 @@
 /**
- * The phase `upload-certs`: what all control planes must have in common goes into a Secret, which
- * one key opens and which is gone after two hours. Follows cmd/kubeadm/app/phases/copycerts.
+ * The phase `upload-certs`: stores the certificates that control planes share in a Secret, which is
+ * encrypted with one key and deleted after two hours. Follows cmd/kubeadm/app/phases/copycerts.
  */
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
@@ -10,7 +10,13 @@ import { type ClientConfig, credentialPaths } from '../../../k8s/client/index.ts
 import { tokenSecret } from '../phases/bootstrap-token.ts';
 import { kubeconfigPath } from '../phases/kubeconfigs.ts';
 import { clusterBinding, group } from '../../../api/object-builders.ts';
-import { ask, type Call, configOf, messageOf, Refusal } from './call.ts';
+import {
+  sendRequest,
+  type KubeadmCall,
+  loadKubeconfig,
+  errorMessageOf,
+  KubeadmError,
+} from './call.ts';
 import { createAll } from './create.ts';
 import type { InitContext } from './init-context.ts';
 import { randomToken } from './token.ts';
@@ -19,7 +25,7 @@ import type { Phase } from './workflow.ts';
 const name = 'kubeadm-certs';
 const twoHoursMs = 7_200_000;
 
-/** In the folder of certificates. */
+/** The shared files, relative to the certificates directory. */
 const shared = [
   'ca.crt',
   'ca.key',
@@ -36,11 +42,11 @@ export const certificateKeyOf = ({
   certificateKey,
 }: InitContext): string | undefined => (uploadsCertificates ? certificateKey : undefined);
 
-/** 32 bytes, in hex. */
-export const randomCertificateKey = ({ process }: Call): string =>
+/** Returns a random key: 32 bytes in hex. */
+export const randomCertificateKey = ({ process }: KubeadmCall): string =>
   Array.from({ length: 64 }, () => process.site.random.below(16).toString(16)).join('');
 
-/** Every letter moves by what the key says: who has the key can move it back. */
+/** A toy cipher that shifts each character by an amount derived from the key. -1 decrypts. */
 function cipher(text: string, key: string, direction: 1 | -1 = 1): string {
   const steps = [...sha256(key)].flatMap((word) => [24, 16, 8, 0].map((by) => (word >>> by) & 63));
   return Array.from(text, (letter, i) =>
@@ -53,16 +59,16 @@ export const uploadCertsPhase: Phase<InitContext> = {
   *run(context) {
     const { call, cluster } = context;
     if (!context.uploadsCertificates) {
-      call.say('[upload-certs] Skipping phase. Please see --upload-certs');
+      call.println('[upload-certs] Skipping phase. Please see --upload-certs');
       return;
     }
     const key = context.certificateKey ?? randomCertificateKey(call);
     context.certificateKey = key;
-    call.say(
+    call.println(
       `[upload-certs] Storing the certificates in Secret "${name}" in the "kube-system" Namespace`,
     );
-    const config = configOf(call, kubeconfigPath('admin'));
-    const owner = yield* shortToken(call, config);
+    const config = loadKubeconfig(call, kubeconfigPath('admin'));
+    const owner = yield* createOwnerToken(call, config);
     const data = Object.fromEntries(
       shared.map((file) => [
         file.replace('/', '-'),
@@ -84,19 +90,19 @@ export const uploadCertsPhase: Phase<InitContext> = {
       ],
       ['kubeadm init: {}', 'upload-certs'],
     );
-    if (!call.is('skip-certificate-key-print')) {
-      call.say(`[upload-certs] Using certificate key:\n${key}`);
+    if (!call.boolFlag('skip-certificate-key-print')) {
+      call.println(`[upload-certs] Using certificate key:\n${key}`);
     }
   },
 };
 
-/** The phase `download-certs` of a control plane that joins; nothing without a key. */
+/** The phase `download-certs` of a joining control plane. It does nothing without a key. */
 export function* downloadCertificates({ call, cluster, certificateKey }: InitContext): Coroutine {
   if (certificateKey === undefined) return;
   const place = 'in the "kube-system" Namespace';
-  call.say(`[download-certs] Downloading the certificates in Secret "${name}" ${place}`);
+  call.println(`[download-certs] Downloading the certificates in Secret "${name}" ${place}`);
   const path = `/api/v1/namespaces/kube-system/secrets/${name}`;
-  const found = yield* ask(call, configOf(call, credentialPaths.bootstrap), {
+  const found = yield* sendRequest(call, loadKubeconfig(call, credentialPaths.bootstrap), {
     method: 'GET',
     path,
   });
@@ -105,22 +111,22 @@ export function* downloadCertificates({ call, cluster, certificateKey }: InitCon
       found.status === 404
         ? `Secret "${name}" was not found ${place}. This Secret might have expired. Please, run ` +
           '`kubeadm init phase upload-certs --upload-certs` on a control plane to generate a new one'
-        : messageOf(found);
-    throw new Refusal(`error downloading certs: error downloading the secret: ${why}`);
+        : errorMessageOf(found);
+    throw new KubeadmError(`error downloading certs: error downloading the secret: ${why}`);
   }
   const { data = {} } = found.body as { readonly data?: Readonly<Record<string, string>> };
-  const opened = (file: string) =>
+  const decrypt = (file: string) =>
     cipher(decodeBase64(data[file.replace('/', '-')] ?? '') ?? '', certificateKey, -1);
-  if (!opened('ca.crt').startsWith('-----BEGIN')) {
-    throw new Refusal(
+  if (!decrypt('ca.crt').startsWith('-----BEGIN')) {
+    throw new KubeadmError(
       'error downloading certs: error decoding secret data with provided key: ' +
         'cipher: message authentication failed',
     );
   }
   const folder = cluster.certificatesDir;
-  call.say(`[download-certs] Saving the certificates to the folder: "${folder}"`);
+  call.println(`[download-certs] Saving the certificates to the folder: "${folder}"`);
   for (const file of shared) {
-    call.write(`${folder}/${file}`, opened(file), file.endsWith('.key') ? 0o600 : 0o644);
+    call.write(`${folder}/${file}`, decrypt(file), file.endsWith('.key') ? 0o600 : 0o644);
   }
 }
 
@@ -141,8 +147,8 @@ const readers: readonly JsonObject[] = [
   },
 ];
 
-/** The Secret belongs to a token that lives two hours, and goes with it. */
-function* shortToken(call: Call, config: ClientConfig): Coroutine<JsonObject> {
+/** Creates a token that expires in two hours. Returns an owner reference to it for the Secret. */
+function* createOwnerToken(call: KubeadmCall, config: ClientConfig): Coroutine<JsonObject> {
   const [id = '', secret = ''] = randomToken(call.process).split('.');
   const token = {
     id,
@@ -155,7 +161,7 @@ function* shortToken(call: Call, config: ClientConfig): Coroutine<JsonObject> {
   const object = tokenSecret(token, call.process.site.clock);
   yield* createAll(call, config, [object], ['kubeadm init: {}', 'upload-certs']);
   const path = `/api/v1/namespaces/kube-system/secrets/bootstrap-token-${id}`;
-  const { body } = yield* ask(call, config, { method: 'GET', path });
+  const { body } = yield* sendRequest(call, config, { method: 'GET', path });
   const { uid } = (body as { metadata: { uid: string } }).metadata;
   const known = (object['metadata'] as { name: string }).name;
   return {

@@ -1,6 +1,6 @@
 /**
- * `kubeadm certs`: how long everybody may still come in, and new certificates for another year; and
- * `kubeadm kubeconfig user`, which makes one for a person. Follows cmd/kubeadm/app/cmd/certs.go.
+ * `kubeadm certs`, which shows expiry dates and renews certificates, and `kubeadm kubeconfig user`,
+ * which creates a kubeconfig for a user. Follows cmd/kubeadm/app/cmd/certs.go.
  */
 import { shortHumanDuration } from '../../../api/duration.ts';
 import { validityOf, writeKubeconfig } from '../../../k8s/client/index.ts';
@@ -9,59 +9,64 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { formatDate } from '../../../shell/commands/date-format.ts';
 import { type ClusterConfiguration, serverUrlOf } from '../configuration.ts';
 import { kubeconfigText } from '../phases/kubeconfigs.ts';
-import { adminOf, type Call, Refusal } from './call.ts';
-import { clusterFrom, readConfigurationFile } from './configuration-file.ts';
-import { sealBy } from './init-context.ts';
+import { loadAdminKubeconfig, type KubeadmCall, KubeadmError } from './call.ts';
+import { withClusterDefaults, readConfigurationFile } from './configuration-file.ts';
+import { issueKeyAndValidity } from './init-context.ts';
 import { warnOfPorts } from './init-files.ts';
 import { initContextOf } from './init.ts';
 import { printObjects, table, wantsObjects } from './output.ts';
-import { certificateIn, isExternal, renew, renewables } from './renewal.ts';
-import { clusterInApi, sayReading } from './stored-configuration.ts';
+import { certificateIn, isExternalCa, renew, renewables } from './renewal.ts';
+import { fetchClusterConfiguration, printReadingConfig } from './stored-configuration.ts';
 
-/** Whose certificates have expired cannot ask the cluster, and gets the defaults. */
-function* configuration(call: Call, tag: string): Coroutine<ClusterConfiguration> {
+/**
+ * Returns the cluster's configuration, or the defaults if expired certificates prevent reading it.
+ */
+function* configuration(call: KubeadmCall, tag: string): Coroutine<ClusterConfiguration> {
   const file = readConfigurationFile(call);
-  const isTold = file === undefined && !wantsObjects(call);
-  let cluster = clusterFrom(file?.cluster);
-  if (isTold) sayReading(call, tag);
+  const isVerbose = file === undefined && !wantsObjects(call);
+  let cluster = withClusterDefaults(file?.cluster);
+  if (isVerbose) printReadingConfig(call, tag);
   try {
-    if (file === undefined) cluster = yield* clusterInApi(call, adminOf(call));
+    if (file === undefined)
+      cluster = yield* fetchClusterConfiguration(call, loadAdminKubeconfig(call));
   } catch (problem) {
-    if (!(problem instanceof Refusal)) throw problem;
-    if (isTold)
-      call.say(
+    if (!(problem instanceof KubeadmError)) throw problem;
+    if (isVerbose)
+      call.println(
         `[${tag}] Error reading configuration from the Cluster. Falling back to default configuration`,
       );
   }
-  if (isTold) call.say('');
-  return { ...cluster, certificatesDir: call.text('cert-dir') ?? cluster.certificatesDir };
+  if (isVerbose) call.println('');
+  return { ...cluster, certificatesDir: call.stringFlag('cert-dir') ?? cluster.certificatesDir };
 }
 
 /** `kubeadm certs check-expiration`. */
-export function* checkExpiration(call: Call): Coroutine {
+export function* checkExpiration(call: KubeadmCall): Coroutine {
   const all = renewables(yield* configuration(call, 'check-expiration'));
   const { site } = call.process;
-  const look = (name: string, path: string, authorityPath: string, caName?: string) => {
+  const expiryOf = (name: string, path: string, authorityPath: string, caName?: string) => {
     const certificate = certificateIn(call, path);
     const end = certificate && validityOf(certificate, site).notAfter;
     return {
       name,
       expirationDate: end === undefined ? null : formatTime(end),
       residualTime: Math.trunc(((end ?? site.clock) - site.clock) / 1000),
-      externallyManaged: isExternal(call, authorityPath),
+      externallyManaged: isExternalCa(call, authorityPath),
       caName,
       missing: end === undefined,
     };
   };
-  const certificates = all.map((one) => look(one.name, one.path, one.authorityPath, one.authority));
+  const certificates = all.map((one) =>
+    expiryOf(one.name, one.path, one.authorityPath, one.authority),
+  );
   const certificateAuthorities = [
     ...new Map(all.map((one) => [one.authority, one.authorityPath])),
-  ].map(([name, path]) => look(name, path, path));
+  ].map(([name, path]) => expiryOf(name, path, path));
   if (wantsObjects(call))
     return printObjects(call, 'CertificateExpirationInfo', [
       { certificates, certificateAuthorities },
     ]);
-  const row = (one: ReturnType<typeof look>) => {
+  const row = (one: ReturnType<typeof expiryOf>) => {
     const cells = [
       formatDate(parseTime(one.expirationDate ?? '') ?? 0, '%b %d, %Y %H:%M UTC'),
       shortHumanDuration(one.residualTime * 1000),
@@ -72,14 +77,14 @@ export function* checkExpiration(call: Call): Coroutine {
       ? `!MISSING! ${one.name}${'\t'.repeat(cells.length)}`
       : [one.name, ...cells].join('\t');
   };
-  call.say(
+  call.println(
     table([
       'CERTIFICATE\tEXPIRES\tRESIDUAL TIME\tCERTIFICATE AUTHORITY\tEXTERNALLY MANAGED',
       ...certificates.map(row),
     ]),
   );
-  call.say('');
-  call.say(
+  call.println('');
+  call.println(
     table([
       'CERTIFICATE AUTHORITY\tEXPIRES\tRESIDUAL TIME\tEXTERNALLY MANAGED',
       ...certificateAuthorities.map(row),
@@ -88,7 +93,7 @@ export function* checkExpiration(call: Call): Coroutine {
 }
 
 /** `kubeadm certs renew`. */
-export function* renewCertificates(call: Call): Coroutine {
+export function* renewCertificates(call: KubeadmCall): Coroutine {
   const [, , name] = call.words.args;
   const cluster = yield* configuration(call, 'renew');
   for (const one of renewables(cluster)) {
@@ -98,10 +103,10 @@ export function* renewCertificates(call: Call): Coroutine {
       missing: `MISSING! ${one.purpose}`,
       external: `Detected external ${one.authority}, ${one.purpose} can't be renewed`,
     };
-    call.say(lines[renew({ call, cluster }, one)]);
+    call.println(lines[renew({ call, cluster }, one)]);
   }
   if (name === 'all') {
-    call.say(
+    call.println(
       '\nDone renewing certificates. You must restart the kube-apiserver, ' +
         'kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.',
     );
@@ -109,20 +114,21 @@ export function* renewCertificates(call: Call): Coroutine {
 }
 
 /** `kubeadm kubeconfig user`. */
-export function printUserKubeconfig(call: Call): void {
-  const commonName = call.text('client-name');
-  if (commonName === undefined) throw new Refusal('required flag(s) "client-name" not set');
-  const { cluster: said, machine } = initContextOf(call);
+export function printUserKubeconfig(call: KubeadmCall): void {
+  const commonName = call.stringFlag('client-name');
+  if (commonName === undefined) throw new KubeadmError('required flag(s) "client-name" not set');
+  const { cluster: configured, machine } = initContextOf(call);
   const cluster = {
-    ...said,
-    certificateValidityPeriod: call.text('validity-period') ?? said.certificateValidityPeriod,
+    ...configured,
+    certificateValidityPeriod:
+      call.stringFlag('validity-period') ?? configured.certificateValidityPeriod,
   };
   const ca = `${cluster.certificatesDir}/ca.crt`;
-  const token = call.text('token');
+  const token = call.stringFlag('token');
   warnOfPorts({ call, cluster, machine });
   if (token !== undefined) {
     const server = serverUrlOf(cluster, machine);
-    return call.say(
+    return call.println(
       writeKubeconfig({
         clusterName: cluster.clusterName,
         server,
@@ -132,7 +138,10 @@ export function printUserKubeconfig(call: Call): void {
       }),
     );
   }
-  const user = { subject: () => ({ commonName, organizations: call.list('org') }), isLocal: false };
-  const seal = sealBy({ call, cluster }, ca);
-  call.say(kubeconfigText(cluster, machine, user, { authority: call.read(ca) ?? '', seal }));
+  const user = {
+    subject: () => ({ commonName, organizations: call.listFlag('org') }),
+    isLocal: false,
+  };
+  const seal = issueKeyAndValidity({ call, cluster }, ca);
+  call.println(kubeconfigText(cluster, machine, user, { authority: call.read(ca) ?? '', seal }));
 }

@@ -1,4 +1,7 @@
-/** The outline as a tree, and the way down it that a command line takes. Follows spf13/cobra. */
+/**
+ * Builds the command tree from the outline, and finds a command line's command. Follows
+ * spf13/cobra.
+ */
 import { byLetter, takesValue } from '../../../lib/flags.ts';
 import { allFlags } from './flags.ts';
 import { outline } from './outline.ts';
@@ -8,36 +11,36 @@ export interface Command {
   readonly name: string;
   /** `kubeadm token create`. */
   readonly path: string;
-  /** What may follow it, as help shows that; undefined where nothing may. */
+  /** The argument as shown in help; undefined if the command takes none. */
   readonly argument?: string | undefined;
   readonly summary: string;
   readonly flags: string[];
   readonly below: Command[];
 }
 
-/** The phases of a command; undefined where it has none. */
+/** Returns the phases of a command, if it has any. */
 export const phasesBelow = ({ below }: Command): readonly Command[] | undefined =>
   below.find(({ name }) => name === 'phase')?.below;
 
-/** It does nothing by itself. */
+/** Whether a command only groups subcommands. */
 export const isGroup = (command: Command): boolean =>
   command.below.length > 0 && phasesBelow(command) === undefined;
 
-/** `kubeadm` itself. */
+/** Returns the root command, `kubeadm`. */
 export function commandTree(): Command {
   const summary =
     'Make a Kubernetes cluster: "kubeadm init" on its first machine, "kubeadm join" on the others';
   const root: Command = { name: 'kubeadm', path: 'kubeadm', summary, flags: [], below: [] };
-  const way = [root];
+  const ancestors = [root];
   for (const line of outline().trim().split('\n')) {
     const [, indent = '', name, argument, text = ''] =
       /^( *)([a-z.-]+)(?: (\S+))?: (.*)/.exec(line) ?? [];
     if (name === undefined) {
-      way.at(-1)?.flags.push(...line.trim().split(' ').slice(1));
+      ancestors.at(-1)?.flags.push(...line.trim().split(' ').slice(1));
       continue;
     }
-    way.length = indent.length / 2 + 1;
-    const parent = way.at(-1) ?? root;
+    ancestors.length = indent.length / 2 + 1;
+    const parent = ancestors.at(-1) ?? root;
     const flags = name === 'phase' ? [] : [...parent.flags];
     const command = {
       name,
@@ -48,12 +51,12 @@ export function commandTree(): Command {
       below: [],
     };
     parent.below.push(command);
-    way.push(command);
+    ancestors.push(command);
   }
   return root;
 }
 
-/** The deepest command that the words name; flags may stand between them. */
+/** Returns the deepest command that the arguments name. Flags may appear between them. */
 export function findCommand(words: readonly string[]): Command {
   const table = allFlags();
   let command = commandTree();

@@ -1,4 +1,7 @@
-/** `kubeadm config`: its defaults, its images. Follows cmd/kubeadm/app/cmd/config.go. */
+/**
+ * `kubeadm config`: defaults, images, validation and migration. Follows
+ * cmd/kubeadm/app/cmd/config.go.
+ */
 import { formatGoDuration } from '../../../lib/go/duration.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -8,19 +11,19 @@ import { containerdSocket } from '../phases/kubelet-start.ts';
 import { controlPlaneTaint } from '../phases/mark-control-plane.ts';
 import { proxyYaml } from '../phases/proxy.ts';
 import { kubeletYaml } from '../phases/upload-config.ts';
-import { about, type Call, Refusal } from './call.ts';
-import { configurationIn, merge, readConfigurationFile } from './configuration-file.ts';
+import { wrapError, type KubeadmCall, KubeadmError } from './call.ts';
+import { parseConfiguration, mergeDocuments, readConfigurationFile } from './configuration-file.ts';
 import { discoveryOf } from './discovery.ts';
 import { clusterOf, initContextOf } from './init.ts';
 import { nodeNameOf } from './node-name.ts';
 import { defaultTimeouts } from './node-settings.ts';
 import { printObjects, wantsObjects } from './output.ts';
-import { pull, runtimeProblem } from './preflight.ts';
+import { pullImage, runtimeProblem } from './preflight.ts';
 import { validateFeatureGates } from './validation.ts';
 
-function imagesWanted(call: Call): readonly string[] {
+function imagesWanted(call: KubeadmCall): readonly string[] {
   validateFeatureGates(call);
-  return about('could not convert cfg to an internal cfg', () => {
+  return wrapError('could not convert cfg to an internal cfg', () => {
     const file = readConfigurationFile(call);
     call.settings = file?.init ?? {};
     return Object.values(imagesOf(clusterOf(call, file)));
@@ -28,27 +31,28 @@ function imagesWanted(call: Call): readonly string[] {
 }
 
 /** `kubeadm config images list`. */
-export function listImages(call: Call): void {
+export function listImages(call: KubeadmCall): void {
   const images = imagesWanted(call);
   if (wantsObjects(call)) printObjects(call, 'Images', [{ images }]);
-  else call.say(images.join('\n'));
+  else call.println(images.join('\n'));
 }
 
 /** `kubeadm config images pull`. */
-export function* pullAllImages(call: Call): Coroutine {
+export function* pullAllImages(call: KubeadmCall): Coroutine {
   const images = imagesWanted(call);
   const absent = runtimeProblem(call);
-  if (absent !== undefined) throw new Refusal(absent);
+  if (absent !== undefined) throw new KubeadmError(absent);
   call.trace({ event: 'wait', for: 'images' });
   for (const image of images) {
-    const problem = yield* pull(call, image);
-    if (problem !== undefined) throw new Refusal(`failed to pull image "${image}": ${problem}`);
-    call.say(`[config/images] Pulled ${image}`);
+    const problem = yield* pullImage(call, image);
+    if (problem !== undefined)
+      throw new KubeadmError(`failed to pull image "${image}": ${problem}`);
+    call.println(`[config/images] Pulled ${image}`);
   }
 }
 
-/** A document with the defaults of its kind, and what is said over them. */
-function documentOf(kind: 'Init' | 'Join' | 'Reset' | 'Upgrade', said: object = {}): string {
+/** Returns a YAML document with the defaults of its kind, merged with `overrides`. */
+function documentOf(kind: 'Init' | 'Join' | 'Reset' | 'Upgrade', overrides: object = {}): string {
   const pulling = { imagePullPolicy: 'IfNotPresent', imagePullSerial: true };
   const nodeRegistration = { ...pulling, criSocket: containerdSocket, taints: null };
   const upgrading = { ...pulling, certificateRenewal: true, etcdUpgrade: true };
@@ -64,7 +68,7 @@ function documentOf(kind: 'Init' | 'Join' | 'Reset' | 'Upgrade', said: object = 
     kind: `${kind}Configuration`,
     timeouts: defaultTimeouts,
   };
-  return writeSortedYaml(merge({ ...common, ...defaults }, said));
+  return writeSortedYaml(mergeDocuments({ ...common, ...defaults }, overrides));
 }
 
 const tokenEntry = ({ id, secret, ttlMs = 0, groups, usages }: BootstrapToken) => ({
@@ -74,10 +78,10 @@ const tokenEntry = ({ id, secret, ttlMs = 0, groups, usages }: BootstrapToken) =
   usages,
 });
 
-/** A release's own files name its first patch, whatever comes after. */
+/** The printed defaults always name patch 0 of the release. */
 const firstPatch = (version: string): string => version.replace(/^v(\d+\.\d+)\..*$/, '$1.0');
 
-function initDefaults(call: Call): string {
+function initDefaults(call: KubeadmCall): string {
   const init = documentOf('Init', {
     bootstrapTokens: [tokenEntry(defaultToken(documentedToken))],
     localAPIEndpoint: { advertiseAddress: '1.2.3.4', bindPort: 6443 },
@@ -87,17 +91,17 @@ function initDefaults(call: Call): string {
     ...defaultCluster,
     kubernetesVersion: firstPatch(defaultCluster.kubernetesVersion),
   });
-  const components = call.list('component-configs').map((kind) => {
+  const components = call.listFlag('component-configs').map((kind) => {
     if (kind === 'KubeletConfiguration') return kubeletYaml(defaultCluster);
     if (kind === 'KubeProxyConfiguration') return proxyYaml('""');
-    throw new Refusal(
+    throw new KubeadmError(
       '--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]',
     );
   });
   return [init, cluster, ...components].join('---\n');
 }
 
-function joinDefaults(call: Call): string {
+function joinDefaults(call: KubeadmCall): string {
   const token = `${documentedToken.id}.${documentedToken.secret}`;
   const bootstrapToken = {
     apiServerEndpoint: 'kube-apiserver:6443',
@@ -111,7 +115,7 @@ function joinDefaults(call: Call): string {
 }
 
 /** `kubeadm config print`. */
-export function printDefaults(call: Call): void {
+export function printDefaults(call: KubeadmCall): void {
   const { process, words } = call;
   const [, , which] = words.args;
   if (which === 'init-defaults') process.print(initDefaults(call));
@@ -119,11 +123,11 @@ export function printDefaults(call: Call): void {
   else process.print(documentOf(which === 'reset-defaults' ? 'Reset' : 'Upgrade'));
 }
 
-/** The file that a flag names, checked and with nothing left to defaults. */
-function completed(call: Call, flag: string): string {
-  const path = call.text(flag);
-  if (path === undefined) throw new Refusal(`the --${flag} flag is mandatory`);
-  const file = configurationIn(call.open(path));
+/** Validates the file that a flag names, and returns it with all defaults filled in. */
+function withDefaults(call: KubeadmCall, flag: string): string {
+  const path = call.stringFlag(flag);
+  if (path === undefined) throw new KubeadmError(`the --${flag} flag is mandatory`);
+  const file = parseConfiguration(call.open(path));
   const documents: string[] = [];
   if (file.init ?? file.cluster) {
     const { cluster, machine, tokens, taints = [controlPlaneTaint] } = initContextOf(call, file);
@@ -133,13 +137,19 @@ function completed(call: Call, flag: string): string {
       localAPIEndpoint,
       nodeRegistration: { name, taints },
     };
-    documents.push(documentOf('Init', merge(found, file.init ?? {})), clusterYaml(cluster));
+    documents.push(
+      documentOf('Init', mergeDocuments(found, file.init ?? {})),
+      clusterYaml(cluster),
+    );
   }
   if (file.join) {
     call.settings = file.join;
     discoveryOf(call, file.join);
     documents.push(
-      documentOf('Join', merge(file.join, { nodeRegistration: { name: nodeNameOf(call) } })),
+      documentOf(
+        'Join',
+        mergeDocuments(file.join, { nodeRegistration: { name: nodeNameOf(call) } }),
+      ),
     );
   }
   if (file.reset) documents.push(documentOf('Reset', file.reset));
@@ -148,15 +158,15 @@ function completed(call: Call, flag: string): string {
 }
 
 /** `kubeadm config validate`. */
-export function validateFile(call: Call): void {
-  completed(call, 'config');
-  call.say('ok');
+export function validateFile(call: KubeadmCall): void {
+  withDefaults(call, 'config');
+  call.println('ok');
 }
 
-/** `kubeadm config migrate`: an older file in today's words. */
-export function migrate(call: Call): void {
-  const text = completed(call, 'old-config');
-  const target = call.text('new-config');
+/** `kubeadm config migrate`: converts an older file to v1beta4. */
+export function migrate(call: KubeadmCall): void {
+  const text = withDefaults(call, 'old-config');
+  const target = call.stringFlag('new-config');
   if (target === undefined) call.process.print(text);
   else call.write(target, text, 0o644);
 }

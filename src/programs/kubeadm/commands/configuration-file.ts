@@ -1,16 +1,16 @@
 /**
- * The file of `--config`: several documents of kubeadm.k8s.io, today's v1beta4 or v1beta3, which
- * differs in its arguments. Unknown fields are warned of, as upstream does (util/config/strict).
- * Simplified: the two timeouts of v1beta3 are not taken over.
+ * Parses the `--config` file: documents of kubeadm.k8s.io/v1beta4, or of v1beta3, whose extra
+ * arguments differ. Unknown fields cause a warning, as upstream (util/config/strict). Simplified:
+ * kubeadm ignores the two timeouts of a v1beta3 configuration file instead of converting them.
  */
 import { readYaml } from '../../../k8s/client/index.ts';
 import { isObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, defaultCluster } from '../configuration.ts';
-import { about, type Call, Refusal } from './call.ts';
-import { decoded } from './configuration-shapes.ts';
+import { wrapError, type KubeadmCall, KubeadmError } from './call.ts';
+import { decodeDocument } from './configuration-shapes.ts';
 import type { NodeSettings } from './node-settings.ts';
 
-/** As `kubeadm config print init-defaults` writes it. */
+/** A bootstrap token, as `kubeadm config print init-defaults` writes it. */
 export interface TokenEntry {
   readonly token?: string;
   readonly ttl?: string;
@@ -42,7 +42,7 @@ export interface JoinConfiguration extends NodeSettings {
   };
 }
 
-/** What a file says; undefined where it has no such document. */
+/** The documents of a configuration file; undefined for those that it lacks. */
 export interface ConfigurationFile {
   readonly init: InitConfiguration | undefined;
   readonly join: JoinConfiguration | undefined;
@@ -53,16 +53,16 @@ export interface ConfigurationFile {
 
 type Document = Readonly<Record<string, unknown>>;
 
-/** Reads the file of `--config`, if there is one. @throws Refusal in upstream's words. */
-export function readConfigurationFile(call: Call): ConfigurationFile | undefined {
-  const path = call.text('config');
+/** Reads the `--config` file, if there is one. Throws with upstream's messages. */
+export function readConfigurationFile(call: KubeadmCall): ConfigurationFile | undefined {
+  const path = call.stringFlag('config');
   if (path === undefined) return undefined;
-  const text = about(`unable to read config from "${path}" `, () => call.open(path));
-  return configurationIn(text, (place, warning) => call.warn(place, warning));
+  const text = wrapError(`unable to read config from "${path}" `, () => call.open(path));
+  return parseConfiguration(text, (place, warning) => call.warn(place, warning));
 }
 
-/** Of `reset` and `upgrade`, whose documents say in fields what their flags say. */
-export function readOptionsFile(call: Call): void {
+/** Reads the `--config` file of `reset` or `upgrade`, whose fields stand in for flags. */
+export function readOptionsFile(call: KubeadmCall): void {
   const [command, part = ''] = call.words.args;
   const document = readConfigurationFile(call)?.[command === 'reset' ? 'reset' : 'upgrade'];
   const fields = { ...document, ...(document?.[part] as Document | undefined) };
@@ -73,7 +73,7 @@ export function readOptionsFile(call: Call): void {
   const flagOf = (field: string) =>
     renamed[field] ?? field.replaceAll(/[A-Z]/g, '-$&').toLowerCase();
   call.settings = fields;
-  call.assumed = Object.fromEntries(
+  call.flagsFromFile = Object.fromEntries(
     Object.entries(fields)
       .filter(([, value]) => !isObject(value))
       .map(([field, value]) => [flagOf(field), value]),
@@ -82,19 +82,22 @@ export function readOptionsFile(call: Call): void {
 
 type Warn = (place: string, text: string) => void;
 
-/** @param warn without it, an unknown field or kind is refused. */
-export function configurationIn(text: string, warn?: Warn): ConfigurationFile {
+/**
+ * Parses a configuration file.
+ * @param warn without it, an unknown field or kind is an error.
+ */
+export function parseConfiguration(text: string, warn?: Warn): ConfigurationFile {
   const documents = new Map<string, Document>();
   for (const part of text.split(/^---[ \t]*$\n?/m)) {
     if (part.replaceAll(/#.*/g, '').trim() === '') continue;
-    const document = about('could not interpret GroupVersionKind; unmarshal error', () =>
-      parsed(part),
+    const document = wrapError('could not interpret GroupVersionKind; unmarshal error', () =>
+      parseYamlDocument(part),
     );
     const type = typeOf(document);
-    // Those of other groups are handed on to their components.
-    const isHandedOn = /^Kube(let|Proxy)Configuration$/.test(type.kind);
-    if (isHandedOn) documents.set(type.kind, document);
-    else if (isKnown(type, warn)) documents.set(type.kind, checked(document, type, warn));
+    // The kubelet's and kube-proxy's documents are passed on unchecked.
+    const isComponentConfig = /^Kube(let|Proxy)Configuration$/.test(type.kind);
+    if (isComponentConfig) documents.set(type.kind, document);
+    else if (isKnown(type, warn)) documents.set(type.kind, validateDocument(document, type, warn));
   }
   const componentConfigs = {
     kubelet: documents.get('KubeletConfiguration'),
@@ -115,13 +118,13 @@ export function configurationIn(text: string, warn?: Warn): ConfigurationFile {
   };
 }
 
-/** One document of YAML. @throws Refusal when it is none. */
-export function parsed(text: string): Document {
+/** Parses one YAML document. Throws `KubeadmError` if it is invalid. */
+export function parseYamlDocument(text: string): Document {
   try {
     return (readYaml(text) ?? {}) as Document;
   } catch (problem) {
     const [what = ''] = (problem as Error).message.split('\n');
-    throw new Refusal(`error converting YAML to JSON: yaml: ${what.replace(/^yaml: /, '')}`);
+    throw new KubeadmError(`error converting YAML to JSON: yaml: ${what.replace(/^yaml: /, '')}`);
   }
 }
 
@@ -140,13 +143,13 @@ function typeOf(document: Document): DocumentType {
     .reverse();
   const kind = String(document['kind'] ?? '');
   if (group && version && kind) return { group, version, kind };
-  throw new Refusal(
+  throw new KubeadmError(
     `invalid configuration for GroupVersionKind ${group}/${version}, Kind=${kind}: ` +
       'kind and apiVersion is mandatory information that must be specified',
   );
 }
 
-/** @throws Refusal for a version that only an earlier kubeadm reads. */
+/** Whether a document's type is known. Throws for a version that only an older kubeadm reads. */
 function isKnown(type: DocumentType, warn: Warn | undefined): boolean {
   const { group, version, kind } = type;
   const spec = `API spec: "${group}/${version}" (kind: "${kind}"). Please use`;
@@ -156,7 +159,7 @@ function isKnown(type: DocumentType, warn: Warn | undefined): boolean {
   const isOwn = group === 'kubeadm.k8s.io';
   const reader = { v1alpha1: 11, v1alpha2: 12, v1alpha3: 14, v1beta1: 15, v1beta2: 22 }[version];
   if (isOwn && reader)
-    throw new Refusal(
+    throw new KubeadmError(
       `your configuration file uses an old ${spec} kubeadm v1.${reader} instead and run ${migrate}`,
     );
   if (isOwn && version === 'v1beta3')
@@ -164,9 +167,11 @@ function isKnown(type: DocumentType, warn: Warn | undefined): boolean {
   const isKind = isOwn && /^(Cluster|Init|Join|Reset|Upgrade)Configuration$/.test(kind);
   if (isKind && /^v1beta[34]$/.test(version)) return true;
   if (warn === undefined)
-    throw new Refusal(`unknown configuration APIs: []schema.GroupVersionKind{${goSyntaxOf(type)}}`);
+    throw new KubeadmError(
+      `unknown configuration APIs: []schema.GroupVersionKind{${goSyntaxOf(type)}}`,
+    );
   if (isKind)
-    throw new Refusal(`no kind "${kind}" is registered for version "${group}/${version}"`);
+    throw new KubeadmError(`no kind "${kind}" is registered for version "${group}/${version}"`);
   warn(
     'initconfiguration.go:362',
     `[config] WARNING: Ignored configuration document with GroupVersionKind ${group}/${version}, Kind=${kind}`,
@@ -174,31 +179,35 @@ function isKnown(type: DocumentType, warn: Warn | undefined): boolean {
   return false;
 }
 
-function checked(document: Document, type: DocumentType, warn: Warn | undefined): Document {
+function validateDocument(
+  document: Document,
+  type: DocumentType,
+  warn: Warn | undefined,
+): Document {
   const isOld = type.version === 'v1beta3';
-  const { apiVersion: _version, kind: _kind, ...said } = document;
-  const strangers: string[] = [];
-  const complain = (problem: string) => {
+  const { apiVersion: _version, kind: _kind, ...given } = document;
+  const unknownFields: string[] = [];
+  const report = (problem: string) => {
     const text = `error unmarshaling configuration ${goSyntaxOf(type)}: ${problem}`;
-    if (warn === undefined) throw new Refusal(text);
+    if (warn === undefined) throw new KubeadmError(text);
     warn('initconfiguration.go:333', text);
   };
   let known: object;
   try {
-    known = decoded(isOld ? modern(said) : said, type.kind, (name) => {
+    known = decodeDocument(isOld ? convertExtraArgs(given) : given, type.kind, (name) => {
       if (isOld && /^(apiServer\.timeoutForControlPlane|discovery\.timeout)$/.test(name)) return;
-      strangers.push(`unknown field "${name}"`);
+      unknownFields.push(`unknown field "${name}"`);
     });
   } catch (problem) {
-    if (problem instanceof Refusal) complain(problem.message);
+    if (problem instanceof KubeadmError) report(problem.message);
     throw problem;
   }
-  if (strangers.length > 0) complain(`strict decoding error: ${strangers.join(', ')}`);
+  if (unknownFields.length > 0) report(`strict decoding error: ${unknownFields.join(', ')}`);
   return known as Document;
 }
 
-/** v1beta3 has arguments as a map, v1beta4 as a list: wherever they stand. */
-function modern(value: Document): Document {
+/** Converts all extra arguments from v1beta3's maps to v1beta4's lists. */
+function convertExtraArgs(value: Document): Document {
   return Object.fromEntries(
     Object.entries(value).map(([name, inner]) => {
       if (!isObject(inner)) return [name, inner];
@@ -208,14 +217,16 @@ function modern(value: Document): Document {
           Object.entries(inner).map(([flag, text]) => ({ name: flag, value: String(text) })),
         ];
       }
-      return [name, modern(inner)];
+      return [name, convertExtraArgs(inner)];
     }),
   );
 }
 
-/** What is said, over what nobody said. */
-export function clusterFrom(said: Partial<ClusterConfiguration> = {}): ClusterConfiguration {
-  const merged = merge(defaultCluster, said) as unknown as ClusterConfiguration;
+/** Returns a cluster configuration with defaults for the missing fields. */
+export function withClusterDefaults(
+  given: Partial<ClusterConfiguration> = {},
+): ClusterConfiguration {
+  const merged = mergeDocuments(defaultCluster, given) as unknown as ClusterConfiguration;
   const { kubernetesVersion } = merged;
   return {
     ...merged,
@@ -223,13 +234,13 @@ export function clusterFrom(said: Partial<ClusterConfiguration> = {}): ClusterCo
   };
 }
 
-/** Field by field, at any depth; what is empty says nothing. */
-export function merge(base: object, over: object): Document {
+/** Merges two documents recursively. Empty values do not override. */
+export function mergeDocuments(base: object, over: object): Document {
   const result: Record<string, unknown> = { ...base };
   for (const [name, value] of Object.entries(over)) {
     if (value === '' || value === undefined) continue;
     const below = result[name];
-    result[name] = isObject(below) && isObject(value) ? merge(below, value) : value;
+    result[name] = isObject(below) && isObject(value) ? mergeDocuments(below, value) : value;
   }
   return result;
 }

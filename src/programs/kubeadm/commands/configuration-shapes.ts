@@ -1,15 +1,15 @@
-/** The fields of kubeadm.k8s.io/v1beta4 with their types, and a document held against them as Go does. */
+/** The fields and types of kubeadm.k8s.io/v1beta4, and a decoder that checks them as Go does. */
 import { parseGoDuration } from '../../../lib/go/duration.ts';
-import { Refusal } from './call.ts';
-import { partsOfToken } from './validation.ts';
+import { KubeadmError } from './call.ts';
+import { parseToken } from './validation.ts';
 
-/** Fields by the name of their struct; one without a type is a string. */
+/** Returns the fields of each struct. A field without a type is a string. */
 function structs(): ReadonlyMap<string, string> {
-  const ofRun =
+  const runFields =
     'dryRun:bool nodeRegistration:NodeRegistrationOptions patches:Patches skipPhases:[]string timeouts:Timeouts';
-  const ofUpgrade =
+  const upgradeFields =
     'certificateRenewal:bool dryRun:bool etcdUpgrade:bool ignorePreflightErrors:[]string imagePullPolicy imagePullSerial:bool patches:Patches skipPhases:[]string';
-  const ofTarget =
+  const targetFields =
     'allowExperimentalUpgrades:bool allowRCUpgrades:bool kubernetesVersion printConfig:bool';
   const component = 'extraArgs:[]Arg extraEnvs:[]Arg extraVolumes:[]HostPathMount';
   return new Map(
@@ -19,16 +19,16 @@ function structs(): ReadonlyMap<string, string> {
         'certificatesDir clusterName controlPlaneEndpoint controllerManager:ControlPlaneComponent ' +
         'dns:DNS encryptionAlgorithm etcd:Etcd featureGates:any imageRepository kubernetesVersion ' +
         'networking:Networking proxy:Proxy scheduler:ControlPlaneComponent',
-      InitConfiguration: `${ofRun} bootstrapTokens:[]BootstrapToken certificateKey localAPIEndpoint:APIEndpoint`,
-      JoinConfiguration: `${ofRun} caCertPath controlPlane:JoinControlPlane discovery:Discovery`,
+      InitConfiguration: `${runFields} bootstrapTokens:[]BootstrapToken certificateKey localAPIEndpoint:APIEndpoint`,
+      JoinConfiguration: `${runFields} caCertPath controlPlane:JoinControlPlane discovery:Discovery`,
       ResetConfiguration:
         'certificatesDir cleanupTmpDir:bool criSocket dryRun:bool force:bool ignorePreflightErrors:[]string skipPhases:[]string timeouts:Timeouts unmountFlags:[]string',
       UpgradeConfiguration:
         'apply:UpgradeApplyConfiguration diff:UpgradeDiffConfiguration node:UpgradeNodeConfiguration plan:UpgradePlanConfiguration timeouts:Timeouts',
-      UpgradeApplyConfiguration: `${ofUpgrade} ${ofTarget} forceUpgrade:bool`,
+      UpgradeApplyConfiguration: `${upgradeFields} ${targetFields} forceUpgrade:bool`,
       UpgradeDiffConfiguration: 'contextLines:int32 kubernetesVersion',
-      UpgradeNodeConfiguration: ofUpgrade,
-      UpgradePlanConfiguration: `${ofTarget} dryRun:bool etcdUpgrade:bool ignorePreflightErrors:[]string`,
+      UpgradeNodeConfiguration: upgradeFields,
+      UpgradePlanConfiguration: `${targetFields} dryRun:bool etcdUpgrade:bool ignorePreflightErrors:[]string`,
       APIEndpoint: 'advertiseAddress bindPort:int32',
       APIServer: `${component} certSANs:[]string`,
       Arg: 'name value',
@@ -61,11 +61,14 @@ const jsonTypeOf = (value: unknown): string =>
   Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
 
 /**
- * The document without fields that are null or unknown.
- * @param stranger hears of each unknown one, by its path.
- * @throws Refusal at a value of another type.
+ * Returns a document without its null and unknown fields. Throws if a value has the wrong type.
+ * @param onUnknown called with the path of each unknown field.
  */
-export function decoded(document: object, kind: string, stranger: (path: string) => void): object {
+export function decodeDocument(
+  document: object,
+  kind: string,
+  onUnknown: (path: string) => void,
+): object {
   const known = structs();
   const walk = (value: unknown, type: string, struct: string, path: string): unknown => {
     if (type === 'any') return value;
@@ -80,18 +83,18 @@ export function decoded(document: object, kind: string, stranger: (path: string)
         ? 'array'
         : plain.replace('int32', 'number');
     if (jsonTypeOf(value) !== wanted) {
-      throw new Refusal(
+      throw new KubeadmError(
         `json: cannot unmarshal ${jsonTypeOf(value)} into Go struct field ${struct}${path} ` +
           `of type ${plain.replace(/[A-Z]/, 'v1beta4.$&')}`,
       );
     }
     if (type === 'Duration' && parseGoDuration(String(value)) === undefined) {
       const unit = /^\d+([a-z]+)$/.exec(String(value))?.[1];
-      throw new Refusal(
+      throw new KubeadmError(
         `time: ${unit ? `unknown unit "${unit}" in` : 'invalid'} duration "${String(value)}"`,
       );
     }
-    if (path === '.bootstrapTokens.token') partsOfToken(String(value));
+    if (path === '.bootstrapTokens.token') parseToken(String(value));
     if (Array.isArray(value)) {
       return value
         .filter((item) => item !== null)
@@ -100,7 +103,7 @@ export function decoded(document: object, kind: string, stranger: (path: string)
     if (fields === undefined) return value;
     const entries = Object.entries(value as object).flatMap(([name, inner]) => {
       const field = fields.find(([own]) => own === name);
-      if (field === undefined) stranger(`${path}.${name}`.slice(1));
+      if (field === undefined) onUnknown(`${path}.${name}`.slice(1));
       if (field === undefined || inner === null) return [];
       return [[name, walk(inner, field[1] ?? 'string', type, `${path}.${name}`)] as const];
     });

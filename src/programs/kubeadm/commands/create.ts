@@ -1,18 +1,21 @@
-/** Creates objects through the API, and updates those that are there. */
+/** Creates objects through the API, or updates them if they exist. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { sleep } from '../../../host/index.ts';
 import { type ClientConfig, type Reason, isOk } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { criSocketMark } from '../phases/kubelet-start.ts';
 import { collectionOf, markNode, type NodeMark } from '../requests.ts';
-import { ask, type Call, messageOf, Refusal } from './call.ts';
+import { sendRequest, type KubeadmCall, errorMessageOf, KubeadmError } from './call.ts';
 import { criSocketOf } from './cri-socket.ts';
 
 const retryMs = 500;
 
-/** Creates all of them, in order. @param because for the story and "why?". */
+/**
+ * Creates or updates objects in order.
+ * @param because the reason shown in narration and in "why?".
+ */
 export function* createAll(
-  call: Call,
+  call: KubeadmCall,
   config: ClientConfig,
   objects: readonly JsonObject[],
   because: Reason,
@@ -21,7 +24,7 @@ export function* createAll(
 }
 
 function* createOrUpdate(
-  call: Call,
+  call: KubeadmCall,
   config: ClientConfig,
   object: JsonObject,
   because: Reason,
@@ -32,7 +35,7 @@ function* createOrUpdate(
   const query = { fieldManager: 'kubeadm' };
   const headers = { 'content-type': 'application/json' };
   for (;;) {
-    const made = yield* ask(call, config, {
+    const made = yield* sendRequest(call, config, {
       method: 'POST',
       path,
       query,
@@ -44,28 +47,32 @@ function* createOrUpdate(
     if (made.status === 409) {
       const { name } = object['metadata'] as { readonly name: string };
       const known = { method: 'PUT', path: `${path}/${name}`, query, headers, because } as const;
-      const changed = yield* ask(call, config, { ...known, body: object });
+      const changed = yield* sendRequest(call, config, { ...known, body: object });
       if (isOk(changed) || changed.status === 422) return;
     }
-    if (site.now > giveUpAt) throw new Refusal(messageOf(made));
+    if (site.now > giveUpAt) throw new KubeadmError(errorMessageOf(made));
     yield* sleep(retryMs);
   }
 }
 
 /** Patches a Node, as soon as its kubelet has registered it. */
-export function* patchNode(call: Call, config: ClientConfig, mark: NodeMark): Coroutine {
+export function* patchNode(call: KubeadmCall, config: ClientConfig, mark: NodeMark): Coroutine {
   const { site } = call.process;
   const giveUpAt = site.now + call.timeoutMs('kubernetesAPICall');
   for (;;) {
-    const response = yield* markNode((request) => ask(call, config, request), mark);
+    const response = yield* markNode((request) => sendRequest(call, config, request), mark);
     if (isOk(response)) return;
-    if (site.now > giveUpAt) throw new Refusal(messageOf(response));
+    if (site.now > giveUpAt) throw new KubeadmError(errorMessageOf(response));
     yield* sleep(retryMs);
   }
 }
 
-/** Writes on a Node which runtime it has. */
-export const noteCriSocket = (call: Call, config: ClientConfig, node: string): Coroutine =>
+/** Annotates a Node with its CRI socket. */
+export const annotateCriSocket = (
+  call: KubeadmCall,
+  config: ClientConfig,
+  node: string,
+): Coroutine =>
   patchNode(call, config, {
     node,
     patch: () => criSocketMark(criSocketOf(call)),

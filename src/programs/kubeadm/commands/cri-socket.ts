@@ -1,37 +1,42 @@
-/** Which container runtime is meant. Simplified: only containerd answers. Follows cmd/kubeadm/app/util/runtime. */
+/**
+ * Selects the container runtime's socket. Follows cmd/kubeadm/app/util/runtime. Simplified: kubeadm
+ * works only with containerd, not with other container runtimes.
+ */
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { containerdSocket } from '../phases/kubelet-start.ts';
-import { type Call, Refusal } from './call.ts';
+import { type KubeadmCall, KubeadmError } from './call.ts';
 
 const dockerSocket = 'unix:///var/run/cri-dockerd.sock';
 
-const namedSocket = (call: Call): string | undefined =>
-  call.text('cri-socket') ?? call.settings.nodeRegistration?.criSocket;
+const namedSocket = (call: KubeadmCall): string | undefined =>
+  call.stringFlag('cri-socket') ?? call.settings.nodeRegistration?.criSocket;
 
-/** The one that is named, or the only one that there is. */
-export function criSocketOf(call: Call): string {
-  const said = namedSocket(call);
+/**
+ * Returns the configured socket, or containerd's. Throws if there are several and none is chosen.
+ */
+export function criSocketOf(call: KubeadmCall): string {
+  const configured = namedSocket(call);
   const hasDocker = call.read('/run/cri-dockerd.sock') !== undefined;
-  if (!said && hasDocker && runtimeOf(call.process.machine)?.isUp) {
-    throw new Refusal(
+  if (!configured && hasDocker && runtimeOf(call.process.machine)?.isUp) {
+    throw new KubeadmError(
       'found multiple CRI endpoints on the host. Please define which one do you wish to use by setting ' +
         `the 'criSocket' field in the kubeadm configuration file: ${containerdSocket}, ${dockerSocket}`,
     );
   }
-  if (hasDocker && said?.includes('cri-dockerd')) {
-    throw new Refusal(`kubarium: Pods in Docker are not simulated; use ${containerdSocket}`);
+  if (hasDocker && configured?.includes('cri-dockerd')) {
+    throw new KubeadmError(`kubarium: Pods in Docker are not simulated; use ${containerdSocket}`);
   }
-  return (said || containerdSocket).replace(/^\//, 'unix:///');
+  return (configured || containerdSocket).replace(/^\//, 'unix:///');
 }
 
-/** Looks at it once, before a command begins. */
-export function checkCriSocket(call: Call): void {
-  const said = namedSocket(call);
+/** Validates the socket once, before a command starts. */
+export function checkCriSocket(call: KubeadmCall): void {
+  const configured = namedSocket(call);
   criSocketOf(call);
-  if (!said?.startsWith('/')) return;
+  if (!configured?.startsWith('/')) return;
   call.warn(
     'initconfiguration.go:126',
     'Usage of CRI endpoints without URL scheme is deprecated and can cause kubelet errors in the future. ' +
-      `Automatically prepending scheme "unix" to the "criSocket" with value "${said}". Please update your configuration!`,
+      `Automatically prepending scheme "unix" to the "criSocket" with value "${configured}". Please update your configuration!`,
   );
 }

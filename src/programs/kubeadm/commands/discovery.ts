@@ -1,7 +1,7 @@
 /**
- * How a machine that knows nothing comes to trust an API server: it reads cluster-info as anybody
- * may, checks its signature with the token's secret, and the CA in it by its fingerprint.
- * Or it is handed a kubeconfig that names both. Follows cmd/kubeadm/app/discovery.
+ * Discovery: how a joining machine comes to trust an API server. It reads cluster-info anonymously,
+ * checks its signature with the token's secret, and checks the CA in it against a hash.
+ * Alternatively a kubeconfig names the server and the CA. Follows cmd/kubeadm/app/discovery.
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { publicCaVerifyOptions } from '../../../lib/x509/verify.ts';
@@ -15,42 +15,44 @@ import {
 import { detachedSignature } from '../../../k8s/controllers/bootstrap/jws.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { kubeconfigPath } from '../phases/kubeconfigs.ts';
-import { ask, type Call, messageOf, Refusal } from './call.ts';
+import { sendRequest, type KubeadmCall, errorMessageOf, KubeadmError } from './call.ts';
 import type { JoinConfiguration } from './configuration-file.ts';
 import { caHash } from './join-command.ts';
-import { isToken, Problems } from './validation.ts';
+import { isToken, ErrorList } from './validation.ts';
 
 const periodMs = 5_000;
 const path = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
 
-/** What a joining machine is told. */
+/** The discovery options of a joining machine. */
 export interface Discovery {
   /** `192.168.56.10:6443`. */
   readonly endpoint: string;
   readonly token: string;
   readonly hashes: readonly string[];
   readonly trustsAnyAuthority: boolean;
-  /** A kubeconfig's path or address, in the place of all that. */
+  /** The path or URL of a kubeconfig, used instead of the fields above. */
   readonly file: string | undefined;
-  /** With it the kubelet asks for its certificate; without, as the user of that file. */
+  /**
+   * The token with which the kubelet requests its certificate. If empty, it uses the file's user.
+   */
   readonly bootstrapToken: string;
 }
 
-/** What it finds out. */
+/** The result of discovery. */
 export interface DiscoveredCluster {
   readonly server: string;
   /** The CA's certificate. */
   readonly authority: string;
-  /** As whom the machine asks, until its kubelet has a certificate. */
+  /** The credential that the machine uses until its kubelet has a certificate. */
   readonly credential?: Credential | undefined;
 }
 
-const identity = "couldn't validate the identity of the API Server: ";
+const identityError = "couldn't validate the identity of the API Server: ";
 
-/** What flags and file say. @throws Refusal when that is no way to a cluster. */
+/** Returns the discovery options from the flags and the file. Throws if they are invalid. */
 export function discoveryOf(
-  call: Call,
-  { discovery: said = {} }: JoinConfiguration = {},
+  call: KubeadmCall,
+  { discovery: configured = {} }: JoinConfiguration = {},
 ): Discovery {
   const { args } = call.words;
   const isPhase = args[1] === 'phase';
@@ -59,31 +61,37 @@ export function discoveryOf(
     : args[0] === 'join'
       ? args[1]
       : undefined;
-  const { bootstrapToken: own } = said;
-  const named = call.text('discovery-file') ?? said.file?.kubeConfigPath;
+  const { bootstrapToken: own } = configured;
+  const named = call.stringFlag('discovery-file') ?? configured.file?.kubeConfigPath;
   const token =
-    call.text('discovery-token') ?? (named ? undefined : call.text('token')) ?? own?.token ?? '';
+    call.stringFlag('discovery-token') ??
+    (named ? undefined : call.stringFlag('token')) ??
+    own?.token ??
+    '';
   const isByToken = own !== undefined || token !== '';
-  // A control plane's later phases take no token: by then it has the administrator's file.
+  // A control plane's later phases take no token, because it has admin.conf by then.
   const isLate = isPhase && !isByToken && call.read(kubeconfigPath('admin')) !== undefined;
   const discovery = {
     endpoint: typed ?? own?.apiServerEndpoint ?? '',
     token,
-    hashes: [...call.list('discovery-token-ca-cert-hash'), ...(own?.caCertHashes ?? [])],
+    hashes: [...call.listFlag('discovery-token-ca-cert-hash'), ...(own?.caCertHashes ?? [])],
     trustsAnyAuthority:
-      call.is('discovery-token-unsafe-skip-ca-verification') ||
+      call.boolFlag('discovery-token-unsafe-skip-ca-verification') ||
       own?.unsafeSkipCAVerification === true,
     file: named ?? (isLate ? kubeconfigPath('admin') : undefined),
     bootstrapToken:
-      call.text('tls-bootstrap-token') ?? call.text('token') ?? said.tlsBootstrapToken ?? token,
+      call.stringFlag('tls-bootstrap-token') ??
+      call.stringFlag('token') ??
+      configured.tlsBootstrapToken ??
+      token,
   };
   validate(call, discovery, isByToken);
   return discovery;
 }
 
-function validate(call: Call, discovery: Discovery, isByToken: boolean): void {
+function validate(call: KubeadmCall, discovery: Discovery, isByToken: boolean): void {
   const { endpoint, token, hashes, trustsAnyAuthority, file, bootstrapToken } = discovery;
-  const problems = new Problems();
+  const problems = new ErrorList();
   const checkToken = (field: string, text: string) =>
     problems.invalid(field, text, !isToken(text) && 'the bootstrap token is invalid');
   if (isByToken === (file !== undefined))
@@ -125,11 +133,11 @@ function validate(call: Call, discovery: Discovery, isByToken: boolean): void {
     );
   }
   if (isByToken || bootstrapToken) checkToken('discovery.tlsBootstrapToken', bootstrapToken);
-  problems.refuse();
+  problems.throwIfAny();
 }
 
-/** @throws Refusal when it cannot trust anybody there, or has nothing to show of itself. */
-export function* discover(call: Call, discovery: Discovery): Coroutine<DiscoveredCluster> {
+/** Discovers the cluster. Throws if the server cannot be trusted, or there are no credentials. */
+export function* discover(call: KubeadmCall, discovery: Discovery): Coroutine<DiscoveredCluster> {
   const { file, bootstrapToken: token } = discovery;
   call.trace({
     event: 'wait',
@@ -139,14 +147,14 @@ export function* discover(call: Call, discovery: Discovery): Coroutine<Discovere
   const found = yield* file === undefined ? byToken(call, discovery) : byFile(call, file);
   if (token !== '') return { ...found, credential: { type: 'token', token } };
   if (found.credential !== undefined) return found;
-  throw new Refusal(
+  throw new KubeadmError(
     "couldn't find authentication credentials for the TLS bootstrap process. Please use Token discovery, " +
       'a discovery file with embedded authentication credentials or a discovery file without authentication ' +
       'credentials but with the TLSBootstrapToken flag',
   );
 }
 
-function clusterIn(call: Call, file: string): DiscoveredCluster {
+function clusterIn(call: KubeadmCall, file: string): DiscoveredCluster {
   try {
     const config = parseKubeconfig(call.open(file), (other) => call.read(other));
     const context = config.contexts.get(config.currentContext);
@@ -159,14 +167,16 @@ function clusterIn(call: Call, file: string): DiscoveredCluster {
       credential: config.users.get(context?.user ?? '')?.credential,
     };
   } catch (problem) {
-    throw new Refusal(identity + (problem as Error).message);
+    throw new KubeadmError(identityError + (problem as Error).message);
   }
 }
 
-/** The file is believed; the server must have a certificate of the authority in it. */
-function* byFile(call: Call, file: string): Coroutine<DiscoveredCluster> {
+/** Trusts the file, and checks that the server's certificate is signed by its CA. */
+function* byFile(call: KubeadmCall, file: string): Coroutine<DiscoveredCluster> {
   if (file.startsWith('https://'))
-    throw new Refusal('kubarium: a discovery file is read from the disk only; fetch it with curl');
+    throw new KubeadmError(
+      'kubarium: a discovery file is read from the disk only; fetch it with curl',
+    );
   const found = clusterIn(call, file);
   const endpoint = found.server.replace('https://', '');
   yield* clusterInfo(call, { ...found, endpoint }, () => undefined);
@@ -174,12 +184,12 @@ function* byFile(call: Call, file: string): Coroutine<DiscoveredCluster> {
   return found;
 }
 
-function* byToken(call: Call, discovery: Discovery): Coroutine<DiscoveredCluster> {
+function* byToken(call: KubeadmCall, discovery: Discovery): Coroutine<DiscoveredCluster> {
   const { endpoint, hashes } = discovery;
   const wrong = hashes.find((hash) => !/^sha256:[0-9a-f]{64}$/i.test(hash));
   if (wrong !== undefined) {
-    throw new Refusal(
-      `${identity}invalid discovery token CA certificate hash: ` +
+    throw new KubeadmError(
+      `${identityError}invalid discovery token CA certificate hash: ` +
         (/^sha256:/i.test(wrong)
           ? `expected a 32 byte SHA-256 hash, found ${Math.floor((wrong.length - 7) / 2)} bytes`
           : `invalid public key hash, expected "format:value"`),
@@ -190,20 +200,23 @@ function* byToken(call: Call, discovery: Discovery): Coroutine<DiscoveredCluster
   const authority = decodeBase64(cluster?.certificateAuthorityData ?? '') ?? '';
   const found = caHash(authority);
   if (!discovery.trustsAnyAuthority && !hashes.some((hash) => hash.toLowerCase() === found)) {
-    throw new Refusal(
-      `${identity}cluster CA found in cluster-info ConfigMap is invalid: ` +
+    throw new KubeadmError(
+      `${identityError}cluster CA found in cluster-info ConfigMap is invalid: ` +
         `none of the public keys "${found}" are pinned`,
     );
   }
-  // Who has told of this CA must have a certificate of it.
+  // Read it again over TLS that is verified with this CA.
   yield* signedInfo(call, discovery, authority);
   call.trace({ event: 'trust', server: endpoint, isPinned: !discovery.trustsAnyAuthority });
   return { server: cluster?.server ?? '', authority };
 }
 
-/** The kubeconfig in cluster-info, once it is signed with this token. @param authority whom it believes; at first anybody. */
+/**
+ * Returns the kubeconfig in cluster-info, once it is signed with this token.
+ * @param authority the CA to verify the server with. Without it, any server is accepted.
+ */
 function* signedInfo(
-  call: Call,
+  call: KubeadmCall,
   { endpoint, token }: Discovery,
   authority?: string,
 ): Coroutine<string> {
@@ -216,29 +229,30 @@ function* signedInfo(
   );
   const { kubeconfig = '' } = data;
   if (data[key] === detachedSignature(kubeconfig, id, secret)) return kubeconfig;
-  throw new Refusal(
-    `${identity}failed to verify JWS signature of received cluster info object, can't trust this API Server`,
+  throw new KubeadmError(
+    `${identityError}failed to verify JWS signature of received cluster info object, can't trust this API Server`,
   );
 }
 
 type Data = Readonly<Record<string, string>>;
 
-/** Asks for it until it comes, and lacks nothing. */
+/** Fetches cluster-info, and retries until `lackOf` finds nothing missing. */
 function* clusterInfo(
-  call: Call,
+  call: KubeadmCall,
   { endpoint, authority }: { readonly endpoint: string; readonly authority: string | undefined },
   lackOf: (data: Data) => string | undefined,
 ): Coroutine<Data> {
   const { site } = call.process;
   const server = parseServer(`https://${endpoint}`);
-  if (server === undefined) throw new Refusal(`${identity}invalid API server endpoint ${endpoint}`);
+  if (server === undefined)
+    throw new KubeadmError(`${identityError}invalid API server endpoint ${endpoint}`);
   const trust =
     authority === undefined
       ? undefined
       : (verifyOptionsFor(authority, server.ip) ?? publicCaVerifyOptions(server.ip));
   const giveUpAt = site.now + call.timeoutMs('discovery');
   for (;;) {
-    const response = yield* ask(
+    const response = yield* sendRequest(
       call,
       { server, trust },
       { method: 'GET', path, query: { timeout: '10s' }, because: ['a machine wants to join'] },
@@ -247,9 +261,9 @@ function* clusterInfo(
     const lack =
       response.status === 200
         ? lackOf(data)
-        : `failed to request the cluster-info ConfigMap: Get "https://${endpoint}${path}?timeout=10s": ${messageOf(response)}`;
+        : `failed to request the cluster-info ConfigMap: Get "https://${endpoint}${path}?timeout=10s": ${errorMessageOf(response)}`;
     if (lack === undefined) return data;
-    if (site.now >= giveUpAt) throw new Refusal(identity + lack);
+    if (site.now >= giveUpAt) throw new KubeadmError(identityError + lack);
     yield* sleep(periodMs);
   }
 }

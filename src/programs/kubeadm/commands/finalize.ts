@@ -1,6 +1,6 @@
 /**
- * The phase `kubelet-finalize`: the kubelet's certificate goes into a file of its own, which it
- * renews by itself; until now it stood in its kubeconfig.
+ * The phase `kubelet-finalize`: moves the kubelet's certificate from its kubeconfig to a separate
+ * file, which the kubelet rotates.
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
 import {
@@ -17,7 +17,7 @@ const { current, kubeconfig } = credentialPaths;
 export const finalizePhase: Phase<InitContext> = {
   name: 'kubelet-finalize',
   *run({ call }) {
-    call.say(
+    call.println(
       `[kubelet-finalize] Updating "${kubeconfig}" to point to a rotatable kubelet client ` +
         'certificate and key',
     );

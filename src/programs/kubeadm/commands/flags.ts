@@ -1,7 +1,7 @@
-/** The flags of all of kubeadm's commands: what each takes, and what it is for. */
+/** The flags of all kubeadm commands, with their types and usage texts. */
 import type { FlagTable } from '../../../lib/flags.ts';
 
-/** `name,letter type: usage`; one without a type takes a text. */
+/** One flag per line: `name,letter type: usage`. The default type is string. */
 const described = (): string => `
 add-dir-header boolean: Name source files in the log with their folders
 allow-experimental-api boolean: Accept versions of the file that are not released
@@ -65,10 +65,13 @@ v,v int: How much is logged
 validity-period duration: How long the certificate counts (default 8760h0m0s)
 yes,y boolean: Go on without asking`;
 
-/** Those that every command has. */
+/** The flags that every command has. */
 export const globalFlags = ['add-dir-header', 'rootfs', 'skip-headers', 'v'];
 
-/** A table for the parser. Nothing has a default in it: a file may say otherwise. */
+/**
+ * Returns the table for the parser. It has no defaults, so that a configuration file can set
+ * values.
+ */
 export function allFlags(): FlagTable {
   const rows = [...described().matchAll(/^([a-z-]+)(?:,(\w))?(?: (\w+))?: (.*)/gm)];
   return Object.fromEntries(
@@ -76,6 +79,6 @@ export function allFlags(): FlagTable {
   ) as FlagTable;
 }
 
-/** Some of them, in order of their names. */
+/** Returns the table of the given flags, in order of their names. */
 export const flagsNamed = (names: readonly string[]): FlagTable =>
   Object.fromEntries(Object.entries(allFlags()).filter(([name]) => names.includes(name)));

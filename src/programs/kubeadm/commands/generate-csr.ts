@@ -1,39 +1,40 @@
 /**
- * `kubeadm certs generate-csr`: keys, and requests for an authority whose key is not on this machine.
- * Simplified: a request has its subject and no other names. Follows cmd/kubeadm/app/cmd/certs.go.
+ * `kubeadm certs generate-csr`: creates keys and signing requests for an external CA. Follows
+ * cmd/kubeadm/app/cmd/certs.go. Simplified: the requests of `kubeadm certs generate-csr` contain
+ * only the subject, and no alternative names.
  */
 import { encodeCertificateRequest } from '../../../k8s/client/index.ts';
 import { certificates, keyFile } from '../phases/certificates.ts';
 import { kubeconfigs, kubeconfigText } from '../phases/kubeconfigs.ts';
-import { type Call, Refusal } from './call.ts';
+import { type KubeadmCall, KubeadmError } from './call.ts';
 import { privateKey } from './init-context.ts';
 import { kubeconfigFolderOf } from './init-files.ts';
 import { initContextOf } from './init.ts';
 
-/** Nothing that is there is written over. */
-export function generateRequests(call: Call): void {
+/** Writes the keys and requests. Throws instead of overwriting a file. */
+export function generateRequests(call: KubeadmCall): void {
   const { cluster, machine } = initContextOf(call);
   const isThere = (...paths: string[]) => paths.some((path) => call.read(path) !== undefined);
-  call.say(`generating keys and CSRs in ${cluster.certificatesDir}`);
+  call.println(`generating keys and CSRs in ${cluster.certificatesDir}`);
   for (const { file, subject } of certificates.filter(({ authority }) => authority)) {
     const path = `${cluster.certificatesDir}/${file}`;
     if (isThere(`${path}.key`, `${path}.csr`))
-      throw new Refusal(`file already exists: key or CSR ${path}`);
+      throw new KubeadmError(`file already exists: key or CSR ${path}`);
     call.write(`${path}.key`, keyFile('RSA PRIVATE', privateKey(call)));
     call.write(`${path}.csr`, encodeCertificateRequest(subject(machine)));
-    call.say(`  ${file}`);
+    call.println(`  ${file}`);
   }
   const folder = kubeconfigFolderOf(call);
-  call.say(`generating keys and CSRs in ${folder}`);
+  call.println(`generating keys and CSRs in ${folder}`);
   for (const spec of kubeconfigs) {
     const path = `${folder}/${spec.name}.conf`;
-    if (isThere(path)) throw new Refusal(`file already exists: kube config: ${path}`);
-    // Who signs puts both certificates in.
+    if (isThere(path)) throw new KubeadmError(`file already exists: kube config: ${path}`);
+    // The signer adds both certificates.
     call.write(
       path,
       kubeconfigText(cluster, machine, spec).replaceAll(/^ +\S*certificate\S*-data: .*\n/gm, ''),
     );
     call.write(`${path}.csr`, encodeCertificateRequest(spec.subject(machine)));
-    call.say(`  ${spec.name}.conf`);
+    call.println(`  ${spec.name}.conf`);
   }
 }

@@ -1,5 +1,8 @@
-/** `--help` and `completion`. Simplified: each command and flag has one line, in words of our own. */
-import { type Call, Refusal } from './call.ts';
+/**
+ * `--help` and `completion`. Simplified: kubeadm's help has one line for each command and flag, in
+ * different words from the real one.
+ */
+import { type KubeadmCall, KubeadmError } from './call.ts';
 import { type Command, commandTree, phasesBelow } from './command-tree.ts';
 import { flagsNamed, globalFlags } from './flags.ts';
 
@@ -24,7 +27,7 @@ const phaseRows = (phases: readonly Command[], prefix = ''): readonly Row[] =>
     .filter(({ name }) => name !== 'all')
     .flatMap(({ name, summary, below }) => [[prefix + name, summary], ...phaseRows(below, '  /')]);
 
-/** In cobra's layout. */
+/** Returns a command's help in cobra's layout. */
 export function helpOf(command: Command): string {
   const { name, path, argument, summary, flags, below } = command;
   const hasMore = below.length > 0;
@@ -42,23 +45,25 @@ export function helpOf(command: Command): string {
   ].join('\n');
 }
 
-/** Branches of a shell's `case`, the deepest first: what may follow each command. */
+/** Returns the shell `case` branches that complete each command, deepest first. */
 function branches({ path, flags, below }: Command): string {
   const next = [...below.map(({ name }) => name), ...flags.map((flag) => `--${flag}`)];
   return `${below.map(branches).join('')}    "${path} "*) next="${next.join(' ')}" ;;\n`;
 }
 
-/** `kubeadm completion`: a script that knows the whole tree. */
-export function printCompletion(call: Call): void {
+/** `kubeadm completion`: prints a completion script for all commands. */
+export function printCompletion(call: KubeadmCall): void {
   const [, shell, more] = call.words.args;
-  if (shell === undefined) throw new Refusal('shell not specified');
-  if (more !== undefined) throw new Refusal('too many arguments. expected only the shell type');
+  if (shell === undefined) throw new KubeadmError('shell not specified');
+  if (more !== undefined)
+    throw new KubeadmError('too many arguments. expected only the shell type');
   if (shell !== 'bash' && shell !== 'zsh')
-    throw new Refusal(
+    throw new KubeadmError(
       `unsupported shell type "${shell}", the supported shell types are [bash zsh]`,
     );
-  if (shell === 'zsh') call.say('#compdef kubeadm\nautoload -U +X bashcompinit && bashcompinit');
-  call.say(`# ${shell} completion for kubeadm
+  if (shell === 'zsh')
+    call.println('#compdef kubeadm\nautoload -U +X bashcompinit && bashcompinit');
+  call.println(`# ${shell} completion for kubeadm
 __start_kubeadm() {
   local next
   case "\${COMP_WORDS[*]}" in

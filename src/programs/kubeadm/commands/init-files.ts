@@ -21,63 +21,63 @@ import { kubeletFiles } from '../phases/kubelet-start.ts';
 import type { Taint } from '../phases/mark-control-plane.ts';
 import { controlPlaneManifests, etcdManifest } from '../phases/static-pods.ts';
 import { kubeletYaml } from '../phases/upload-config.ts';
-import { about, type Call, configOf, Refusal } from './call.ts';
+import { wrapError, type KubeadmCall, loadKubeconfig, KubeadmError } from './call.ts';
 import { criSocketOf } from './cri-socket.ts';
-import { type InitContext, privateKey, sealBy } from './init-context.ts';
+import { type InitContext, privateKey, issueKeyAndValidity } from './init-context.ts';
 import { hostNameOf, nodeNameOf } from './node-name.ts';
-import { patched } from './patches.ts';
-import { hasExternalCa, isExternal } from './renewal.ts';
+import { applyPatches } from './patches.ts';
+import { hasExternalCa, isExternalCa } from './renewal.ts';
 import type { Phase } from './workflow.ts';
 
 type InitPhase = Phase<InitContext>;
 
-/** An RSA key of 2048 bits takes a small server so long, at least and at most. */
-const leastKeyMs = 40;
-const mostKeyMs = 400;
+/** The minimum and maximum time that a small server needs to generate a 2048-bit RSA key. */
+const minKeyMs = 40;
+const maxKeyMs = 400;
 
 function* makeCertificate(context: InitContext, spec: CertificateSpec): Coroutine {
   const { call, cluster, machine } = context;
   const folder = cluster.certificatesDir;
   if (call.read(`${folder}/${spec.file}.crt`) !== undefined) {
-    refuseUnfit(context, spec);
-    call.say(
+    verifyExistingCertificate(context, spec);
+    call.println(
       spec.authority === undefined
         ? `[certs] Using existing ${spec.file} certificate authority`
         : `[certs] Using existing ${spec.file} certificate and key on disk`,
     );
     return;
   }
-  yield* sleep(call.process.site.random.between(leastKeyMs, mostKeyMs));
+  yield* sleep(call.process.site.random.between(minKeyMs, maxKeyMs));
   const authority = certificates.find(({ phase }) => phase === spec.authority);
   if (authority && call.read(`${folder}/${authority.file}.crt`) === undefined)
-    throw new Refusal(
+    throw new KubeadmError(
       `couldn't load CA certificate ${authority.phase}: couldn't load ${authority.file} certificate authority from ${folder}`,
     );
-  const seal = sealBy(context, authority && `${folder}/${authority.file}.crt`);
+  const seal = issueKeyAndValidity(context, authority && `${folder}/${authority.file}.crt`);
   writeAll(call, certificateFiles(cluster, machine, spec, seal));
-  call.say(`[certs] Generating "${spec.file}" certificate and key`);
+  call.println(`[certs] Generating "${spec.file}" certificate and key`);
   const served = spec.serves?.(cluster, machine);
   if (served === undefined) return;
-  call.say(
+  call.println(
     `[certs] ${spec.file} serving cert is signed for DNS names [${served.names.join(' ')}] ` +
       `and IPs [${served.ips.join(' ')}]`,
   );
 }
 
-/** What lies there from another try must be of this CA; its names are not looked at. */
-function refuseUnfit({ call, cluster }: InitContext, spec: CertificateSpec): void {
+/** Throws if an existing certificate is not signed by this CA. Its names are not checked. */
+function verifyExistingCertificate({ call, cluster }: InitContext, spec: CertificateSpec): void {
   const read = (file = '') => call.read(`${cluster.certificatesDir}/${file}.crt`) ?? '';
   const signer = certificates.find(({ phase }) => phase === spec.authority)?.file;
   const [own, trust] = [decodeCertificate(read(spec.file)), verifyOptionsFor(read(signer), '')];
   const problem = own && trust && signerProblem(own, trust);
   if (problem)
-    throw new Refusal(
+    throw new KubeadmError(
       `[certs] certificate ${spec.file} not signed by CA certificate ${signer}: ${problem}`,
     );
 }
 
-/** Certificates and public keys may be read by all. */
-function writeAll(call: Call, files: Readonly<Record<string, string>>): void {
+/** Writes files. Only those that contain no secrets are readable by all. */
+function writeAll(call: KubeadmCall, files: Readonly<Record<string, string>>): void {
   for (const [path, text] of Object.entries(files)) {
     call.write(
       path,
@@ -89,17 +89,17 @@ function writeAll(call: Call, files: Readonly<Record<string, string>>): void {
 
 function makeTokenKey({ call, cluster }: InitContext): void {
   if (call.read(`${cluster.certificatesDir}/sa.key`) !== undefined) {
-    call.say('[certs] Using the existing "sa" key');
+    call.println('[certs] Using the existing "sa" key');
     return;
   }
   writeAll(call, tokenKeyFiles(cluster, privateKey(call)));
-  call.say('[certs] Generating "sa" key and public key');
+  call.println('[certs] Generating "sa" key and public key');
 }
 
 export const certsPhase: InitPhase = {
   name: 'certs',
   run: ({ call, cluster }) =>
-    call.say(`[certs] Using certificateDir folder "${cluster.certificatesDir}"`),
+    call.println(`[certs] Using certificateDir folder "${cluster.certificatesDir}"`),
   phases: [
     ...certificates.map((spec) => ({
       name: spec.phase,
@@ -109,11 +109,11 @@ export const certsPhase: InitPhase = {
   ],
 };
 
-/** Where kubeconfigs are written. */
-export const kubeconfigFolderOf = (call: Call): string =>
-  call.text('kubeconfig-dir') ?? '/etc/kubernetes';
+/** Returns the directory in which kubeconfigs are written. */
+export const kubeconfigFolderOf = (call: KubeadmCall): string =>
+  call.stringFlag('kubeconfig-dir') ?? '/etc/kubernetes';
 
-/** Said whenever the endpoint is looked at, where its port is not the API server's. */
+/** Warns if the port of controlPlaneEndpoint differs from the API server's. */
 export function warnOfPorts({
   call,
   cluster,
@@ -126,17 +126,17 @@ export function warnOfPorts({
   );
 }
 
-/** One that is there stays, if it is of this cluster. */
+/** Keeps an existing kubeconfig. Throws if it belongs to another cluster. */
 function keepKubeconfig(
   { call, cluster, machine }: InitContext,
   spec: KubeconfigSpec,
   path: string,
   authority: string,
 ): void {
-  const { url, trust } = configOf(call, path);
+  const { url, trust } = loadKubeconfig(call, path);
   const exists = `a kubeconfig file "${path}" exists`;
   if (trust?.authorityKey !== verifyOptionsFor(authority, '')?.authorityKey)
-    throw new Refusal(
+    throw new KubeadmError(
       `${exists} but does not contain a trusted CA in its current context's cluster. Total CA certificates found: ${trust ? 1 : 0}`,
     );
   const expected = serverOf(cluster, machine, spec);
@@ -145,31 +145,32 @@ function keepKubeconfig(
       'kubeconfig.go:325',
       `${exists} already but has an unexpected API Server URL: expected: ${expected}, got: ${url}`,
     );
-  call.say(`[kubeconfig] Using existing kubeconfig file: "${path}"`);
+  call.println(`[kubeconfig] Using existing kubeconfig file: "${path}"`);
 }
 
 function makeKubeconfig(context: InitContext, spec: KubeconfigSpec): void {
   const { call, cluster, machine } = context;
   const path = `${kubeconfigFolderOf(call)}/${spec.name}.conf`;
   const authorityPath = `${cluster.certificatesDir}/ca.crt`;
-  const authority = about(
+  const authority = wrapError(
     'the CA files do not exist, please run `kubeadm init phase certs ca` to generate it: ' +
       `failed to load certificate: couldn't load the certificate file ${authorityPath}`,
     () => call.open(authorityPath),
   );
   if (spec.name !== 'kubelet') warnOfPorts(context);
   if (call.read(path) === undefined) {
-    const seal = sealBy(context, authorityPath);
+    const seal = issueKeyAndValidity(context, authorityPath);
     call.write(path, kubeconfigText(cluster, machine, spec, { authority, seal }));
-    call.say(`[kubeconfig] Writing "${spec.name}.conf" kubeconfig file`);
-  } else if (isExternal(call, authorityPath))
-    call.say(`[kubeconfig] External CA mode: Using user provided ${spec.name}.conf`);
+    call.println(`[kubeconfig] Writing "${spec.name}.conf" kubeconfig file`);
+  } else if (isExternalCa(call, authorityPath))
+    call.println(`[kubeconfig] External CA mode: Using user provided ${spec.name}.conf`);
   else keepKubeconfig(context, spec, path, authority);
 }
 
 export const kubeconfigPhase: InitPhase = {
   name: 'kubeconfig',
-  run: ({ call }) => call.say(`[kubeconfig] Using kubeconfig folder "${kubeconfigFolderOf(call)}"`),
+  run: ({ call }) =>
+    call.println(`[kubeconfig] Using kubeconfig folder "${kubeconfigFolderOf(call)}"`),
   phases: kubeconfigs.map((spec) => ({
     name: spec.name,
     run: (context: InitContext) => makeKubeconfig(context, spec),
@@ -185,9 +186,12 @@ export const etcdPhase: InitPhase = {
       name: 'local',
       run: ({ call, cluster, machine }) => {
         const folder = cluster.etcd.local.dataDir;
-        call.say(`[etcd] Creating static Pod manifest for local etcd in "${manifests}"`);
+        call.println(`[etcd] Creating static Pod manifest for local etcd in "${manifests}"`);
         if (!call.isDryRun) call.process.files.makeDirectory(folder);
-        call.write(`${manifests}/etcd.yaml`, patched(call, 'etcd', etcdManifest(cluster, machine)));
+        call.write(
+          `${manifests}/etcd.yaml`,
+          applyPatches(call, 'etcd', etcdManifest(cluster, machine)),
+        );
       },
     },
   ],
@@ -196,10 +200,10 @@ export const etcdPhase: InitPhase = {
 const component = (phase: string, name: keyof ReturnType<typeof controlPlaneManifests>) => ({
   name: phase,
   run: ({ call, cluster, machine }: InitContext) => {
-    call.say(`[control-plane] Creating static Pod manifest for "${name}"`);
+    call.println(`[control-plane] Creating static Pod manifest for "${name}"`);
     call.write(
       `${manifests}/${name}.yaml`,
-      patched(
+      applyPatches(
         call,
         name,
         controlPlaneManifests(cluster, machine, hasExternalCa({ call, cluster }))[name],
@@ -210,7 +214,7 @@ const component = (phase: string, name: keyof ReturnType<typeof controlPlaneMani
 
 export const controlPlanePhase: InitPhase = {
   name: 'control-plane',
-  run: ({ call }) => call.say(`[control-plane] Using manifest folder "${manifests}"`),
+  run: ({ call }) => call.println(`[control-plane] Using manifest folder "${manifests}"`),
   phases: [
     component('apiserver', 'kube-apiserver'),
     component('controller-manager', 'kube-controller-manager'),
@@ -218,8 +222,8 @@ export const controlPlanePhase: InitPhase = {
   ],
 };
 
-/** Ends the kubelet and waits until it is gone. */
-export function* stopKubelet({ process, isDryRun }: Call): Coroutine {
+/** Stops the kubelet, and waits until it has exited. */
+export function* stopKubelet({ process, isDryRun }: KubeadmCall): Coroutine {
   const systemd = systemdOf(process.machine);
   const service = systemd?.find('kubelet');
   if (isDryRun || systemd === undefined || service === undefined) return;
@@ -228,7 +232,7 @@ export function* stopKubelet({ process, isDryRun }: Call): Coroutine {
   yield* select([inbox]);
 }
 
-export function startKubelet({ process, isDryRun }: Call): void {
+export function startKubelet({ process, isDryRun }: KubeadmCall): void {
   const systemd = systemdOf(process.machine);
   const service = systemd?.find('kubelet');
   if (isDryRun || service === undefined) return;
@@ -236,24 +240,26 @@ export function startKubelet({ process, isDryRun }: Call): void {
   systemd?.start(service);
 }
 
-/** The kubelet's flags and configuration, with all that is said of this machine. */
+/** Writes the kubelet's flags and configuration, including this node's settings. */
 export function writeKubeletFiles(
-  call: Call,
+  call: KubeadmCall,
   cluster: InitContext['cluster'],
   { yaml, taints = [] }: { readonly yaml: string; readonly taints?: readonly Taint[] | undefined },
 ): void {
   const node = nodeNameOf(call);
-  const said = taints.map(
+  const taintArgs = taints.map(
     ({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`,
   );
   writeAll(call, {
     ...kubeletFiles(cluster, [
       { name: 'container-runtime-endpoint', value: criSocketOf(call) },
       ...(node === hostNameOf(call) ? [] : [{ name: 'hostname-override', value: node }]),
-      ...(said.length === 0 ? [] : [{ name: 'register-with-taints', value: said.join() }]),
+      ...(taintArgs.length === 0
+        ? []
+        : [{ name: 'register-with-taints', value: taintArgs.join() }]),
       ...(call.settings.nodeRegistration?.kubeletExtraArgs ?? []),
     ]),
-    '/var/lib/kubelet/config.yaml': patched(call, 'kubeletconfiguration', yaml),
+    '/var/lib/kubelet/config.yaml': applyPatches(call, 'kubeletconfiguration', yaml),
   });
 }
 
@@ -261,15 +267,15 @@ export const kubeletStartPhase: InitPhase = {
   name: 'kubelet-start',
   *run({ call, cluster }) {
     yield* stopKubelet(call);
-    call.say(
+    call.println(
       '[kubelet-start] Writing kubelet environment file with flags to file ' +
         '"/var/lib/kubelet/kubeadm-flags.env"',
     );
-    call.say(
+    call.println(
       '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"',
     );
     writeKubeletFiles(call, cluster, { yaml: kubeletYaml(cluster) });
-    call.say('[kubelet-start] Starting the kubelet');
+    call.println('[kubelet-start] Starting the kubelet');
     startKubelet(call);
   },
 };

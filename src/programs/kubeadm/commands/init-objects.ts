@@ -1,10 +1,10 @@
-/** The phases of `kubeadm init` that speak with the new API server. */
+/** The phases of `kubeadm init` that use the new API server. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import type { ClientConfig, Reason } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { serverUrlOf } from '../configuration.ts';
-import { clusterInfo, tokenRights, tokenSecret } from '../phases/bootstrap-token.ts';
+import { clusterInfo, tokenRbacObjects, tokenSecret } from '../phases/bootstrap-token.ts';
 import { dnsObjects } from '../phases/dns.ts';
 import { adminBinding } from '../phases/finished.ts';
 import { kubeconfigPath } from '../phases/kubeconfigs.ts';
@@ -15,47 +15,50 @@ import {
 } from '../phases/mark-control-plane.ts';
 import { proxyObjects } from '../phases/proxy.ts';
 import { uploadedConfig } from '../phases/upload-config.ts';
-import { configOf } from './call.ts';
-import { createAll, noteCriSocket, patchNode } from './create.ts';
+import { loadKubeconfig } from './call.ts';
+import { createAll, annotateCriSocket, patchNode } from './create.ts';
 import type { InitContext } from './init-context.ts';
 import { waitForControlPlane, waitForKubelet } from './waiting.ts';
 import type { Phase } from './workflow.ts';
 
 type InitPhase = Phase<InitContext>;
 
-/** `admin.conf`, which may do nothing until the first phase that needs it has seen to that. */
-function* adminOf(context: InitContext): Coroutine<ClientConfig> {
+/** Returns the client configuration of `admin.conf`, and grants it its permissions on first use. */
+function* ensureAdminClient(context: InitContext): Coroutine<ClientConfig> {
   const { call } = context;
-  // Only the super-administrator may say what the administrators may do; a control plane that has joined has none.
+  // Only super-admin.conf can create the binding. A control plane that joined does not have it.
   const path = kubeconfigPath('super-admin');
   if (context.isAdminBound !== true && call.read(path) !== undefined) {
     const because: Reason = ['kubeadm init: admin.conf may do all'];
-    yield* createAll(call, configOf(call, path), [adminBinding], because);
+    yield* createAll(call, loadKubeconfig(call, path), [adminBinding], because);
     context.isAdminBound = true;
   }
-  return configOf(call, call.text('kubeconfig') ?? kubeconfigPath('admin'));
+  return loadKubeconfig(call, call.stringFlag('kubeconfig') ?? kubeconfigPath('admin'));
 }
 
 function* create(context: InitContext, objects: readonly JsonObject[], phase: string): Coroutine {
-  yield* createAll(context.call, yield* adminOf(context), objects, ['kubeadm init: {}', phase]);
+  yield* createAll(context.call, yield* ensureAdminClient(context), objects, [
+    'kubeadm init: {}',
+    phase,
+  ]);
 }
 
 export const waitPhase: InitPhase = {
   name: 'wait-control-plane',
   *run(context) {
     const { call, machine } = context;
-    call.say(
+    call.println(
       '[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods ' +
         'from directory "/etc/kubernetes/manifests"',
     );
     yield* waitForKubelet(call);
     yield* waitForControlPlane(call, machine);
-    yield* adminOf(context);
+    yield* ensureAdminClient(context);
   },
 };
 
-/** Of `uploadedConfig`, the kubelets' part. */
-export const isOfKubelet = (object: JsonObject): boolean =>
+/** Whether an object of `uploadedConfig` belongs to the kubelet's configuration. */
+export const isKubeletConfigObject = (object: JsonObject): boolean =>
   /kubelet-config/.test((object['metadata'] as { name: string }).name);
 
 export const uploadConfigPhase: InitPhase = {
@@ -65,11 +68,11 @@ export const uploadConfigPhase: InitPhase = {
       name: 'kubeadm',
       *run(context) {
         const { call, cluster } = context;
-        call.say(
+        call.println(
           '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the ' +
             '"kube-system" Namespace',
         );
-        const objects = uploadedConfig(cluster).filter((object) => !isOfKubelet(object));
+        const objects = uploadedConfig(cluster).filter((object) => !isKubeletConfigObject(object));
         yield* create(context, objects, 'upload-config');
       },
     },
@@ -77,12 +80,16 @@ export const uploadConfigPhase: InitPhase = {
       name: 'kubelet',
       *run(context) {
         const { call, cluster } = context;
-        call.say(
+        call.println(
           '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the ' +
             'configuration for the kubelets in the cluster',
         );
-        yield* create(context, uploadedConfig(cluster).filter(isOfKubelet), 'upload-config');
-        yield* noteCriSocket(call, yield* adminOf(context), context.machine.node);
+        yield* create(
+          context,
+          uploadedConfig(cluster).filter(isKubeletConfigObject),
+          'upload-config',
+        );
+        yield* annotateCriSocket(call, yield* ensureAdminClient(context), context.machine.node);
       },
     },
   ],
@@ -95,12 +102,12 @@ export const markPhase: InitPhase = {
     const { node } = machine;
     const labels = Object.keys(controlPlaneLabels);
     const head = `[mark-control-plane] Marking the node ${node} as control-plane by adding the`;
-    call.say(`${head} labels: [${labels.join(' ')}]`);
+    call.println(`${head} labels: [${labels.join(' ')}]`);
     if (taints.length > 0) {
-      const said = taints.map(({ key, effect }) => `${key}:${effect}`).join(' ');
-      call.say(`${head} taints [${said}]`);
+      const list = taints.map(({ key, effect }) => `${key}:${effect}`).join(' ');
+      call.println(`${head} taints [${list}]`);
     }
-    yield* patchNode(call, yield* adminOf(context), {
+    yield* patchNode(call, yield* ensureAdminClient(context), {
       node,
       patch: (found) => controlPlaneMarks(found, taints),
       because: ['kubeadm init: mark-control-plane'],
@@ -108,7 +115,7 @@ export const markPhase: InitPhase = {
   },
 };
 
-/** What the phase says. */
+/** The output of the phase `bootstrap-token`. */
 export const tokenLines = [
   'Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles',
   'Configured RBAC rules to allow Node Bootstrap tokens to get nodes',
@@ -125,16 +132,16 @@ export const tokenPhase: InitPhase = {
   name: 'bootstrap-token',
   *run(context) {
     const { call, cluster, machine, tokens } = context;
-    if (!call.is('skip-token-print')) {
+    if (!call.boolFlag('skip-token-print')) {
       for (const { id, secret } of tokens)
-        call.say(`[bootstrap-token] Using token: ${id}.${secret}`);
+        call.println(`[bootstrap-token] Using token: ${id}.${secret}`);
     }
-    for (const line of tokenLines) call.say(`[bootstrap-token] ${line}`);
+    for (const line of tokenLines) call.println(`[bootstrap-token] ${line}`);
     const ca = call.read(`${cluster.certificatesDir}/ca.crt`) ?? '';
     const secrets = tokens.map((token) => tokenSecret(token, call.process.site.clock));
     yield* create(
       context,
-      [...secrets, ...tokenRights, ...clusterInfo(serverUrlOf(cluster, machine), ca)],
+      [...secrets, ...tokenRbacObjects, ...clusterInfo(serverUrlOf(cluster, machine), ca)],
       'bootstrap-token',
     );
   },
@@ -146,10 +153,10 @@ function* applyAddon(
   objects: readonly JsonObject[],
 ): Coroutine {
   const { call } = context;
-  if (call.is('print-manifest'))
+  if (call.boolFlag('print-manifest'))
     return call.process.print(objects.map((object) => `---\n${writeSortedYaml(object)}`).join(''));
   yield* create(context, objects, `addon ${title.toLowerCase()}`);
-  call.say(`[addons] Applied essential addon: ${title}`);
+  call.println(`[addons] Applied essential addon: ${title}`);
 }
 
 export const addonPhase: InitPhase = {

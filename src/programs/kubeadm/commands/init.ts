@@ -1,13 +1,16 @@
-/** `kubeadm init`: makes a machine the first of a cluster. Follows cmd/kubeadm/app/cmd/init.go. */
+/**
+ * `kubeadm init`: sets up the first control plane of a cluster. Follows
+ * cmd/kubeadm/app/cmd/init.go.
+ */
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type ClusterConfiguration } from '../configuration.ts';
 import { bootstrappers, type BootstrapToken, defaultToken } from '../phases/bootstrap-token.ts';
-import { type Call, Refusal } from './call.ts';
+import { type KubeadmCall, KubeadmError } from './call.ts';
 import {
-  clusterFrom,
+  withClusterDefaults,
   type ConfigurationFile,
-  merge,
+  mergeDocuments,
   readConfigurationFile,
   type TokenEntry,
 } from './configuration-file.ts';
@@ -26,17 +29,17 @@ import {
 import { addonPhase, markPhase, tokenPhase, uploadConfigPhase, waitPhase } from './init-objects.ts';
 import { joinCommand } from './join-command.ts';
 import { nodeNameOf } from './node-name.ts';
-import { controlPlaneChecks, lookAt, pullControlPlane } from './preflight.ts';
+import { controlPlaneChecks, runChecks, pullControlPlane } from './preflight.ts';
 import { randomToken } from './token.ts';
-import { partsOfToken, validate, validateFeatureGates } from './validation.ts';
+import { parseToken, validate, validateFeatureGates } from './validation.ts';
 import { resolveVersion } from './version.ts';
 import { type Phase, runCommand } from './workflow.ts';
 
 const preflight: Phase<InitContext> = {
   name: 'preflight',
   *run({ call, cluster, machine }) {
-    call.say('[preflight] Running pre-flight checks');
-    lookAt(call, controlPlaneChecks(cluster, machine, true));
+    call.println('[preflight] Running pre-flight checks');
+    runChecks(call, controlPlaneChecks(cluster, machine, true));
     yield* pullControlPlane(call, cluster);
   },
 };
@@ -46,7 +49,7 @@ const closing: Phase<InitContext> = {
   run: (context) => context.call.process.print(closingText(context)),
 };
 
-/** In the order of 1.33. */
+/** The phases, in the order of 1.33. */
 const phases: readonly Phase<InitContext>[] = [
   preflight,
   certsPhase,
@@ -64,8 +67,8 @@ const phases: readonly Phase<InitContext>[] = [
   closing,
 ];
 
-/** Flags that a file of `--config` stands in for. */
-const withConfig = new Set([
+/** The flags that may be combined with `--config`. */
+const allowedWithConfig = new Set([
   'certificate-key',
   'config',
   'cri-socket',
@@ -83,37 +86,40 @@ const withConfig = new Set([
   ...globalFlags,
 ]);
 
-/** What the flags say, over the file, over the defaults. */
-export function clusterOf(call: Call, file: ConfigurationFile | undefined): ClusterConfiguration {
+/** Returns the cluster configuration. Flags override the file, which overrides the defaults. */
+export function clusterOf(
+  call: KubeadmCall,
+  file: ConfigurationFile | undefined,
+): ClusterConfiguration {
   const flagged = {
     apiServer: {
-      certSANs: call.has('apiserver-cert-extra-sans')
-        ? call.list('apiserver-cert-extra-sans')
+      certSANs: call.hasFlag('apiserver-cert-extra-sans')
+        ? call.listFlag('apiserver-cert-extra-sans')
         : undefined,
     },
-    certificatesDir: call.text('cert-dir'),
-    controlPlaneEndpoint: call.text('control-plane-endpoint'),
-    imageRepository: call.text('image-repository'),
+    certificatesDir: call.stringFlag('cert-dir'),
+    controlPlaneEndpoint: call.stringFlag('control-plane-endpoint'),
+    imageRepository: call.stringFlag('image-repository'),
     kubernetesVersion: resolveVersion(
       call,
-      call.text('kubernetes-version') ?? file?.cluster?.kubernetesVersion,
+      call.stringFlag('kubernetes-version') ?? file?.cluster?.kubernetesVersion,
     ),
     networking: {
-      dnsDomain: call.text('service-dns-domain'),
-      podSubnet: call.text('pod-network-cidr'),
-      serviceSubnet: call.text('service-cidr'),
+      dnsDomain: call.stringFlag('service-dns-domain'),
+      podSubnet: call.stringFlag('pod-network-cidr'),
+      serviceSubnet: call.stringFlag('service-cidr'),
     },
   };
-  return clusterFrom(merge(clusterFrom(file?.cluster), flagged));
+  return withClusterDefaults(mergeDocuments(withClusterDefaults(file?.cluster), flagged));
 }
 
 function tokenOf(
-  call: Call,
+  call: KubeadmCall,
   { token = randomToken(call.process), ttl = '24h0m0s', ...rest }: TokenEntry,
 ): BootstrapToken {
   const ttlMs = parseGoDuration(ttl);
   return {
-    ...defaultToken(partsOfToken(token)),
+    ...defaultToken(parseToken(token)),
     ttlMs: ttlMs === 0 ? undefined : ttlMs,
     usages: rest.usages ?? ['signing', 'authentication'],
     groups: rest.groups ?? [bootstrappers],
@@ -121,20 +127,20 @@ function tokenOf(
   };
 }
 
-/** All that flags and file say, once it has been found good. */
-export function initContextOf(call: Call, file = readConfigurationFile(call)): InitContext {
+/** Builds and validates the context from the flags and the file. */
+export function initContextOf(call: KubeadmCall, file = readConfigurationFile(call)): InitContext {
   call.settings = file?.init ?? {};
   const { process } = call;
   const endpoint = file?.init?.localAPIEndpoint;
   const registration = file?.init?.nodeRegistration;
   const entries = file?.init?.bootstrapTokens ?? [
     {
-      token: (call.words.args[0] === 'init' && call.text('token')) || randomToken(process),
-      ttl: call.text('token-ttl') ?? '24h',
+      token: (call.words.args[0] === 'init' && call.stringFlag('token')) || randomToken(process),
+      ttl: call.stringFlag('token-ttl') ?? '24h',
     },
   ];
-  const address = call.text('apiserver-advertise-address') ?? endpoint?.advertiseAddress;
-  const bindPort = call.text('apiserver-bind-port');
+  const address = call.stringFlag('apiserver-advertise-address') ?? endpoint?.advertiseAddress;
+  const bindPort = call.stringFlag('apiserver-bind-port');
   const context = {
     call,
     cluster: clusterOf(call, file),
@@ -146,8 +152,8 @@ export function initContextOf(call: Call, file = readConfigurationFile(call)): I
     },
     tokens: entries.map((entry) => tokenOf(call, entry)),
     taints: registration?.taints,
-    uploadsCertificates: call.is('upload-certs'),
-    certificateKey: call.text('certificate-key') ?? file?.init?.certificateKey,
+    uploadsCertificates: call.boolFlag('upload-certs'),
+    certificateKey: call.stringFlag('certificate-key') ?? file?.init?.certificateKey,
   };
   checkCriSocket(call);
   validate(context);
@@ -155,27 +161,27 @@ export function initContextOf(call: Call, file = readConfigurationFile(call)): I
 }
 
 /** `kubeadm init`, and `kubeadm init phase …`. */
-export function* init(call: Call): Coroutine {
+export function* init(call: KubeadmCall): Coroutine {
   const [, word] = call.words.args;
-  const mixed = [...call.words.flags.changed].filter((name) => !withConfig.has(name));
-  if (call.has('config') && mixed.length > 0)
-    throw new Refusal(`can not mix '--config' with arguments [${mixed.toSorted().join(' ')}]`);
+  const mixed = [...call.words.flags.changed].filter((name) => !allowedWithConfig.has(name));
+  if (call.hasFlag('config') && mixed.length > 0)
+    throw new KubeadmError(`can not mix '--config' with arguments [${mixed.toSorted().join(' ')}]`);
   validateFeatureGates(call);
   const context = initContextOf(call);
   if (word === undefined)
-    call.say(`[init] Using Kubernetes version: ${context.cluster.kubernetesVersion}`);
+    call.println(`[init] Using Kubernetes version: ${context.cluster.kubernetesVersion}`);
   yield* runCommand(phases, context);
 }
 
 function closingText(context: InitContext): string {
   const { call, cluster, machine, tokens } = context;
   const [token] = tokens;
-  const said = token === undefined ? '' : `${token.id}.${token.secret}`;
+  const tokenText = token === undefined ? '' : `${token.id}.${token.secret}`;
   const command = joinCommand(
     call,
     cluster,
     machine,
-    call.is('skip-token-print') ? '<value withheld>' : said,
+    call.boolFlag('skip-token-print') ? '<value withheld>' : tokenText,
   );
   return `
 Your Kubernetes control-plane has initialized successfully!
@@ -200,7 +206,7 @@ ${command.lines}
 `;
 }
 
-/** How other control planes join; only where they have an endpoint in common. */
+/** Returns the instructions for joining more control planes, if there is a controlPlaneEndpoint. */
 function moreControlPlanes(context: InitContext, { lines }: { readonly lines: string }): string {
   if (context.cluster.controlPlaneEndpoint === undefined) return '';
   const key = certificateKeyOf(context);
@@ -216,7 +222,7 @@ and service account keys on each node and then running the following as root:
   return `You can now join any number of control-plane nodes running the following command on each as root:
 
   ${lines} \\
-	--control-plane --certificate-key ${context.call.is('skip-certificate-key-print') ? '<value withheld>' : key}
+	--control-plane --certificate-key ${context.call.boolFlag('skip-certificate-key-print') ? '<value withheld>' : key}
 
 Please note that the certificate-key gives access to cluster sensitive data, keep it secret!
 As a safeguard, uploaded-certs will be deleted in two hours; If necessary, you can use

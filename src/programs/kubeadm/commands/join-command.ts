@@ -1,4 +1,4 @@
-/** The words with which another machine joins, and the fingerprint of the CA that it shall trust. */
+/** Builds the `kubeadm join` command, with the hash of the CA to trust. */
 import { sha256 } from '../../../lib/sha256.ts';
 import { decodeCertificate, publicKeyOf } from '../../../k8s/client/index.ts';
 import {
@@ -6,19 +6,21 @@ import {
   type ControlPlaneMachine,
   serverUrlOf,
 } from '../configuration.ts';
-import type { Call } from './call.ts';
+import type { KubeadmCall } from './call.ts';
 
-/** `sha256:…` of a CA certificate's public key: what the documentation's `openssl` pipeline gives. */
+/**
+ * Returns `sha256:…` of a CA certificate's public key, like the documentation's `openssl` pipeline.
+ */
 export function caHash(text: string): string {
   const certificate = decodeCertificate(text);
   const digest = certificate === undefined ? [] : [...sha256(publicKeyOf(certificate))];
   return `sha256:${digest.map((word) => word.toString(16).padStart(8, '0')).join('')}`;
 }
 
-/** On two lines, as `init` prints it, and on one. */
-// oxlint-disable-next-line max-params -- who, where, with what
+/** Returns the join command on two lines, as `init` prints it, and on one. */
+// oxlint-disable-next-line max-params -- all four are parts of the command
 export function joinCommand(
-  call: Call,
+  call: KubeadmCall,
   cluster: ClusterConfiguration,
   machine: Omit<ControlPlaneMachine, 'node'>,
   token: string,

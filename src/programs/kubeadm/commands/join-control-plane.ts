@@ -1,17 +1,17 @@
 /**
- * What `kubeadm join --control-plane` does besides a worker's join: most of it are phases of `init`,
- * with the authorities that the cluster has already. Follows cmd/kubeadm/app/cmd/phases/join.
+ * The extra steps of `kubeadm join --control-plane`. Most are phases of `init`, using the cluster's
+ * existing CAs. Follows cmd/kubeadm/app/cmd/phases/join.
  */
 import type { Coroutine } from '../../../kernel/index.ts';
 import { certificates } from '../phases/certificates.ts';
-import { Refusal, together } from './call.ts';
+import { KubeadmError, aggregateErrors } from './call.ts';
 import { downloadCertificates } from './certificates-secret.ts';
 import type { InitContext } from './init-context.ts';
 import { certsPhase, controlPlanePhase, kubeconfigPhase } from './init-files.ts';
-import { controlPlaneChecks, lookAt, pullControlPlane } from './preflight.ts';
+import { controlPlaneChecks, runChecks, pullControlPlane } from './preflight.ts';
 import type { Phase } from './workflow.ts';
 
-/** Which of the files that all control planes share are not here, in kubeadm's words. */
+/** Returns kubeadm's error for each shared certificate or key that is missing. */
 function missingShared({ call, cluster }: InitContext): string[] {
   const owners = {
     ca: 'CA',
@@ -32,23 +32,23 @@ function missingShared({ call, cluster }: InitContext): string[] {
   });
 }
 
-function obstacleOf(context: InitContext): string | undefined {
+function joinProblem(context: InitContext): string | undefined {
   if (context.cluster.controlPlaneEndpoint === undefined) {
     return "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address";
   }
   const missing = context.certificateKey === undefined ? missingShared(context) : [];
-  return together(missing) || undefined;
+  return aggregateErrors(missing) || undefined;
 }
 
 /** The second half of preflight, once the cluster's configuration is known. */
 export function* checkControlPlane(context: InitContext): Coroutine {
   const { call, cluster, machine } = context;
-  const obstacle = obstacleOf(context);
-  if (obstacle !== undefined) {
-    throw new Refusal(`
+  const problem = joinProblem(context);
+  if (problem !== undefined) {
+    throw new KubeadmError(`
 One or more conditions for hosting a new control plane instance is not satisfied.
 
-${obstacle}
+${problem}
 
 Please ensure that:
 * The cluster has a stable controlPlaneEndpoint address.
@@ -56,14 +56,14 @@ Please ensure that:
 
 `);
   }
-  call.say(
+  call.println(
     '[preflight] Running pre-flight checks before initializing the new control plane instance',
   );
-  lookAt(call, controlPlaneChecks(cluster, machine, false));
+  runChecks(call, controlPlaneChecks(cluster, machine, false));
   yield* pullControlPlane(call, cluster);
 }
 
-/** Runs a phase of `init` with some of its parts, as one. */
+/** Runs a phase of `init` with the named subphases. */
 function* runParts(
   phase: Phase<InitContext>,
   context: InitContext,
@@ -84,14 +84,16 @@ export const preparePhase = (): Phase<InitContext> => ({
         const { call, cluster } = context;
         const signed = certificates.flatMap(({ authority, phase }) => (authority ? phase : []));
         yield* runParts(certsPhase, context, signed);
-        call.say(`[certs] Valid certificates and keys now exist in "${cluster.certificatesDir}"`);
-        call.say('[certs] Using the existing "sa" key');
+        call.println(
+          `[certs] Valid certificates and keys now exist in "${cluster.certificatesDir}"`,
+        );
+        call.println('[certs] Using the existing "sa" key');
       },
     },
     {
       name: 'kubeconfig',
       *run(context) {
-        context.call.say('[kubeconfig] Generating kubeconfig files');
+        context.call.println('[kubeconfig] Generating kubeconfig files');
         yield* runParts(kubeconfigPhase, context, ['admin', 'controller-manager', 'scheduler']);
       },
     },
@@ -103,7 +105,7 @@ export const preparePhase = (): Phase<InitContext> => ({
   ],
 });
 
-/** Its last words. */
+/** The final message. */
 export const joinedAsControlPlane = (): string => `
 This node has joined the cluster and a new control plane instance was created:
 

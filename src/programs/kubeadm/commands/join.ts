@@ -3,9 +3,9 @@ import { sleep } from '../../../host/index.ts';
 import { credentialPaths, writeKubeconfig } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { defaultCluster } from '../configuration.ts';
-import { ask, type Call, configOf, Refusal } from './call.ts';
+import { sendRequest, type KubeadmCall, loadKubeconfig, KubeadmError } from './call.ts';
 import { type ConfigurationFile, readConfigurationFile } from './configuration-file.ts';
-import { noteCriSocket } from './create.ts';
+import { annotateCriSocket } from './create.ts';
 import { checkCriSocket } from './cri-socket.ts';
 import { discover, type DiscoveredCluster, type Discovery, discoveryOf } from './discovery.ts';
 import { checkEtcd, joinEtcd } from './etcd-members.ts';
@@ -14,14 +14,18 @@ import { startKubelet, stopKubelet, writeKubeletFiles } from './init-files.ts';
 import { markPhase } from './init-objects.ts';
 import { checkControlPlane, joinedAsControlPlane, preparePhase } from './join-control-plane.ts';
 import { nodeNameOf } from './node-name.ts';
-import { joinChecks, lookAt } from './preflight.ts';
-import { clusterInApi, kubeletInApi, sayReading } from './stored-configuration.ts';
+import { joinChecks, runChecks } from './preflight.ts';
+import {
+  fetchClusterConfiguration,
+  fetchKubeletConfiguration,
+  printReadingConfig,
+} from './stored-configuration.ts';
 import { waitForControlPlane, waitForKubelet } from './waiting.ts';
 import { type Phase, runCommand } from './workflow.ts';
 
 /** A control plane that joins runs phases of `init`, too. */
 interface JoinContext extends InitContext {
-  /** The defaults, until preflight has asked the cluster. */
+  /** The defaults, until preflight has read the cluster's configuration. */
   cluster: InitContext['cluster'];
   readonly isControlPlane: boolean;
   readonly discovery: Discovery;
@@ -29,23 +33,26 @@ interface JoinContext extends InitContext {
   found: DiscoveredCluster;
 }
 
-/** Finds the cluster and asks it how it is made: the first phase that needs it does. */
-function* meetCluster(context: JoinContext): Coroutine {
+/** Discovers the cluster and reads its configuration, unless an earlier phase has done so. */
+function* ensureDiscovered(context: JoinContext): Coroutine {
   const { call, discovery } = context;
   if (context.found.server !== '') return;
   context.found = yield* discover(call, discovery);
   writeBootstrapFile(context);
-  sayReading(call, 'preflight');
-  context.cluster = yield* clusterInApi(call, configOf(call, credentialPaths.bootstrap));
+  printReadingConfig(call, 'preflight');
+  context.cluster = yield* fetchClusterConfiguration(
+    call,
+    loadKubeconfig(call, credentialPaths.bootstrap),
+  );
 }
 
 const preflight: Phase<JoinContext> = {
   name: 'preflight',
   *run(context) {
     const { call, discovery, isControlPlane } = context;
-    call.say('[preflight] Running pre-flight checks');
-    lookAt(call, joinChecks(discovery.endpoint, isControlPlane));
-    yield* meetCluster(context);
+    call.println('[preflight] Running pre-flight checks');
+    runChecks(call, joinChecks(discovery.endpoint, isControlPlane));
+    yield* ensureDiscovered(context);
     if (isControlPlane) yield* checkControlPlane(context);
   },
 };
@@ -64,10 +71,10 @@ function writeBootstrapFile({ call, found }: JoinContext, server = found.server)
   call.write(credentialPaths.bootstrap, text);
 }
 
-/** Cloned machines have one name: the second would take over the first one's Node. */
-function* refuseDouble(call: Call, node: string): Coroutine {
-  const config = configOf(call, credentialPaths.bootstrap);
-  const { status, body } = yield* ask(call, config, {
+/** Throws if a Ready Node has this name. Cloned machines share a name, and would share a Node. */
+function* rejectDuplicateNode(call: KubeadmCall, node: string): Coroutine {
+  const config = loadKubeconfig(call, credentialPaths.bootstrap);
+  const { status, body } = yield* sendRequest(call, config, {
     method: 'GET',
     path: `/api/v1/nodes/${node}`,
   });
@@ -76,7 +83,7 @@ function* refuseDouble(call: Call, node: string): Coroutine {
     (body as { status?: { conditions?: readonly { type: string; status: string }[] } }).status ??
     {};
   if (!conditions.some((one) => one.type === 'Ready' && one.status === 'True')) return;
-  throw new Refusal(
+  throw new KubeadmError(
     `a Node with name "${node}" and status "Ready" already exists in the cluster. ` +
       'You must delete the existing Node or change the name of this new joining Node',
   );
@@ -86,20 +93,20 @@ const kubeletStart: Phase<JoinContext> = {
   name: 'kubelet-start',
   *run(context) {
     const { call, cluster, found, machine } = context;
-    const config = configOf(call, credentialPaths.bootstrap);
-    yield* refuseDouble(call, context.node);
-    const yaml = yield* kubeletInApi(call, config);
+    const config = loadKubeconfig(call, credentialPaths.bootstrap);
+    yield* rejectDuplicateNode(call, context.node);
+    const yaml = yield* fetchKubeletConfiguration(call, config);
     call.write(`${cluster.certificatesDir}/ca.crt`, found.authority, 0o644);
     if (context.isControlPlane) {
-      // Its kubelet asks the API server of its own machine (ControlPlaneKubeletLocalMode).
+      // Its kubelet uses the local API server (ControlPlaneKubeletLocalMode).
       const local = `https://${machine.advertiseAddress}:${machine.bindPort}`;
       writeBootstrapFile(context, local);
     }
     yield* stopKubelet(call);
-    call.say(
+    call.println(
       '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"',
     );
-    call.say(
+    call.println(
       '[kubelet-start] Writing kubelet environment file with flags to file ' +
         '"/var/lib/kubelet/kubeadm-flags.env"',
     );
@@ -107,7 +114,7 @@ const kubeletStart: Phase<JoinContext> = {
       yaml,
       taints: context.isControlPlane ? [] : context.taints,
     });
-    call.say('[kubelet-start] Starting the kubelet');
+    call.println('[kubelet-start] Starting the kubelet');
     startKubelet(call);
   },
 };
@@ -117,19 +124,22 @@ const waitBootstrap: Phase<JoinContext> = {
   *run({ call, node }) {
     if (call.isDryRun) return;
     yield* waitForKubelet(call);
-    call.say('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
+    call.println('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
     const giveUpAt = call.process.site.now + call.timeoutMs('tlsBootstrap');
     call.trace({ event: 'wait', for: 'certificate', dueAt: giveUpAt });
     while (call.read(credentialPaths.kubeconfig) === undefined) {
-      if (call.process.site.now > giveUpAt) throw new Refusal('context deadline exceeded');
+      if (call.process.site.now > giveUpAt) throw new KubeadmError('context deadline exceeded');
       yield* sleep(1_000);
     }
-    yield* noteCriSocket(call, configOf(call, credentialPaths.kubeconfig), node);
+    yield* annotateCriSocket(call, loadKubeconfig(call, credentialPaths.kubeconfig), node);
     call.process.files.remove(credentialPaths.bootstrap);
   },
 };
 
-/** In the order of 1.33: a control plane's kubelet needs its API server, and that its etcd. */
+/**
+ * The phases, in the order of 1.33: a control plane's kubelet needs its API server, which needs
+ * etcd.
+ */
 const phasesOf = (isControlPlane: boolean): readonly Phase<JoinContext>[] =>
   isControlPlane
     ? [
@@ -147,34 +157,38 @@ const phasesOf = (isControlPlane: boolean): readonly Phase<JoinContext>[] =>
       ]
     : [preflight, kubeletStart, waitBootstrap];
 
-/** What flags and file say of the control plane that this machine may become. */
-function controlPlaneOf(call: Call, file: ConfigurationFile['join'], node: string): InitContext {
+/** Returns the control plane settings for this machine, from the flags and the file. */
+function controlPlaneOf(
+  call: KubeadmCall,
+  file: ConfigurationFile['join'],
+  node: string,
+): InitContext {
   const { localAPIEndpoint: local, certificateKey } = file?.controlPlane ?? {};
-  const address = call.text('apiserver-advertise-address') ?? local?.advertiseAddress;
+  const address = call.stringFlag('apiserver-advertise-address') ?? local?.advertiseAddress;
   return {
     call,
     cluster: defaultCluster,
     machine: {
       node,
       advertiseAddress: address ?? call.process.net.ip ?? '127.0.0.1',
-      bindPort: Number(call.text('apiserver-bind-port') ?? local?.bindPort ?? 6443),
+      bindPort: Number(call.stringFlag('apiserver-bind-port') ?? local?.bindPort ?? 6443),
     },
     tokens: [],
     taints: file?.nodeRegistration?.taints ?? undefined,
     uploadsCertificates: false,
-    certificateKey: call.text('certificate-key') ?? certificateKey,
+    certificateKey: call.stringFlag('certificate-key') ?? certificateKey,
   };
 }
 
-function contextOf(call: Call): JoinContext {
+function contextOf(call: KubeadmCall): JoinContext {
   const file = readConfigurationFile(call)?.join;
   call.settings = file ?? {};
   const discovery = discoveryOf(call, file);
   const node = nodeNameOf(call);
   checkCriSocket(call);
-  const isControlPlane = call.is('control-plane') || file?.controlPlane !== undefined;
+  const isControlPlane = call.boolFlag('control-plane') || file?.controlPlane !== undefined;
   if (isControlPlane && call.isDryRun)
-    throw new Refusal('kubarium: a dry run of joining a control plane is not simulated');
+    throw new KubeadmError('kubarium: a dry run of joining a control plane is not simulated');
   return {
     ...controlPlaneOf(call, file, node),
     isControlPlane,
@@ -184,18 +198,18 @@ function contextOf(call: Call): JoinContext {
   };
 }
 
-export function* join(call: Call): Coroutine {
+export function* join(call: KubeadmCall): Coroutine {
   const context = contextOf(call);
   const [, word, phase] = call.words.args;
-  // The kubelet still needs the token's file when its phase is run alone.
+  // The kubelet still needs the bootstrap kubeconfig if its phase is run alone.
   const isFileNeeded = word === 'phase' && phase === 'kubelet-start';
-  const skipped = [...call.list('skip-phases'), ...(call.settings.skipPhases ?? [])];
+  const skipped = [...call.listFlag('skip-phases'), ...(call.settings.skipPhases ?? [])];
   try {
     if (word === 'phase' ? phase !== 'preflight' : skipped.includes('preflight'))
-      yield* meetCluster(context);
+      yield* ensureDiscovered(context);
     if (!(yield* runCommand(phasesOf(context.isControlPlane), context, phasesOf(true)))) return;
   } finally {
-    // Left behind, it would stand in the way of the next try.
+    // If left behind, the file would fail the next attempt's preflight checks.
     if (context.found.server !== '' && !isFileNeeded)
       call.process.files.remove(credentialPaths.bootstrap);
   }

@@ -1,18 +1,18 @@
-/** What this machine is called, and what its Node. */
+/** The host name of this machine, and the name of its Node. */
 import { isDnsSubdomain } from '../../../api/names.ts';
-import { type Call, Refusal } from './call.ts';
+import { type KubeadmCall, KubeadmError } from './call.ts';
 
-export const hostNameOf = ({ process }: Call): string =>
+export const hostNameOf = ({ process }: KubeadmCall): string =>
   (process.files.read('/etc/hostname')?.trim() ?? process.machine.name).toLowerCase();
 
-/** A Node is called as its machine, unless a flag or the file says otherwise. */
-export function nodeNameOf(call: Call): string {
+/** Returns the Node's name: from the flag, the file, or else the host name. */
+export function nodeNameOf(call: KubeadmCall): string {
   const name = (
-    call.text('node-name') ||
+    call.stringFlag('node-name') ||
     call.settings.nodeRegistration?.name ||
     hostNameOf(call)
   ).toLowerCase();
   const [problem] = isDnsSubdomain(name);
   if (problem === undefined) return name;
-  throw new Refusal(`nodeRegistration.name: Invalid value: "${name}": ${problem}`);
+  throw new KubeadmError(`nodeRegistration.name: Invalid value: "${name}": ${problem}`);
 }

@@ -1,8 +1,8 @@
-/** What a file of `--config` says of this machine and this run, in `init` and in `join` alike. */
+/** The settings of a `--config` file that `init` and `join` share. */
 import type { Argument } from '../configuration.ts';
 import type { Taint } from '../phases/mark-control-plane.ts';
 
-/** How long kubeadm waits, where the file does not say. */
+/** kubeadm's default timeouts. */
 export const defaultTimeouts = {
   controlPlaneComponentHealthCheck: '4m0s',
   discovery: '5m0s',

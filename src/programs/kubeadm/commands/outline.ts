@@ -1,8 +1,10 @@
-/** kubeadm's commands and the flags of each, as `--help` of 1.33 lists them. The sentences are ours. */
+/**
+ * kubeadm's commands and their flags, as `--help` of 1.33 lists them. The summaries are our own.
+ */
 
 /**
- * A command is `name ARGUMENT: summary`, indented below its parent; phases stand in the order in which
- * they run. Lines with `--` name its flags. Those of a mere group count for all commands in it.
+ * Returns the outline. A command is `name ARGUMENT: summary`, indented below its parent; phases are
+ * in execution order. Lines with `--` list its flags. A group's flags apply to all its commands.
  */
 export function outline(): string {
   const endpoint = 'apiserver-advertise-address apiserver-bind-port';

@@ -3,24 +3,27 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { jsonPatch, mergePatch, PatchError, strategicMerge } from '../../../api/patch/index.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { normalizePath } from '../../../host/index.ts';
-import { type Call, Refusal } from './call.ts';
-import { parsed } from './configuration-file.ts';
+import { type KubeadmCall, KubeadmError } from './call.ts';
+import { parseYamlDocument } from './configuration-file.ts';
 
-/** @param target a static Pod's name, or `kubeletconfiguration`. */
-export function patched(call: Call, target: string, text: string): string {
-  const folder = call.text('patches') ?? call.settings.patches?.directory;
+/**
+ * Applies the patches for a target to its YAML.
+ * @param target a static Pod's name, or `kubeletconfiguration`.
+ */
+export function applyPatches(call: KubeadmCall, target: string, text: string): string {
+  const folder = call.stringFlag('patches') ?? call.settings.patches?.directory;
   if (folder === undefined) return text;
   const at = normalizePath(folder, call.process.cwd);
   const names = call.process.files.list(at);
   if (names === undefined) {
-    throw new Refusal(
+    throw new KubeadmError(
       `could not list patch files for path "${folder}": open ${folder}: no such file or directory`,
     );
   }
-  let object = parsed(text) as JsonObject;
+  let object = parseYamlDocument(text) as JsonObject;
   for (const name of names.filter((one) => one.startsWith(target) && /\.(json|yaml)$/.test(one))) {
     const type = /\+(json|merge)\./.exec(name)?.[1] ?? 'strategic-merge';
-    const patch = parsed(call.read(`${at}/${name}`) ?? '') as JsonObject;
+    const patch = parseYamlDocument(call.read(`${at}/${name}`) ?? '') as JsonObject;
     try {
       object =
         type === 'strategic-merge' && object['kind'] === 'Pod'
@@ -28,11 +31,11 @@ export function patched(call: Call, target: string, text: string): string {
           : ((type === 'json' ? jsonPatch : mergePatch)(object, patch) as JsonObject);
     } catch (problem) {
       if (!(problem instanceof PatchError)) throw problem;
-      throw new Refusal(
+      throw new KubeadmError(
         `could not apply the patch "${name}" to target "${target}": ${problem.message}`,
       );
     }
-    call.say(
+    call.println(
       `[patches] Applied patch of type "application/${type}-patch+json" to target "${target}"`,
     );
   }

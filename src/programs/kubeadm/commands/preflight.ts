@@ -1,6 +1,6 @@
 /**
- * What kubeadm looks at before it changes a machine, in upstream's order and words
- * (cmd/kubeadm/app/preflight/checks.go). Each check reads what the machine really says.
+ * kubeadm's preflight checks, in upstream's order and with its messages
+ * (cmd/kubeadm/app/preflight/checks.go). Each check reads the machine's actual state.
  */
 import { Inbox, type Program, select } from '../../../host/index.ts';
 import { isInCidr, resolverConfig } from '../../../host/net/index.ts';
@@ -22,55 +22,52 @@ import {
   type ControlPlaneMachine,
   imagesOf,
 } from '../configuration.ts';
-import { type Call, Refusal } from './call.ts';
+import { type KubeadmCall, KubeadmError } from './call.ts';
 import { criSocketOf } from './cri-socket.ts';
 import { nodeNameOf } from './node-name.ts';
 import { verifySystem } from './system-verification.ts';
 import { minorOf } from './version.ts';
 
-/** What a check finds: nothing, a reason not to go on, or one to think about. */
-export interface Finding {
+/** An error or a warning from a check. */
+export interface PreflightFinding {
   readonly name: string;
   readonly text: string;
   readonly isWarning?: boolean;
 }
 
-/** One look at the machine. */
-export type Check = (call: Call) => readonly Finding[];
+/** A preflight check. */
+export type PreflightCheck = (call: KubeadmCall) => readonly PreflightFinding[];
 
-const found = (name: string, text: string, isWarning = false): readonly Finding[] => [
+const found = (name: string, text: string, isWarning = false): readonly PreflightFinding[] => [
   { name, text, isWarning },
 ];
 const warned = (name: string, text: string) => found(name, text, true);
-const nothing: readonly Finding[] = [];
+const passed: readonly PreflightFinding[] = [];
 
 const megabyte = 2 ** 20;
-const leastMemory = 1700;
-const leastCpus = 2;
+const minMemoryMb = 1700;
+const minCpus = 2;
 
-const isRoot: Check = ({ process }) =>
-  process.identity.uid === 0 ? nothing : found('IsPrivilegedUser', 'user is not running as root');
+const isRoot: PreflightCheck = ({ process }) =>
+  process.identity.uid === 0 ? passed : found('IsPrivilegedUser', 'user is not running as root');
 
-const cpus: Check = ({ process: { machine } }) => {
+const cpus: PreflightCheck = ({ process: { machine } }) => {
   const { cpus: count } = machine.description;
-  return count >= leastCpus
-    ? nothing
-    : found(
-        'NumCPU',
-        `the number of available CPUs ${count} is less than the required ${leastCpus}`,
-      );
+  return count >= minCpus
+    ? passed
+    : found('NumCPU', `the number of available CPUs ${count} is less than the required ${minCpus}`);
 };
 
-const memory: Check = ({ process: { machine } }) => {
-  // The firmware and the kernel keep some of it for themselves.
+const memory: PreflightCheck = ({ process: { machine } }) => {
+  // The firmware and the kernel reserve some memory.
   const size = Math.floor((machine.description.memoryBytes * 0.957) / megabyte);
-  return size >= leastMemory
-    ? nothing
-    : found('Mem', `the system RAM (${size} MB) is less than the minimum ${leastMemory} MB`);
+  return size >= minMemoryMb
+    ? passed
+    : found('Mem', `the system RAM (${size} MB) is less than the minimum ${minMemoryMb} MB`);
 };
 
 const firewall =
-  (apiPort: number): Check =>
+  (apiPort: number): PreflightCheck =>
   ({ process }) =>
     systemdOf(process.machine)?.find('firewalld')?.state === 'active'
       ? warned(
@@ -78,27 +75,27 @@ const firewall =
           `firewalld is active, please ensure ports [${apiPort} 10250] are open or your cluster may not ` +
             'function correctly',
         )
-      : nothing;
+      : passed;
 
-/** Whoever listens there keeps it. */
+/** Checks that a port is free. */
 const port =
-  (number: number): Check =>
+  (number: number): PreflightCheck =>
   ({ process }) => {
     const listener = process.net.listen(process, number, () => ({ received: () => undefined }));
     listener?.close();
-    return listener === undefined ? found(`Port-${number}`, `Port ${number} is in use`) : nothing;
+    return listener === undefined ? found(`Port-${number}`, `Port ${number} is in use`) : passed;
   };
 
 const dashed = (path: string): string => path.replaceAll('/', '-');
 
 const absent =
-  (path: string): Check =>
+  (path: string): PreflightCheck =>
   (call) =>
     call.read(path) === undefined
-      ? nothing
+      ? passed
       : found(`FileAvailable-${dashed(path)}`, `${path} already exists`);
 
-const swap: Check = (call) =>
+const swap: PreflightCheck = (call) =>
   (call.read('/proc/swaps')?.trim().split('\n').length ?? 0) > 1
     ? warned(
         'Swap',
@@ -106,11 +103,11 @@ const swap: Check = (call) =>
           'swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/' +
           '#swap-memory, or disable swap on the node',
       )
-    : nothing;
+    : passed;
 
-const hostName: Check = (call) => {
+const hostName: PreflightCheck = (call) => {
   const name = nodeNameOf(call);
-  if (call.process.machine.reach(name).ip !== undefined) return nothing;
+  if (call.process.machine.reach(name).ip !== undefined) return passed;
   const [server] = resolverConfig(call.process).servers;
   return [
     ...warned('Hostname', `hostname "${name}" could not be reached`),
@@ -118,19 +115,19 @@ const hostName: Check = (call) => {
   ];
 };
 
-function programOf({ process }: Call, name: string): Program | undefined {
+function programOf({ process }: KubeadmCall, name: string): Program | undefined {
   const file = findProgram(process, new ShellState(process.env, []), name);
   return typeof file === 'string' ? undefined : file.program;
 }
 
 const inPath =
-  (name: string): Check =>
+  (name: string): PreflightCheck =>
   (call) =>
     programOf(call, name)
-      ? nothing
+      ? passed
       : found(`FileExisting-${name}`, `${name} not found in system path`);
 
-const system: Check = (call) => {
+const system: PreflightCheck = (call) => {
   const { errors, warnings } = verifySystem(call);
   return [...warnings, ...errors].flatMap((text) =>
     found('SystemVerification', text, warnings.includes(text)),
@@ -138,10 +135,10 @@ const system: Check = (call) => {
 };
 
 const kubeadmVersion =
-  (wanted: string): Check =>
+  (wanted: string): PreflightCheck =>
   ({ process }) => {
     const own = minorOf(releaseOf(process));
-    if (minorOf(wanted) <= own) return nothing;
+    if (minorOf(wanted) <= own) return passed;
     return warned(
       'KubernetesVersion',
       'Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. ' +
@@ -149,9 +146,9 @@ const kubeadmVersion =
     );
   };
 
-/** @param wanted the control plane's release, where it is known. */
+/** @param wanted the control plane's release, if it is known. */
 const kubeletVersion =
-  (wanted: string | undefined): Check =>
+  (wanted: string | undefined): PreflightCheck =>
   (call) => {
     const kubelet = programOf(call, 'kubelet');
     if (kubelet === undefined) {
@@ -161,7 +158,7 @@ const kubeletVersion =
       );
     }
     const own = kubelet.release ?? kubernetesVersion;
-    if (wanted === undefined || minorOf(own) <= minorOf(wanted)) return nothing;
+    if (wanted === undefined || minorOf(own) <= minorOf(wanted)) return passed;
     return found(
       'KubeletVersion',
       'the kubelet version is higher than the control plane version. This is not a supported version skew and ' +
@@ -169,16 +166,19 @@ const kubeletVersion =
     );
   };
 
-/** @param target a host, or a range of addresses. */
-const direct =
-  (target: string | undefined): Check =>
+/**
+ * Warns if connections to a target would use a proxy.
+ * @param target a host or a CIDR range.
+ */
+const notProxied =
+  (target: string | undefined): PreflightCheck =>
   ({ process: { env } }) => {
     const proxy = env['HTTPS_PROXY'] || env['https_proxy'];
-    if (!proxy || !target) return nothing;
+    if (!proxy || !target) return passed;
     const isRange = target.includes('/');
     const host = isRange ? addressIn(target, 1) : target;
     const exempt = (env['NO_PROXY'] || env['no_proxy'] || '').split(/\s*,\s*/);
-    if (exempt.some((one) => one === '*' || isInCidr(host, one))) return nothing;
+    if (exempt.some((one) => one === '*' || isInCidr(host, one))) return passed;
     return isRange
       ? warned(
           'HTTPProxyCIDR',
@@ -191,7 +191,7 @@ const direct =
         );
   };
 
-const kubeletService: Check = ({ process }) => {
+const kubeletService: PreflightCheck = ({ process }) => {
   const service = systemdOf(process.machine)?.find('kubelet');
   if (service === undefined) return warned('Service-Kubelet', 'kubelet service does not exist');
   return !service.isEnabled
@@ -199,37 +199,37 @@ const kubeletService: Check = ({ process }) => {
         'Service-Kubelet',
         "kubelet service is not enabled, please run 'systemctl enable kubelet.service'",
       )
-    : nothing;
+    : passed;
 };
 
-const forwarding: Check = (call) => {
+const forwarding: PreflightCheck = (call) => {
   const path = '/proc/sys/net/ipv4/ip_forward';
   return call.read(path)?.trim() === '1'
-    ? nothing
+    ? passed
     : found(`FileContent-${dashed(path)}`, `${path} contents are not set to 1`);
 };
 
 const empty =
-  (path: string): Check =>
+  (path: string): PreflightCheck =>
   ({ process }) => {
     const names = (process.files.list(path) ?? []).filter((name) => name !== '.keep');
     return names.length === 0
-      ? nothing
+      ? passed
       : found(`DirAvailable-${dashed(path)}`, `${path} is not empty`);
   };
 
 const manifest = (name: string) => absent(`/etc/kubernetes/manifests/${name}.yaml`);
 
-/** A runtime that does not answer is only told of here: what needs it fails later. */
-const runtime: Check = (call) => {
+/** Only warns if the runtime does not respond. Steps that need it fail later. */
+const runtime: PreflightCheck = (call) => {
   const problem = runtimeProblem(call);
   const what = "Couldn't create the interface used for talking to the container runtime";
   if (problem !== undefined)
     call.warn('checks.go:1065', `[preflight] WARNING: ${what}: ${problem}`);
-  return nothing;
+  return passed;
 };
 
-const ofEveryNode = (version?: string): readonly Check[] => [
+const nodeChecks = (version?: string): readonly PreflightCheck[] => [
   runtime,
   swap,
   inPath('losetup'),
@@ -241,32 +241,35 @@ const ofEveryNode = (version?: string): readonly Check[] => [
   port(10250),
 ];
 
-/** Before a machine becomes a control plane; one that joins has had the checks of every node. */
+/** Returns the checks for a control plane. A joining one has already had those for every node. */
 export const controlPlaneChecks = (
   { kubernetesVersion: version, networking, etcd }: ClusterConfiguration,
   { advertiseAddress, bindPort }: ControlPlaneMachine,
   isFirst: boolean,
-): readonly Check[] => [
+): readonly PreflightCheck[] => [
   cpus,
   memory,
   kubeadmVersion(version),
   firewall(bindPort),
   ...[bindPort, 10259, 10257].map(port),
   ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(manifest),
-  ...[advertiseAddress, networking.serviceSubnet, networking.podSubnet].map(direct),
-  ...(isFirst ? [...ofEveryNode(version), forwarding] : []),
+  ...[advertiseAddress, networking.serviceSubnet, networking.podSubnet].map(notProxied),
+  ...(isFirst ? [...nodeChecks(version), forwarding] : []),
   port(2379),
   port(2380),
   empty(etcd.local.dataDir),
 ];
 
-/** Before a machine joins. A control plane may have been given the CA by hand. */
-export const joinChecks = (endpoint: string, isControlPlane: boolean): readonly Check[] => [
+/** Returns the checks for a joining machine. A control plane may have the CA copied by hand. */
+export const joinChecks = (
+  endpoint: string,
+  isControlPlane: boolean,
+): readonly PreflightCheck[] => [
   absent('/etc/kubernetes/kubelet.conf'),
   absent('/etc/kubernetes/bootstrap-kubelet.conf'),
-  ...ofEveryNode(),
+  ...nodeChecks(),
   ...(isControlPlane ? [] : [absent('/etc/kubernetes/pki/ca.crt')]),
-  direct(endpoint.replace(/:\d+$/, '')),
+  notProxied(endpoint.replace(/:\d+$/, '')),
   forwarding,
 ];
 
@@ -274,13 +277,13 @@ const advice =
   '[preflight] If you know what you are doing, you can make a check non-fatal with ' +
   '`--ignore-preflight-errors=...`';
 
-/** Ends the command when something is in the way; warnings are said at once. */
-function judge(call: Call, findings: readonly Finding[]): void {
+/** Prints the warnings, and throws if there are errors that are not ignored. */
+function failOnErrors(call: KubeadmCall, findings: readonly PreflightFinding[]): void {
   const ignored = [
-    ...call.list('ignore-preflight-errors'),
+    ...call.listFlag('ignore-preflight-errors'),
     ...(call.settings.nodeRegistration?.ignorePreflightErrors ?? []),
   ].map((name) => name.toLowerCase());
-  const isIgnored = ({ name }: Finding) =>
+  const isIgnored = ({ name }: PreflightFinding) =>
     ignored.includes('all') || ignored.includes(name.toLowerCase());
   const errors = findings.filter((finding) => !finding.isWarning && !isIgnored(finding));
   for (const finding of findings) {
@@ -289,26 +292,26 @@ function judge(call: Call, findings: readonly Finding[]): void {
   }
   if (errors.length === 0) return;
   const lines = errors.map(({ name, text }) => `\t[ERROR ${name}]: ${text}`);
-  throw new Refusal(`[preflight] Some fatal errors occurred:\n${lines.join('\n')}\n${advice}`);
+  throw new KubeadmError(`[preflight] Some fatal errors occurred:\n${lines.join('\n')}\n${advice}`);
 }
 
-/** Runs checks; who is not root is told that, and nothing else. */
-export function lookAt(call: Call, checks: readonly Check[]): void {
-  judge(call, isRoot(call));
-  judge(
+/** Runs checks. If the user is not root, only that is reported. */
+export function runChecks(call: KubeadmCall, checks: readonly PreflightCheck[]): void {
+  failOnErrors(call, isRoot(call));
+  failOnErrors(
     call,
     checks.flatMap((check) => check(call)),
   );
 }
 
-/** Why nobody answers at the runtime's socket; undefined when it does. */
-export function runtimeProblem(call: Call): string | undefined {
+/** Returns why the runtime's socket does not respond, or undefined if it does. */
+export function runtimeProblem(call: KubeadmCall): string | undefined {
   const problem = runtimeEndpointProblem(call.process.machine, criSocketOf(call));
   return problem && `failed to create new CRI runtime service: ${problem}`;
 }
 
-/** Brings an image to the machine, unless it is there; gives why that has failed. */
-export function* pull({ process }: Call, image: string): Coroutine<string | undefined> {
+/** Pulls an image unless it is present. Returns an error message on failure. */
+export function* pullImage({ process }: KubeadmCall, image: string): Coroutine<string | undefined> {
   const containerd = runtimeOf(process.machine);
   if (containerd === undefined || containerd.findImage(image) !== undefined) return undefined;
   const inbox = new Inbox<RuntimeResult<PullResult>>();
@@ -317,13 +320,13 @@ export function* pull({ process }: Call, image: string): Coroutine<string | unde
   return outcome.ok ? undefined : `failed to pull image ${image}: ${rpcText(outcome.error)}`;
 }
 
-/** The last check: a control plane's images, one after the other. */
+/** The last check: pulls the control plane's images in sequence. */
 export function* pullControlPlane(
-  call: Call,
+  call: KubeadmCall,
   cluster: ClusterConfiguration,
   tag = 'preflight',
 ): Coroutine {
-  const say = (line: string) => call.say(`[${tag}] ${line}`);
+  const say = (line: string) => call.println(`[${tag}] ${line}`);
   if (call.isDryRun)
     return say("Would pull the required images (like 'kubeadm config images pull')");
   say('Pulling images required for setting up a Kubernetes cluster');
@@ -331,7 +334,7 @@ export function* pullControlPlane(
   say("You can also perform this action beforehand using 'kubeadm config images pull'");
   const problem = runtimeProblem(call);
   if (problem !== undefined)
-    throw new Refusal(`[preflight] Some fatal errors occurred:\n${problem}${advice}`);
+    throw new KubeadmError(`[preflight] Some fatal errors occurred:\n${problem}${advice}`);
   if (call.settings.nodeRegistration?.imagePullPolicy === 'Never') return;
   const images = imagesOf(cluster);
   const sandbox = runtimeOf(call.process.machine)?.sandboxImage;
@@ -342,10 +345,10 @@ export function* pullControlPlane(
         `by kubeadm.It is recommended to use "${images.pause}" as the CRI sandbox image.`,
     );
   }
-  const findings: Finding[] = [];
+  const findings: PreflightFinding[] = [];
   call.trace({ event: 'wait', for: 'images' });
   for (const image of Object.values(images)) {
-    const why = yield* pull(call, image);
+    const why = yield* pullImage(call, image);
     if (why !== undefined)
       findings.push({ name: 'ImagePull', text: `failed to pull image ${image}: ${why}` });
   }
@@ -354,5 +357,5 @@ export function* pullControlPlane(
       `kubarium: registries here have Kubernetes ${kubernetesReleases.join(' and ')}\n`,
     );
   }
-  judge(call, findings);
+  failOnErrors(call, findings);
 }

@@ -1,6 +1,6 @@
 /**
- * A certificate anew: the same subject and names, another key, and its whole life before it.
- * Follows cmd/kubeadm/app/phases/certs/renewal.
+ * Renews certificates: the same subject and names, with a new key and validity period. Follows
+ * cmd/kubeadm/app/phases/certs/renewal.
  */
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import {
@@ -9,22 +9,22 @@ import {
   encodeCertificate,
 } from '../../../k8s/client/index.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
-import { certificates, keyFile, sealed } from '../phases/certificates.ts';
+import { certificates, keyFile, withKeyAndValidity } from '../phases/certificates.ts';
 import { kubeconfigPath } from '../phases/kubeconfigs.ts';
-import type { Call } from './call.ts';
-import { type InitContext, sealBy } from './init-context.ts';
+import type { KubeadmCall } from './call.ts';
+import { type InitContext, issueKeyAndValidity } from './init-context.ts';
 
 /** A certificate in a file of its own, or in a kubeconfig. */
 export interface Renewable {
   readonly name: string;
   readonly path: string;
   readonly purpose: string;
-  /** Who signs it, and where that one's certificate lies. */
+  /** The name of its CA, and the path of the CA's certificate. */
   readonly authority: string;
   readonly authorityPath: string;
 }
 
-/** In order of their names. A kubelet renews its own. */
+/** Returns the renewable certificates, sorted by name. The kubelet renews its own. */
 export function renewables({ certificatesDir }: ClusterConfiguration): readonly Renewable[] {
   const pathOf = (name: string) =>
     `${certificatesDir}/${certificates.find(({ phase }) => phase === name)?.file}.crt`;
@@ -51,24 +51,24 @@ export function renewables({ certificatesDir }: ClusterConfiguration): readonly 
 
 const embedded = /(client-certificate-data: )(\S+)/;
 
-export function certificateIn(call: Call, path: string): Certificate | undefined {
+export function certificateIn(call: KubeadmCall, path: string): Certificate | undefined {
   const text = call.read(path) ?? '';
   return decodeCertificate(decodeBase64(embedded.exec(text)?.[2] ?? '') || text);
 }
 
 const keyPathOf = (path: string): string => path.replace(/crt$/, 'key');
 
-/** An authority whose key is kept elsewhere signs nothing here. */
-export const isExternal = (call: Call, authorityPath: string): boolean =>
+/** Whether a CA is external, which means that its key is not on this machine. */
+export const isExternalCa = (call: KubeadmCall, authorityPath: string): boolean =>
   call.read(keyPathOf(authorityPath)) === undefined;
 
-/** The cluster's own authority is such a one. */
+/** Whether the cluster's main CA is external. */
 export function hasExternalCa({ call, cluster }: Pick<InitContext, 'call' | 'cluster'>): boolean {
   const path = `${cluster.certificatesDir}/ca.crt`;
-  return call.read(path) !== undefined && isExternal(call, path);
+  return call.read(path) !== undefined && isExternalCa(call, path);
 }
 
-/** Renews one, where it can. */
+/** Renews a certificate if possible, and returns the outcome. */
 export function renew(
   context: Pick<InitContext, 'call' | 'cluster'>,
   { path, authorityPath }: Renewable,
@@ -76,9 +76,9 @@ export function renew(
   const { call } = context;
   const old = certificateIn(call, path);
   if (old === undefined) return 'missing';
-  if (isExternal(call, authorityPath)) return 'external';
-  const seal = sealBy(context, authorityPath);
-  const text = encodeCertificate(sealed(old, seal));
+  if (isExternalCa(call, authorityPath)) return 'external';
+  const seal = issueKeyAndValidity(context, authorityPath);
+  const text = encodeCertificate(withKeyAndValidity(old, seal));
   if (path.endsWith('.conf')) {
     call.write(path, (call.read(path) ?? '').replace(embedded, `$1${encodeBase64(text)}`));
   } else {

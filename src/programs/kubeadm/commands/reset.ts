@@ -3,13 +3,13 @@ import { Inbox, take } from '../../../host/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { kubeconfigPath } from '../phases/kubeconfigs.ts';
-import { type Call, Refusal } from './call.ts';
+import { type KubeadmCall, KubeadmError } from './call.ts';
 import { readOptionsFile } from './configuration-file.ts';
 import { criSocketOf } from './cri-socket.ts';
 import { leaveEtcd } from './etcd-members.ts';
 import { stopKubelet } from './init-files.ts';
-import { lookAt } from './preflight.ts';
-import { sayReading } from './stored-configuration.ts';
+import { runChecks } from './preflight.ts';
+import { printReadingConfig } from './stored-configuration.ts';
 import { runCommand } from './workflow.ts';
 
 const configs = [
@@ -22,20 +22,20 @@ const configs = [
 ];
 
 interface ResetContext {
-  readonly call: Call;
-  /** Where this machine's etcd has its data, if it has one. */
+  readonly call: KubeadmCall;
+  /** The data directory of this machine's etcd, if it has one. */
   readonly dataDir: string | undefined;
 }
 
 function* preflight({ call }: ResetContext): Coroutine {
-  if (!call.isSure) {
+  if (!call.skipsConfirmation) {
     const warning =
       "Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.";
     call.warn('preflight.go:56', `[reset] WARNING: ${warning}`);
-    if (!(yield* call.confirm('reset'))) throw new Refusal('aborted reset operation');
+    if (!(yield* call.confirm('reset'))) throw new KubeadmError('aborted reset operation');
   }
-  call.say('[preflight] Running pre-flight checks');
-  lookAt(call, []);
+  call.println('[preflight] Running pre-flight checks');
+  runChecks(call, []);
 }
 
 function* removeEtcdMember({ call, dataDir }: ResetContext): Coroutine {
@@ -44,40 +44,40 @@ function* removeEtcdMember({ call, dataDir }: ResetContext): Coroutine {
     yield* leaveEtcd(call);
     empty(call, dataDir);
   }
-  call.say(
+  call.println(
     `[reset] ${call.isDryRun ? 'Would delete' : 'Deleted'} contents of the etcd data directory: ${dataDir}`,
   );
 }
 
 function* cleanUpNode({ call, dataDir }: ResetContext): Coroutine {
-  const tell = (doing: string, would: string, what: string) =>
-    call.say(`[reset] ${call.isDryRun ? `Would ${would}` : doing} ${what}`);
+  const announce = (doing: string, would: string, what: string) =>
+    call.println(`[reset] ${call.isDryRun ? `Would ${would}` : doing} ${what}`);
   const folders = [
     '/etc/kubernetes/manifests',
     '/var/lib/kubelet',
-    call.text('cert-dir') ?? '/etc/kubernetes/pki',
-    ...(call.is('cleanup-tmp-dir') ? ['/etc/kubernetes/tmp'] : []),
+    call.stringFlag('cert-dir') ?? '/etc/kubernetes/pki',
+    ...(call.boolFlag('cleanup-tmp-dir') ? ['/etc/kubernetes/tmp'] : []),
   ];
-  lookAt(call, []);
-  tell('Stopping', 'stop', 'the kubelet service');
+  runChecks(call, []);
+  announce('Stopping', 'stop', 'the kubelet service');
   yield* stopKubelet(call);
-  tell('Unmounting', 'unmount', 'mounted directories in "/var/lib/kubelet"');
+  announce('Unmounting', 'unmount', 'mounted directories in "/var/lib/kubelet"');
   if (!call.isDryRun) yield* removeContainers(call);
-  tell('Deleting', 'delete', `contents of directories: [${folders.join(' ')}]`);
-  tell('Deleting', 'delete', `files: [${configs.join(' ')}]`);
+  announce('Deleting', 'delete', `contents of directories: [${folders.join(' ')}]`);
+  announce('Deleting', 'delete', `files: [${configs.join(' ')}]`);
   if (call.isDryRun) return;
-  // Until it was stopped, etcd went on to write.
+  // etcd kept writing until it was stopped, so its directory is emptied again.
   for (const folder of folders.concat(dataDir ?? [])) empty(call, folder);
   for (const file of configs) call.process.files.remove(file);
 }
 
-export function* reset(call: Call): Coroutine {
+export function* reset(call: KubeadmCall): Coroutine {
   const { files } = call.process;
   readOptionsFile(call);
   criSocketOf(call);
-  if (files.stat(kubeconfigPath('admin')) !== undefined) sayReading(call, 'reset');
+  if (files.stat(kubeconfigPath('admin')) !== undefined) printReadingConfig(call, 'reset');
   const keepsData =
-    call.list('skip-phases').includes('remove-etcd-member') ||
+    call.listFlag('skip-phases').includes('remove-etcd-member') ||
     call.words.args[2] === 'cleanup-node';
   const manifest = keepsData ? '' : (files.read('/etc/kubernetes/manifests/etcd.yaml') ?? '');
   const phases = [
@@ -89,12 +89,12 @@ export function* reset(call: Call): Coroutine {
   if (yield* runCommand(phases, { call, dataDir })) call.process.print(advice);
 }
 
-function empty({ process: { files } }: Call, folder: string): void {
+function empty({ process: { files } }: KubeadmCall, folder: string): void {
   for (const name of files.list(folder) ?? []) files.remove(`${folder}/${name}`);
 }
 
-/** Those of Pods: all that the kubelet has started. */
-function* removeContainers({ process }: Call): Coroutine {
+/** Stops and removes all Pod sandboxes. */
+function* removeContainers({ process }: KubeadmCall): Coroutine {
   const runtime = runtimeOf(process.machine);
   if (runtime === undefined) return;
   for (const id of [...runtime.sandboxes.keys()]) {

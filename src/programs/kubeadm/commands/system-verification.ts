@@ -1,9 +1,9 @@
-/** Whether the kernel can hold containers. Follows k8s.io/system-validators. */
+/** Checks that the kernel supports containers. Follows k8s.io/system-validators. */
 import { cgroupsOf, kernelRelease } from '../../../host/kernel-facts/index.ts';
-import type { Call } from './call.ts';
+import type { KubeadmCall } from './call.ts';
 
-/** What is wrong, and what is to think about; where something is wrong, all that was looked at is printed. */
-export function verifySystem(call: Call): { errors: string[]; warnings: string[] } {
+/** Returns the errors and warnings. If there are errors, it prints the full report. */
+export function verifySystem(call: KubeadmCall): { errors: string[]; warnings: string[] } {
   const { files } = call.process;
   const { version, controllers } = cgroupsOf(files);
   const required = `cpu ${version === 1 ? 'cpuacct ' : ''}cpuset devices freezer memory pids`.split(
@@ -24,17 +24,17 @@ export function verifySystem(call: Call): { errors: string[]; warnings: string[]
     'CGROUP_FREEZER CGROUP_PIDS CGROUP_SCHED CPUSETS MEMCG INET EXT4_FS PROC_FS ' +
     'NETFILTER_XT_TARGET_REDIRECT NETFILTER_XT_MATCH_COMMENT FAIR_GROUP_SCHED OVERLAY_FS AUFS_FS ' +
     'BLK_DEV_DM CFS_BANDWIDTH CGROUP_HUGETLB SECCOMP SECCOMP_FILTER';
-  call.say(
+  call.println(
     '[preflight] The system verification failed. Printing the output from the verification:',
   );
-  call.say(`KERNEL_VERSION: ${kernelRelease(files)}`);
+  call.println(`KERNEL_VERSION: ${kernelRelease(files)}`);
   for (const name of options.split(' ')) {
     const how = /^(NETFILTER|OVERLAY)/.test(name) ? 'enabled (as module)' : 'enabled';
-    call.say(`CONFIG_${name}: ${name === 'AUFS_FS' ? 'not set - Required for aufs.' : how}`);
+    call.println(`CONFIG_${name}: ${name === 'AUFS_FS' ? 'not set - Required for aufs.' : how}`);
   }
-  call.say('OS: Linux');
+  call.println('OS: Linux');
   for (const name of [...required, ...optional]) {
-    call.say(
+    call.println(
       `CGROUPS_${name.toUpperCase()}: ${controllers.includes(name) ? 'enabled' : 'missing'}`,
     );
   }

@@ -1,4 +1,6 @@
-/** `kubeadm token`: with these words machines join. Follows cmd/kubeadm/app/cmd/token.go. */
+/**
+ * `kubeadm token`: manages the bootstrap tokens for joining. Follows cmd/kubeadm/app/cmd/token.go.
+ */
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { shortHumanDuration } from '../../../api/duration.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
@@ -8,11 +10,17 @@ import { isOk } from '../../../k8s/client/index.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { bootstrappers, tokenSecret } from '../phases/bootstrap-token.ts';
-import { adminOf, ask, type Call, messageOf, Refusal } from './call.ts';
+import {
+  loadAdminKubeconfig,
+  sendRequest,
+  type KubeadmCall,
+  errorMessageOf,
+  KubeadmError,
+} from './call.ts';
 import { joinCommand } from './join-command.ts';
 import { printObjects, table, wantsObjects } from './output.ts';
-import { clusterInApi } from './stored-configuration.ts';
-import { partsOfToken } from './validation.ts';
+import { fetchClusterConfiguration } from './stored-configuration.ts';
+import { parseToken } from './validation.ts';
 
 const secretsPath = '/api/v1/namespaces/kube-system/secrets';
 const letters = [...'abcdefghijklmnopqrstuvwxyz0123456789'];
@@ -23,47 +31,51 @@ export function randomToken({ site }: Process): string {
   return `${some(6)}.${some(16)}`;
 }
 
-export function* createToken(call: Call): Coroutine {
+export function* createToken(call: KubeadmCall): Coroutine {
   const token = call.words.args[2] ?? randomToken(call.process);
-  const { id, secret } = partsOfToken(token);
-  const ttlMs = parseGoDuration(call.text('ttl') ?? '24h');
-  const description = call.text('description');
+  const { id, secret } = parseToken(token);
+  const ttlMs = parseGoDuration(call.stringFlag('ttl') ?? '24h');
+  const description = call.stringFlag('description');
   const object = tokenSecret(
     {
       id,
       secret,
       ttlMs: ttlMs === 0 ? undefined : ttlMs,
       ...(description === undefined ? {} : { description }),
-      usages: call.has('usages') ? call.list('usages') : ['signing', 'authentication'],
-      groups: call.has('groups') ? call.list('groups') : [bootstrappers],
+      usages: call.hasFlag('usages') ? call.listFlag('usages') : ['signing', 'authentication'],
+      groups: call.hasFlag('groups') ? call.listFlag('groups') : [bootstrappers],
     },
     call.process.site.clock,
   );
-  const config = adminOf(call);
-  const response = yield* ask(call, config, {
+  const config = loadAdminKubeconfig(call);
+  const response = yield* sendRequest(call, config, {
     method: 'POST',
     path: secretsPath,
     headers: { 'content-type': 'application/json' },
     body: object,
     because: ['kubeadm token create'],
   });
-  if (response.status === 409) throw new Refusal(`a token with id "${id}" already exists`);
-  if (!isOk(response)) throw new Refusal(messageOf(response));
-  if (!call.is('print-join-command')) return call.say(token);
+  if (response.status === 409) throw new KubeadmError(`a token with id "${id}" already exists`);
+  if (!isOk(response)) throw new KubeadmError(errorMessageOf(response));
+  if (!call.boolFlag('print-join-command')) return call.println(token);
   const { ip, port } = config.server;
-  const cluster = yield* clusterInApi(call, config);
+  const cluster = yield* fetchClusterConfiguration(call, config);
   const command = joinCommand(call, cluster, { advertiseAddress: ip, bindPort: port }, token);
-  const key = call.text('certificate-key');
-  call.say(
+  const key = call.stringFlag('certificate-key');
+  call.println(
     `${command.line} ${key === undefined ? '' : `--control-plane --certificate-key ${key}`}`,
   );
 }
 
-export function* listTokens(call: Call): Coroutine {
+export function* listTokens(call: KubeadmCall): Coroutine {
   const query = { fieldSelector: 'type=bootstrap.kubernetes.io/token' };
-  const response = yield* ask(call, adminOf(call), { method: 'GET', path: secretsPath, query });
+  const response = yield* sendRequest(call, loadAdminKubeconfig(call), {
+    method: 'GET',
+    path: secretsPath,
+    query,
+  });
   if (!isOk(response)) {
-    throw new Refusal(`failed to list bootstrap tokens: ${messageOf(response)}`);
+    throw new KubeadmError(`failed to list bootstrap tokens: ${errorMessageOf(response)}`);
   }
   const { items } = response.body as unknown as { readonly items: readonly Secret[] };
   const tokens = items.map(tokenIn);
@@ -81,7 +93,7 @@ export function* listTokens(call: Call): Coroutine {
     ].join('\t'),
   );
   if (rows.length > 0)
-    call.say(table(['TOKEN\tTTL\tEXPIRES\tUSAGES\tDESCRIPTION\tEXTRA GROUPS', ...rows]));
+    call.println(table(['TOKEN\tTTL\tEXPIRES\tUSAGES\tDESCRIPTION\tEXTRA GROUPS', ...rows]));
 }
 
 function tokenIn({ data = {} }: Secret) {
@@ -97,22 +109,24 @@ function tokenIn({ data = {} }: Secret) {
   };
 }
 
-export function* deleteTokens(call: Call): Coroutine {
+export function* deleteTokens(call: KubeadmCall): Coroutine {
   const tokens = call.words.args.slice(2);
   const form = '"[a-z0-9]{6}"';
   if (tokens.length === 0) {
-    throw new Refusal(`missing subcommand; 'token delete' is missing token of form ${form}`);
+    throw new KubeadmError(`missing subcommand; 'token delete' is missing token of form ${form}`);
   }
   for (const token of tokens) {
     const [id = ''] = token.split('.');
-    const response = yield* ask(call, adminOf(call), {
+    const response = yield* sendRequest(call, loadAdminKubeconfig(call), {
       method: 'DELETE',
       path: `${secretsPath}/bootstrap-token-${id}`,
       because: ['kubeadm token delete'],
     });
     if (!isOk(response)) {
-      throw new Refusal(`failed to delete bootstrap token "${id}": ${messageOf(response)}`);
+      throw new KubeadmError(
+        `failed to delete bootstrap token "${id}": ${errorMessageOf(response)}`,
+      );
     }
-    call.say(`bootstrap token "${id}" deleted`);
+    call.println(`bootstrap token "${id}" deleted`);
   }
 }

@@ -1,34 +1,48 @@
 /**
- * `kubeadm upgrade plan`, and what `apply` checks before it begins. Simplified: the cluster's health is
- * that of its control planes' Nodes; no Job is run. Follows cmd/kubeadm/app/phases/upgrade.
+ * `kubeadm upgrade plan`, and the checks of `apply`. Follows cmd/kubeadm/app/phases/upgrade.
+ * Simplified: before an upgrade, kubeadm checks only that the control plane Nodes are Ready. The
+ * real one also runs a test Job.
  */
 import type { Node, Pod } from '../../../api/types.gen.ts';
 import { isOk, releaseOf } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { compareVersions } from '../../../shell/commands/packages/machine/resolver.ts';
 import { type ClusterConfiguration, clusterYaml, imagesOf } from '../configuration.ts';
-import { adminOf, ask, type Call, messageOf, Refusal } from './call.ts';
+import {
+  loadAdminKubeconfig,
+  sendRequest,
+  type KubeadmCall,
+  errorMessageOf,
+  KubeadmError,
+} from './call.ts';
 import { readOptionsFile } from './configuration-file.ts';
 import { table, wantsObjects } from './output.ts';
-import { lookAt } from './preflight.ts';
-import { clusterInApi, sayReading } from './stored-configuration.ts';
+import { runChecks } from './preflight.ts';
+import { fetchClusterConfiguration, printReadingConfig } from './stored-configuration.ts';
 import { minorOf, resolveVersion } from './version.ts';
 
-function* list<T>(call: Call, resource: string, labelSelector = ''): Coroutine<readonly T[]> {
-  const response = yield* ask(call, adminOf(call), {
+function* list<T>(
+  call: KubeadmCall,
+  resource: string,
+  labelSelector = '',
+): Coroutine<readonly T[]> {
+  const response = yield* sendRequest(call, loadAdminKubeconfig(call), {
     method: 'GET',
     path: `/api/v1/${resource}`,
     query: { labelSelector },
   });
-  if (!isOk(response)) throw new Refusal(messageOf(response));
+  if (!isOk(response)) throw new KubeadmError(errorMessageOf(response));
   return (response.body as unknown as { items: readonly T[] }).items;
 }
 
 const tagOf = (image = ''): string => image.slice(image.lastIndexOf(':') + 1);
 
-/** Where a component runs, and in which release. @param label `component=etcd`. */
+/**
+ * Returns the node and image tag of each instance of a component.
+ * @param label `component=etcd`.
+ */
 export function* instancesOf(
-  call: Call,
+  call: KubeadmCall,
   label: string,
 ): Coroutine<readonly { node: string; tag: string }[]> {
   const pods = yield* list<Pod>(call, 'namespaces/kube-system/pods', label);
@@ -38,8 +52,8 @@ export function* instancesOf(
   }));
 }
 
-export function* checkHealth(call: Call): Coroutine {
-  call.say('[upgrade] Running cluster health checks');
+export function* checkHealth(call: KubeadmCall): Coroutine {
+  call.println('[upgrade] Running cluster health checks');
   const names = (yield* list<Node>(call, 'nodes', 'node-role.kubernetes.io/control-plane'))
     .filter(
       ({ status }) =>
@@ -47,25 +61,25 @@ export function* checkHealth(call: Call): Coroutine {
     )
     .map(({ metadata }) => metadata.name);
   const text = `there are NotReady control-planes in the cluster: [${names.join(' ')}]`;
-  lookAt(call, [() => (names.length === 0 ? [] : [{ name: 'ControlPlaneNodesReady', text }])]);
+  runChecks(call, [() => (names.length === 0 ? [] : [{ name: 'ControlPlaneNodesReady', text }])]);
 }
 
-/** `--print-config`. */
-export function printUsed(call: Call, cluster: ClusterConfiguration): void {
-  if (!call.is('print-config')) return;
+/** Prints the configuration if `--print-config` is set. */
+export function printConfigIfAsked(call: KubeadmCall, cluster: ClusterConfiguration): void {
+  if (!call.boolFlag('print-config')) return;
   call.process.print(
     `[upgrade/config] Configuration used:\n${clusterYaml(cluster).replaceAll(/^(?=.)/gm, '\t')}`,
   );
 }
 
-/** One minor release at a time, and kubeadm first. */
-export function enforcePolicy(call: Call, from: string, to: string): void {
+/** Enforces the version skew policy: one minor release at a time, and kubeadm first. */
+export function enforcePolicy(call: KubeadmCall, from: string, to: string): void {
   const own = releaseOf(call.process);
   const head = `Specified version to upgrade to "${to}" is`;
   const refuse = (kind: string, problems: readonly (string | false)[], advice: string) => {
     const lines = problems.map((problem) => (problem ? `\t- ${problem}\n` : '')).join('');
     if (lines !== '')
-      throw new Refusal(
+      throw new KubeadmError(
         `the version argument is invalid due to these ${kind}:\n\n${lines}\n${advice}`,
       );
   };
@@ -79,7 +93,7 @@ export function enforcePolicy(call: Call, from: string, to: string): void {
     ],
     'Please fix the misalignments highlighted above and try upgrading again',
   );
-  if (call.is('force')) return;
+  if (call.boolFlag('force')) return;
   refuse(
     'errors',
     [
@@ -92,20 +106,20 @@ export function enforcePolicy(call: Call, from: string, to: string): void {
   );
 }
 
-export function* plan(call: Call): Coroutine {
-  if (wantsObjects(call)) throw new Refusal('kubarium: the plan is printed as text only');
+export function* plan(call: KubeadmCall): Coroutine {
+  if (wantsObjects(call)) throw new KubeadmError('kubarium: the plan is printed as text only');
   readOptionsFile(call);
-  const config = adminOf(call);
-  call.say('[preflight] Running pre-flight checks.');
-  sayReading(call, 'upgrade/config');
-  const cluster = yield* clusterInApi(call, config);
-  printUsed(call, cluster);
+  const config = loadAdminKubeconfig(call);
+  call.println('[preflight] Running pre-flight checks.');
+  printReadingConfig(call, 'upgrade/config');
+  const cluster = yield* fetchClusterConfiguration(call, config);
+  printConfigIfAsked(call, cluster);
   yield* checkHealth(call);
   const own = releaseOf(call.process);
   const current = cluster.kubernetesVersion;
-  const target = resolveVersion(call, call.words.args[2] ?? call.text('kubernetes-version'));
+  const target = resolveVersion(call, call.words.args[2] ?? call.stringFlag('kubernetes-version'));
   const series = `version in the v1.${minorOf(current)} series`;
-  call.say(`[upgrade] Fetching available versions to upgrade to
+  call.println(`[upgrade] Fetching available versions to upgrade to
 [upgrade/versions] Cluster version: ${current.slice(1)}
 [upgrade/versions] kubeadm version: ${own}
 [upgrade/versions] Target version: ${target}
@@ -132,7 +146,7 @@ export function* plan(call: Call): Coroutine {
   ];
   const note = `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n`;
   const rule = '_'.repeat(69);
-  call.say(`Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
+  call.println(`Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
 ${table([head, ...kubelets])}
 
 Upgrade to the latest ${series}:

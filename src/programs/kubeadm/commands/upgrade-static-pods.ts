@@ -1,5 +1,5 @@
 /**
- * A control plane's new manifests, one after the other: each must come up, or all are taken back.
+ * Replaces a control plane's manifests one by one. If a Pod does not start, all are rolled back.
  * Follows cmd/kubeadm/app/phases/upgrade/staticpods.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
@@ -10,23 +10,23 @@ import { credentialPaths } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { formatDate } from '../../../shell/commands/date-format.ts';
 import { controlPlaneManifests, etcdManifest } from '../phases/static-pods.ts';
-import { adminOf, ask, type Call, Refusal } from './call.ts';
-import { parsed } from './configuration-file.ts';
+import { loadAdminKubeconfig, sendRequest, type KubeadmCall, KubeadmError } from './call.ts';
+import { parseYamlDocument } from './configuration-file.ts';
 import type { InitContext } from './init-context.ts';
 import { hostNameOf } from './node-name.ts';
-import { patched } from './patches.ts';
+import { applyPatches } from './patches.ts';
 import { certificateIn, hasExternalCa, renew, renewables } from './renewal.ts';
 
 type Context = Pick<InitContext, 'call' | 'cluster'>;
 
 export const manifestPath = (name: string): string => `/etc/kubernetes/manifests/${name}.yaml`;
 
-/** The kubelet's certificate knows what the Node was called. */
-const nodeOf = (call: Call): string =>
+/** Returns the Node's name from the kubelet's certificate. */
+const nodeOf = (call: KubeadmCall): string =>
   certificateIn(call, credentialPaths.current)?.commonName.replace('system:node:', '') ??
   hostNameOf(call);
 
-/** By component, out of the cluster's configuration: what was changed in the files by hand is lost. */
+/** Returns each component's manifest, generated from the configuration. Manual edits are lost. */
 export function newManifests({
   call,
   cluster,
@@ -44,17 +44,19 @@ export function newManifests({
     isExisting: flag('initial-cluster-state', 'etcd') === 'existing',
   };
   return Object.entries({
-    ...(call.isOff('etcd-upgrade') ? {} : { etcd: etcdManifest(cluster, machine, peers) }),
+    ...(call.isFlagOff('etcd-upgrade') ? {} : { etcd: etcdManifest(cluster, machine, peers) }),
     ...controlPlaneManifests(cluster, machine, hasExternalCa({ call, cluster })),
-  }).map(([name, text]) => [name, patched(call, name, text)]);
+  }).map(([name, text]) => [name, applyPatches(call, name, text)]);
 }
 
-/** What the API says of a component: the hash of this machine's manifest, and how it is. */
-function* lookAtPod(
-  call: Call,
+/**
+ * Returns the config hash and readiness of a component's Pod on this machine, and its Pod count.
+ */
+function* staticPodStatus(
+  call: KubeadmCall,
   name: string,
 ): Coroutine<{ hash: string; isReady: boolean; count: number }> {
-  const { body } = yield* ask(call, adminOf(call), {
+  const { body } = yield* sendRequest(call, loadAdminKubeconfig(call), {
     method: 'GET',
     path: '/api/v1/namespaces/kube-system/pods',
     query: { labelSelector: `component=${name}` },
@@ -68,29 +70,29 @@ function* lookAtPod(
   };
 }
 
-/** Gives the kubelet the manifest, and tells whether the new Pod has come up in time. */
-function* replace(call: Call, name: string, text: string): Coroutine<boolean> {
+/** Writes a manifest. Returns whether the new Pod became ready in time. */
+function* replace(call: KubeadmCall, name: string, text: string): Coroutine<boolean> {
   const { site } = call.process;
-  const before = yield* lookAtPod(call, name);
+  const before = yield* staticPodStatus(call, name);
   call.write(manifestPath(name), text);
   if (call.isDryRun) return true;
-  const patienceMs = call.timeoutMs('upgradeManifests');
-  call.say('[upgrade/staticpods] Waiting for the kubelet to restart the component');
-  call.say(`[upgrade/staticpods] This can take up to ${formatGoDuration(patienceMs)}`);
-  const dueAt = site.now + patienceMs;
+  const timeoutMs = call.timeoutMs('upgradeManifests');
+  call.println('[upgrade/staticpods] Waiting for the kubelet to restart the component');
+  call.println(`[upgrade/staticpods] This can take up to ${formatGoDuration(timeoutMs)}`);
+  const dueAt = site.now + timeoutMs;
   call.trace({ event: 'wait', for: 'control-plane', dueAt });
   while (site.now < dueAt) {
     yield* sleep(1_000);
-    const { hash, isReady, count } = yield* lookAtPod(call, name);
+    const { hash, isReady, count } = yield* staticPodStatus(call, name);
     if (hash === before.hash || !isReady) continue;
-    call.say(`[apiclient] Found ${count} Pods for label selector component=${name}`);
-    call.say(`[upgrade/staticpods] Component "${name}" upgraded successfully!`);
+    call.println(`[apiclient] Found ${count} Pods for label selector component=${name}`);
+    call.println(`[upgrade/staticpods] Component "${name}" upgraded successfully!`);
     return true;
   }
   return false;
 }
 
-/** So a cluster that is upgraded once a year never sees a certificate expire. */
+/** Renews a component's certificates, so that they never expire in a cluster upgraded yearly. */
 function renewAll(context: Context, component: string): readonly string[] {
   const names =
     {
@@ -99,7 +101,7 @@ function renewAll(context: Context, component: string): readonly string[] {
         'apiserver apiserver-kubelet-client front-proxy-client apiserver-etcd-client',
       people: 'admin.conf super-admin.conf',
     }[component] ?? `${component.replace('kube-', '')}.conf`;
-  const all = context.call.isOff('certificate-renewal') ? [] : renewables(context.cluster);
+  const all = context.call.isFlagOff('certificate-renewal') ? [] : renewables(context.cluster);
   return names
     .split(' ')
     .filter((name) => all.some((one) => one.name === name && renew(context, one) === 'renewed'));
@@ -107,7 +109,7 @@ function renewAll(context: Context, component: string): readonly string[] {
 
 export function* upgradeStaticPods(context: Context): Coroutine {
   const { call } = context;
-  const say = (line: string) => call.say(`[upgrade/staticpods] ${line}`);
+  const say = (line: string) => call.println(`[upgrade/staticpods] ${line}`);
   const backups = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${formatDate(call.process.site.clock, '%Y-%m-%d-%H-%M-%S')}`;
   const replaced = new Map<string, string>();
   say(`Writing new Static Pod manifests to "${call.temporaryFolder('upgraded-manifests')}"`);
@@ -116,7 +118,7 @@ export function* upgradeStaticPods(context: Context): Coroutine {
     const old = call.read(path) ?? '';
     say(`Preparing for "${name}" upgrade`);
     for (const renewed of renewAll(context, name)) say(`Renewing ${renewed} certificate`);
-    if (isDeepEqual(parsed(old), parsed(text))) {
+    if (isDeepEqual(parseYamlDocument(old), parseYamlDocument(text))) {
       say(`Current and new manifests of ${name} are equal, skipping upgrade`);
     } else {
       say(
@@ -126,13 +128,13 @@ export function* upgradeStaticPods(context: Context): Coroutine {
       replaced.set(path, old);
       if (!(yield* replace(call, name, text))) {
         for (const [at, before] of replaced) call.write(at, before);
-        throw new Refusal(
+        throw new KubeadmError(
           "couldn't complete the static Pod upgrade: couldn't upgrade control plane. kubeadm has tried " +
             'to recover everything into the earlier state. Errors faced: context deadline exceeded',
         );
       }
     }
-    if (name === 'etcd') call.say('[upgrade/etcd] Waiting for etcd to become available');
+    if (name === 'etcd') call.println('[upgrade/etcd] Waiting for etcd to become available');
   }
   renewAll(context, 'people');
 }

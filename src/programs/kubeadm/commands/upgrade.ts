@@ -1,7 +1,7 @@
 /**
- * `kubeadm upgrade apply` on the first control plane, `upgrade node` on all other machines. Simplified:
- * the releases are 1.33.0 and 1.33.1; `diff` always shows three lines around a change.
- * Follows cmd/kubeadm/app/cmd/upgrade.
+ * `kubeadm upgrade apply` on the first control plane, and `upgrade node` on all other machines.
+ * Follows cmd/kubeadm/app/cmd/upgrade. Simplified: `kubeadm upgrade` knows only the releases 1.33.0
+ * and 1.33.1, and `upgrade diff` always shows three lines of context.
  */
 import {
   type ClientConfig,
@@ -13,27 +13,38 @@ import {
 import type { Coroutine } from '../../../kernel/index.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
-import { tokenRights } from '../phases/bootstrap-token.ts';
+import { tokenRbacObjects } from '../phases/bootstrap-token.ts';
 import { uploadedConfig } from '../phases/upload-config.ts';
-import { adminOf, ask, type Call, configOf, messageOf, Refusal } from './call.ts';
+import {
+  loadAdminKubeconfig,
+  sendRequest,
+  type KubeadmCall,
+  loadKubeconfig,
+  errorMessageOf,
+  KubeadmError,
+} from './call.ts';
 import { readOptionsFile } from './configuration-file.ts';
 import { createAll } from './create.ts';
-import { isOfKubelet, tokenLines } from './init-objects.ts';
-import { patched } from './patches.ts';
-import { lookAt, pullControlPlane } from './preflight.ts';
-import { clusterInApi, kubeletInApi, sayReading } from './stored-configuration.ts';
-import { checkHealth, enforcePolicy, instancesOf, printUsed } from './upgrade-plan.ts';
+import { isKubeletConfigObject, tokenLines } from './init-objects.ts';
+import { applyPatches } from './patches.ts';
+import { runChecks, pullControlPlane } from './preflight.ts';
+import {
+  fetchClusterConfiguration,
+  fetchKubeletConfiguration,
+  printReadingConfig,
+} from './stored-configuration.ts';
+import { checkHealth, enforcePolicy, instancesOf, printConfigIfAsked } from './upgrade-plan.ts';
 import { manifestPath, newManifests, upgradeStaticPods } from './upgrade-static-pods.ts';
 import { resolveVersion } from './version.ts';
 import { type Phase, runCommand } from './workflow.ts';
 
 interface UpgradeContext {
-  readonly call: Call;
-  /** As whom it asks: a worker has only its kubelet's file. */
+  readonly call: KubeadmCall;
+  /** The client configuration. A worker has only the kubelet's. */
   readonly config: ClientConfig;
-  /** With the release that it shall have. */
+  /** The configuration, with the target release. */
   readonly cluster: ClusterConfiguration;
-  /** The release that it has. */
+  /** The current release. */
   readonly from: string;
   readonly isControlPlane: boolean;
 }
@@ -42,30 +53,30 @@ const because: Reason = ['kubeadm upgrade'];
 const notHere = 'Not a control plane node.';
 
 function* applyPreflight({ call, cluster, from }: UpgradeContext): Coroutine {
-  call.say('[upgrade/preflight] Running preflight checks');
+  call.println('[upgrade/preflight] Running preflight checks');
   yield* checkHealth(call);
-  call.say(
+  call.println(
     `[upgrade/preflight] You have chosen to upgrade the cluster version to "${cluster.kubernetesVersion}"`,
   );
-  call.say(`[upgrade/versions] Cluster version: ${from}`);
-  call.say(`[upgrade/versions] kubeadm version: ${releaseOf(call.process)}`);
+  call.println(`[upgrade/versions] Cluster version: ${from}`);
+  call.println(`[upgrade/versions] kubeadm version: ${releaseOf(call.process)}`);
   enforcePolicy(call, from, cluster.kubernetesVersion);
-  if (!call.isSure && !(yield* call.confirm('upgrade'))) {
-    throw new Refusal("won't proceed; the user didn't answer (Y|y) in order to continue");
+  if (!call.skipsConfirmation && !(yield* call.confirm('upgrade'))) {
+    throw new KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue");
   }
   yield* pullControlPlane(call, cluster, 'upgrade/preflight');
 }
 
 function* nodePreflight({ call, cluster, isControlPlane }: UpgradeContext): Coroutine {
-  call.say('[upgrade/preflight] Running pre-flight checks');
-  lookAt(call, []);
+  call.println('[upgrade/preflight] Running pre-flight checks');
+  runChecks(call, []);
   if (isControlPlane) yield* pullControlPlane(call, cluster, 'upgrade/preflight');
-  else call.say(`[upgrade/preflight] Skipping prepull. ${notHere}`);
+  else call.println(`[upgrade/preflight] Skipping prepull. ${notHere}`);
 }
 
 function* controlPlane(context: UpgradeContext): Coroutine {
   const { call, cluster, isControlPlane } = context;
-  const say = (line: string) => call.say(`[upgrade/control-plane] ${line}`);
+  const say = (line: string) => call.println(`[upgrade/control-plane] ${line}`);
   if (!isControlPlane) return say(`Skipping phase. ${notHere}`);
   const to = `to version "${cluster.kubernetesVersion}"`;
   const what = call.words.args[1] === 'apply' ? `${to} (timeout: 5m0s)` : `instance ${to}`;
@@ -74,25 +85,27 @@ function* controlPlane(context: UpgradeContext): Coroutine {
   say('The control plane instance for this node was successfully upgraded!');
 }
 
-/** The kubelets' configuration has the same form in both releases, and stays as people have edited it. */
+/**
+ * Uploads only kubeadm's configuration. The kubelets' has the same format, and keeps users' edits.
+ */
 function* uploadConfig({ call, config, cluster }: UpgradeContext): Coroutine {
-  call.say(
+  call.println(
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
   );
   yield* createAll(
     call,
     config,
-    uploadedConfig(cluster).filter((one) => !isOfKubelet(one)),
+    uploadedConfig(cluster).filter((one) => !isKubeletConfigObject(one)),
     because,
   );
-  call.say(
+  call.println(
     '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster',
   );
 }
 
-/** `upgrad` is what the real one prints. */
+/** The real kubeadm has the typo `upgrad` too. */
 const kubeconfig = ({ call, isControlPlane }: UpgradeContext): void =>
-  call.say(
+  call.println(
     isControlPlane
       ? '[upgrad/kubeconfig] The kubeconfig files for this node were successfully upgraded!'
       : `[upgrade/kubeconfig] Skipping phase. ${notHere}`,
@@ -106,22 +119,26 @@ function* kubeletConfig({ call, config }: UpgradeContext): Coroutine {
     'postupgrade.go:117',
     `Using temporary directory ${folder} for kubelet config. ${advice}`,
   );
-  call.say(`[upgrade] Backing up kubelet config file to ${folder}/config.yaml`);
+  call.println(`[upgrade] Backing up kubelet config file to ${folder}/config.yaml`);
   call.write(`${folder}/config.yaml`, call.read(path) ?? '');
-  call.write(path, patched(call, 'kubeletconfiguration', yield* kubeletInApi(call, config)), 0o644);
-  call.say(`[kubelet-start] Writing kubelet configuration to file "${path}"`);
-  call.say(
+  call.write(
+    path,
+    applyPatches(call, 'kubeletconfiguration', yield* fetchKubeletConfiguration(call, config)),
+    0o644,
+  );
+  call.println(`[kubelet-start] Writing kubelet configuration to file "${path}"`);
+  call.println(
     '[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!',
   );
 }
 
 function* bootstrapToken({ call, config }: UpgradeContext): Coroutine {
-  call.say('[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules');
-  yield* createAll(call, config, tokenRights, because);
-  for (const line of tokenLines.slice(1, -1)) call.say(`[bootstrap-token] ${line}`);
+  call.println('[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules');
+  yield* createAll(call, config, tokenRbacObjects, because);
+  for (const line of tokenLines.slice(1, -1)) call.println(`[bootstrap-token] ${line}`);
 }
 
-/** Add-ons follow when the last control plane has its new release. */
+/** Returns the phase for an add-on, which is upgraded after the last control plane. */
 const addon = (
   name: 'coredns' | 'kube-proxy',
   resource: string,
@@ -129,7 +146,7 @@ const addon = (
 ): Phase<UpgradeContext> => ({
   name,
   *run({ call, config, cluster, isControlPlane }) {
-    const skip = (what: string) => call.say(`[upgrade/addon] Skipping ${what}`);
+    const skip = (what: string) => call.println(`[upgrade/addon] Skipping ${what}`);
     if (!isControlPlane) return skip(`the addon/${name} phase. ${notHere}`);
     const behind = (yield* instancesOf(call, 'component=kube-apiserver'))
       .filter(({ tag }) => tag !== cluster.kubernetesVersion)
@@ -139,7 +156,7 @@ const addon = (
         `upgrade of addons because control plane instances [${behind.join(' ')}] have not been upgraded`,
       );
     }
-    const response = yield* ask(call, config, {
+    const response = yield* sendRequest(call, config, {
       method: 'PATCH',
       path: `/apis/apps/v1/namespaces/kube-system/${resource}/${name}`,
       headers: { 'content-type': 'application/strategic-merge-patch+json' },
@@ -149,8 +166,8 @@ const addon = (
       because,
     });
     if (response.status === 404) return skip(`the addon/${name} phase. The addon is disabled.`);
-    if (!isOk(response)) throw new Refusal(messageOf(response));
-    call.say(`[addons] Applied essential addon: ${title}`);
+    if (!isOk(response)) throw new KubeadmError(errorMessageOf(response));
+    call.println(`[addons] Applied essential addon: ${title}`);
   },
 });
 
@@ -171,48 +188,54 @@ const phasesOf = (isFirst: boolean): readonly Phase<UpgradeContext>[] => [
 ];
 
 function* contextOf(
-  call: Call,
+  call: KubeadmCall,
   tag: string,
   version: string | undefined,
 ): Coroutine<UpgradeContext> {
   const isControlPlane =
     call.words.args[1] !== 'node' || call.read(manifestPath('kube-apiserver')) !== undefined;
-  const config = isControlPlane ? adminOf(call) : configOf(call, credentialPaths.kubeconfig);
-  sayReading(call, tag);
-  const stored = yield* clusterInApi(call, config);
+  const config = isControlPlane
+    ? loadAdminKubeconfig(call)
+    : loadKubeconfig(call, credentialPaths.kubeconfig);
+  printReadingConfig(call, tag);
+  const stored = yield* fetchClusterConfiguration(call, config);
   const from = stored.kubernetesVersion;
   const cluster = { ...stored, kubernetesVersion: resolveVersion(call, version ?? from) };
-  printUsed(call, cluster);
+  printConfigIfAsked(call, cluster);
   return { call, config, cluster, from, isControlPlane };
 }
 
-export function* upgradeApply(call: Call): Coroutine {
+export function* upgradeApply(call: KubeadmCall): Coroutine {
   readOptionsFile(call);
-  const [, , version = call.text('kubernetes-version')] = call.words.args;
+  const [, , version = call.stringFlag('kubernetes-version')] = call.words.args;
   if (version === undefined)
-    throw new Refusal('missing one or more required arguments. Required arguments: [version]');
+    throw new KubeadmError('missing one or more required arguments. Required arguments: [version]');
   const context = yield* contextOf(
     call,
     'upgrade',
-    version === 'phase' ? call.text('kubernetes-version') : version,
+    version === 'phase' ? call.stringFlag('kubernetes-version') : version,
   );
   if (!(yield* runCommand(phasesOf(true), context))) return;
-  if (call.isDryRun) return call.say('[upgrade/successful] Finished dryrunning successfully!');
-  call.say(`
+  if (call.isDryRun) return call.println('[upgrade/successful] Finished dryrunning successfully!');
+  call.println(`
 [upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${context.cluster.kubernetesVersion}".
 
 [upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.`);
 }
 
-export function* upgradeNode(call: Call): Coroutine {
+export function* upgradeNode(call: KubeadmCall): Coroutine {
   readOptionsFile(call);
   yield* runCommand(phasesOf(false), yield* contextOf(call, 'upgrade', undefined));
 }
 
-export function* upgradeDiff(call: Call): Coroutine {
+export function* upgradeDiff(call: KubeadmCall): Coroutine {
   readOptionsFile(call);
   for (const [name, text] of newManifests(
-    yield* contextOf(call, 'upgrade/diff', call.words.args[2] ?? call.text('kubernetes-version')),
+    yield* contextOf(
+      call,
+      'upgrade/diff',
+      call.words.args[2] ?? call.stringFlag('kubernetes-version'),
+    ),
   )) {
     const path = manifestPath(name);
     const old = call.read(path) ?? '';

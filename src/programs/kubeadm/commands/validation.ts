@@ -1,12 +1,12 @@
-/** Values that make no cluster. Follows cmd/kubeadm/app/apis/kubeadm/validation. */
+/** Validates kubeadm's configuration. Follows cmd/kubeadm/app/apis/kubeadm/validation. */
 import { isDnsSubdomain, isWildcardDnsSubdomain } from '../../../api/names.ts';
 import { isIp, parseCidr } from '../../../host/net/index.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
-import { type Call, Refusal, together } from './call.ts';
+import { type KubeadmCall, KubeadmError, aggregateErrors } from './call.ts';
 import type { InitContext } from './init-context.ts';
 
 function subnetProblem(name: string, range: string): string | undefined {
-  if (range.includes(':')) throw new Refusal('kubarium: IPv6 is not simulated');
+  if (range.includes(':')) throw new KubeadmError('kubarium: IPv6 is not simulated');
   const { prefix } = (range.includes('/') && parseCidr(range)) || {};
   if (prefix === undefined) return "couldn't parse subnet";
   if (name === 'podSubnet') {
@@ -21,28 +21,28 @@ function subnetProblem(name: string, range: string): string | undefined {
     : undefined;
 }
 
-/** Gathers what is wrong, to say all of it at once. */
-export class Problems {
+/** Collects validation errors, to report them all at once. */
+export class ErrorList {
   readonly all: string[] = [];
 
-  /** Nothing is noted without a reason. */
+  /** Adds an "Invalid value" error if `why` is set. */
   invalid(field: string, value: unknown, why: string | false | undefined): void {
     if (why) this.all.push(`${field}: Invalid value: ${JSON.stringify(value)}: ${why}`);
   }
 
-  /** @throws Refusal when there is any. */
-  refuse(): void {
-    if (this.all.length > 0) throw new Refusal(together(this.all));
+  /** Throws `KubeadmError` if there are errors. */
+  throwIfAny(): void {
+    if (this.all.length > 0) throw new KubeadmError(aggregateErrors(this.all));
   }
 }
 
-/** Whether it has the form of a bootstrap token. */
+/** Whether a text has the format of a bootstrap token. */
 export const isToken = (text: string): boolean => /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(text);
 
-/** @throws Refusal when it is no token. */
-export function partsOfToken(token: string): { readonly id: string; readonly secret: string } {
+/** Splits a token into its id and secret. Throws if it is invalid. */
+export function parseToken(token: string): { readonly id: string; readonly secret: string } {
   if (isToken(token)) return { id: token.slice(0, 6), secret: token.slice(7) };
-  throw new Refusal(
+  throw new KubeadmError(
     String.raw`the bootstrap token "${token}" was not of the form "\\A([a-z0-9]{6})\\.([a-z0-9]{16})\\z"`,
   );
 }
@@ -52,12 +52,13 @@ const isFeature = (name: string): boolean =>
     name,
   );
 
-/** Of the flag `--feature-gates`. */
-export function validateFeatureGates(call: Call): void {
-  for (const pair of call.text('feature-gates')?.split(',') ?? []) {
+/** Validates the flag `--feature-gates`. */
+export function validateFeatureGates(call: KubeadmCall): void {
+  for (const pair of call.stringFlag('feature-gates')?.split(',') ?? []) {
     const [name = '', value] = pair.split('=');
-    if (value === undefined) throw new Refusal(`missing bool value for feature-gate key:${name}`);
-    if (!isFeature(name)) throw new Refusal(`unrecognized feature-gate key: ${name}`);
+    if (value === undefined)
+      throw new KubeadmError(`missing bool value for feature-gate key:${name}`);
+    if (!isFeature(name)) throw new KubeadmError(`unrecognized feature-gate key: ${name}`);
   }
 }
 
@@ -65,11 +66,13 @@ const isPort = (port: number): boolean => port >= 1 && port <= 65_535;
 
 function validateEndpoint(endpoint: string): void {
   const [, host = endpoint, port] = /^([^:]*):([^:]*)$/.exec(endpoint) ?? [];
-  const refusal = (why: string) => new Refusal(`hostport ${endpoint}: ${why}`);
+  const hostPortError = (why: string) => new KubeadmError(`hostport ${endpoint}: ${why}`);
   if (port && !isPort(Number(port)))
-    throw refusal(`port ${port} must be a valid number between 1 and 65535, inclusive`);
+    throw hostPortError(`port ${port} must be a valid number between 1 and 65535, inclusive`);
   if (isDnsSubdomain(host).length > 0)
-    throw refusal(`host '${host}' must be a valid IP address or a valid RFC-1123 DNS subdomain`);
+    throw hostPortError(
+      `host '${host}' must be a valid IP address or a valid RFC-1123 DNS subdomain`,
+    );
 }
 
 function altNameProblem(name: string): string | false {
@@ -82,10 +85,10 @@ function altNameProblem(name: string): string | false {
 }
 
 function keyProblem(key: string): string | false {
-  const stranger = /[^\da-f]/i.exec(key)?.[0];
+  const invalidChar = /[^\da-f]/i.exec(key)?.[0];
   const undecoded = 'certificate key decoding error: encoding/hex:';
-  if (stranger)
-    return `${undecoded} invalid byte: U+${stranger.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')} '${stranger}'`;
+  if (invalidChar)
+    return `${undecoded} invalid byte: U+${invalidChar.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')} '${invalidChar}'`;
   if (key.length % 2 === 1) return `${undecoded} odd length hex string`;
   return (
     key.length !== 64 &&
@@ -93,7 +96,7 @@ function keyProblem(key: string): string | false {
   );
 }
 
-function checkCluster(problems: Problems, cluster: ClusterConfiguration): void {
+function checkCluster(problems: ErrorList, cluster: ClusterConfiguration): void {
   const {
     networking,
     encryptionAlgorithm: algorithm,
@@ -146,16 +149,17 @@ function checkCluster(problems: Problems, cluster: ClusterConfiguration): void {
   );
 }
 
-/** @throws Refusal with all that is wrong. */
+/** Validates the configuration of `init`. Throws with all errors. */
 export function validate({ call, cluster, machine, certificateKey: key }: InitContext): void {
   const { advertiseAddress, bindPort } = machine;
-  if ('external' in cluster.etcd) throw new Refusal('kubarium: an external etcd is not simulated');
+  if ('external' in cluster.etcd)
+    throw new KubeadmError('kubarium: an external etcd is not simulated');
   if (!isIp(advertiseAddress))
-    throw new Refusal(
+    throw new KubeadmError(
       `couldn't use "${advertiseAddress}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`,
     );
   if (cluster.controlPlaneEndpoint) validateEndpoint(cluster.controlPlaneEndpoint);
-  const problems = new Problems();
+  const problems = new ErrorList();
   const policy = call.settings.nodeRegistration?.imagePullPolicy;
   problems.invalid(
     'nodeRegistration.imagePullPolicy',
@@ -169,5 +173,5 @@ export function validate({ call, cluster, machine, certificateKey: key }: InitCo
     !isPort(bindPort) && 'port number is not valid',
   );
   problems.invalid('certificateKey', key, key && keyProblem(key));
-  problems.refuse();
+  problems.throwIfAny();
 }

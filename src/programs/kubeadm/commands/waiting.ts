@@ -1,36 +1,46 @@
 /**
- * How kubeadm waits: first for the kubelet, then for the three components of the control plane, all
- * at once. Follows cmd/kubeadm/app/util/apiclient/wait.go.
+ * Waits for the kubelet, and then for the three control plane components in parallel. Follows
+ * cmd/kubeadm/app/util/apiclient/wait.go.
  */
 import { formatGoDuration } from '../../../lib/go/duration.ts';
 import { type Endpoint, sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ControlPlaneMachine } from '../configuration.ts';
-import { ask, type Call, messageOf, Refusal, together } from './call.ts';
+import {
+  sendRequest,
+  type KubeadmCall,
+  errorMessageOf,
+  KubeadmError,
+  aggregateErrors,
+} from './call.ts';
 import { exchange } from '../../../host/net/exchange.ts';
 import { httpRequest, isHttpResponse } from '../../../host/net/http.ts';
 
 const periodMs = 500;
-/** One who does not answer must not keep the others from being asked. */
-const answerMs = 2_000;
+/** A short timeout, so that one unresponsive component does not delay checking the others. */
+const requestTimeoutMs = 2_000;
 
-/** What is wrong with somebody there; undefined when it says that it is well. */
-function* ailmentOf(call: Call, server: Endpoint, url: string): Coroutine<string | undefined> {
+/** Checks a component's health endpoint. Returns the error, or undefined if it is healthy. */
+function* checkHealth(
+  call: KubeadmCall,
+  server: Endpoint,
+  url: string,
+): Coroutine<string | undefined> {
   const request = { method: 'GET', path: url.slice(url.lastIndexOf('/')) } as const;
-  const response = yield* ask(call, { server, timeoutMs: answerMs }, request);
+  const response = yield* sendRequest(call, { server, timeoutMs: requestTimeoutMs }, request);
   if (response.status === 200) return undefined;
   return response.status === 0
-    ? `Get "${url}": ${messageOf(response)}`
+    ? `Get "${url}": ${errorMessageOf(response)}`
     : `status: ${response.status}`;
 }
 
-/** The same of the kubelet, whose port for that has no TLS. */
-function* kubeletAilment({ process }: Call, url: string): Coroutine<string | undefined> {
+/** Checks the kubelet's health endpoint, which uses plain HTTP. */
+function* checkKubeletHealth({ process }: KubeadmCall, url: string): Coroutine<string | undefined> {
   const result = yield* exchange(
     process,
     { ip: '127.0.0.1', port: 10_248 },
     httpRequest('GET', '/healthz'),
-    { note: 'GET /healthz', timeoutMs: answerMs },
+    { note: 'GET /healthz', timeoutMs: requestTimeoutMs },
   );
   if (result.type === 'failure') {
     const isRefused = result.reason === 'refused';
@@ -40,33 +50,33 @@ function* kubeletAilment({ process }: Call, url: string): Coroutine<string | und
   return status === 200 ? undefined : `status: ${status}`;
 }
 
-/** @throws Refusal after four minutes, with what people look at then. */
-export function* waitForKubelet(call: Call): Coroutine {
+/** Waits until the kubelet is healthy. After four minutes it throws, with troubleshooting help. */
+export function* waitForKubelet(call: KubeadmCall): Coroutine {
   if (call.isDryRun) return;
-  const patienceMs = call.timeoutMs('kubeletHealthCheck');
-  const patience = formatGoDuration(patienceMs);
+  const limitMs = call.timeoutMs('kubeletHealthCheck');
+  const limit = formatGoDuration(limitMs);
   const { site } = call.process;
   const url = 'http://127.0.0.1:10248/healthz';
   const startedAt = site.now;
   const after = () => formatGoDuration(site.now - startedAt);
-  call.say(
-    `[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to ${patience}`,
+  call.println(
+    `[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to ${limit}`,
   );
-  call.trace({ event: 'wait', for: 'kubelet', dueAt: startedAt + patienceMs });
+  call.trace({ event: 'wait', for: 'kubelet', dueAt: startedAt + limitMs });
   yield* sleep(periodMs);
   for (;;) {
-    const ailment = yield* kubeletAilment(call, url);
-    if (ailment === undefined) break;
-    if (site.now - startedAt >= patienceMs) {
-      call.say(`[kubelet-check] The kubelet is not healthy after ${after()}\n\n${kubeletHelp}`);
-      throw new Refusal(
+    const problem = yield* checkKubeletHealth(call, url);
+    if (problem === undefined) break;
+    if (site.now - startedAt >= limitMs) {
+      call.println(`[kubelet-check] The kubelet is not healthy after ${after()}\n\n${kubeletHelp}`);
+      throw new KubeadmError(
         'failed while waiting for the kubelet to start: The HTTP call equal to ' +
-          `'curl -sSL ${url}' returned error: ${ailment}\n`,
+          `'curl -sSL ${url}' returned error: ${problem}\n`,
       );
     }
     yield* sleep(periodMs);
   }
-  call.say(`[kubelet-check] The kubelet is healthy after ${after()}`);
+  call.println(`[kubelet-check] The kubelet is healthy after ${after()}`);
 }
 
 const kubeletHelp = `Unfortunately, an error has occurred, likely caused by:
@@ -84,11 +94,11 @@ interface Component {
   readonly path: string;
 }
 
-/** @throws Refusal after four minutes, with how to find the container that fails. */
-export function* waitForControlPlane(call: Call, machine: ControlPlaneMachine): Coroutine {
+/** Waits until the control plane is healthy. After four minutes it throws, with help for crictl. */
+export function* waitForControlPlane(call: KubeadmCall, machine: ControlPlaneMachine): Coroutine {
   if (call.isDryRun) return;
-  const patienceMs = call.timeoutMs('controlPlaneComponentHealthCheck');
-  const patience = formatGoDuration(patienceMs);
+  const limitMs = call.timeoutMs('controlPlaneComponentHealthCheck');
+  const limit = formatGoDuration(limitMs);
   const { site } = call.process;
   const local = (port: number) => ({ ip: '127.0.0.1', port });
   const components: readonly Component[] = [
@@ -101,39 +111,41 @@ export function* waitForControlPlane(call: Call, machine: ControlPlaneMachine): 
     { name: 'kube-scheduler', server: local(10_259), path: '/livez' },
   ];
   const url = ({ server, path }: Component) => `https://${server.ip}:${server.port}${path}`;
-  call.say(
+  call.println(
     '[control-plane-check] Waiting for healthy control plane components. This can take up to ' +
-      patience,
+      limit,
   );
   for (const component of components) {
-    call.say(`[control-plane-check] Checking ${component.name} at ${url(component)}`);
+    call.println(`[control-plane-check] Checking ${component.name} at ${url(component)}`);
   }
   const startedAt = site.now;
   const after = () => formatGoDuration(site.now - startedAt);
-  call.trace({ event: 'wait', for: 'control-plane', dueAt: startedAt + patienceMs });
+  call.trace({ event: 'wait', for: 'control-plane', dueAt: startedAt + limitMs });
   let waiting = components;
-  const ailments = new Map<Component, string | undefined>();
+  const errors = new Map<Component, string | undefined>();
   for (;;) {
     const still: Component[] = [];
     for (const component of waiting) {
-      ailments.set(component, yield* ailmentOf(call, component.server, url(component)));
-      if (ailments.get(component) === undefined) {
-        call.say(`[control-plane-check] ${component.name} is healthy after ${after()}`);
+      errors.set(component, yield* checkHealth(call, component.server, url(component)));
+      if (errors.get(component) === undefined) {
+        call.println(`[control-plane-check] ${component.name} is healthy after ${after()}`);
       } else still.push(component);
     }
     waiting = still;
     if (waiting.length === 0) return;
-    if (site.now - startedAt >= patienceMs) break;
+    if (site.now - startedAt >= limitMs) break;
     yield* sleep(periodMs);
   }
   for (const { name } of waiting) {
-    call.say(`[control-plane-check] ${name} is not healthy after ${after()}`);
+    call.println(`[control-plane-check] ${name} is not healthy after ${after()}`);
   }
-  call.say(`\n${containerHelp}`);
+  call.println(`\n${containerHelp}`);
   const problems = waiting.map(
-    (each) => `${each.name} check failed at ${url(each)}: ${ailments.get(each)}`,
+    (each) => `${each.name} check failed at ${url(each)}: ${errors.get(each)}`,
   );
-  throw new Refusal(`failed while waiting for the control plane to start: ${together(problems)}`);
+  throw new KubeadmError(
+    `failed while waiting for the control plane to start: ${aggregateErrors(problems)}`,
+  );
 }
 
 const crictl = 'crictl --runtime-endpoint unix:///var/run/containerd/containerd.sock';

@@ -1,9 +1,9 @@
 /**
- * Commands that go through phases, each of which can be run alone (`kubeadm init phase certs ca`) or
- * be left out (`--skip-phases`). Follows cmd/kubeadm/app/cmd/phases/workflow.
+ * Runs commands that consist of phases. Each phase can be run alone (`kubeadm init phase certs ca`)
+ * or skipped (`--skip-phases`). Follows cmd/kubeadm/app/cmd/phases/workflow.
  */
 import type { Coroutine } from '../../../kernel/index.ts';
-import { type Call, Refusal } from './call.ts';
+import { type KubeadmCall, KubeadmError } from './call.ts';
 import { type Command, findCommand, phasesBelow } from './command-tree.ts';
 
 /** One step of `init`, `join` or `reset`. */
@@ -13,24 +13,24 @@ export interface Phase<Context> {
   readonly phases?: readonly Phase<Context>[];
 }
 
-/** What the contexts of all commands have. */
-interface Called {
-  readonly call: Call;
+/** The part that the contexts of all commands share. */
+interface PhaseContext {
+  readonly call: KubeadmCall;
 }
 
-/** Where something went wrong is said in front of what. */
+/** Runs a phase, and prefixes its errors with its path. */
 function* runPhase<Context>(phase: Phase<Context>, context: Context, path: string): Coroutine {
   try {
     const running = phase.run?.(context);
     if (running !== undefined) yield* running;
   } catch (problem) {
-    if (!(problem instanceof Refusal)) throw problem;
-    throw new Refusal(`error execution phase ${path}: ${problem.message}`);
+    if (!(problem instanceof KubeadmError)) throw problem;
+    throw new KubeadmError(`error execution phase ${path}: ${problem.message}`);
   }
 }
 
-/** Runs them in order, but for those that shall be skipped. */
-function* runPhases<Context extends Called>(
+/** Runs phases in order, except the skipped ones. */
+function* runPhases<Context extends PhaseContext>(
   phases: readonly Phase<Context>[],
   context: Context,
   skipped: readonly string[] = [],
@@ -51,15 +51,15 @@ function* runPhases<Context extends Called>(
   }
 }
 
-/** Runs the one that the words name, or all below it (`all`). */
-function* runNamed<Context extends Called>(
+/** Runs the phase that the arguments name, or all its subphases (`all`). */
+function* runNamed<Context extends PhaseContext>(
   phases: readonly Phase<Context>[],
   [first, ...rest]: readonly string[],
   context: Context,
   above = '',
 ): Coroutine {
   const phase = phases.find(({ name }) => name === first);
-  // The outline knows it, and on this machine it has nothing to do.
+  // The phase exists in the outline, but does not apply to this machine.
   if (phase === undefined) return;
   if (phase.phases === undefined || rest[0] === 'all')
     yield* runPhases([phase], context, [], above);
@@ -76,25 +76,25 @@ const pathsOf = <Context>(phases: readonly Phase<Context>[] = []): readonly stri
   ]);
 
 /**
- * Runs what the command line asks for; tells whether that was the whole command.
- * @param known all that it has, on whichever machine.
+ * Runs the phases that the command line selects. Returns whether it was the whole command.
+ * @param known all phases of the command, on any kind of machine.
  */
-export function* runCommand<Context extends Called>(
+export function* runCommand<Context extends PhaseContext>(
   phases: readonly Phase<Context>[],
   context: Context,
   known = phases,
 ): Coroutine<boolean> {
   const { call } = context;
   const at = call.words.args.indexOf('phase');
-  const skipped = call.has('skip-phases')
-    ? call.list('skip-phases')
+  const skipped = call.hasFlag('skip-phases')
+    ? call.listFlag('skip-phases')
     : (call.settings.skipPhases ?? []);
   const paths = [
     ...pathsOf(known),
     ...pathsOf(outlined(phasesBelow(findCommand(call.words.args)))),
   ];
   const unknown = at < 0 ? skipped.find((path) => !paths.includes(path)) : undefined;
-  if (unknown !== undefined) throw new Refusal(`invalid phase name: ${unknown}`);
+  if (unknown !== undefined) throw new KubeadmError(`invalid phase name: ${unknown}`);
   yield* at < 0
     ? runPhases(phases, context, skipped)
     : runNamed(phases, call.words.args.slice(at + 1), context);

@@ -1,6 +1,6 @@
 /**
- * The phase `bootstrap-token`: a token with which machines join for a day, what it is good for, and
- * cluster-info for those who know nothing yet. Follows cmd/kubeadm/app/phases/bootstraptoken.
+ * The phase `bootstrap-token`: a token with which machines can join for a day, its permissions, and
+ * the public cluster-info ConfigMap. Follows cmd/kubeadm/app/phases/bootstraptoken.
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
@@ -14,14 +14,14 @@ import {
   user,
 } from '../../../api/object-builders.ts';
 
-/** The group of all machines that come with a token of `kubeadm init`. */
+/** The group of machines that authenticate with a token from `kubeadm init`. */
 export const bootstrappers = 'system:bootstrappers:kubeadm:default-node-token';
 
-/** A bootstrap token and what is said of it. */
+/** A bootstrap token and its attributes. */
 export interface BootstrapToken {
   readonly id: string;
   readonly secret: string;
-  /** Undefined for one that never ends. */
+  /** Undefined if the token never expires. */
   readonly ttlMs: number | undefined;
   readonly description?: string;
   readonly usages: readonly string[];
@@ -33,7 +33,7 @@ const dayMs = 86_400_000;
 /** The token of kubeadm's own documentation (`kubeadm config print init-defaults`). */
 export const documentedToken = { id: 'abcdef', secret: '0123456789abcdef' } as const;
 
-/** What `kubeadm init` makes of an id and a secret. */
+/** Returns a token with the default attributes of `kubeadm init`. */
 export const defaultToken = (token: Pick<BootstrapToken, 'id' | 'secret'>): BootstrapToken => ({
   ...token,
   ttlMs: dayMs,
@@ -42,7 +42,7 @@ export const defaultToken = (token: Pick<BootstrapToken, 'id' | 'secret'>): Boot
   groups: [bootstrappers],
 });
 
-/** The Secret in which the API server and two controllers find a token. */
+/** Returns a token's Secret, which the API server and two controllers read. */
 export function tokenSecret(token: BootstrapToken, nowMs: number): JsonObject {
   const { id, secret, ttlMs, description, usages, groups } = token;
   const fields = {
@@ -68,8 +68,8 @@ export function tokenSecret(token: BootstrapToken, nowMs: number): JsonObject {
 
 const csr = 'system:certificates.k8s.io:certificatesigningrequests';
 
-/** What machines with a token may do, and that their requests are approved by themselves. */
-export const tokenRights: readonly JsonObject[] = [
+/** The RBAC objects that let machines with a token join, and approve their CSRs automatically. */
+export const tokenRbacObjects: readonly JsonObject[] = [
   clusterRole('kubeadm:get-nodes', [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }]),
   clusterBinding('kubeadm:get-nodes', 'kubeadm:get-nodes', group(bootstrappers)),
   clusterBinding('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', group(bootstrappers)),
@@ -82,7 +82,7 @@ export const tokenRights: readonly JsonObject[] = [
 ];
 
 /**
- * cluster-info, which anybody may read; the bootstrap signer signs it.
+ * Returns the public cluster-info ConfigMap, which the bootstrap signer signs, and its RBAC.
  * @param ca the cluster's CA certificate.
  */
 export const clusterInfo = (server: string, ca: string): readonly JsonObject[] => [

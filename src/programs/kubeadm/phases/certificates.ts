@@ -16,35 +16,35 @@ import {
   type ControlPlaneMachine,
 } from '../configuration.ts';
 
-/** One certificate that `kubeadm init phase certs NAME` makes. */
+/** A certificate that `kubeadm init phase certs NAME` creates. */
 export interface CertificateSpec {
-  /** As a phase's name, and in `certs check-expiration`. */
+  /** Its name as a phase, and in `certs check-expiration`. */
   readonly phase: string;
-  /** In the folder of certificates, without its ending. */
+  /** Its path in the certificates directory, without the extension. */
   readonly file: string;
-  /** The phase that makes who signs it; a CA signs itself. */
+  /** The phase of its CA; undefined for a self-signed CA. */
   readonly authority: string | undefined;
   readonly subject: (machine: ControlPlaneMachine) => CertificateSubject;
-  /** Names and addresses under which a server may be called. */
-  readonly serves?: (cluster: ClusterConfiguration, machine: ControlPlaneMachine) => ServedNames;
-  /** What `certs renew` calls it. */
+  /** Returns the alternative names of a serving certificate. */
+  readonly serves?: (cluster: ClusterConfiguration, machine: ControlPlaneMachine) => AltNames;
+  /** Its description in the output of `certs renew`. */
   readonly purpose: string;
 }
 
-/** What a server's certificate is good for. */
-export interface ServedNames {
+/** The DNS names and IP addresses of a serving certificate. */
+export interface AltNames {
   readonly names: readonly string[];
   readonly ips: readonly string[];
 }
 
-/** A subject: a name, and its groups. */
-export const called = (commonName: string, ...organizations: string[]): CertificateSubject => ({
+/** Returns a subject with a common name and groups. */
+export const subjectOf = (commonName: string, ...organizations: string[]): CertificateSubject => ({
   commonName,
   organizations,
 });
 
-/** Each once: names in their order, addresses as they come. */
-function served(...given: readonly string[]): ServedNames {
+/** Splits names into sorted DNS names and IP addresses, without duplicates. */
+function altNamesOf(...given: readonly string[]): AltNames {
   const all = [...new Set(given)];
   const ips = all.filter((name) => /^[\d.]+$|:/.test(name));
   return { names: all.filter((name) => !ips.includes(name)).sort(), ips };
@@ -52,13 +52,20 @@ function served(...given: readonly string[]): ServedNames {
 
 const etcdNames =
   (more: 'serverCertSANs' | 'peerCertSANs') =>
-  ({ etcd }: ClusterConfiguration, { node, advertiseAddress }: ControlPlaneMachine): ServedNames =>
-    served(node, 'localhost', advertiseAddress, '127.0.0.1', '::1', ...(etcd.local[more] ?? []));
+  ({ etcd }: ClusterConfiguration, { node, advertiseAddress }: ControlPlaneMachine): AltNames =>
+    altNamesOf(
+      node,
+      'localhost',
+      advertiseAddress,
+      '127.0.0.1',
+      '::1',
+      ...(etcd.local[more] ?? []),
+    );
 
-function apiNames(cluster: ClusterConfiguration, machine: ControlPlaneMachine): ServedNames {
+function apiNames(cluster: ClusterConfiguration, machine: ControlPlaneMachine): AltNames {
   const { controlPlaneEndpoint: endpoint, networking, apiServer } = cluster;
   const service = 'kubernetes.default.svc';
-  return served(
+  return altNamesOf(
     machine.node,
     'kubernetes',
     'kubernetes.default',
@@ -71,20 +78,20 @@ function apiNames(cluster: ClusterConfiguration, machine: ControlPlaneMachine): 
   );
 }
 
-/** All of them, in the order in which they are made. */
+/** All certificates, in the order in which they are created. */
 export const certificates: readonly CertificateSpec[] = [
   {
     phase: 'ca',
     file: 'ca',
     authority: undefined,
-    subject: () => called('kubernetes'),
+    subject: () => subjectOf('kubernetes'),
     purpose: '',
   },
   {
     phase: 'apiserver',
     file: 'apiserver',
     authority: 'ca',
-    subject: () => called('kube-apiserver'),
+    subject: () => subjectOf('kube-apiserver'),
     serves: apiNames,
     purpose: 'certificate for serving the Kubernetes API',
   },
@@ -92,35 +99,35 @@ export const certificates: readonly CertificateSpec[] = [
     phase: 'apiserver-kubelet-client',
     file: 'apiserver-kubelet-client',
     authority: 'ca',
-    subject: () => called('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins'),
+    subject: () => subjectOf('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins'),
     purpose: 'certificate for the API server to connect to kubelet',
   },
   {
     phase: 'front-proxy-ca',
     file: 'front-proxy-ca',
     authority: undefined,
-    subject: () => called('front-proxy-ca'),
+    subject: () => subjectOf('front-proxy-ca'),
     purpose: '',
   },
   {
     phase: 'front-proxy-client',
     file: 'front-proxy-client',
     authority: 'front-proxy-ca',
-    subject: () => called('front-proxy-client'),
+    subject: () => subjectOf('front-proxy-client'),
     purpose: 'certificate for the front proxy client',
   },
   {
     phase: 'etcd-ca',
     file: 'etcd/ca',
     authority: undefined,
-    subject: () => called('etcd-ca'),
+    subject: () => subjectOf('etcd-ca'),
     purpose: '',
   },
   {
     phase: 'etcd-server',
     file: 'etcd/server',
     authority: 'etcd-ca',
-    subject: ({ node }) => called(node),
+    subject: ({ node }) => subjectOf(node),
     serves: etcdNames('serverCertSANs'),
     purpose: 'certificate for serving etcd',
   },
@@ -128,7 +135,7 @@ export const certificates: readonly CertificateSpec[] = [
     phase: 'etcd-peer',
     file: 'etcd/peer',
     authority: 'etcd-ca',
-    subject: ({ node }) => called(node),
+    subject: ({ node }) => subjectOf(node),
     serves: etcdNames('peerCertSANs'),
     purpose: 'certificate for etcd nodes to communicate with each other',
   },
@@ -136,58 +143,61 @@ export const certificates: readonly CertificateSpec[] = [
     phase: 'etcd-healthcheck-client',
     file: 'etcd/healthcheck-client',
     authority: 'etcd-ca',
-    subject: () => called('kube-etcd-healthcheck-client'),
+    subject: () => subjectOf('kube-etcd-healthcheck-client'),
     purpose: 'certificate for liveness probes to healthcheck etcd',
   },
   {
     phase: 'apiserver-etcd-client',
     file: 'apiserver-etcd-client',
     authority: 'etcd-ca',
-    subject: () => called('kube-apiserver-etcd-client'),
+    subject: () => subjectOf('kube-apiserver-etcd-client'),
     purpose: 'certificate the apiserver uses to access etcd',
   },
 ];
 
-/** A private key, and from when to when a certificate counts: what differs between two clusters. */
-export interface Seal {
+/** The parts of a certificate that differ between clusters: its key, issuer and validity. */
+export interface KeyAndValidity {
   readonly privateKey: string;
   /** Undefined for the certificates of a finished cluster. */
   readonly signed?: Pick<Certificate, 'issuer' | 'issuerKey' | 'notBefore' | 'notAfter'>;
 }
 
-/** A private key's file. */
+/** Returns a key as PEM. */
 export const keyFile = (kind: string, key: string): string =>
   `-----BEGIN ${kind} KEY-----\n${encodeBase64(key)}\n-----END ${kind} KEY-----\n`;
 
-/** Somebody's certificate, sealed. */
-export const sealed = (subject: Certificate, { privateKey, signed }: Seal): Certificate =>
+/** Returns a certificate with the given key, issuer and validity. */
+export const withKeyAndValidity = (
+  subject: Certificate,
+  { privateKey, signed }: KeyAndValidity,
+): Certificate =>
   signed === undefined ? subject : { ...subject, key: derivePublicKey(privateKey), ...signed };
 
-/** A certificate and its key, as the two files beside each other. */
+/** Returns the files of a certificate and its key. */
 export function certificateFiles(
   cluster: ClusterConfiguration,
   machine: ControlPlaneMachine,
   spec: CertificateSpec,
-  seal: Seal = { privateKey: `key of ${spec.file}` },
+  issued: KeyAndValidity = { privateKey: `key of ${spec.file}` },
 ): FileTable {
   const path = `${cluster.certificatesDir}/${spec.file}`;
-  const { names, ips } = spec.serves?.(cluster, machine) ?? served();
+  const { names, ips } = spec.serves?.(cluster, machine) ?? altNamesOf();
   const signer = certificates.find(({ phase }) => phase === spec.authority)?.subject(machine);
-  const certificate = sealed(
+  const certificate = withKeyAndValidity(
     {
       ...spec.subject(machine),
-      ...(signer && { issuer: signer.commonName, key: derivePublicKey(seal.privateKey) }),
+      ...(signer && { issuer: signer.commonName, key: derivePublicKey(issued.privateKey) }),
       names: [...names, ...ips],
     },
-    seal,
+    issued,
   );
   return {
     [`${path}.crt`]: encodeCertificate(certificate),
-    [`${path}.key`]: keyFile('RSA PRIVATE', seal.privateKey),
+    [`${path}.key`]: keyFile('RSA PRIVATE', issued.privateKey),
   };
 }
 
-/** The phase `certs sa`: with this key the API server signs the tokens of ServiceAccounts. */
+/** The phase `certs sa`: the key with which the API server signs ServiceAccount tokens. */
 export const tokenKeyFiles = (
   { certificatesDir }: ClusterConfiguration,
   key = 'key of sa',

@@ -9,12 +9,12 @@ import {
   serviceAccount,
 } from '../../../api/object-builders.ts';
 
-/** The place of the cluster's name server in the range of Services. */
-const dnsPlace = 10;
+/** The offset of the DNS Service's address in the Service range. */
+const dnsOffset = 10;
 
-/** Where all Pods ask for names. */
+/** Returns the address of the cluster's DNS Service. */
 export const dnsAddress = ({ networking }: ClusterConfiguration): string =>
-  addressIn(networking.serviceSubnet, dnsPlace);
+  addressIn(networking.serviceSubnet, dnsOffset);
 
 /** CoreDNS' configuration. */
 export const corefile = (domain: string): string => `.:53 {
@@ -149,7 +149,7 @@ const role = clusterRole('system:coredns', [
   { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'watch'] },
 ]);
 
-/** CoreDNS, in the order in which it is created. */
+/** Returns CoreDNS' objects, in the order in which they are created. */
 export const dnsObjects = (cluster: ClusterConfiguration): readonly JsonObject[] => [
   configMap('coredns', 'kube-system', { Corefile: corefile(cluster.networking.dnsDomain) }),
   role,

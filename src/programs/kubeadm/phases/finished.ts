@@ -1,6 +1,6 @@
 /**
- * A cluster as kubeadm leaves it, without the hours in which it was built: what all phases write on
- * a machine's disk, and create through the API.
+ * A finished cluster, as kubeadm would leave it: the files and API objects of all phases, without
+ * running them.
  */
 import { withLastApplied } from '../../../api/last-applied.ts';
 import type { JsonObject } from '../../../lib/json.ts';
@@ -24,7 +24,7 @@ import {
   clusterInfo,
   defaultToken,
   documentedToken,
-  tokenRights,
+  tokenRbacObjects,
   tokenSecret,
 } from './bootstrap-token.ts';
 import { certificateFiles, certificates, tokenKeyFiles } from './certificates.ts';
@@ -36,24 +36,24 @@ import { proxyObjects } from './proxy.ts';
 import { controlPlaneManifests, etcdManifest } from './static-pods.ts';
 import { uploadedConfig } from './upload-config.ts';
 
-/** What kubeadm has been told. */
+/** The configuration and machines of a finished cluster. */
 export interface FinishedCluster {
   readonly cluster: ClusterConfiguration;
-  /** Where `init` ran. */
+  /** The machine on which `init` ran. */
   readonly first: ControlPlaneMachine;
-  /** That one, and those that have joined, in their order. */
+  /** All control planes, in the order in which they joined. */
   readonly controlPlanes: readonly ControlPlaneMachine[];
   /** The names of the other nodes. */
   readonly workers: readonly string[];
 }
 
-/** What `join` leaves on a machine. */
+/** Returns the files that `join` writes on a node. */
 export function nodeFiles(
   node: string,
   { cluster, first, controlPlanes }: FinishedCluster,
 ): FileTable {
   const own = controlPlanes.find((machine) => machine.node === node);
-  // A control plane's kubelet asks the API server of its own machine.
+  // A control plane's kubelet uses the local API server.
   const server = own ? serverUrlOf(finishedCluster, own) : serverUrlOf(cluster, first);
   const ca = `${cluster.certificatesDir}/ca.crt`;
   const [authority] = certificates;
@@ -70,16 +70,16 @@ const kubeletCertificate = (node: string): string =>
   encodeCertificate({ commonName: `system:node:${node}`, organizations: ['system:nodes'] }) +
   placeholderKey;
 
-/** What a control plane's machine has besides. */
+/** Returns the additional files of a control plane. */
 export function controlPlaneFiles(
   node: string,
   { cluster, controlPlanes }: FinishedCluster,
 ): FileTable {
-  const place = controlPlanes.findIndex((each) => each.node === node);
-  const machine = controlPlanes[place] as ControlPlaneMachine;
-  const hasJoined = place > 0;
+  const index = controlPlanes.findIndex((each) => each.node === node);
+  const machine = controlPlanes[index] as ControlPlaneMachine;
+  const hasJoined = index > 0;
   const peers = controlPlanes.map((each) => `${each.node}=https://${each.advertiseAddress}:2380`);
-  const initialCluster = peers.slice(0, place + 1).join();
+  const initialCluster = peers.slice(0, index + 1).join();
   const configs = kubeconfigs.filter(({ name }) => !hasJoined || !/super-admin|kubelet/.test(name));
   const manifests = {
     etcd: etcdManifest(cluster, machine, { initialCluster, isExisting: hasJoined }),
@@ -109,14 +109,17 @@ export function controlPlaneFiles(
   };
 }
 
-/** Who has the administrators' file may do all. */
+/** Grants cluster-admin to the group of admin.conf. */
 export const adminBinding = clusterBinding(
   'kubeadm:cluster-admins',
   'cluster-admin',
   group('kubeadm:cluster-admins'),
 );
 
-/** What is created through the API, flannel included, in this order. @param ca its CA certificate. */
+/**
+ * Returns the API objects, including flannel's, in creation order.
+ * @param ca the CA certificate.
+ */
 export function finishedObjects(
   { cluster, first }: FinishedCluster,
   ca: string,
@@ -127,11 +130,11 @@ export function finishedObjects(
     adminBinding,
     ...uploadedConfig(cluster),
     tokenSecret(defaultToken(documentedToken), nowMs),
-    ...tokenRights,
+    ...tokenRbacObjects,
     ...clusterInfo(server, ca),
     ...dnsObjects(cluster),
     ...proxyObjects(cluster, server),
-    // Its user applies flannel's manifest.
+    // flannel is applied by the user.
     ...flannelObjects.map(withLastApplied),
   ];
 }

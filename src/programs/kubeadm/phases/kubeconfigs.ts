@@ -1,5 +1,5 @@
 /**
- * The phase `kubeconfig`: with these files the parts of a control plane, its kubelet and its
+ * The phase `kubeconfig`: the files with which the control plane components, the kubelet and the
  * administrators reach the API. Follows cmd/kubeadm/app/phases/kubeconfig.
  */
 import { type CertificateSubject, writeKubeconfig } from '../../../k8s/client/index.ts';
@@ -8,45 +8,45 @@ import {
   type ControlPlaneMachine,
   serverUrlOf,
 } from '../configuration.ts';
-import { called, type Seal, sealed } from './certificates.ts';
+import { subjectOf, type KeyAndValidity, withKeyAndValidity } from './certificates.ts';
 
-/** One file of the phase. */
+/** A kubeconfig that the phase writes. */
 export interface KubeconfigSpec {
-  /** As a phase's name; the file is called so, too. */
+  /** Its name as a phase, and the base name of its file. */
   readonly name: 'admin' | 'super-admin' | 'kubelet' | 'controller-manager' | 'scheduler';
   readonly subject: (machine: ControlPlaneMachine) => CertificateSubject;
-  /** It speaks with the API server of its own machine, whatever endpoint the cluster has. */
+  /** Whether it uses the local API server instead of the controlPlaneEndpoint. */
   readonly isLocal: boolean;
 }
 
-/** All of them, in the order in which they are written. */
+/** All kubeconfigs, in the order in which they are written. */
 export const kubeconfigs: readonly KubeconfigSpec[] = [
   {
     name: 'admin',
-    subject: () => called('kubernetes-admin', 'kubeadm:cluster-admins'),
+    subject: () => subjectOf('kubernetes-admin', 'kubeadm:cluster-admins'),
     isLocal: false,
   },
   {
     name: 'super-admin',
-    subject: () => called('kubernetes-super-admin', 'system:masters'),
+    subject: () => subjectOf('kubernetes-super-admin', 'system:masters'),
     isLocal: false,
   },
   {
     name: 'kubelet',
-    subject: ({ node }) => called(`system:node:${node}`, 'system:nodes'),
+    subject: ({ node }) => subjectOf(`system:node:${node}`, 'system:nodes'),
     isLocal: true,
   },
   {
     name: 'controller-manager',
-    subject: () => called('system:kube-controller-manager'),
+    subject: () => subjectOf('system:kube-controller-manager'),
     isLocal: true,
   },
-  { name: 'scheduler', subject: () => called('system:kube-scheduler'), isLocal: true },
+  { name: 'scheduler', subject: () => subjectOf('system:kube-scheduler'), isLocal: true },
 ];
 
 export const kubeconfigPath = (name: string): string => `/etc/kubernetes/${name}.conf`;
 
-/** Whom it asks. */
+/** Returns the server URL for a kubeconfig. */
 export function serverOf(
   cluster: ClusterConfiguration,
   machine: ControlPlaneMachine,
@@ -56,20 +56,20 @@ export function serverOf(
   return serverUrlOf(isLocal ? alone : cluster, machine);
 }
 
-/** The text of one. @param authority the CA's certificate. */
+/** Returns the text of a kubeconfig. `authority` is the CA's certificate. */
 export function kubeconfigText(
   cluster: ClusterConfiguration,
   machine: ControlPlaneMachine,
   { subject, isLocal }: Pick<KubeconfigSpec, 'subject' | 'isLocal'>,
-  seal?: { readonly authority: string; readonly seal: Seal },
+  seal?: { readonly authority: string; readonly seal: KeyAndValidity },
 ): string {
-  const who = subject(machine);
+  const user = subject(machine);
 
   return writeKubeconfig({
     clusterName: cluster.clusterName,
     server: serverOf(cluster, machine, { isLocal }),
-    userName: who.commonName,
-    subject: seal === undefined ? who : sealed(who, seal.seal),
+    userName: user.commonName,
+    subject: seal === undefined ? user : withKeyAndValidity(user, seal.seal),
     ...(seal === undefined ? {} : { authority: seal.authority }),
   });
 }

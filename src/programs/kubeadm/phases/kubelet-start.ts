@@ -1,12 +1,18 @@
-/** The phase `kubelet-start`: what a machine's kubelet reads. Follows cmd/kubeadm/app/phases/kubelet. */
+/**
+ * The phase `kubelet-start`: the kubelet's configuration files. Follows
+ * cmd/kubeadm/app/phases/kubelet.
+ */
 import type { FileTable } from '../../../host/index.ts';
 import { type Argument, type ClusterConfiguration, imagesOf } from '../configuration.ts';
 import { kubeletYaml } from './upload-config.ts';
 
-/** Where containerd answers. */
+/** containerd's CRI socket. */
 export const containerdSocket = 'unix:///var/run/containerd/containerd.sock';
 
-/** Its flags and its configuration. @param own flags of this machine, which count before the usual ones. */
+/**
+ * Returns the kubelet's flags and configuration.
+ * @param own flags that override the defaults.
+ */
 export function kubeletFiles(
   cluster: ClusterConfiguration,
   own: readonly Argument[] = [],
@@ -23,7 +29,7 @@ export function kubeletFiles(
   };
 }
 
-/** A merge patch for a Node: by it, later runs of kubeadm know which runtime the machine has. */
+/** Returns a merge patch that records a Node's CRI socket, for later runs of kubeadm. */
 export const criSocketMark = (socket = containerdSocket) => ({
   metadata: { annotations: { 'kubeadm.alpha.kubernetes.io/cri-socket': socket } },
 });

@@ -1,6 +1,7 @@
 /**
- * The phase `mark-control-plane`: what a kubelet may not say of its own Node (NodeRestriction), and
- * what keeps Pods away from it. Follows cmd/kubeadm/app/phases/markcontrolplane.
+ * The phase `mark-control-plane`: the labels that a kubelet may not set on its own Node
+ * (NodeRestriction), and the taint that keeps Pods away. Follows
+ * cmd/kubeadm/app/phases/markcontrolplane.
  */
 import type { JsonObject } from '../../../lib/json.ts';
 
@@ -19,7 +20,7 @@ export const controlPlaneTaint: Taint = {
   effect: 'NoSchedule',
 };
 
-/** A merge patch for a Node, which keeps the taints that others gave it. */
+/** Returns a merge patch for a Node that keeps its other taints. */
 export function controlPlaneMarks(
   node: unknown,
   taints: readonly Taint[] = [controlPlaneTaint],

@@ -1,11 +1,11 @@
-/** Short ways to write the API objects that kubeadm and flannel's manifest create. */
+/** Builders for the API objects that kubeadm and flannel's manifest create. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { mergePatch } from '../../../api/patch/index.ts';
 import { sha256 } from '../../../lib/sha256.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { readYaml } from '../../../k8s/client/index.ts';
 
-/** kubeadm's annotation of what it wrote, to see later whether somebody has changed it. */
+/** Returns the hash annotation with which kubeadm detects later changes to a configuration. */
 export function componentHash(data: Readonly<Record<string, string>>): JsonObject {
   const text = Object.keys(data)
     .sort()
@@ -15,7 +15,7 @@ export function componentHash(data: Readonly<Record<string, string>>): JsonObjec
   return { 'kubeadm.kubernetes.io/component-config.hash': `sha256:${digest}` };
 }
 
-/** The part of a component's configuration that says how it writes its log, all of it defaults. */
+/** The default logging section of a component's configuration. */
 export const loggingYaml = `logging:
   flushFrequency: 0
   options:
@@ -26,8 +26,8 @@ export const loggingYaml = `logging:
   verbosity: 0
 `;
 
-/** A component's configuration: what the user says, over kubeadm's own text. */
-export const overlaid = (text: string, said: JsonObject | undefined): string =>
-  said === undefined
+/** Merges the user's settings over kubeadm's YAML for a component. */
+export const withOverrides = (text: string, overrides: JsonObject | undefined): string =>
+  overrides === undefined
     ? text
-    : writeSortedYaml(mergePatch(readYaml(text) as JsonObject, said) as JsonObject);
+    : writeSortedYaml(mergePatch(readYaml(text) as JsonObject, overrides) as JsonObject);

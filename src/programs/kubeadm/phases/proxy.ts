@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
-import { componentHash, loggingYaml, overlaid } from './objects.ts';
+import { componentHash, loggingYaml, withOverrides } from './objects.ts';
 import {
   account,
   clusterBinding,
@@ -59,7 +59,7 @@ const daemonSet = (image: string): JsonObject => ({
   },
 });
 
-/** It speaks with its ServiceAccount's token. */
+/** kube-proxy's kubeconfig, which uses its ServiceAccount token. */
 const kubeconfig = (server: string): string => `apiVersion: v1
 kind: Config
 clusters:
@@ -145,13 +145,13 @@ winkernel:
 `;
 
 /**
- * kube-proxy, in the order in which it is created.
- * @param server where it finds the API.
+ * Returns kube-proxy's objects, in creation order.
+ * @param server the API server's URL.
  */
 export function proxyObjects(cluster: ClusterConfiguration, server: string): readonly JsonObject[] {
   const { podSubnet } = cluster.networking;
   const data = {
-    'config.conf': overlaid(proxyYaml(podSubnet ?? '""'), cluster.componentConfigs?.proxy),
+    'config.conf': withOverrides(proxyYaml(podSubnet ?? '""'), cluster.componentConfigs?.proxy),
     'kubeconfig.conf': kubeconfig(server),
   };
   return [

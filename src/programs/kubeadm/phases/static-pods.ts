@@ -20,11 +20,11 @@ interface ComponentSpec {
   readonly cpu: string;
   readonly memory?: string;
   readonly annotations?: Readonly<Record<string, string>>;
-  /** What it sees of the machine. */
+  /** The host paths that it mounts. */
   readonly mounts: readonly HostPathMount[];
-  /** Where its health is asked for. */
+  /** The address of its health endpoints. */
   readonly health: { readonly host: string; readonly port: number; readonly scheme: string };
-  /** The paths that its probes ask for. */
+  /** The paths of its probes. */
   readonly probes: {
     readonly liveness: string;
     readonly startup?: string;
@@ -40,21 +40,23 @@ const mount = (name: string, path: string, readOnly = true): HostPathMount => ({
   pathType: path.endsWith('.conf') ? 'FileOrCreate' : 'DirectoryOrCreate',
 });
 
-/** In order of their names; of two with one name the later counts. */
+/** Sorts mounts by name. Of two with the same name, the later one wins. */
 const byName = (mounts: readonly HostPathMount[]): readonly HostPathMount[] =>
   [...new Map(mounts.map((one) => [one.name, one])).values()].sort((a, b) =>
     a.name < b.name ? -1 : 1,
   );
 
-/** What the user says of a component comes before what kubeadm would; all in order of names. */
+/** Returns a component's command with sorted flags. Extra arguments override kubeadm's. */
 function commandOf(
   name: string,
   args: Readonly<Record<string, string>>,
   extra: readonly Argument[] = [],
 ): readonly string[] {
-  const said = new Set(extra.map((argument) => argument.name));
+  const overridden = new Set(extra.map((argument) => argument.name));
   const all = [
-    ...Object.entries(args).flatMap(([flag, value]) => (said.has(flag) ? [] : [{ flag, value }])),
+    ...Object.entries(args).flatMap(([flag, value]) =>
+      overridden.has(flag) ? [] : [{ flag, value }],
+    ),
     ...extra.map((argument) => ({ flag: argument.name, value: argument.value })),
   ];
   return [
@@ -78,7 +80,7 @@ function staticPod(spec: ComponentSpec): string {
     ...pace,
   });
   const volumes = byName([...spec.mounts, ...(own.extraVolumes ?? [])]);
-  // etcd's alone stay in the order in which upstream lists them.
+  // Only etcd's mounts keep upstream's unsorted order.
   const mounts = name === 'etcd' ? spec.mounts : volumes;
   return writeSortedYaml({
     apiVersion: 'v1',
@@ -122,7 +124,7 @@ function staticPod(spec: ComponentSpec): string {
   });
 }
 
-/** The members of etcd that a new one starts with; kubeadm's first starts alone. */
+/** The members that a new etcd member starts with. The first one starts alone. */
 export interface EtcdPeers {
   readonly initialCluster: string;
   readonly isExisting: boolean;
@@ -176,7 +178,7 @@ const kubeconfigs = {
   scheduler: '/etc/kubernetes/scheduler.conf',
 } as const;
 
-/** File name → manifest of the three components that speak with etcd through the first. */
+/** Returns the manifests of the API server, the controller manager and the scheduler, by name. */
 export function controlPlaneManifests(
   cluster: ClusterConfiguration,
   { advertiseAddress: ip, bindPort }: ControlPlaneMachine,

@@ -1,20 +1,20 @@
 /**
- * The phase `upload-config`: kubeadm's own configuration and the kubelets', for those that join.
+ * The phase `upload-config`: stores kubeadm's and the kubelets' configuration for joining nodes.
  * Follows cmd/kubeadm/app/phases/{uploadconfig,kubelet}.
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import { type ClusterConfiguration, clusterYaml } from '../configuration.ts';
 import { bootstrappers } from './bootstrap-token.ts';
 import { dnsAddress } from './dns.ts';
-import { componentHash, loggingYaml, overlaid } from './objects.ts';
+import { componentHash, loggingYaml, withOverrides } from './objects.ts';
 import { configMap, group, reader } from '../../../api/object-builders.ts';
 
 /**
- * The configuration of all kubelets: /var/lib/kubelet/config.yaml on each machine, and the ConfigMap
- * kubelet-config for those that join.
+ * Returns the kubelets' configuration, for /var/lib/kubelet/config.yaml and for the ConfigMap
+ * kubelet-config.
  */
 export const kubeletYaml = (cluster: ClusterConfiguration): string =>
-  overlaid(kubeletDefaults(cluster), cluster.componentConfigs?.kubelet);
+  withOverrides(kubeletDefaults(cluster), cluster.componentConfigs?.kubelet);
 
 const kubeletDefaults = (
   cluster: ClusterConfiguration,
@@ -60,7 +60,7 @@ syncFrequency: 0s
 volumeStatsAggPeriod: 0s
 `;
 
-/** Both ConfigMaps, and who may read them. */
+/** Returns both ConfigMaps, and the RBAC objects for reading them. */
 export function uploadedConfig(cluster: ClusterConfiguration): readonly JsonObject[] {
   const kubelet = { kubelet: kubeletYaml(cluster) };
   return [
