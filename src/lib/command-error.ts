@@ -7,7 +7,7 @@ export class CommandError extends Error {
   readonly output: string;
   /** Whether the `error: ` prefix is kept inside an aggregate error. */
   readonly keepsPrefix: boolean;
-  // oxlint-disable-next-line max-params -- all but the first have their usual values
+  // oxlint-disable-next-line max-params -- all but the first have defaults
   constructor(message: string, code = 1, output = '', keepsPrefix = false) {
     super(message);
     this.code = code;

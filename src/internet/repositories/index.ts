@@ -2,7 +2,7 @@
  * Repositories of packages, under the addresses that they have: `apt` and `dnf` fetch from here what
  * they fetch elsewhere, lists, keys and archives.
  */
-import { armoured } from '../../shell/commands/packages/machine/keys.ts';
+import { toAsciiArmor } from '../../shell/commands/packages/machine/keys.ts';
 import { criDockerd, dockerPackages, dockerRepoFile } from './docker.ts';
 import { frozenPackages, googleKey, kubernetesPackages } from './kubernetes.ts';
 import { archiveText, controlText, fileNameOf, type Repository } from './package.ts';
@@ -42,11 +42,11 @@ function repositories(): readonly Place<Repository>[] {
 const singleFiles = (url: string): readonly Place<string>[] => [
   [
     String.raw`(?:packages\.cloud\.google\.com|${mirror}/kubernetes)/(apt|yum)/doc/(?:apt|yum|rpm-package)-key\.gpg`,
-    (kind) => armoured(googleKey(kind === 'yum')),
+    (kind) => toAsciiArmor(googleKey(kind === 'yum')),
   ],
   [
     `${docker}/(ubuntu|centos|rhel)/gpg`,
-    (system) => armoured(dockerPackages(system !== 'ubuntu').key),
+    (system) => toAsciiArmor(dockerPackages(system !== 'ubuntu').key),
   ],
   [String.raw`(${docker}/(?:centos|rhel))/docker-ce\.repo`, dockerRepoFile],
   [
@@ -72,7 +72,7 @@ export function repositoryFile(url: string): string | undefined {
     const isRpm = /\/rpm\/|x86_64/.test(match[0]);
     const { key, sizes, packages } = read(...match.slice(1));
     const path = address.slice(match[0].length);
-    if (path === (isRpm ? 'repodata/repomd.xml.key' : 'Release.key')) return armoured(key);
+    if (path === (isRpm ? 'repodata/repomd.xml.key' : 'Release.key')) return toAsciiArmor(key);
     if ((isRpm ? /^repodata\/repomd\.xml$/ : /^(In)?Release$/).test(path)) {
       return `Signed-By: ${key.id}\nSizes: ${sizes.join(' ')}\n`;
     }

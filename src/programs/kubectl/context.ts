@@ -148,7 +148,7 @@ export class Context {
   /** Like `request`, but the body may be text. */
   *rawRequest(options: RequestOptions): Coroutine<Json> {
     const request = this.requestOf(options);
-    const since = this.logStartOf(request);
+    const since = this.logRequestStart(request);
     const response = yield* this.connection.call(request, timeoutOf(this.flags));
     logResponse(this, request, { response, ms: this.process.site.now - since });
     this.warn(response.headers?.['warning']);
@@ -165,7 +165,7 @@ export class Context {
   /** Opens a streaming response. */
   *stream(options: RequestOptions): Coroutine<Stream> {
     const request = this.requestOf(options);
-    const since = this.logStartOf(request);
+    const since = this.logRequestStart(request);
     const stream = yield* this.connection.open(request, timeoutOf(this.flags));
     logResponse(this, request, { response: stream.response, ms: this.process.site.now - since });
     this.warn(stream.response.headers?.['warning']);
@@ -176,7 +176,7 @@ export class Context {
   }
 
   /** Logs a request, after the startup lines if it is the first. Returns the start time. */
-  private logStartOf(request: ApiRequest): number {
+  private logRequestStart(request: ApiRequest): number {
     if (!this.hasLoggedStart) logStart(this, configPaths(this.process, this.flags.kubeconfig));
     this.hasLoggedStart = true;
     logRequest(this, request, userAgent);

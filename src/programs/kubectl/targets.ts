@@ -430,7 +430,7 @@ export interface FetchOptions {
   readonly ignoreNotFound?: boolean;
 }
 
-export interface Fetched {
+export interface FetchResult {
   readonly infos: readonly Info[];
   readonly errors: readonly CommandError[];
 }
@@ -440,7 +440,7 @@ export function* fetchInfos(
   context: Context,
   { sources, errors: early }: Sources,
   options: FetchOptions = {},
-): Coroutine<Fetched> {
+): Coroutine<FetchResult> {
   const infos: Info[] = [];
   const errors: CommandError[] = [...early];
   for (const source of sources) {
@@ -492,7 +492,7 @@ export function* fetchAll(
   context: Context,
   selection: Selection,
   options: FetchOptions = {},
-): Coroutine<Fetched & { readonly isSingle: boolean }> {
+): Coroutine<FetchResult & { readonly isSingle: boolean }> {
   const found = yield* findSources(context, selection);
   const fetched = yield* fetchInfos(context, found, options);
   return { ...fetched, isSingle: found.isSingle };

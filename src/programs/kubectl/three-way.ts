@@ -82,7 +82,7 @@ export interface ApplyOptions {
   readonly query: Readonly<Record<string, string | undefined>>;
   readonly current: JsonObject;
   readonly modified: JsonObject;
-  /** `--force`: deletes and creates again what cannot be patched. */
+  /** `--force`: deletes and recreates an object that cannot be patched. */
   readonly force: boolean;
 }
 

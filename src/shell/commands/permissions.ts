@@ -13,12 +13,12 @@ import { accountId } from './accounts.ts';
 import { forEachPath, joinPath } from './file-helpers.ts';
 import { quoteForError, gnuOrBusybox } from './gnu.ts';
 
-type Owned = Exclude<FileEntry, { type: 'link' }>;
+type FileOrDirectory = Exclude<FileEntry, { type: 'link' }>;
 
 const long = { recursive: 'R' };
 
 /** Applies a mode such as `755` or `u+x,go-w` to an entry's bits. Throws a UsageError. */
-export function applyMode(process: Process, text: string, { mode, type }: Owned): number {
+export function applyMode(process: Process, text: string, { mode, type }: FileOrDirectory): number {
   if (/^0?[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
   const sum = (letters: string, table: Readonly<Record<string, number>>) =>
     [...letters].reduce((all, letter) => all | (table[letter] ?? 0), 0);
@@ -66,7 +66,7 @@ function changeAll(
   process: Process,
   paths: readonly string[],
   what: string,
-  change: (at: string, entry: Owned) => string | undefined,
+  change: (at: string, entry: FileOrDirectory) => string | undefined,
 ): number {
   return forEachPath(process, paths, (path) => {
     const at = normalizePath(path, process.cwd);

@@ -178,7 +178,7 @@ function create(process: Process, words: TarArgs, base: string, messages: Messag
     const isAbsolute = name.startsWith('/') && !words.letters.has('P');
     if (isAbsolute && !hasWarned) failWith(process, messages.leading);
     hasWarned ||= isAbsolute;
-    gather(process, base, name, found);
+    collectEntries(process, base, name, found);
   }
   const entries = found.filter(({ name }) => !isExcluded(name, words));
   if (words.letters.has('v')) {
@@ -201,8 +201,8 @@ const relative = (entry: TarEntry, letters: ReadonlySet<string>): TarEntry =>
   letters.has('P') ? entry : { ...entry, name: entry.name.replace(/^\/+/, '') || './' };
 
 /** Adds an entry and everything under it. */
-// oxlint-disable-next-line max-params -- a tree, where it is, and where it goes
-function gather(process: Process, base: string, name: string, entries: TarEntry[]): void {
+// oxlint-disable-next-line max-params -- process, directory, path and the result list
+function collectEntries(process: Process, base: string, name: string, entries: TarEntry[]): void {
   const path = normalizePath(name, base);
   const entry = process.files.entry(path);
   if (entry === undefined) return;
@@ -215,7 +215,7 @@ function gather(process: Process, base: string, name: string, entries: TarEntry[
     const below = name.endsWith('/') ? name : `${name}/`;
     entries.push({ name: below, type: 'directory', mode: entry.mode, text: '', time });
     for (const child of process.files.list(path) ?? []) {
-      gather(process, base, `${below}${child}`, entries);
+      collectEntries(process, base, `${below}${child}`, entries);
     }
   }
 }

@@ -1,7 +1,7 @@
 /** The disk of a bare machine: a fresh server installation of the operating system. */
 import { executable, type FileTable } from '../../host/index.ts';
 import { packagedUnits } from '../../host/systemd.ts';
-import { armoured } from '../../shell/commands/packages/machine/keys.ts';
+import { toAsciiArmor } from '../../shell/commands/packages/machine/keys.ts';
 import { ubuntuSources, ubuntuSourcesPath } from '../../shell/commands/packages/machine/sources.ts';
 import type { WorldDefinition } from '../definition.ts';
 import { sshPackage } from '../../internet/repositories/node-packages.ts';
@@ -35,7 +35,7 @@ export function bareDisk(common: FileTable, { system }: WorldDefinition): FileTa
     ...bootStep('systemd-modules-load', 'Load Kernel Modules'),
     ...bootStep('systemd-sysctl', 'Apply Kernel Variables'),
   };
-  if (system === 'rocky') return rockyDisk(base, armoured(rockyPackages('BaseOS').key));
+  if (system === 'rocky') return rockyDisk(base, toAsciiArmor(rockyPackages('BaseOS').key));
   return {
     ...base,
     ...sshPackage,

@@ -2,7 +2,7 @@
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
-import { type Fetched, fetchAll } from '../targets.ts';
+import { type FetchResult, fetchAll } from '../targets.ts';
 
 /** Flags that all subcommands have. */
 export interface RolloutFlags {
@@ -18,7 +18,7 @@ export function* fetchRolloutTargets(
   context: Context,
   args: readonly string[],
   flags: Omit<RolloutFlags, 'field-manager'>,
-): Coroutine<Fetched> {
+): Coroutine<FetchResult> {
   if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
     throw cmdError('required resource not specified');
   }

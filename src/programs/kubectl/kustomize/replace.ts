@@ -111,7 +111,7 @@ export function splitFieldPath(path: string): readonly string[] {
     .map((part) => (part.startsWith('[') && !part.includes('=') ? part.slice(1, -1) : part));
 }
 
-// oxlint-disable-next-line max-params -- where, what and how
+// oxlint-disable-next-line max-params -- a resource, a path, a value and options
 function setField(resource: Resource, path: string, value: Json, options: FieldOptions): void {
   const isMade = options.create === true;
   const problem =

@@ -7,7 +7,7 @@ import { prelude } from './prelude.ts';
 import type { Inputs, Item, Scope } from './scope.ts';
 import { type Definition, type Filter, isIndependent, type Pattern } from './filter.ts';
 import {
-  type Owned,
+  type MutableCopies,
   type Path,
   type Step,
   JqError,
@@ -212,7 +212,7 @@ export class JqInterpreter {
     const paths = () => this.paths(left, value, scope);
     if (operator === '|=') {
       const gone: Path[] = [];
-      let own: Owned = new WeakSet();
+      let own: MutableCopies = new WeakSet();
       let result = value;
       for (const path of paths()) {
         const old = getPath(result, path);
@@ -226,7 +226,7 @@ export class JqInterpreter {
     }
     const symbol = operator.slice(0, -1);
     for (const given of this.values(right, value, scope)) {
-      let own: Owned = new WeakSet();
+      let own: MutableCopies = new WeakSet();
       let result = value;
       for (const path of paths()) {
         const old = getPath(result, path);
@@ -276,7 +276,7 @@ export class JqInterpreter {
   ): Items {
     const { of, pattern, start, update } = filter;
     for (let state of this.values(start, at.value, scope)) {
-      const own: Owned = new WeakSet();
+      const own: MutableCopies = new WeakSet();
       for (const value of this.values(of, at.value, scope)) {
         const bound = this.bind(pattern, value, scope);
         state =
@@ -296,7 +296,7 @@ export class JqInterpreter {
     update: Filter,
     state: Json,
     scope: Scope | undefined,
-    own: Owned,
+    own: MutableCopies,
   ): Json | undefined {
     if (update.type !== 'binary' || !isIndependent(update.right)) return undefined;
     const { operator, left, right } = update;
@@ -464,7 +464,7 @@ export class JqInterpreter {
 /** `name/arity is not defined`: a compile error, which `try` does not catch. */
 export class UnknownFunctionError extends Error {}
 
-const isOwned = (value: Json, own: Owned): boolean =>
+const isOwned = (value: Json, own: MutableCopies): boolean =>
   typeof value === 'object' && value !== null && own.has(value);
 
 const keyOf = ({ name, params }: Definition): string => `${name}/${params.length}`;

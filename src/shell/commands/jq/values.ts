@@ -152,10 +152,15 @@ export const getPath = (value: Json, path: Path): Json =>
   path.reduce<Json>((now, step) => child(now, step), value);
 
 /** The arrays and objects that an assignment has already copied, and so may change in place. */
-export type Owned = WeakSet<object>;
+export type MutableCopies = WeakSet<object>;
 
 /** Returns the value with `next` at a path. Missing parents are created. */
-export function setPath(value: Json, path: Path, next: Json, own: Owned = new WeakSet()): Json {
+export function setPath(
+  value: Json,
+  path: Path,
+  next: Json,
+  own: MutableCopies = new WeakSet(),
+): Json {
   const [step, ...rest] = path;
   if (step === undefined) return next;
   const inner = setPath(child(value, step), rest, next, own);
@@ -182,7 +187,7 @@ export function setPath(value: Json, path: Path, next: Json, own: Owned = new We
   return list;
 }
 
-function copied(value: Json, own: Owned, copy: () => object): object {
+function copied(value: Json, own: MutableCopies, copy: () => object): object {
   if (value !== null && typeof value === 'object' && own.has(value)) return value;
   const made = copy();
   own.add(made);

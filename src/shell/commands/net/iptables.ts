@@ -174,7 +174,7 @@ function specifications(
 }
 
 /** `-L`: prints rules as a table. */
-// oxlint-disable-next-line max-params -- what to list, and how
+// oxlint-disable-next-line max-params -- the rules to list and the output options
 function listing(
   tables: Parameters<typeof saveTable>[0],
   table: TableName,

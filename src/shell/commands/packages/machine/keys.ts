@@ -15,7 +15,7 @@ export const keyLine = ({ id, fingerprint, user, kind }: SigningKey): string =>
   `public key ${[id, fingerprint, user, kind].join('\t')}\n`;
 
 /** Formats a key in ASCII armour, as it is published. */
-export const armoured = (key: SigningKey): string =>
+export const toAsciiArmor = (key: SigningKey): string =>
   '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n' +
   encodeBase64(keyLine(key)).replace(/.{1,64}/g, '$&\n') +
   '-----END PGP PUBLIC KEY BLOCK-----\n';
