@@ -32,7 +32,7 @@ function measure(count, round) {
   }
   rig.run(1000);
   const t1 = cpu();
-  const pods = ids.map((id) => rig.answerOf(id).body);
+  const pods = ids.map((id) => rig.responseTo(id).body);
   if (pods.some((pod) => pod.kind !== 'Pod'))
     throw new Error(JSON.stringify(pods.find((p) => p.kind !== 'Pod')));
   const t2 = cpu();

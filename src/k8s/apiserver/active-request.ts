@@ -11,7 +11,7 @@ import {
   type Server,
   type ServerRequest,
   type StreamPort,
-  statusAnswer,
+  statusResponse,
 } from './request-context.ts';
 import { routeOf } from './paths.ts';
 
@@ -67,7 +67,7 @@ export class ActiveRequest implements StreamPort {
     } catch (problem) {
       if (!(problem instanceof StatusError)) throw problem;
       this.trace();
-      this.respond(statusAnswer(context, problem.status));
+      this.respond(statusResponse(context, problem.status));
       return;
     }
     this.trace();
@@ -95,7 +95,7 @@ export class ActiveRequest implements StreamPort {
   expire(): void {
     this.stop();
     this.respond(
-      statusAnswer(
+      statusResponse(
         this.context,
         timeout('request did not complete within requested timeout - context deadline exceeded'),
       ),
@@ -105,7 +105,7 @@ export class ActiveRequest implements StreamPort {
   /** Fails the request because the server is shutting down. */
   rejectForShutdown(): void {
     this.stop();
-    this.respond(statusAnswer(this.context, serviceUnavailable('apiserver is shutting down')));
+    this.respond(statusResponse(this.context, serviceUnavailable('apiserver is shutting down')));
   }
 
   /** Ends the request because the client has disconnected or cancelled it. */

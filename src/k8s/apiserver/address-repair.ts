@@ -10,7 +10,12 @@ import type { Coroutine, TimerHandle, CoroutineRunner } from '../../kernel/index
 import type { CacheEvent } from './cacher.ts';
 import { loopbackContext, ownRunner } from './crd/loopback-context.ts';
 import type { Server } from './request-context.ts';
-import { addressResource, allocatorName, dropAddress, recordAddress } from './ip-addresses.ts';
+import {
+  addressResource,
+  allocatorName,
+  deleteIpAddress,
+  createIpAddress,
+} from './ip-addresses.ts';
 import type { Resource } from './resource.ts';
 
 /** How long an IPAddress may exist before the Service that is being created with it. */
@@ -90,14 +95,14 @@ export class AddressRepair {
     if (service === undefined) {
       if (object === undefined || !isManaged(object)) return;
       const age = server.site.clock - (parseTime(object.metadata.creationTimestamp ?? '') ?? 0);
-      if (age >= graceMs) return yield* dropAddress(context, ip);
+      if (age >= graceMs) return yield* deleteIpAddress(context, ip);
       this.due.add(ip);
       return this.schedule(graceMs - age);
     }
     const { namespace = '', name } = service.metadata;
     if (belongsTo(object, `${namespace}/${name}`)) return;
-    if (object !== undefined) yield* dropAddress(context, ip);
-    yield* recordAddress(context, { namespace, name }, ip);
+    if (object !== undefined) yield* deleteIpAddress(context, ip);
+    yield* createIpAddress(context, { namespace, name }, ip);
   }
 
   /**

@@ -8,14 +8,14 @@ import type { APIService, EndpointSlice, Service } from '../../api/types.gen.ts'
 import type { Connection } from '../../host/index.ts';
 import type { ApiResponse, ServerMessage } from '../client/wire.ts';
 import { prefixEnd } from '../etcd/index.ts';
-import type { RequestContext, Handler, Server } from './request-context.ts';
-import type { Listed } from './non-resource/discovery.ts';
+import type { RequestContext, RequestHandler, Server } from './request-context.ts';
+import type { DiscoveredResource } from './non-resource/discovery.ts';
 import type { Resource } from './resource.ts';
 
 const metricsGroup = 'metrics.k8s.io';
 
 /** The resources that metrics-server serves. */
-const metricsResources: readonly Listed[] = [
+const metricsResources: readonly DiscoveredResource[] = [
   { name: 'nodes', kind: 'NodeMetrics', namespaced: false },
   { name: 'pods', kind: 'PodMetrics', namespaced: true },
 ].map((one) => ({
@@ -49,7 +49,7 @@ const isAvailable = ({ status }: APIService): boolean =>
   status?.conditions?.some((one) => one.type === 'Available' && one.status === 'True') === true;
 
 /** Returns the resources of aggregated groups, for discovery. */
-export function foreignResources(server: Server): readonly Listed[] {
+export function aggregatedApiResources(server: Server): readonly DiscoveredResource[] {
   const service = aggregatedService(server, metricsGroup, 'v1beta1');
   return service !== undefined && isAvailable(service) ? metricsResources : [];
 }
@@ -140,7 +140,7 @@ function endpointOf(
 }
 
 /** Returns a handler that proxies the request, if its group is aggregated. */
-export function aggregatedHandler(context: RequestContext): Handler | undefined {
+export function aggregatedHandler(context: RequestContext): RequestHandler | undefined {
   const service = aggregatedService(context.server, context.route.group, context.route.version);
   if (service === undefined) return undefined;
   const { backend } = availabilityOf(context.server, service);
@@ -163,7 +163,7 @@ export const backendUnavailable: ApiResponse = Object.freeze({
 });
 
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
-const unavailable: Handler = function* () {
+const unavailable: RequestHandler = function* () {
   return backendUnavailable;
 };
 

@@ -7,7 +7,7 @@
 import type { JsonObject } from '../../lib/json.ts';
 import type { APIService } from '../../api/types.gen.ts';
 import type { Server } from './request-context.ts';
-import { virtualResources } from './non-resource/discovery-facts.ts';
+import { virtualResources } from './non-resource/discovery-data.ts';
 
 const managed = 'kube-aggregator.kubernetes.io/automanaged';
 

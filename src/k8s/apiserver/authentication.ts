@@ -6,8 +6,8 @@ import { StatusError, unauthorized } from '../../api/status.ts';
 import { klog } from '../client/klog.ts';
 import type { ApiRequest, Credential } from '../client/wire.ts';
 import type { Server, User } from './request-context.ts';
-import { clientProblem } from './tls.ts';
-import { readToken } from './tokens.ts';
+import { clientCertificateProblem } from './tls.ts';
+import { authenticateToken } from './tokens.ts';
 
 const authenticated = 'system:authenticated';
 
@@ -29,7 +29,7 @@ export function authenticate(server: Server, { credential }: ApiRequest): User {
     throw new StatusError(unauthorized());
   }
   if (credential.type === 'certificate') return fromCertificate(server, credential);
-  const user = readToken(server, credential.token);
+  const user = authenticateToken(server, credential.token);
   if (user === undefined) throw new StatusError(unauthorized());
   const cached = userCache.get(user);
   if (cached !== undefined) return cached;
@@ -39,7 +39,7 @@ export function authenticate(server: Server, { credential }: ApiRequest): User {
 }
 
 function fromCertificate(server: Server, credential: Credential & { type: 'certificate' }): User {
-  const problem = clientProblem(server, credential);
+  const problem = clientCertificateProblem(server, credential);
   if (problem !== undefined) {
     klog(
       server.process,

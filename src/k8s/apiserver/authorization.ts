@@ -2,8 +2,8 @@
 import { StatusError, attemptText, forbiddenAction } from '../../api/status.ts';
 import type { ApiRequest } from '../client/wire.ts';
 import type { RequestContext } from './request-context.ts';
-import { type Verdict, judgeNode } from './node-authorizer.ts';
-import { first } from './paths.ts';
+import { type AuthorizerDecision, authorizeNode } from './node-authorizer.ts';
+import { firstValue } from './paths.ts';
 import { isAllowedByRbac, missingRoles, reasonOfRbac } from './rbac.ts';
 
 /** The action to authorize: authorization.k8s.io ResourceAttributes, or a non-resource path. */
@@ -40,7 +40,7 @@ export function accessAttributesOf({ route, request }: RequestContext): AccessAt
  * object.
  */
 function selectedName({ query }: ApiRequest): string {
-  const selector = first(query?.['fieldSelector']);
+  const selector = firstValue(query?.['fieldSelector']);
   if (!selector.includes('metadata.name=')) return '';
   return /(?:^|,)metadata\.name==?([^,]+)/.exec(selector)?.[1] ?? '';
 }
@@ -48,7 +48,10 @@ function selectedName({ query }: ApiRequest): string {
 /**
  * Returns true if the action is allowed, or else the reason (`''` if no authorizer has an opinion).
  */
-export function decideAccess(context: RequestContext, attempted: AccessAttributes): Verdict {
+export function decideAccess(
+  context: RequestContext,
+  attempted: AccessAttributes,
+): AuthorizerDecision {
   if (context.user.groups.includes(masters)) return true;
   const reasons: string[] = [];
   for (const mode of context.server.options.authorizationModes) {
@@ -64,8 +67,8 @@ function decideByMode(
   { server: { registry }, user }: RequestContext,
   mode: string,
   attempted: AccessAttributes,
-): Verdict {
-  if (mode === 'Node') return judgeNode(registry, user, attempted);
+): AuthorizerDecision {
+  if (mode === 'Node') return authorizeNode(registry, user, attempted);
   if (mode !== 'RBAC') return '';
   return (
     isAllowedByRbac(registry, user, attempted) || missingRoles(registry, user, attempted.namespace)
@@ -77,7 +80,7 @@ export function allowReason({ user, server }: RequestContext, attempted: AccessA
   if (user.groups.includes(masters)) return '';
   for (const mode of server.options.authorizationModes) {
     if (mode === 'AlwaysAllow') return '';
-    if (mode === 'Node' && judgeNode(server.registry, user, attempted) === true) return '';
+    if (mode === 'Node' && authorizeNode(server.registry, user, attempted) === true) return '';
     const reason = mode === 'RBAC' ? reasonOfRbac(server.registry, user, attempted) : undefined;
     if (reason !== undefined) return reason;
   }

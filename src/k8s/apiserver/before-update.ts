@@ -10,9 +10,9 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { runAdmission, runValidation } from './admission/index.ts';
 import type { RequestContext } from './request-context.ts';
 import type { Resource } from './resource.ts';
-import type { Entry } from './stored.ts';
+import type { StoredEntry } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
-import { type Changed } from './updating.ts';
+import { type UpdateResult } from './updating.ts';
 
 /** Kinds whose updates need a resourceVersion (AllowUnconditionalUpdate is false upstream). */
 const conditional = new Set([
@@ -35,9 +35,9 @@ export function* beforeUpdate(
   context: RequestContext,
   resource: Resource,
   wanted: ApiObject,
-  current: Entry,
+  current: StoredEntry,
   options: WriteOptions,
-): Coroutine<Changed> {
+): Coroutine<UpdateResult> {
   const { kind } = resource;
   const previous = current.object;
   checkVersion(resource, wanted, previous);

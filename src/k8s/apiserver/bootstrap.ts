@@ -30,7 +30,7 @@ import type { RequestContext, Server } from './request-context.ts';
 import { danglingCondition, flowObjects } from './flow-objects.ts';
 import { renewLease, renewalMs } from './master-leases.ts';
 import { decodeObject } from './read-body.ts';
-import { ownConfigMaps } from './own-config-maps.ts';
+import { systemConfigMaps } from './system-config-maps.ts';
 import type { Resource } from './resource.ts';
 import { beforeUpdate } from './before-update.ts';
 import { createObject } from './creation.ts';
@@ -116,7 +116,7 @@ export class Bootstrap {
   private *run(): Coroutine {
     const { options: flags } = this.server;
     for (const object of bootstrapObjects(flags)) yield* this.ensure(object, false);
-    for (const object of ownConfigMaps(this.server.process)) yield* this.ensure(object, false);
+    for (const object of systemConfigMaps(this.server.process)) yield* this.ensure(object, false);
     yield* this.syncEndpoints();
     yield* this.markServiceCidrReady();
     for (const object of flowObjects()) yield* this.ensure(object, false);

@@ -10,7 +10,7 @@ import { SortedKeys } from '../etcd/sorted-keys.ts';
 import { cacherChart } from './cacher-chart.ts';
 import type { EtcdClient } from './etcd-client.ts';
 import type { Resource } from './resource.ts';
-import { type Entry, type EntryReader, atRevision } from './stored.ts';
+import { type StoredEntry, type EntryReader, atRevision } from './stored.ts';
 import { WatcherIndex } from './watchers.ts';
 
 /**
@@ -20,14 +20,14 @@ export interface CacheEvent {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
   readonly revision: number;
   readonly at: number;
-  readonly entry: Entry;
-  readonly previous: Entry | undefined;
+  readonly entry: StoredEntry;
+  readonly previous: StoredEntry | undefined;
 }
 
 /** Derived state, such as an index, that is updated together with the cache. */
 export interface CacheListener {
-  onUpsert(entry: Entry, previous: Entry | undefined): void;
-  onDelete(entry: Entry): void;
+  onUpsert(entry: StoredEntry, previous: StoredEntry | undefined): void;
+  onDelete(entry: StoredEntry): void;
 }
 
 /** How long changes are kept for watches from an older revision (upstream's eventFreshDuration). */
@@ -42,7 +42,7 @@ export class Cacher {
   private readonly etcd: EtcdClient;
   private readonly reader: EntryReader;
   private readonly reflector: Actor<typeof cacherChart.machine>;
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries = new Map<string, StoredEntry>();
   private readonly keys = new SortedKeys();
   private history: CacheEvent[] = [];
   /** The history has no changes at or before this revision. */
@@ -85,15 +85,15 @@ export class Cacher {
     return this.entries.size;
   }
 
-  get(key: string): Entry | undefined {
+  get(key: string): StoredEntry | undefined {
     return this.entries.get(key);
   }
 
   /** Returns the entries with keys from `prefix` up to `end`, in order. */
-  range(prefix: string, end: string): Entry[] {
-    const found: Entry[] = [];
+  range(prefix: string, end: string): StoredEntry[] {
+    const found: StoredEntry[] = [];
     this.keys.walk(prefix, end, (key) => {
-      found.push(this.entries.get(key) as Entry);
+      found.push(this.entries.get(key) as StoredEntry);
       return true;
     });
     return found;
@@ -170,8 +170,8 @@ export class Cacher {
 
   private publish(
     type: CacheEvent['type'],
-    entry: Entry,
-    previous: Entry | undefined,
+    entry: StoredEntry,
+    previous: StoredEntry | undefined,
     revision: number,
   ): void {
     const event: CacheEvent = { type, revision, at: this.site.now, entry, previous };
@@ -195,7 +195,7 @@ export class Cacher {
     this.history = this.history.slice(count);
   }
 
-  private store(entry: Entry): void {
+  private store(entry: StoredEntry): void {
     this.changes += 1;
     const previous = this.entries.get(entry.key);
     if (previous === undefined) this.keys.add(entry.key);

@@ -20,7 +20,7 @@ import { type RequestContext, readRange } from './request-context.ts';
 import { FieldHistory } from './field-history.ts';
 import type { Resource } from './resource.ts';
 import { managedWrite, putEntry, readerOf } from './storage.ts';
-import { type Entry, withoutRevision } from './stored.ts';
+import { type StoredEntry, withoutRevision } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 
 /** How many generated names are tried before the client gets a conflict (upstream, since 1.32). */
@@ -33,7 +33,7 @@ export function* createObject(
   body: ApiObject,
   options: WriteOptions,
   known?: FieldHistory,
-): Coroutine<Entry> {
+): Coroutine<StoredEntry> {
   for (let turn = 1; ; turn++) {
     const next = yield* prepareNew(context, resource, body, options);
     const history = known ?? firstHistory(context, resource, body, options);
@@ -139,7 +139,7 @@ function* insert(
   next: ApiObject,
   options: WriteOptions,
   history: FieldHistory,
-): Coroutine<Entry | undefined> {
+): Coroutine<StoredEntry | undefined> {
   const key = resource.key(next.metadata.namespace ?? '', next.metadata.name);
   const object = freeze(withoutRevision(next));
   if (options.isDryRun) {

@@ -11,9 +11,9 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { asTerminating, withCleanup } from './crd/deleting.ts';
 import type { RequestContext } from './request-context.ts';
 import type { Resource } from './resource.ts';
-import type { Entry } from './stored.ts';
+import type { StoredEntry } from './stored.ts';
 import { readEntry, removeEntry } from './storage.ts';
-import { type Changed, updateObject } from './updating.ts';
+import { type UpdateResult, updateObject } from './updating.ts';
 
 export interface DeleteOptions {
   readonly isDryRun: boolean;
@@ -29,7 +29,7 @@ export interface DeleteTarget {
 
 export interface DeleteResult {
   /** The object's last state. */
-  readonly entry: Entry;
+  readonly entry: StoredEntry;
   /** False if the object still exists, because of a grace period or finalizers. */
   readonly isGone: boolean;
 }
@@ -61,7 +61,7 @@ function* tryDelete(
   resource: Resource,
   target: DeleteTarget,
   options: DeleteOptions,
-  current: Entry,
+  current: StoredEntry,
 ): Coroutine<DeleteResult | 'stale'> {
   const latest =
     options.preconditions.uid === undefined && options.preconditions.resourceVersion === undefined
@@ -97,9 +97,9 @@ function* markObject(
   resource: Resource,
   target: DeleteTarget,
   options: DeleteOptions,
-  latest: Entry,
+  latest: StoredEntry,
   next: ApiObject,
-): Coroutine<Entry> {
+): Coroutine<StoredEntry> {
   return yield* updateObject(context, {
     resource,
     key: target.key,
@@ -120,11 +120,11 @@ function* markObject(
 function* markAgain(
   context: RequestContext,
   resource: Resource,
-  now: Entry,
-  latest: Entry,
+  now: StoredEntry,
+  latest: StoredEntry,
   next: ApiObject,
   options: DeleteOptions,
-): Coroutine<Changed> {
+): Coroutine<UpdateResult> {
   if (now.modRevision === latest.modRevision) return { object: next };
   checkPreconditions(resource, now.object, options);
   const marked = mark(context, resource, now.object, options);

@@ -18,16 +18,16 @@ import { authorize } from './authorization.ts';
 import { checkCustomCreate } from './crd/create-check.ts';
 import {
   type RequestContext,
-  type Handler,
+  type RequestHandler,
   pageNotFound,
-  statusAnswer,
+  statusResponse,
 } from './request-context.ts';
 import { handleImpersonation } from './impersonation.ts';
 import { nonResource } from './non-resource/index.ts';
 import type { Subresource } from '../../api/kind.ts';
 import type { Resource } from './resource.ts';
 import { subresources } from './subresources/index.ts';
-import { unserved } from './unserved.ts';
+import { respondNotFound } from './not-found.ts';
 import { verbs } from './verbs/index.ts';
 import { virtualKinds } from './virtual/index.ts';
 
@@ -47,13 +47,16 @@ export function* handleRequest(context: RequestContext): Coroutine<ApiResponse |
       const work = revert();
       if (work !== undefined) yield* work;
     }
-    if (problem instanceof StatusError) return statusAnswer(context, problem.status);
+    if (problem instanceof StatusError) return statusResponse(context, problem.status);
     context.server.site.trace({ type: 'panic', program: 'kube-apiserver', name: problem.name });
-    return statusAnswer(context, internalError(`Kubarium cannot simulate this (${problem.name})`));
+    return statusResponse(
+      context,
+      internalError(`Kubarium cannot simulate this (${problem.name})`),
+    );
   }
 }
 
-function handlerOf(context: RequestContext): Handler {
+function handlerOf(context: RequestContext): RequestHandler {
   const { route } = context;
   if (route.plural === '') return nonResource;
   // Only proxies accept HEAD.
@@ -86,8 +89,10 @@ function handlerOf(context: RequestContext): Handler {
 }
 
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
-const notFoundHandler: Handler = function* (context) {
-  return context.route.resource?.kind.custom === undefined ? unserved(context) : pageNotFound;
+const notFoundHandler: RequestHandler = function* (context) {
+  return context.route.resource?.kind.custom === undefined
+    ? respondNotFound(context)
+    : pageNotFound;
 };
 
 /**
@@ -98,7 +103,7 @@ const notFoundHandler: Handler = function* (context) {
 function customResourceErrorHandler(
   { route }: RequestContext,
   { kind }: Resource,
-): Handler | undefined {
+): RequestHandler | undefined {
   const { verb, subresource } = route;
   const isListOrWatch = verb === 'list' || verb === 'watch';
   if (kind.namespaced && route.namespace === '' && !isListOrWatch) return notFoundHandler;
@@ -125,7 +130,7 @@ function notAllowed({ route }: RequestContext): Status {
 }
 
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
-const failWith = (status: Status): Handler =>
+const failWith = (status: Status): RequestHandler =>
   function* () {
     throw new StatusError(status);
   };

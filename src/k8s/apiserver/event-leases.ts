@@ -5,7 +5,7 @@
  */
 import { internalError, StatusError } from '../../api/status.ts';
 import type { Site, Coroutine } from '../../kernel/index.ts';
-import { ask } from './request-context.ts';
+import { callEtcd } from './request-context.ts';
 
 const reuseMs = 60_000;
 /** Upstream's limit on the number of keys for one lease. */
@@ -28,7 +28,7 @@ export class EventLeases {
     this.keys += 1;
     if (this.site.now - this.grantedAt <= reuseMs && this.keys <= keysMax) return this.lease;
     const ttlSeconds = this.ttlSeconds + reuseMs / 1000;
-    const { answer } = yield* ask({ type: 'lease-grant', ttlSeconds });
+    const { answer } = yield* callEtcd({ type: 'lease-grant', ttlSeconds });
     if (answer.type !== 'lease') throw new StatusError(internalError('not a lease'));
     this.lease = answer.lease;
     this.grantedAt = this.site.now;

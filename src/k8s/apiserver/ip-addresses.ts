@@ -1,7 +1,7 @@
 /**
- * IPAddress objects: one for each cluster IP that is taken, named like the IP, so that etcd itself
- * refuses to give one out twice. And the ranges that ServiceCIDR objects name.
- * Follows pkg/registry/core/service/ipallocator/{ipallocator,cidrallocator}.go.
+ * IPAddress objects and ServiceCIDR ranges. Each allocated cluster IP has an IPAddress named after
+ * it, so etcd itself prevents a double allocation. Follows
+ * pkg/registry/core/service/ipallocator/{ipallocator,cidrallocator}.go.
  */
 import type { JsonObject } from '../../lib/json.ts';
 import { StatusError } from '../../api/status.ts';
@@ -19,7 +19,7 @@ import type { Resource } from './resource.ts';
 const addressesName = 'ipaddresses.networking.k8s.io';
 const rangesName = 'servicecidrs.networking.k8s.io';
 
-/** Who made an IPAddress, in its label. */
+/** The value of the managed-by label on the allocator's IPAddresses. */
 export const allocatorName = 'ipallocator.k8s.io';
 
 interface ServiceName {
@@ -27,7 +27,7 @@ interface ServiceName {
   readonly name: string;
 }
 
-/** The IPAddress of a Service's address, as the allocator makes it. */
+/** Returns the IPAddress object for a Service's address. */
 export const addressObject = ({ namespace = '', name }: ServiceName, ip: string): JsonObject => ({
   apiVersion: 'networking.k8s.io/v1',
   kind: 'IPAddress',
@@ -44,14 +44,14 @@ export const addressObject = ({ namespace = '', name }: ServiceName, ip: string)
 export const addressResource = ({ registry }: Server): Resource | undefined =>
   registry.named(addressesName);
 
-/** Whether there is an IPAddress of that name, as far as is known. */
+/** Whether the cache has an IPAddress with this name. */
 export function hasAddress({ server }: RequestContext, ip: string): boolean {
   const resource = addressResource(server);
   return resource?.cache.get(resource.key('', ip)) !== undefined;
 }
 
-/** Makes the IPAddress; false when another one has its name. */
-export function* recordAddress(
+/** Creates the IPAddress. Returns false if it already exists. */
+export function* createIpAddress(
   context: RequestContext,
   owner: ServiceName,
   ip: string,
@@ -70,8 +70,8 @@ export function* recordAddress(
   }
 }
 
-/** Takes the IPAddress away; whether there was one does not matter. */
-export function* dropAddress(context: RequestContext, ip: string): Coroutine {
+/** Deletes the IPAddress, if it exists. */
+export function* deleteIpAddress(context: RequestContext, ip: string): Coroutine {
   const resource = addressResource(context.server);
   if (resource === undefined) return;
   const own = loopbackContext(context.server, resource, { name: ip }, [
@@ -86,7 +86,7 @@ export function* dropAddress(context: RequestContext, ip: string): Coroutine {
   }
 }
 
-/** The IPv4 ranges of the ServiceCIDRs that are ready; undefined when there is no ServiceCIDR. */
+/** Returns the IPv4 ranges of the ready ServiceCIDRs, or undefined if there is no ServiceCIDR. */
 export function serviceRanges({ registry }: Server): readonly Ipv4Range[] | undefined {
   const resource = registry.named(rangesName);
   const all = resource?.cache.range(resource.prefix, resource.prefixEnd) ?? [];
@@ -99,7 +99,10 @@ export function serviceRanges({ registry }: Server): readonly Ipv4Range[] | unde
   return [...new Set(texts)].map((cidr) => new Ipv4Range(cidr));
 }
 
-/** Without a condition it counts as ready: the controller manager may not be there. */
+/**
+ * A ServiceCIDR without a condition counts as ready, because the controller manager may not be
+ * running.
+ */
 function isReady({ metadata, status }: ServiceCIDR): boolean {
   if (metadata.deletionTimestamp !== undefined) return false;
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');

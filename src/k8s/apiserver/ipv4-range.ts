@@ -1,6 +1,6 @@
 /**
- * A range of IPv4 addresses, as services' are given out of.
- * Follows pkg/registry/core/service/ipallocator (calculateRangeOffset).
+ * A range of IPv4 addresses from which cluster IPs are allocated. Follows
+ * pkg/registry/core/service/ipallocator (calculateRangeOffset).
  */
 export class Ipv4Range {
   readonly text: string;
@@ -15,18 +15,18 @@ export class Ipv4Range {
     this.text = text;
   }
 
-  /** Neither the network's own address nor the broadcast one counts. */
+  /** Whether the range has the address. The network and broadcast addresses are excluded. */
   has(ip: string): boolean {
     const offset = toNumber(ip) - this.base;
     return offset > 0 && offset < this.size - 1;
   }
 
-  /** The n-th address; the first Service gets number 1. */
+  /** Returns the address at an offset. The `kubernetes` Service has offset 1. */
   at(offset: number): string {
     return toText(this.base + offset);
   }
 
-  /** A free address by chance, out of the part that nobody asks for by name if possible. */
+  /** Returns a random free address, avoiding the low band that is meant for static allocation. */
   free(pick: (bound: number) => number, isTaken: (ip: string) => boolean): string | undefined {
     const low = Math.min(Math.max(16, this.size / 16), 256);
     const count = this.size - 1 - low;

@@ -1,24 +1,27 @@
 /**
- * How the API servers of a cluster know of each other: each keeps its address in etcd, under a lease
- * that ends soon after it does. Follows pkg/controlplane/reconcilers/lease.go. Simplified: a server
- * whose etcd has one member takes itself for the only one, and keeps no lease.
+ * Lets the API servers of a cluster find each other: each stores its address in etcd, under a lease
+ * that expires soon after it stops. Follows pkg/controlplane/reconcilers/lease.go. Simplified: an
+ * API server with a single-member etcd assumes that it is the only one, and keeps no lease.
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Operation, type Txn, prefixEnd } from '../etcd/index.ts';
-import { EtcdError, type Server, ask, transact } from './request-context.ts';
+import { EtcdError, type Server, callEtcd, transact } from './request-context.ts';
 
 const prefix = '/registry/masterleases/';
 const ttlSeconds = 15;
-/** How often a server renews its lease, and looks at the others'. */
+/** How often a server renews its lease and reads the others. */
 export const renewalMs = 10_000;
 
 const always = (...success: Operation[]): Txn => ({ compare: [], success, failure: [] });
 
-/** Renews this server's lease. @returns the addresses of all that live; none while etcd is away. */
+/**
+ * Renews this server's lease.
+ * @returns the addresses of all live servers, or none if etcd is unavailable.
+ */
 export function* renewLease({ options }: Server): Coroutine<readonly string[]> {
   const { advertiseAddress: ip } = options;
   try {
-    const { answer } = yield* ask({ type: 'lease-grant', ttlSeconds });
+    const { answer } = yield* callEtcd({ type: 'lease-grant', ttlSeconds });
     if (answer.type !== 'lease') return [];
     const value = { apiVersion: 'v1', kind: 'Endpoints', subsets: [{ addresses: [{ ip }] }] };
     const { results } = yield* transact(
@@ -36,7 +39,7 @@ export function* renewLease({ options }: Server): Coroutine<readonly string[]> {
   }
 }
 
-/** A server that is shut down does not let the others wait for its lease to end. */
+/** Deletes this server's lease at shutdown, so that the others need not wait for it to expire. */
 export function giveUpLease({ etcd, options }: Server): void {
   const txn = always({ op: 'delete', key: prefix + options.advertiseAddress });
   etcd.request({ type: 'txn', txn }, () => undefined);

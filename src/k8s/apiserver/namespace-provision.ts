@@ -1,6 +1,6 @@
 /**
- * The admission plugin NamespaceAutoProvision: with the first object of a namespace comes the
- * namespace. Follows plugin/pkg/admission/namespace/autoprovision.
+ * The NamespaceAutoProvision admission plugin, which creates a namespace for its first object.
+ * Follows plugin/pkg/admission/namespace/autoprovision.
  */
 import { StatusError } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -12,8 +12,8 @@ import { decodeObject } from './read-body.ts';
 import type { RequestContext } from './request-context.ts';
 import type { Resource } from './resource.ts';
 
-/** Makes the namespace of what is to be created, where that is wanted and it is missing. */
-export function* provideNamespace(
+/** Creates the request's namespace if it is missing and the plugin is enabled. */
+export function* provisionNamespace(
   { server, route }: RequestContext,
   { kind }: Resource,
 ): Coroutine {

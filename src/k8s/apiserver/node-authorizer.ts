@@ -1,8 +1,8 @@
 /**
- * What kubelets may: the rules of `system:node`, and of Secrets, ConfigMaps, claims and accounts
- * only those that Pods on their own node refer to.
- * Follows plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go. Simplified: relations are
- * read off the node's Pods instead of a graph that is kept up to date.
+ * The Node authorizer. Kubelets get the rules of `system:node`, but only for those Secrets,
+ * ConfigMaps, claims and ServiceAccounts that Pods on their own node refer to. Follows
+ * plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go. Simplified: the Node authorizer
+ * checks the node's Pods on each request instead of maintaining a graph.
  */
 import type { PolicyRule } from '../../api/types.gen.ts';
 import type { AccessAttributes } from './authorization.ts';
@@ -10,63 +10,75 @@ import bootstrapRoles from './bootstrap-roles.json' with { type: 'json' };
 import type { User } from './request-context.ts';
 import { isAllowedByRule } from './rbac.ts';
 import { refersTo } from '../../api/kinds/pod/references.ts';
-import type { Registry } from './resource.ts';
+import type { ResourceRegistry } from './resource.ts';
 
 const nodesGroup = 'system:nodes';
 const prefix = 'system:node:';
 
-/** Yes; no, and why (`''`: it has no opinion). */
-export type Verdict = true | string;
+/** True if allowed, or else the reason (`''` for no opinion). */
+export type AuthorizerDecision = true | string;
 
-/** The node that a user is; undefined for all others. */
+/** Returns the node name of a kubelet user, or undefined for other users. */
 export const nodeOf = ({ name, groups }: User): string | undefined =>
   name.startsWith(prefix) && groups.includes(nodesGroup) ? name.slice(prefix.length) : undefined;
 
-export function judgeNode(registry: Registry, user: User, attempted: AccessAttributes): Verdict {
+export function authorizeNode(
+  registry: ResourceRegistry,
+  user: User,
+  attempted: AccessAttributes,
+): AuthorizerDecision {
   const node = nodeOf(user);
   if (node === undefined) return '';
   if (attempted.path !== undefined) return '';
   switch (`${attempted.resource}.${attempted.group}`) {
     case 'secrets.':
     case 'configmaps.':
-      return judgeRead(registry, node, attempted);
+      return authorizeRead(registry, node, attempted);
     case 'persistentvolumeclaims.':
       return attempted.subresource === 'status'
-        ? judgeVerb(attempted, ['update', 'patch'], 'can only update PVC status') ||
-            related(registry, node, attempted)
-        : judgeVerb(attempted, ['get'], 'can only get individual resources of this type') ||
-            related(registry, node, attempted);
+        ? verbError(attempted, ['update', 'patch'], 'can only update PVC status') ||
+            authorizeByPodReference(registry, node, attempted)
+        : verbError(attempted, ['get'], 'can only get individual resources of this type') ||
+            authorizeByPodReference(registry, node, attempted);
     case 'serviceaccounts.':
       if (attempted.verb !== 'create' || attempted.subresource !== 'token') {
         return 'can only create tokens for individual service accounts';
       }
-      return related(registry, node, attempted);
+      return authorizeByPodReference(registry, node, attempted);
     case 'leases.coordination.k8s.io':
-      return judgeOwn(attempted, node, 'kube-node-lease');
+      return authorizeOwnObject(attempted, node, 'kube-node-lease');
     case 'csinodes.storage.k8s.io':
-      return judgeOwn(attempted, node, '');
+      return authorizeOwnObject(attempted, node, '');
     default:
       return isInRole(attempted) ? true : '';
   }
 }
 
-const judgeVerb = (
+const verbError = (
   { verb, name }: AccessAttributes,
   verbs: readonly string[],
   refusal: string,
 ): string => (verbs.includes(verb) && name !== '' ? '' : refusal);
 
-function judgeRead(registry: Registry, node: string, attempted: AccessAttributes): Verdict {
+function authorizeRead(
+  registry: ResourceRegistry,
+  node: string,
+  attempted: AccessAttributes,
+): AuthorizerDecision {
   const { verb, subresource, namespace } = attempted;
   if (verb !== 'get' && verb !== 'list' && verb !== 'watch')
     return 'can only read resources of this type';
   if (subresource !== '') return 'cannot read subresource';
   if (namespace === '') return 'can only read namespaced object of this type';
-  return related(registry, node, attempted);
+  return authorizeByPodReference(registry, node, attempted);
 }
 
-/** Leases and CSINodes: a node's own one, by its name. */
-function judgeOwn({ verb, name, namespace }: AccessAttributes, node: string, own: string): Verdict {
+/** Authorizes access to Leases and CSINodes: a node may use only the one with its own name. */
+function authorizeOwnObject(
+  { verb, name, namespace }: AccessAttributes,
+  node: string,
+  own: string,
+): AuthorizerDecision {
   const what = own === '' ? 'CSINode' : 'lease';
   if (!['get', 'create', 'update', 'patch', 'delete'].includes(verb)) {
     return `can only get, create, update, patch, or delete a ${own === '' ? 'CSINode' : 'node lease'}`;
@@ -78,7 +90,11 @@ function judgeOwn({ verb, name, namespace }: AccessAttributes, node: string, own
   return true;
 }
 
-function related(registry: Registry, node: string, attempted: AccessAttributes): Verdict {
+function authorizeByPodReference(
+  registry: ResourceRegistry,
+  node: string,
+  attempted: AccessAttributes,
+): AuthorizerDecision {
   const { resource, namespace, name } = attempted;
   if (name === '') return 'No Object name found';
   for (const pod of registry.nodePods.on(node).values()) {
@@ -87,7 +103,7 @@ function related(registry: Registry, node: string, attempted: AccessAttributes):
   return `no relationship found between node '${node}' and this object`;
 }
 
-/** The role names no objects: what it says of a verb and a resource is found out once. */
+/** Whether `system:node` allows the action. The role names no objects, so the result is cached. */
 function isInRole(attempted: AccessAttributes): boolean {
   const { verb, group, resource, subresource } = attempted;
   const key = `${verb} ${group} ${resource} ${subresource}`;
@@ -101,7 +117,7 @@ function isInRole(attempted: AccessAttributes): boolean {
 const inRole = new Map<string, boolean>();
 const inRoleMax = 1_000;
 
-// Fixed, as upstream's are: kubelets come before the roles do.
+// The rules are fixed, as upstream's are, because kubelets connect before the roles exist.
 const nodeRules: readonly PolicyRule[] = ((bootstrapRoles as readonly BootstrapRole[]).find(
   ({ metadata }) => metadata.name === 'system:node',
 )?.rules ?? []) as readonly PolicyRule[];

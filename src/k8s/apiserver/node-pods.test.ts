@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { ApiObject } from '../../api/object.ts';
 import { NodePods } from './node-pods.ts';
-import type { Entry } from './stored.ts';
+import type { StoredEntry } from './stored.ts';
 
-const entry = (name: string, nodeName?: string): Entry => ({
+const entry = (name: string, nodeName?: string): StoredEntry => ({
   key: `/registry/pods/default/${name}`,
   object: {
     apiVersion: 'v1',

@@ -1,20 +1,19 @@
 /**
- * Which Pods are on which node: what the node authorizer's graph answers upstream
- * (plugin/pkg/auth/authorizer/node/graph.go), kept up to date with the watch cache of Pods.
- * Every request of a kubelet for a Secret, ConfigMap or token asks; looking through all Pods each
- * time took a tenth of the time of a burst of Pods.
+ * An index of Pods by node, which replaces upstream's graph
+ * (plugin/pkg/auth/authorizer/node/graph.go). Every kubelet request for a Secret, ConfigMap or
+ * token needs it. Scanning all Pods instead took a tenth of the time of a burst of Pods.
  */
 import type { Pod } from '../../api/types.gen.ts';
 import type { CacheListener } from './cacher.ts';
-import type { Entry } from './stored.ts';
+import type { StoredEntry } from './stored.ts';
 
 const none: ReadonlyMap<string, Pod> = new Map();
 
-/** Follows the cache of Pods. */
+/** Listens to the watch cache of Pods. */
 export class NodePods implements CacheListener {
   private readonly byNode = new Map<string, Map<string, Pod>>();
 
-  onUpsert({ key, object }: Entry, previous: Entry | undefined): void {
+  onUpsert({ key, object }: StoredEntry, previous: StoredEntry | undefined): void {
     const pod = object as Pod;
     const { nodeName = '' } = pod.spec;
     const before = previous === undefined ? '' : nameOf(previous);
@@ -25,11 +24,11 @@ export class NodePods implements CacheListener {
     else pods.set(key, pod);
   }
 
-  onDelete(entry: Entry): void {
+  onDelete(entry: StoredEntry): void {
     this.remove(nameOf(entry), entry.key);
   }
 
-  /** Pods on a node, by their keys. */
+  /** Returns the Pods on a node, by key. */
   on(node: string): ReadonlyMap<string, Pod> {
     return this.byNode.get(node) ?? none;
   }
@@ -40,4 +39,4 @@ export class NodePods implements CacheListener {
   }
 }
 
-const nameOf = ({ object }: Entry): string => (object as Pod).spec.nodeName ?? '';
+const nameOf = ({ object }: StoredEntry): string => (object as Pod).spec.nodeName ?? '';

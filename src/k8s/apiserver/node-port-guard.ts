@@ -1,7 +1,8 @@
 /**
- * Several API servers must not give one node port to two Services. Upstream keeps the taken ports in
- * a key of etcd (pkg/registry/core/service/portallocator); here each server knows them from its
- * cache, and writes a Service only if no other one was written that this cache has not seen.
+ * Keeps several API servers from allocating one node port to two Services. Upstream stores the
+ * allocated ports under one etcd key (pkg/registry/core/service/portallocator). Here each server
+ * reads them from its cache, and writes a Service only if that cache has seen all other Service
+ * writes.
  */
 import { invalid } from '../../api/field.ts';
 import { StatusError, invalidObject } from '../../api/status.ts';
@@ -11,7 +12,10 @@ import type { Resource } from './resource.ts';
 
 const nodePortsOf = ({ spec }: Service) => (spec?.ports ?? []).map(({ nodePort }) => nodePort);
 
-/** What must hold for this Service to be written. @throws StatusError when a port is another's. */
+/**
+ * Returns the etcd conditions for writing this Service.
+ * @throws StatusError if a port is taken.
+ */
 export function nodePortGuard(resource: Resource, key: string, service: Service): Compare[] {
   const { cache, prefix, prefixEnd, kind } = resource;
   const wanted = nodePortsOf(service);

@@ -77,7 +77,7 @@ describe('create', () => {
       'ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: unknown field "dota"',
     ],
   ];
-  it.each(cases)('refuses %s', (_, request, status, text) => {
+  it.each(cases)('rejects %s', (_, request, status, text) => {
     const answer = rig.request({ method: 'POST', path: maps, ...request });
     expect([answer.status, message(answer)]).toEqual([status, text]);
   });
@@ -92,7 +92,7 @@ describe('create', () => {
     expect(answer.body).not.toHaveProperty('dota');
   });
 
-  it('completes generateName', () => {
+  it('generates a name from generateName', () => {
     const { metadata } = rig.create(maps, { metadata: { generateName: 'made-' } });
     expect(metadata.name).toMatch(/^made-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
   });
@@ -108,7 +108,7 @@ describe('create', () => {
     expect(rig.request({ method: 'GET', path: `${maps}/dry` }).status).toBe(404);
   });
 
-  it('says when an object of that name is being deleted', () => {
+  it('reports that an object with the same name is being deleted', () => {
     rig.create(maps, { metadata: { name: 'going', finalizers: ['example.com/wait'] } });
     rig.delete(`${maps}/going`);
     const answer = rig.request({
@@ -188,7 +188,7 @@ describe('update', () => {
 });
 
 describe('delete', () => {
-  it('of a Pod without a node is immediate, of one on a node graceful', () => {
+  it('removes an unscheduled Pod at once, and a scheduled Pod gracefully', () => {
     const rig = startRig();
     rig.create(pods, pod('nowhere'));
     rig.create(pods, pod('somewhere', { nodeName: 'n1' }));
@@ -211,7 +211,7 @@ describe('delete', () => {
   it.each([
     ['Foreground', ['foregroundDeletion']],
     ['Orphan', ['orphan']],
-  ])('%s leaves a finalizer for the collector', (propagationPolicy, finalizers) => {
+  ])('with %s adds a finalizer for the garbage collector', (propagationPolicy, finalizers) => {
     const rig = startRig();
     rig.create(maps, { metadata: { name: 'a' } });
     const going = rig.delete(`${maps}/a`, { propagationPolicy }) as unknown as ApiObject;
@@ -220,7 +220,7 @@ describe('delete', () => {
     expect(rig.request({ method: 'GET', path: `${maps}/a` }).status).toBe(404);
   });
 
-  it('holds to its preconditions', () => {
+  it('checks its preconditions', () => {
     const rig = startRig();
     const { metadata } = rig.create(maps, { metadata: { name: 'a' } });
     const answer = rig.request({
@@ -233,7 +233,7 @@ describe('delete', () => {
     );
   });
 
-  it('answers with a Status that says which', () => {
+  it('returns a Status that identifies the object', () => {
     const rig = startRig();
     const { metadata } = rig.create(maps, { metadata: { name: 'a' } });
     expect(rig.delete(`${maps}/a`)).toEqual({
@@ -245,14 +245,14 @@ describe('delete', () => {
     });
   });
 
-  it('of a collection goes by its selector', () => {
+  it('on a collection deletes only the objects that match the selector', () => {
     const rig = startRig();
     for (const name of ['a', 'b']) rig.create(maps, { metadata: { name, labels: { name } } });
     rig.request({ method: 'DELETE', path: maps, query: { labelSelector: 'name=a' } });
     expect(rig.list(maps).map(({ metadata }) => metadata.name)).toEqual(['b']);
   });
 
-  it('of a Namespace waits for its finalizer; meanwhile nothing is made in it', () => {
+  it('on a Namespace waits for its finalizer, and forbids new objects meanwhile', () => {
     const rig = startRig();
     rig.create('/api/v1/namespaces', { metadata: { name: 'n' } });
     expect(rig.delete('/api/v1/namespaces/n')).toMatchObject({ status: { phase: 'Terminating' } });
@@ -391,13 +391,13 @@ describe('patch', () => {
       { force: 'true' },
       'PatchOptions.meta.k8s.io "" is invalid: force: Forbidden: may not be specified for non-apply patch',
     ],
-  ])('refuses %s', (_, type, body, query, text) => {
+  ])('rejects %s', (_, type, body, query, text) => {
     expect(message(at(type, `${maps}/a`, body, query))).toBe(text);
   });
 });
 
 describe('managedFields', () => {
-  it('say who set what, and nothing of what the server added', () => {
+  it("record each manager's fields, but not those that the server added", () => {
     const rig = startRig();
     const headers = { 'user-agent': 'kube-controller-manager/v1.33.1' };
     rig.request({ method: 'POST', path: pods, headers, body: pod('p') });

@@ -1,4 +1,4 @@
-/** The flags of kube-apiserver that mean something here (cmd/kube-apiserver/app/options). */
+/** The kube-apiserver flags that have an effect here (cmd/kube-apiserver/app/options). */
 import type { Kind } from '../../api/kind.ts';
 import type { Encryption } from './encryption.ts';
 import type { EtcdAddress } from './etcd-client.ts';
@@ -8,32 +8,32 @@ export interface ServerOptions {
   readonly securePort: number;
   readonly etcd: EtcdAddress;
   readonly serviceRange: string;
-  /** First and last port of a machine that a Service may have. */
+  /** The first and last port of the node port range. */
   readonly nodePorts: readonly [number, number];
-  /** Where it listens; undefined for all addresses of the machine. */
+  /** The address to listen on. Undefined means all addresses. */
   readonly bindAddress: string | undefined;
   readonly authorizationModes: readonly string[];
   readonly disabledPlugins: ReadonlySet<string>;
-  /** Those that are on besides the ones that are on by themselves. */
+  /** The plugins that are enabled in addition to the default ones. */
   readonly enabledPlugins: ReadonlySet<string>;
   readonly isAnonymousAllowed: boolean;
   readonly advertiseAddress: string;
   readonly serviceAccountIssuer: string;
   /** Static tokens: token → user and groups (`--token-auth-file`). */
   readonly tokenFile: string | undefined;
-  /** Its own certificate, and that of who signs its clients'. */
+  /** The paths of the serving certificate and of the client CA. */
   readonly certificateFile: string | undefined;
   readonly clientCaFile: string | undefined;
   readonly takesBootstrapTokens: boolean;
   readonly requestTimeoutMs: number;
   readonly minRequestTimeoutMs: number;
   readonly eventTtlSeconds: number;
-  /** Watches that begin with a list: off in 1.33 (apiserver pkg/features/kube_features.go). */
+  /** The WatchList feature gate, which is off in 1.33 (apiserver pkg/features/kube_features.go). */
   readonly hasWatchList: boolean;
   readonly encryption?: Encryption;
 }
 
-/** What the flags come to; the defaults are upstream's, the ranges kubeadm's. */
+/** Builds the options from the flags. The defaults are upstream's, and the ranges kubeadm's. */
 export function readOptions(
   kinds: readonly Kind[],
   flags: ReadonlyMap<string, string>,
@@ -76,7 +76,7 @@ export function readOptions(
   };
 }
 
-/** `30000-32767`, or `30000+100`. */
+/** Parses `30000-32767` or `30000+100`. */
 function portRange(text: string): readonly [number, number] {
   const [, first = '30000', sign, last = '32767'] = /^(\d+)([-+])(\d+)$/.exec(text) ?? [];
   return [Number(first), sign === '+' ? Number(first) + Number(last) : Number(last)];

@@ -1,9 +1,9 @@
 /**
- * What a request is about, read from its method and path.
- * Follows apiserver pkg/endpoints/request/requestinfo.go.
+ * Parses a request's method and path into its verb and resource. Follows apiserver
+ * pkg/endpoints/request/requestinfo.go.
  */
 import type { ApiRequest } from '../client/wire.ts';
-import type { Registry, Resource } from './resource.ts';
+import type { ResourceRegistry, Resource } from './resource.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 
 export type Verb =
@@ -11,20 +11,20 @@ export type Verb =
 
 export interface Route {
   readonly verb: string;
-  /** Undefined for paths that are no resource, and for resources nobody serves. */
+  /** Undefined for non-resource paths and for resources that are not served. */
   readonly resource: Resource | undefined;
   readonly group: string;
   readonly version: string;
-  /** `''` for paths that are no resource. */
+  /** `''` for non-resource paths. */
   readonly plural: string;
   readonly namespace: string;
   readonly name: string;
   readonly subresource: string;
-  /** What follows the subresource: the path below `proxy`. */
+  /** The path after the subresource, as used by `proxy`. */
   readonly rest: string;
 }
 
-const nowhere = {
+const nonResourceRoute = {
   group: '',
   version: '',
   plural: '',
@@ -43,24 +43,24 @@ const verbs: Readonly<Record<string, Verb>> = {
   DELETE: 'delete',
 };
 
-/** Subresources of a Namespace; anything else below it is a resource in it. */
+/** The subresources of a Namespace. Any other segment there names a namespaced resource. */
 const namespaceParts = new Set(['status', 'finalize']);
 
-export function routeOf(request: ApiRequest, registry: Registry): Route {
+export function routeOf(request: ApiRequest, registry: ResourceRegistry): Route {
   const { method, path, query } = request;
   const parts = path.split('/');
-  // `/api/v1/…` and `/apis/g/v1/…`, with an empty text before the first slash.
+  // `/api/v1/…` or `/apis/g/v1/…`. The first part is empty because of the leading slash.
   const first = parts[1] === 'api' ? 3 : parts[1] === 'apis' ? 4 : 0;
   if (first === 0 || parts.length <= first || parts[first] === '') {
-    return { ...nowhere, verb: method.toLowerCase(), resource: undefined };
+    return { ...nonResourceRoute, verb: method.toLowerCase(), resource: undefined };
   }
   const group = first === 3 ? '' : (parts[2] as string);
   const version = parts[first - 1] as string;
-  // `/api/v1/watch/…`: the older way to ask for a watch.
+  // `/api/v1/watch/…` is the legacy form of a watch.
   const isOldWatch = parts[first] === 'watch' && method === 'GET' && parts.length > first + 1;
   let at = isOldWatch ? first + 1 : first;
   let namespace = '';
-  if (parts[at] === 'namespaces' && parts.length > at + 2 && !isOfNamespace(parts, at)) {
+  if (parts[at] === 'namespaces' && parts.length > at + 2 && !isNamespaceSubresource(parts, at)) {
     namespace = decoded(parts[at + 1]);
     at += 2;
   }
@@ -85,7 +85,7 @@ export function routeOf(request: ApiRequest, registry: Registry): Route {
   };
 }
 
-const isOfNamespace = (parts: readonly string[], at: number): boolean =>
+const isNamespaceSubresource = (parts: readonly string[], at: number): boolean =>
   parts.length === at + 3 && (namespaceParts.has(parts[at + 2] as string) || parts[at + 2] === '');
 
 function verbOf(method: string, isCollection: boolean, query: ApiRequest['query']): string {
@@ -101,16 +101,16 @@ function decoded(part: string | undefined): string {
   try {
     return decodeURIComponent(part);
   } catch {
-    // A broken escape names nothing: the literal text will not be found, which is the answer.
+    // Keep an invalid escape as it is. The lookup then fails with NotFound.
     return part;
   }
 }
 
 type Query = string | readonly string[] | undefined;
 
-/** The first value of a query parameter. */
-export const first = (value: Query): string =>
+/** Returns the first value of a query parameter. */
+export const firstValue = (value: Query): string =>
   value === undefined ? '' : typeof value === 'string' ? value : (value[0] ?? '');
 
-/** Go's ParseBool; anything else is no. */
-export const isTrue = (value: Query): boolean => parseBool(first(value)) === true;
+/** Parses a query parameter like Go's ParseBool. Invalid values are false. */
+export const isTrue = (value: Query): boolean => parseBool(firstValue(value)) === true;

@@ -1,6 +1,6 @@
 /**
- * How objects go out: as they are, without managedFields, as metadata alone, or as a Table.
- * Follows apiserver pkg/endpoints/handlers/response.go and handlers/negotiation.
+ * Formats response objects: whole, without managedFields, as metadata only, or as a Table. Follows
+ * apiserver pkg/endpoints/handlers/response.go and handlers/negotiation.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
@@ -8,13 +8,13 @@ import { type IncludeObject, buildTable, partialObject } from '../../api/table.t
 import { type RequestContext, header, param } from './request-context.ts';
 import { withHistory } from './field-history.ts';
 import type { Resource } from './resource.ts';
-import type { Entry } from './stored.ts';
+import type { StoredEntry } from './stored.ts';
 
-export type Form = 'object' | 'table' | 'metadata';
+export type ResponseForm = 'object' | 'table' | 'metadata';
 
 /**
- * The cluster's own programs never look at managedFields (upstream's controllers throw them away
- * on arrival), so for them they are not worked out. Any other client can say the same with the
+ * The cluster's own components never read managedFields (upstream's controllers drop them on
+ * arrival), so they are not computed for these user agents. Any other client can opt out with the
  * header `managed-fields: omit`.
  */
 const withoutManagedFields = new Set([
@@ -31,21 +31,21 @@ const withoutManagedFields = new Set([
 ]);
 const known = new Map<string, boolean>();
 
-function wantsHistory({ request: { headers } }: RequestContext): boolean {
+function wantsManagedFields({ request: { headers } }: RequestContext): boolean {
   if (headers?.['managed-fields'] === 'omit') return false;
   const agent = headers?.['user-agent'] ?? '';
-  const kept = known.get(agent);
-  if (kept !== undefined) return kept;
+  const cached = known.get(agent);
+  if (cached !== undefined) return cached;
   const name = agent.split('/')[0] as string;
   const wants = !withoutManagedFields.has(name);
-  // Agents are few; a flood of invented ones is forgotten.
+  // Bound the cache, in case a client sends many different user agents.
   if (known.size > 1_000) known.clear();
   known.set(agent, wants);
   return wants;
 }
 
-/** What the Accept header asks for: the first form in it that we know. */
-export function formOf(context: RequestContext): Form {
+/** Returns the first supported form that the Accept header asks for. */
+export function formOf(context: RequestContext): ResponseForm {
   const accept = header(context, 'accept');
   if (!accept.includes('as=')) return 'object';
   for (const type of accept.split(',')) {
@@ -57,25 +57,25 @@ export function formOf(context: RequestContext): Form {
   return 'object';
 }
 
-/** A stored object in the version that this resource serves. */
+/** Converts a stored object to the version that this resource serves. */
 export const asServed = ({ kind, isAlias }: Resource, object: ApiObject): ApiObject =>
   isAlias ? (kind.storedAs?.fromStored(object) ?? object) : object;
 
-/** The object as this client sees it. */
-export function shown(
+/** Returns the object as this client sees it. */
+export function objectForClient(
   context: RequestContext,
   resource: Resource,
-  { object, history }: Entry,
+  { object, history }: StoredEntry,
 ): ApiObject {
   const served = asServed(resource, object);
-  return wantsHistory(context) ? withHistory(served, history) : served;
+  return wantsManagedFields(context) ? withHistory(served, history) : served;
 }
 
-/** One object as an answer's body. */
-export function present(context: RequestContext, resource: Resource, entry: Entry): Json {
+/** Returns the response body for one object. */
+export function present(context: RequestContext, resource: Resource, entry: StoredEntry): Json {
   const form = formOf(context);
-  if (form === 'object') return shown(context, resource, entry) as unknown as Json;
-  if (form === 'metadata') return partialObject(shown(context, resource, entry).metadata);
+  if (form === 'object') return objectForClient(context, resource, entry) as unknown as Json;
+  if (form === 'metadata') return partialObject(objectForClient(context, resource, entry).metadata);
   const metadata = { resourceVersion: entry.object.metadata.resourceVersion };
   return tableOf(context, resource, [entry], metadata);
 }
@@ -86,11 +86,11 @@ export interface ListMetadata {
   readonly remainingItemCount?: number;
 }
 
-/** A list as an answer's body. */
+/** Returns the response body for a list. */
 export function presentList(
   context: RequestContext,
   resource: Resource,
-  entries: readonly Entry[],
+  entries: readonly StoredEntry[],
   metadata: ListMetadata,
 ): Json {
   const form = formOf(context);
@@ -101,11 +101,13 @@ export function presentList(
       kind: 'PartialObjectMetadataList',
       apiVersion: 'meta.k8s.io/v1',
       metadata: listMetadata,
-      items: entries.map((entry) => partialObject(shown(context, resource, entry).metadata)),
+      items: entries.map((entry) =>
+        partialObject(objectForClient(context, resource, entry).metadata),
+      ),
     };
   }
-  const items = wantsHistory(context)
-    ? entries.map((entry) => shown(context, resource, entry))
+  const items = wantsManagedFields(context)
+    ? entries.map((entry) => objectForClient(context, resource, entry))
     : entries.map(({ object }) => asServed(resource, object));
   return {
     kind: resource.kind.custom?.listKind ?? `${resource.kind.kind}List`,
@@ -115,26 +117,26 @@ export function presentList(
   };
 }
 
-/** A Table of entries; in a watch only the first says what the columns are. */
+/** Builds a Table. In a watch, only the first event has column definitions. */
 export function tableOf(
   context: RequestContext,
   resource: Resource,
-  entries: readonly Entry[],
+  entries: readonly StoredEntry[],
   metadata: JsonObject,
   withoutColumns = false,
 ): Json {
   const include = (param(context, 'includeObject') || 'Metadata') as IncludeObject;
-  // Cells are of the stored version, as upstream's printers know one version only.
+  // Cells come from the stored version, because upstream's printers know only one version.
   const { store } = resource;
   const table = buildTable(
     store.kind,
-    entries.map((entry) => shown(context, store, entry)),
+    entries.map((entry) => objectForClient(context, store, entry)),
     { nowMs: context.server.site.clock, includeObject: include, metadata, withoutColumns },
   );
   if (!resource.isAlias || include !== 'Object') return table as unknown as Json;
   const rows = table.rows.map(({ cells }, at) => ({
     cells,
-    object: shown(context, resource, entries[at] as Entry),
+    object: objectForClient(context, resource, entries[at] as StoredEntry),
   }));
   return { ...table, rows } as unknown as Json;
 }

@@ -1,18 +1,18 @@
 /**
- * Role-based access control: a request is allowed if some rule of some role that is bound to the
- * user says so. Follows plugin/pkg/auth/authorizer/rbac/rbac.go and pkg/registry/rbac/validation.
+ * Role-based access control: a request is allowed if any rule of any role bound to the user allows
+ * it. Follows plugin/pkg/auth/authorizer/rbac/rbac.go and pkg/registry/rbac/validation.
  */
 import { aggregateText } from '../../api/field.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import type { PolicyRule, Role, RoleBinding } from '../../api/types.gen.ts';
 import type { AccessAttributes } from './authorization.ts';
 import type { User } from './request-context.ts';
-import type { Registry, Resource } from './resource.ts';
+import type { ResourceRegistry, Resource } from './resource.ts';
 
 const group = 'rbac.authorization.k8s.io';
 
 export function isAllowedByRbac(
-  registry: Registry,
+  registry: ResourceRegistry,
   user: User,
   attempted: AccessAttributes,
 ): boolean {
@@ -22,9 +22,9 @@ export function isAllowedByRbac(
   return false;
 }
 
-/** Which binding allows it, in upstream's words; undefined when none does. */
+/** Returns upstream's text that names the binding that allows the action, if any does. */
 export function reasonOfRbac(
-  registry: Registry,
+  registry: ResourceRegistry,
   user: User,
   attempted: AccessAttributes,
 ): string | undefined {
@@ -52,38 +52,42 @@ export function reasonOfRbac(
   return undefined;
 }
 
-/** Rules by user and namespace, as long as no role and no binding changes. */
-interface Known {
+/** Cached rules by user and namespace. They are valid until a role or binding changes. */
+interface RuleCache {
   readonly stamp: number;
   readonly rules: WeakMap<User, Map<string, readonly PolicyRule[]>>;
 }
-const known = new WeakMap<Registry, Known>();
+const ruleCaches = new WeakMap<ResourceRegistry, RuleCache>();
 
 const kinds = ['clusterroles', 'clusterrolebindings', 'roles', 'rolebindings'];
 
-/** The rules that hold for a user: everywhere, and in one namespace. */
-export function rulesOf(registry: Registry, user: User, namespace: string): readonly PolicyRule[] {
+/** Returns a user's cluster-wide rules, and those in one namespace. */
+export function rulesOf(
+  registry: ResourceRegistry,
+  user: User,
+  namespace: string,
+): readonly PolicyRule[] {
   let stamp = 0;
   for (const kind of kinds) stamp += registry.named(`${kind}.${group}`)?.cache.changes ?? 0;
-  let memory = known.get(registry);
-  if (memory === undefined || memory.stamp !== stamp) {
-    memory = { stamp, rules: new WeakMap() };
-    known.set(registry, memory);
+  let ruleCache = ruleCaches.get(registry);
+  if (ruleCache === undefined || ruleCache.stamp !== stamp) {
+    ruleCache = { stamp, rules: new WeakMap() };
+    ruleCaches.set(registry, ruleCache);
   }
-  let ofUser = memory.rules.get(user);
+  let ofUser = ruleCache.rules.get(user);
   if (ofUser === undefined) {
     ofUser = new Map();
-    memory.rules.set(user, ofUser);
+    ruleCache.rules.set(user, ofUser);
   }
-  const kept = ofUser.get(namespace);
-  if (kept !== undefined) return kept;
+  const cached = ofUser.get(namespace);
+  if (cached !== undefined) return cached;
   const rules = [...collectRules(registry, user, namespace)].flat();
   ofUser.set(namespace, rules);
   return rules;
 }
 
 function* collectRules(
-  registry: Registry,
+  registry: ResourceRegistry,
   user: User,
   namespace: string,
 ): Generator<readonly PolicyRule[]> {
@@ -100,7 +104,7 @@ function* collectRules(
 function bindingsIn(resource: Resource | undefined, namespace: string): readonly RoleBinding[] {
   if (resource === undefined) return [];
   const scope = resource.scope(namespace);
-  // The character after a slash ends the range of all that begin with the scope.
+  // `0` is the character after `/`, so this ends the range of keys with the prefix.
   const end = `${scope.slice(0, -1)}0`;
   return resource.cache.range(scope, end).map(({ object }) => object as unknown as RoleBinding);
 }
@@ -126,8 +130,8 @@ function isSubject(
   return user.name === `system:serviceaccount:${own || namespace}:${name}`;
 }
 
-/** Says which of a user's bindings lead to no role: the usual reason why one has no effect. */
-export function missingRoles(registry: Registry, user: User, namespace: string): string {
+/** Returns an error that lists the user's bindings whose role does not exist, a common mistake. */
+export function missingRoles(registry: ResourceRegistry, user: User, namespace: string): string {
   const all = [
     ...bindingsIn(registry.named(`clusterrolebindings.${group}`), ''),
     ...(namespace === '' ? [] : bindingsIn(registry.named(`rolebindings.${group}`), namespace)),
@@ -140,12 +144,12 @@ export function missingRoles(registry: Registry, user: User, namespace: string):
   return missing.length === 0 ? '' : `RBAC: ${aggregateText(missing)}`;
 }
 
-const rulesOfRole = (registry: Registry, binding: RoleBinding, namespace: string) =>
+const rulesOfRole = (registry: ResourceRegistry, binding: RoleBinding, namespace: string) =>
   roleOf(registry, binding, namespace)?.rules ?? [];
 
-/** The Role or ClusterRole that a binding names. */
+/** Returns the Role or ClusterRole that a binding refers to. */
 export function roleOf(
-  registry: Registry,
+  registry: ResourceRegistry,
   { roleRef }: RoleBinding,
   namespace: string,
 ): Role | undefined {

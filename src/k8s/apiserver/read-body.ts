@@ -1,6 +1,6 @@
 /**
- * From a request's body to an object of the kind that the path names.
- * Follows apiserver pkg/endpoints/handlers/{create,update,rest}.go and runtime/serializer.
+ * Decodes a request's body into an object of the kind that its path names. Follows apiserver
+ * pkg/endpoints/handlers/{create,update,rest}.go and runtime/serializer.
  */
 import { cannotHandle, decode, strictDecodingError } from '../../api/decode.ts';
 import { repeatedFields } from '../../lib/go/json-repeats.ts';
@@ -18,10 +18,10 @@ import type { WriteOptions } from './write-options.ts';
 const accepted = ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'];
 
 /**
- * The body as JSON data. Throws when the media type or the text is none that we take.
- * @param repeated gets a sentence for what stands twice in it.
+ * Parses the body. Throws if its media type is unsupported or its text is invalid.
+ * @param repeated collects a message for each duplicate field.
  */
-export function readData(context: RequestContext, repeated?: string[]): Json {
+export function parseBody(context: RequestContext, repeated?: string[]): Json {
   const type = header(context, 'content-type').split(';')[0]?.trim() ?? '';
   if (type !== '' && type !== '*/*' && !accepted.includes(type)) {
     throw new StatusError(
@@ -59,7 +59,7 @@ const unreadable = (kind: string, problem: string, text: string): StatusError =>
     badRequest(unrecognized(kind, `couldn't get version/kind; json parse error: ${problem}`, text)),
   );
 
-/** The object of a create or an update: checked against the kind, decoded and with its defaults. */
+/** Reads the object of a create or an update: checked against the kind, decoded and defaulted. */
 export function readObject(
   context: RequestContext,
   resource: Resource,
@@ -67,9 +67,9 @@ export function readObject(
   previous?: ApiObject,
 ): ApiObject {
   const repeated: string[] = [];
-  const data = readData(context, repeated);
+  const data = parseBody(context, repeated);
   if (!isObject(data)) throw new StatusError(badRequest(noObject(resource)));
-  const reading = repeated.length === 0 ? whole : { ...whole, repeated };
+  const reading = repeated.length === 0 ? requestBodySource : { ...requestBodySource, repeated };
   return decodeObject(context, resource, checkType(resource, data), options, previous, reading);
 }
 
@@ -78,7 +78,7 @@ const noObject = ({ kind, apiVersion }: Resource): string =>
   'json: cannot unmarshal array into Go value of type v1.' +
   kind.kind;
 
-/** The body names its kind, or leaves that to the path; it never names another. */
+/** Checks the body's kind and apiVersion against the path, and fills them in if they are absent. */
 export function checkType(resource: Resource, data: JsonObject): JsonObject {
   const { kind, apiVersion } = resource;
   for (const field of ['apiVersion', 'kind']) {
@@ -120,22 +120,22 @@ export function checkType(resource: Resource, data: JsonObject): JsonObject {
     : { ...data, apiVersion, kind: kind.kind };
 }
 
-/** Where an object comes from, and how it is refused when it is none of its kind. */
-export interface Reading {
+/** The source of an object, and how its decoding errors are reported. */
+export interface DecodeSource {
   readonly source: 'json' | 'map';
-  readonly refuse: (resource: Resource, reason: string) => Status;
-  /** What stands twice in it. */
+  readonly toStatus: (resource: Resource, reason: string) => Status;
+  /** The messages about duplicate fields. */
   readonly repeated?: readonly string[];
 }
 
-const whole: Reading = {
+const requestBodySource: DecodeSource = {
   source: 'json',
-  refuse: ({ kind }, reason) => badRequest(cannotHandle(kind.kind, kind.version, reason)),
+  toStatus: ({ kind }, reason) => badRequest(cannotHandle(kind.kind, kind.version, reason)),
 };
 
 /**
- * Types and unknown fields checked, then the kind's defaults, then made into what is stored. What is shared with `previous` was
- * decoded when that was written: it is not walked again.
+ * Checks types and unknown fields, applies the kind's defaults, and converts to the stored version.
+ * Fields shared with `previous` were decoded earlier and are skipped.
  */
 export function decodeObject(
   context: RequestContext,
@@ -143,7 +143,7 @@ export function decodeObject(
   data: JsonObject,
   options: WriteOptions,
   previous?: ApiObject,
-  reading: Reading = whole,
+  reading: DecodeSource = requestBodySource,
 ): ApiObject {
   const { kind } = resource;
   const isWhole = previous === undefined || resource.isAlias || kind.custom !== undefined;
@@ -156,9 +156,9 @@ export function decodeObject(
   const repeated = options.validation === 'Ignore' ? [] : (reading.repeated ?? []);
   const problems = [...repeated, ...decoded.problems];
   const object = fresh === data ? decoded.object : withShared(decoded.object, data, fresh);
-  if (fatal !== undefined) throw new StatusError(reading.refuse(resource, fatal));
+  if (fatal !== undefined) throw new StatusError(reading.toStatus(resource, fatal));
   if (problems.length > 0 && options.validation === 'Strict') {
-    throw new StatusError(reading.refuse(resource, strictDecodingError(problems)));
+    throw new StatusError(reading.toStatus(resource, strictDecodingError(problems)));
   }
   context.warnings.push(...problems);
   const typed = object as unknown as ApiObject;
@@ -170,7 +170,7 @@ export function decodeObject(
   return resource.store.kind.defaults?.(stored) ?? stored;
 }
 
-/** Without the top-level fields that are the very ones of the previous object. */
+/** Drops the top-level fields that are identical (by reference) to the previous object's. */
 function withoutShared(data: JsonObject, previous: ApiObject): JsonObject {
   const before = previous as unknown as JsonObject;
   let fresh: Record<string, Json> | undefined;

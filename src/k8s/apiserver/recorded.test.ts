@@ -6,8 +6,8 @@ import { type Recorded, known } from '../../../tests/golden/normalise.ts';
 import { startRig } from './testing.ts';
 
 /**
- * The documentation's documents against the whole server, as a real one (1.25) took or refused
- * them in a strict dry run: here admission and allocators count, too.
+ * Sends the documentation's example manifests to the whole server, including admission and the
+ * allocators, and compares with a real server's (1.25) responses to a strict dry run.
  */
 const documents = readFileSync('tests/golden/examples-dryrun.jsonl', 'utf8')
   .trim()
@@ -41,7 +41,7 @@ function post({ in: body, gvk: [apiVersion, kindName] }: Recorded) {
   });
 }
 
-/** What differs from run to run, and what 1.33 does otherwise (see tests/golden/normalise.ts). */
+/** Removes what differs between runs, or between 1.25 and 1.33 (see tests/golden/normalise.ts). */
 function comparable(object: Json, kind: string): Json {
   const text = JSON.stringify(object)
     .replaceAll(/kube-api-access-\w{5}/g, 'kube-api-access-xxxxx')
@@ -63,8 +63,9 @@ const title = ({ src, i }: Recorded): string => `${src} #${i}`;
 const cases = (codes: readonly number[]) =>
   documents.filter(({ code }) => codes.includes(code)).map((one) => [title(one), one] as const);
 
-describe('accepted, with all that the server adds', () => {
-  // Jobs' labels were renamed in 1.27, seccomp annotations went in 1.27: the kinds' own tests know.
+describe('accepts with the same defaults and additions', () => {
+  // Jobs' labels were renamed and seccomp annotations removed in 1.27. The kinds' own tests cover
+  // those.
   const whole = cases([201]).filter(([, one]) => one.gvk[1] !== 'Job' && !isSeccomp(one));
   test.each(whole)('%s', (_, recorded) => {
     const { status, body } = post(recorded);
@@ -74,7 +75,7 @@ describe('accepted, with all that the server adds', () => {
   });
 });
 
-describe('refused in the same words', () => {
+describe('rejects with the same message', () => {
   const refused = cases([400, 403, 422])
     .filter(([name]) => !known.readableSince.has(name))
     .filter(([, one]) => one.gvk[1] !== 'Job');
@@ -88,6 +89,6 @@ describe('refused in the same words', () => {
   });
 });
 
-/** Go walks maps in any order: several errors of one message may change places. */
+/** Sorts a message's errors, because Go iterates maps in random order. */
 const sortedWords = (status: JsonObject): string[] =>
   String(status['message']).replaceAll(/[[\]]/g, '').split(', spec').sort();

@@ -1,7 +1,6 @@
 /**
- * A request on its way through the server: what it is about, who asks, what it has come to so far.
- * And how its coroutine asks etcd. The real server keeps the same in a Go context
- * (apiserver pkg/endpoints/request).
+ * The state of a request as it passes through the server, and the helpers with which its coroutine
+ * calls etcd. The real server keeps this in a Go context (apiserver pkg/endpoints/request).
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
@@ -20,13 +19,13 @@ import type {
 } from '../etcd/index.ts';
 import type { EtcdClient } from './etcd-client.ts';
 import type { ServerOptions } from './options.ts';
-import { type Route, first } from './paths.ts';
-import type { Registry, Resource } from './resource.ts';
+import { type Route, firstValue } from './paths.ts';
+import type { ResourceRegistry, Resource } from './resource.ts';
 import type { AuditLog } from './audit.ts';
 import type { EntryReader } from './stored.ts';
 import { parseProblem } from '../../lib/go/strconv.ts';
 
-/** Who asks, once the server believes it (authentication.k8s.io UserInfo). */
+/** An authenticated user (authentication.k8s.io UserInfo). */
 export interface User {
   readonly name: string;
   readonly groups: readonly string[];
@@ -34,9 +33,11 @@ export interface User {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Cluster IPs and node ports of Services, as the writes that take and free them need them. */
+/** Allocates and releases the cluster IPs and node ports of Services. */
 export interface ServiceAllocator {
-  /** The Service with the addresses it needs; they are free again should the request fail. */
+  /**
+   * Returns the Service with the addresses that it needs. They are released if the request fails.
+   */
   allocate(
     context: RequestContext,
     resource: Resource,
@@ -44,36 +45,36 @@ export interface ServiceAllocator {
     previous: ApiObject | undefined,
     isDryRun: boolean,
   ): Coroutine<ApiObject>;
-  /** A Service was changed: what it has no more is free. */
+  /** Releases the addresses that an updated Service no longer has. */
   updated(context: RequestContext, previous: ApiObject, next: ApiObject): Coroutine;
-  /** A Service is gone. */
+  /** Releases the addresses of a deleted Service. */
   release(context: RequestContext, object: ApiObject): Coroutine;
-  /** Which Service, as `namespace/name`, has an address. */
+  /** Returns the Service that holds an address, as `namespace/name`. */
   holderOf(ip: string): string | undefined;
 }
 
-/** The server, as the requests' coroutines know it. */
+/** The parts of the API server that request handlers use. */
 export interface Server {
   readonly site: Site;
   readonly process: Process;
   readonly options: ServerOptions;
-  readonly registry: Registry;
+  readonly registry: ResourceRegistry;
   readonly etcd: EtcdClient;
   readonly reader: EntryReader;
   readonly addresses: ServiceAllocator;
-  /** Gives a lease of etcd for one more Event. */
+  /** Provides an etcd lease for each Event. */
   readonly eventLeases: { take(): Coroutine<number> };
-  /** Prose of the OpenAPI documents, if it is loaded. */
+  /** The descriptions for the OpenAPI documents, if they are loaded. */
   readonly descriptions: Descriptions | undefined;
-  /** Who asks for what is written down there, where that is wanted. */
+  /** The audit log, if it is enabled. */
   readonly audit: AuditLog | undefined;
-  /** Whether all caches hold their state. */
+  /** Whether all caches have been filled. */
   readonly isReady: boolean;
 }
 
-/** The stream below a request that goes on: a watch, logs, exec. */
+/** The stream of a long-running request: a watch, logs or exec. */
 export interface StreamPort {
-  /** An answer after all, where a stream was to be. */
+  /** Sends an ordinary response instead of starting the stream. */
   respond(response: ApiResponse): void;
   begin(response: ApiResponse): void;
   event(event: WatchEvent): void;
@@ -81,9 +82,9 @@ export interface StreamPort {
   end(): void;
   /** Called once when the client goes away or the server ends the stream. */
   ended: (() => void) | undefined;
-  /** What the client sends down an upgraded stream. */
+  /** Called with the data that the client sends on an upgraded stream. */
   received: ((channel: number, text: string, isEnd: boolean) => void) | undefined;
-  /** Ends the stream when so much time has passed. */
+  /** Ends the stream after `ms`. */
   endAfter(ms: number): void;
 }
 
@@ -96,14 +97,14 @@ export interface RequestContext {
   user: User;
   /** For the Warning header. */
   readonly warnings: string[];
-  /** What to undo should the request fail. */
+  /** The actions to undo if the request fails. */
   readonly reverts: (() => Coroutine | void)[];
 }
 
-/** A handler comes to an answer; `undefined` when a stream has been begun instead. */
-export type Handler = (context: RequestContext) => Coroutine<ApiResponse | undefined>;
+/** A request handler. Returns the response, or undefined if it started a stream instead. */
+export type RequestHandler = (context: RequestContext) => Coroutine<ApiResponse | undefined>;
 
-/** What a request's coroutine asks for. */
+/** The requests that a handler's coroutine can yield. */
 export type ServerRequest =
   | { readonly op: 'etcd'; readonly ask: EtcdRequestBody }
   | { readonly op: 'sleep'; readonly ms: number };
@@ -113,16 +114,16 @@ export interface EtcdReply {
   readonly revision: number;
 }
 
-const asked = (request: ServerRequest): CoroutineRequest => request;
+const serverRequest = (request: ServerRequest): CoroutineRequest => request;
 
-export function* ask(ask: EtcdRequestBody): Coroutine<EtcdReply> {
-  const reply = (yield asked({ op: 'etcd', ask })) as EtcdReply;
+export function* callEtcd(ask: EtcdRequestBody): Coroutine<EtcdReply> {
+  const reply = (yield serverRequest({ op: 'etcd', ask })) as EtcdReply;
   if (reply.answer.type === 'error')
     throw new EtcdError(reply.answer.message, reply.answer.compactRevision);
   return reply;
 }
 
-/** What etcd refused; unless caught, the client reads etcd's own words. */
+/** An error from etcd. Unless it is caught, the client receives etcd's own message. */
 export class EtcdError extends StatusError {
   readonly compactRevision: number | undefined;
   constructor(message: string, compactRevision: number | undefined) {
@@ -134,23 +135,23 @@ export class EtcdError extends StatusError {
 export function* readRange(
   query: RangeQuery,
 ): Coroutine<RangeResult & { readonly revision: number }> {
-  const { answer, revision } = yield* ask({ type: 'range', query });
+  const { answer, revision } = yield* callEtcd({ type: 'range', query });
   if (answer.type !== 'range') throw new StatusError(internalError('not a range'));
   return { ...answer.result, revision };
 }
 
 export function* transact(txn: Txn): Coroutine<TxnResult> {
-  const { answer } = yield* ask({ type: 'txn', txn });
+  const { answer } = yield* callEtcd({ type: 'txn', txn });
   if (answer.type !== 'txn') throw new StatusError(internalError('not a transaction'));
   return answer.result;
 }
 
-/** Lets simulated time pass in a request's coroutine. */
+/** Waits for `ms` of simulated time in a handler's coroutine. */
 export function* pause(ms: number): Coroutine {
-  yield asked({ op: 'sleep', ms });
+  yield serverRequest({ op: 'sleep', ms });
 }
 
-/** A failure that has a code and words, but no reason. */
+/** Returns a failure Status with a code and a message, but no reason. */
 export const plainFailure = (code: number, message: string): Status => ({
   kind: 'Status',
   apiVersion: 'v1',
@@ -160,11 +161,11 @@ export const plainFailure = (code: number, message: string): Status => ({
   code,
 });
 
-/** A query parameter, or `''`. */
+/** Returns a query parameter, or `''`. */
 export const param = (context: RequestContext, name: string): string =>
-  first(context.request.query?.[name]);
+  firstValue(context.request.query?.[name]);
 
-/** An int64 among the query parameters, 0 when it is not given; refused as Go's conversion does. */
+/** Returns an int64 query parameter, or 0 if it is absent. Throws Go's error if it is invalid. */
 export function intParam(context: RequestContext, name: string): number {
   const text = param(context, name);
   if (text === '' || /^[+-]?\d+$/.test(text)) return Number(text);
@@ -176,8 +177,8 @@ export const header = (context: RequestContext, name: string): string =>
 
 const jsonHeaders = Object.freeze({ 'content-type': 'application/json' });
 
-/** An answer with its Warning headers, if there is something to warn of. */
-export function answer(
+/** Returns a JSON response, with a Warning header if the request has warnings. */
+export function jsonResponse(
   context: RequestContext,
   status: number,
   body: Json | JsonObject | object,
@@ -189,11 +190,11 @@ export function answer(
   return { status, headers, body: body as Json };
 }
 
-/** RFC 7234 with the code and agent that the API server uses. */
+/** Formats a warning as in RFC 7234, with the API server's code and agent. */
 const warningText = (text: string): string =>
   `299 - "${text.replace(/["\\]/g, (char) => `\\${char}`)}"`;
 
-/** What Go's mux says of a path that nobody serves (net/http NotFound): no Status, plain text. */
+/** The plain text 404 of Go's mux (net/http NotFound), which is not a Status. */
 export const pageNotFound: ApiResponse = Object.freeze({
   status: 404,
   headers: Object.freeze({
@@ -203,13 +204,13 @@ export const pageNotFound: ApiResponse = Object.freeze({
   body: '404 page not found\n',
 });
 
-/** The answer that a Status is. */
-export function statusAnswer(context: RequestContext | undefined, status: Status): ApiResponse {
+/** Returns the response for a Status. */
+export function statusResponse(context: RequestContext | undefined, status: Status): ApiResponse {
   const seconds = status.details?.retryAfterSeconds;
   const response =
     context === undefined
       ? { status: status.code ?? 200, headers: jsonHeaders, body: status as unknown as Json }
-      : answer(context, status.code ?? 200, status);
+      : jsonResponse(context, status.code ?? 200, status);
   if (seconds === undefined) return response;
   return { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } };
 }

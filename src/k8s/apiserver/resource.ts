@@ -1,6 +1,6 @@
 /**
- * One kind as the API server serves it: its literal, its place in etcd, its watch cache.
- * The real one is a registry store (apiserver pkg/registry/generic/registry/store.go).
+ * One kind as the API server serves it: its definition, its etcd prefix and its watch cache.
+ * Upstream's equivalent is a registry store (apiserver pkg/registry/generic/registry/store.go).
  */
 import { type Kind, apiVersionOf } from '../../api/kind.ts';
 import type { Schema } from '../../api/schema.ts';
@@ -12,15 +12,15 @@ import { EntryReader } from './stored.ts';
 export class Resource {
   readonly kind: Kind;
   readonly apiVersion: string;
-  /** `/registry/pods/`. */
+  /** The key prefix, such as `/registry/pods/`. */
   readonly prefix: string;
   readonly prefixEnd: string;
-  /** Where its objects are kept: itself, or the resource that serves the stored version. */
+  /** The resource that stores its objects: itself, or the one that serves the stored version. */
   store: Resource = this;
   cache!: Cacher;
-  /** What its objects are made of: a schema, or the name of one. */
+  /** The schema of its objects, or the name of a built-in schema. */
   readonly schema: Schema | string;
-  /** Of custom resources: shows what etcd holds as this version has it. */
+  /** For a custom resource, converts stored objects to this version. */
   readonly reader: EntryReader | undefined;
 
   constructor(kind: Kind) {
@@ -32,7 +32,7 @@ export class Resource {
     this.reader = kind.custom === undefined ? undefined : new EntryReader(kind.custom.read);
   }
 
-  /** Serves, in another version, what `store` keeps. */
+  /** Whether it serves another version of the objects that `store` holds. */
   get isAlias(): boolean {
     return this.store !== this;
   }
@@ -49,13 +49,16 @@ export class Resource {
     return this.kind.namespaced ? `${this.prefix}${namespace}/${name}` : this.prefix + name;
   }
 
-  /** All keys of one namespace begin with it; of all namespaces when it is empty. */
+  /** Returns the key prefix of one namespace, or of all if `namespace` is empty. */
   scope(namespace: string): string {
     return namespace === '' ? this.prefix : `${this.prefix}${namespace}/`;
   }
 }
 
-/** Where history has put the kinds (pkg/registry's storage prefixes, kubeapiserver defaults). */
+/**
+ * The etcd directories that differ from the plural for historical reasons (pkg/registry's storage
+ * prefixes, kubeapiserver defaults).
+ */
 const directories: Readonly<Record<string, string>> = {
   services: 'services/specs',
   endpoints: 'services/endpoints',
@@ -74,14 +77,14 @@ function directoryOf({ group, plural, custom }: Kind): string {
 }
 
 /**
- * All resources, by `group/version/plural`: those that the server has by itself, and those that
- * CustomResourceDefinitions bring and take away again.
+ * All served resources, by `group/version/plural`: the built-in ones, and those that
+ * CustomResourceDefinitions add and remove.
  */
-export class Registry {
+export class ResourceRegistry {
   all: readonly Resource[];
   readonly builtIn: readonly Resource[];
   readonly nodePods = new NodePods();
-  /** Called when the custom resources are others. */
+  /** Called when the set of custom resources changes. */
   changed: (() => void) | undefined;
   private readonly byPath = new Map<string, Resource>();
   private readonly byPlural = new Map<string, Resource>();
@@ -93,18 +96,18 @@ export class Registry {
     for (const resource of this.all) {
       const { storedAs } = resource.kind;
       if (storedAs !== undefined) resource.store = this.storeOf(resource, storedAs.apiVersion);
-      this.enter(resource);
+      this.register(resource);
     }
   }
 
-  private enter(resource: Resource): void {
+  private register(resource: Resource): void {
     const { group, version, plural } = resource.kind;
     this.byPath.set(`${group}/${version}/${plural}`, resource);
     const name = group === '' ? plural : `${plural}.${group}`;
     if (!this.byPlural.has(name)) this.byPlural.set(name, resource);
   }
 
-  /** Replaces the resources of one definition; returns those that it had. */
+  /** Replaces the resources of one definition, and returns the previous ones. */
   replaceCustom(definition: string, resources: readonly Resource[]): readonly Resource[] {
     const before = this.customOf(definition);
     for (const { group, plural, kind } of before) {
@@ -113,14 +116,14 @@ export class Registry {
     }
     if (resources.length === 0) this.customs.delete(definition);
     else this.customs.set(definition, resources);
-    for (const resource of resources) this.enter(resource);
+    for (const resource of resources) this.register(resource);
     const names = [...this.customs.keys()].sort();
     this.all = [...this.builtIn, ...names.flatMap((name) => this.customOf(name))];
     this.changed?.();
     return before;
   }
 
-  /** The resources that a definition brings. */
+  /** Returns the resources of a definition. */
   customOf(definition: string): readonly Resource[] {
     return this.customs.get(definition) ?? [];
   }
@@ -135,7 +138,7 @@ export class Registry {
     return this.byPath.get(`${group}/${version}/${plural}`);
   }
 
-  /** By `pods` or `deployments.apps`. */
+  /** Looks up a resource by a name such as `pods` or `deployments.apps`. */
   named(name: string): Resource | undefined {
     return this.byPlural.get(name);
   }

@@ -1,7 +1,7 @@
 /**
- * kube-apiserver: the program that keeps the cluster's objects and tells everyone of their changes.
- * The real one is cmd/kube-apiserver over k8s.io/apiserver. Here requests arrive as data over
- * connections (TLS is a credential that the client shows), and all that is stored is in etcd.
+ * kube-apiserver, the program that stores the cluster's objects and serves watches on them. The
+ * real one is cmd/kube-apiserver on top of k8s.io/apiserver. Here requests arrive as data over
+ * connections (TLS is reduced to a credential that the client presents), and all state is in etcd.
  */
 import type { Kind } from '../../api/kind.ts';
 import type { Descriptions } from '../../api/open-api.ts';
@@ -33,15 +33,15 @@ import { giveUpLease } from './master-leases.ts';
 import { type ServerOptions, readOptions } from './options.ts';
 import { logServing, logStart } from './start-log.ts';
 import { etcdFileProblem, startProblem } from './start-up.ts';
-import { Registry, type Resource } from './resource.ts';
+import { ResourceRegistry, type Resource } from './resource.ts';
 import { ServiceAddresses } from './service-addresses.ts';
 import { EntryReader } from './stored.ts';
 import { failedHandshake } from './tls.ts';
 import { rejectPlainHttp } from '../client/tls-port.ts';
 
 /**
- * The `kube-apiserver` program, serving these kinds.
- * @param descriptions the prose of the OpenAPI documents, asked for when first needed.
+ * Returns the `kube-apiserver` program for these kinds.
+ * @param descriptions returns the descriptions for the OpenAPI documents. It is called lazily.
  */
 export const kubeApiserver = (
   kinds: readonly Kind[],
@@ -60,9 +60,9 @@ export const kubeApiserver = (
     const read = readOptions(kinds, flags, process.net.ip ?? '127.0.0.1');
     const options = encryption === undefined ? read : { ...read, encryption };
     logStart(process, options);
-    const untold = etcdFileProblem(flags, process.files);
-    if (untold === undefined) return new ApiServer(process, options, audit, descriptions);
-    noStorage(process, untold);
+    const etcdProblem = etcdFileProblem(flags, process.files);
+    if (etcdProblem === undefined) return new ApiServer(process, options, audit, descriptions);
+    logStorageFailure(process, etcdProblem);
     return exitingDaemon(process, 255);
   },
 });
@@ -74,7 +74,7 @@ function encryptionOf({ files }: Process, flags: Flags): Encryption | string | u
   return path === '' ? undefined : readEncryption(files.read(path) ?? '');
 }
 
-/** Without a policy nothing is written down; with a policy and no place for a log neither. */
+/** Returns the audit log, which needs both a policy and a log path, or an error message. */
 function auditOf(process: Process, flags: Flags): AuditLog | string | undefined {
   const path = flags.get('audit-policy-file') ?? '';
   const policy = path === '' ? undefined : readAuditPolicy(process.files, path);
@@ -83,8 +83,8 @@ function auditOf(process: Process, flags: Flags): AuditLog | string | undefined 
   return log === '' ? undefined : new AuditLog(process, policy, log);
 }
 
-/** Its last words when it cannot reach its storage. */
-const noStorage = (process: Process, problem: string): void =>
+/** Logs the fatal error for unreachable storage. */
+const logStorageFailure = (process: Process, problem: string): void =>
   klog(
     process,
     'F',
@@ -94,10 +94,12 @@ const noStorage = (process: Process, problem: string): void =>
 
 type ServerEvent = { readonly type: 'sweep' | 'give-up' };
 
-/** Without an answer of etcd's it does not come up (storagebackend/factory: dialTimeout). */
-const etcdPatienceMs = 20_000;
+/**
+ * The server exits if etcd does not respond within this time (storagebackend/factory: dialTimeout).
+ */
+const etcdDialTimeoutMs = 20_000;
 
-/** How often requests are looked at that have been waiting for long. */
+/** How often pending requests are checked for a timeout. */
 const sweepMs = 1_000;
 
 class ApiServer implements Daemon, Server {
@@ -105,7 +107,7 @@ class ApiServer implements Daemon, Server {
   readonly process: Process;
   readonly options: ServerOptions;
   readonly audit: AuditLog | undefined;
-  readonly registry: Registry;
+  readonly registry: ResourceRegistry;
   readonly etcd: EtcdClient;
   readonly reader = new EntryReader();
   readonly addresses: ServiceAddresses;
@@ -116,7 +118,7 @@ class ApiServer implements Daemon, Server {
   private readonly definitions: CrdController;
   private readonly waiting = new Set<ActiveRequest>();
   private readonly address: number;
-  private readonly prose: () => Descriptions | undefined;
+  private readonly loadDescriptions: () => Descriptions | undefined;
   private isSweeping = false;
   private isUp = false;
   private lastId = 0;
@@ -125,20 +127,20 @@ class ApiServer implements Daemon, Server {
     process: Process,
     options: ServerOptions,
     audit: AuditLog | undefined,
-    prose: () => Descriptions | undefined,
+    loadDescriptions: () => Descriptions | undefined,
   ) {
     this.audit = audit;
-    this.prose = prose;
+    this.loadDescriptions = loadDescriptions;
     this.process = process;
     this.site = process.site;
     this.address = process.site.register(this);
     this.options = options;
-    this.registry = new Registry(options.kinds);
+    this.registry = new ResourceRegistry(options.kinds);
     this.addresses = new ServiceAddresses(options.serviceRange, options.nodePorts);
     this.eventLeases = new EventLeases(this.site, this.options.eventTtlSeconds);
     this.etcd = new EtcdClient(process, this.options.etcd, (isConnected) => {
       for (const { cache } of this.stores) cache.connected(isConnected);
-      if (isConnected) this.comeUp();
+      if (isConnected) this.onEtcdConnected();
     });
     for (const resource of this.stores) {
       resource.cache = new Cacher(this.site, resource, this.etcd, this.reader);
@@ -157,17 +159,17 @@ class ApiServer implements Daemon, Server {
       apiServices.cache.listener = ({ entry }) => this.bootstrap.apiServiceChanged(entry.object);
     this.repair = new AddressRepair(this);
     this.etcd.start();
-    this.site.after(etcdPatienceMs, this.address, { type: 'give-up' });
+    this.site.after(etcdDialTimeoutMs, this.address, { type: 'give-up' });
   }
 
-  /** The port is opened once the storage is there. */
-  private comeUp(): void {
+  /** Opens the port once etcd is connected. */
+  private onEtcdConnected(): void {
     if (this.isUp) return;
     this.isUp = true;
     this.listen();
   }
 
-  /** The resources that keep objects, and so have a cache. */
+  /** The resources that store objects, and therefore have a cache. */
   private get stores(): readonly Resource[] {
     return this.registry.all.filter(({ isAlias }) => !isAlias);
   }
@@ -177,7 +179,7 @@ class ApiServer implements Daemon, Server {
   }
 
   get descriptions(): Descriptions | undefined {
-    return this.prose();
+    return this.loadDescriptions();
   }
 
   signal(signal: Signal): boolean {
@@ -201,7 +203,7 @@ class ApiServer implements Daemon, Server {
 
   /** Called by the kernel only. */
   receive(event: ServerEvent): void {
-    if (event.type === 'give-up') return this.giveUp();
+    if (event.type === 'give-up') return this.exitUnlessReady();
     this.isSweeping = false;
     const due = this.site.now - this.options.requestTimeoutMs;
     for (const active of [...this.waiting]) {
@@ -212,15 +214,18 @@ class ApiServer implements Daemon, Server {
     this.sweepLater();
   }
 
-  private giveUp(): void {
-    // A member without a quorum takes a connection, and has nothing to give.
+  private exitUnlessReady(): void {
+    // A member without a quorum accepts the connection but returns no data.
     if (this.isUp && (this.registry.builtIn[0]?.cache.revision ?? 1) > 0) return;
-    noStorage(this.process, 'context deadline exceeded');
+    logStorageFailure(this.process, 'context deadline exceeded');
     this.process.end(255);
   }
 
-  /** A request has come. */
-  take(message: ClientMessage & { type: 'request' }, line: RequestConnection): ActiveRequest {
+  /** Starts handling a request. */
+  startRequest(
+    message: ClientMessage & { type: 'request' },
+    line: RequestConnection,
+  ): ActiveRequest {
     const active = new ActiveRequest(this, (this.lastId += 1), message.id, message.request, line);
     this.waiting.add(active);
     active.start();
@@ -256,14 +261,14 @@ class ApiServer implements Daemon, Server {
   }
 }
 
-/** One client's connection, with all that goes on over it. */
+/** One client's connection and its open requests. */
 class ClientConnection implements ConnectionHandler, RequestConnection {
   private readonly server: ApiServer;
   private readonly connection: Connection;
   private readonly open = new Map<number, ActiveRequest>();
   private readonly ids = new Map<ActiveRequest, number>();
-  /** A connection that stands outlives the certificate that it was made with. */
-  private hasShakenHands = false;
+  /** The certificate is checked only once, so an open connection outlives its expiry. */
+  private isHandshakeDone = false;
 
   constructor(server: ApiServer, connection: Connection) {
     this.server = server;
@@ -275,7 +280,7 @@ class ClientConnection implements ConnectionHandler, RequestConnection {
     const message = payload as ClientMessage;
     if (message.type === 'request') {
       assert(!this.open.has(message.id), 'a connection numbers its requests:', message.id);
-      const response = this.hasShakenHands
+      const response = this.isHandshakeDone
         ? undefined
         : failedHandshake(this.server, message.request.trust);
       if (response !== undefined) {
@@ -284,8 +289,8 @@ class ClientConnection implements ConnectionHandler, RequestConnection {
           'bad certificate',
         );
       }
-      this.hasShakenHands = true;
-      const active = this.server.take(message, this);
+      this.isHandshakeDone = true;
+      const active = this.server.startRequest(message, this);
       if (active.isLive) {
         this.open.set(message.id, active);
         this.ids.set(active, message.id);

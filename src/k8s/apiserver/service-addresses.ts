@@ -1,8 +1,8 @@
 /**
- * Services' cluster IPs and node ports. An IP is taken by making an IPAddress object of its name
- * (ip-addresses.ts); upstream keeps the ports in a bitmap in etcd, here those that are taken are
- * read off the Services themselves.
- * Follows pkg/registry/core/service/{ipallocator,portallocator,storage/alloc.go}.
+ * Allocates the cluster IPs and node ports of Services. An IP is allocated by creating an IPAddress
+ * object with its name (ip-addresses.ts). Upstream keeps the ports in a bitmap in etcd; here they
+ * are read from the Services. Follows
+ * pkg/registry/core/service/{ipallocator,portallocator,storage/alloc.go}.
  */
 import { type FieldError, invalid } from '../../api/field.ts';
 import type { ApiObject } from '../../api/object.ts';
@@ -11,13 +11,16 @@ import type { Service, ServicePort, ServiceSpec } from '../../api/types.gen.ts';
 import type { CacheEvent } from './cacher.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { RequestContext } from './request-context.ts';
-import { dropAddress, hasAddress, recordAddress, serviceRanges } from './ip-addresses.ts';
+import { deleteIpAddress, hasAddress, createIpAddress, serviceRanges } from './ip-addresses.ts';
 import { Ipv4Range } from './ipv4-range.ts';
 import type { Resource } from './resource.ts';
-import { normalized, withFamilies } from './service-families.ts';
+import { normalizeAddresses, withFamilies } from './service-families.ts';
 
-/** So many ports at the beginning only who asks for one gets (portallocator: calculateRangeOffset). */
-const keptPorts = (size: number): number => {
+/**
+ * The number of low ports that are reserved for explicit requests (portallocator:
+ * calculateRangeOffset).
+ */
+const staticPortCount = (size: number): number => {
   const kept = Math.min(Math.max(16, Math.floor(size / 32)), 128);
   return size > kept ? kept : 0;
 };
@@ -32,24 +35,26 @@ export class ServiceAddresses {
   private readonly portFirst: number;
   private readonly portLast: number;
 
-  /** @param range such as `10.96.0.0/12`. @param ports the first and the last. */
+  /**
+   * @param range such as `10.96.0.0/12`.
+   * @param ports the first and last node port.
+   */
   constructor(range: string, [first, last]: readonly [number, number]) {
     this.range = new Ipv4Range(range);
     this.portFirst = first;
     this.portLast = last;
   }
 
-  /** Hears of every Service that any server writes. */
+  /** Tracks the addresses of every Service that any API server writes. */
   follow({ type, entry, previous }: CacheEvent): void {
-    if (previous !== undefined) this.forget(previous.object as Service);
-    if (type !== 'DELETED') this.note(entry.object as Service);
+    if (previous !== undefined) this.untrack(previous.object as Service);
+    if (type !== 'DELETED') this.track(entry.object as Service);
   }
 
   /**
-   * The Service with the addresses it needs; other kinds stay as they are. What is taken is given
-   * back should the request fail.
+   * Returns the Service with the addresses that it needs. They are released if the request fails.
    */
-  // oxlint-disable-next-line max-params -- a write, and what it is of
+  // oxlint-disable-next-line max-params -- the request, its resource, both versions and the dry run flag
   *allocate(
     context: RequestContext,
     resource: Resource,
@@ -60,32 +65,36 @@ export class ServiceAddresses {
     this.load(resource);
     const service = next as Service;
     const before = previous as Service | undefined;
-    const plain = normalized(service.spec as ServiceSpec, before);
-    const { spec: familiar, errors } = withFamilies(plain, before?.spec);
+    const plain = normalizeAddresses(service.spec as ServiceSpec, before);
+    const { spec: withFamily, errors } = withFamilies(plain, before?.spec);
     if (errors.length > 0)
       throw new StatusError(invalidObject(resource.kind, next.metadata.name, errors));
     const key = `${service.metadata.namespace}/${service.metadata.name}`;
-    const claim: Claim = { context, service, key, isDryRun };
-    const addressed = yield* this.withIp(claim, familiar, before);
-    const spec = this.withHealthPort(claim, this.withPorts(claim, addressed, before), before);
+    const allocation: Allocation = { context, service, key, isDryRun };
+    const addressed = yield* this.withIp(allocation, withFamily, before);
+    const spec = this.withHealthPort(
+      allocation,
+      this.withPorts(allocation, addressed, before),
+      before,
+    );
     return spec === service.spec ? service : ({ ...service, spec } as Service);
   }
 
-  /** A Service is gone. */
+  /** Releases the addresses of a deleted Service. */
   *release(context: RequestContext, object: ApiObject): Coroutine {
     const service = object as Service;
-    this.forget(service);
-    for (const ip of ipsOf(service)) yield* dropAddress(context, ip);
+    this.untrack(service);
+    for (const ip of ipsOf(service)) yield* deleteIpAddress(context, ip);
   }
 
-  /** A Service was changed: what it has no more is given back. */
+  /** Releases the addresses that an updated Service no longer has. */
   *updated(context: RequestContext, previous: ApiObject, next: ApiObject): Coroutine {
     const kept = ipsOf(next as Service);
     for (const ip of ipsOf(previous as Service))
-      if (!kept.includes(ip)) yield* dropAddress(context, ip);
+      if (!kept.includes(ip)) yield* deleteIpAddress(context, ip);
   }
 
-  /** Which Service, as `namespace/name`, has an address. */
+  /** Returns the Service that holds an address, as `namespace/name`. */
   holderOf(ip: string): string | undefined {
     return this.ips.get(ip);
   }
@@ -93,29 +102,29 @@ export class ServiceAddresses {
   private load({ cache, prefix, prefixEnd }: Resource): void {
     if (this.isLoaded) return;
     this.isLoaded = true;
-    for (const { object } of cache.range(prefix, prefixEnd)) this.note(object as Service);
+    for (const { object } of cache.range(prefix, prefixEnd)) this.track(object as Service);
   }
 
   private *withIp(
-    claim: Claim,
+    allocation: Allocation,
     spec: ServiceSpec,
     before: Service | undefined,
   ): Coroutine<ServiceSpec> {
     if (spec.type === 'ExternalName' || spec.clusterIP === 'None') return spec;
     const asked = spec.clusterIPs?.[0];
     const had = before?.spec?.type === 'ExternalName' ? undefined : before?.spec?.clusterIPs?.[0];
-    // Whoever has an address keeps it: that it may not be another is the validation's to say.
+    // A Service keeps its address. Validation rejects an attempt to change it.
     if (asked && had) return spec;
     if (asked) {
-      yield* this.takeAsked(claim, spec, asked);
+      yield* this.takeRequested(allocation, spec, asked);
       return spec;
     }
-    const ip = yield* this.takeFree(claim);
+    const ip = yield* this.takeFree(allocation);
     return { ...spec, clusterIP: ip, clusterIPs: [ip] };
   }
 
-  private *takeAsked(claim: Claim, spec: ServiceSpec, ip: string): Coroutine {
-    const { context, service, key, isDryRun } = claim;
+  private *takeRequested(allocation: Allocation, spec: ServiceSpec, ip: string): Coroutine {
+    const { context, service, key, isDryRun } = allocation;
     const refuse = (why: string) =>
       fail(
         service,
@@ -126,27 +135,31 @@ export class ServiceAddresses {
     if (!this.ranges(context).some((range) => range.has(ip))) {
       refuse(isDryRun ? outside(ip, this.range) : mismatched);
     }
-    if (!(yield* this.claimIp(claim, ip))) refuse('provided IP is already allocated');
+    if (!(yield* this.claimIp(allocation, ip))) refuse('provided IP is already allocated');
   }
 
-  private *takeFree(claim: Claim): Coroutine<string> {
-    const { context, isDryRun } = claim;
+  private *takeFree(allocation: Allocation): Coroutine<string> {
+    const { context, isDryRun } = allocation;
     if (isDryRun) return this.range.at(0);
-    // A change that has to be tried again keeps what it was given at first.
+    // A retried update keeps the address that it got the first time.
     const given = this.given.get(context);
     if (given !== undefined) return given;
-    const { random: chance, choices } = context.server.site;
-    const what = `address Service ${claim.key}`;
+    const { random: random, choices } = context.server.site;
+    const what = `address Service ${allocation.key}`;
     const tried = new Set<string>();
     const isTaken = (ip: string) => this.ips.has(ip) || tried.has(ip) || hasAddress(context, ip);
     for (const range of this.ranges(context)) {
       for (;;) {
-        const drawn = range.free((bound) => chance.below(bound), isTaken);
+        const drawn = range.free((bound) => random.below(bound), isTaken);
         if (drawn === undefined) break;
-        const ip = choices.choose(what, drawn, (booked) => range.has(booked) && !isTaken(booked));
+        const ip = choices.choose(
+          what,
+          drawn,
+          (recorded) => range.has(recorded) && !isTaken(recorded),
+        );
         context.reverts.push(() => choices.release(what, ip));
         tried.add(ip);
-        if (!(yield* this.claimIp(claim, ip))) continue;
+        if (!(yield* this.claimIp(allocation, ip))) continue;
         this.given.set(context, ip);
         return ip;
       }
@@ -154,45 +167,50 @@ export class ServiceAddresses {
     throw new StatusError(internalError('failed to allocate a serviceIP: range is full'));
   }
 
-  /** False when there is an IPAddress of that name already. */
-  private *claimIp(claim: Claim, ip: string): Coroutine<boolean> {
-    const { context, service, key, isDryRun } = claim;
+  /** Claims an IP. Returns false if its IPAddress already exists. */
+  private *claimIp(allocation: Allocation, ip: string): Coroutine<boolean> {
+    const { context, service, key, isDryRun } = allocation;
     if (isDryRun || this.ips.get(ip) === key) return true;
-    this.take(claim, this.ips, ip);
-    if (yield* recordAddress(context, service.metadata, ip)) {
-      context.reverts.push(() => dropAddress(context, ip));
+    this.take(allocation, this.ips, ip);
+    if (yield* createIpAddress(context, service.metadata, ip)) {
+      context.reverts.push(() => deleteIpAddress(context, ip));
       return true;
     }
     this.ips.delete(ip);
     return false;
   }
 
-  /** Of the ServiceCIDRs that are ready; before there is any, what the flag says. */
+  /** Returns the ranges of the ready ServiceCIDRs, or the flag's range if there are none yet. */
   private ranges(context: RequestContext): readonly Ipv4Range[] {
     return serviceRanges(context.server) ?? [this.range];
   }
 
-  private withPorts(claim: Claim, spec: ServiceSpec, before: Service | undefined): ServiceSpec {
+  private withPorts(
+    allocation: Allocation,
+    spec: ServiceSpec,
+    before: Service | undefined,
+  ): ServiceSpec {
     const needs =
       spec.type === 'NodePort' ||
       (spec.type === 'LoadBalancer' && spec.allocateLoadBalancerNodePorts !== false);
     if (!needs) return spec;
     let given = 0;
     const ports = (spec.ports ?? []).map((port, index): ServicePort => {
-      // A dry run gives numbers beyond the range, as upstream's does, so that nothing is taken.
+      // As upstream does, a dry run returns ports beyond the range and allocates nothing.
       const next = () =>
-        claim.isDryRun ? this.portLast + 2 + given++ : this.freePort(claim, port.port);
+        allocation.isDryRun ? this.portLast + 2 + given++ : this.freePort(allocation, port.port);
       const nodePort = port.nodePort || next();
-      if (port.nodePort) this.checkPort(claim.service, before, nodePort, index, claim.key);
-      this.take(claim, this.ports, nodePort);
+      if (port.nodePort)
+        this.checkPort(allocation.service, before, nodePort, index, allocation.key);
+      this.take(allocation, this.ports, nodePort);
       return port.nodePort ? port : { ...port, nodePort };
     });
     return { ...spec, ports };
   }
 
-  /** What a balancer asks whether a node has endpoints, where only those of the node count. */
+  /** Allocates the health check node port of a LoadBalancer with `externalTrafficPolicy: Local`. */
   private withHealthPort(
-    claim: Claim,
+    allocation: Allocation,
     spec: ServiceSpec,
     before: Service | undefined,
   ): ServiceSpec {
@@ -215,13 +233,14 @@ export class ServiceAddresses {
         ),
       );
     }
-    const port = asked || (claim.isDryRun ? this.portLast + 1 : this.freePort(claim, 'health'));
-    this.take(claim, this.ports, port);
+    const port =
+      asked || (allocation.isDryRun ? this.portLast + 1 : this.freePort(allocation, 'health'));
+    this.take(allocation, this.ports, port);
     return asked ? spec : { ...spec, healthCheckNodePort: port };
   }
 
-  /** Takes an address for a Service until its request fails, or for good. */
-  private take<A>({ context, key, isDryRun }: Claim, taken: Map<A, string>, address: A): void {
+  /** Reserves an address for a Service. It is released if the request fails. */
+  private take<A>({ context, key, isDryRun }: Allocation, taken: Map<A, string>, address: A): void {
     if (taken.get(address) === key || isDryRun) return;
     taken.set(address, key);
     context.reverts.push(() => {
@@ -256,21 +275,21 @@ export class ServiceAddresses {
     }
   }
 
-  /** @param of the Service's port that it is for. */
-  private freePort({ context, key }: Claim, of: number | string): number {
+  /** @param of the Service port that the node port is for. */
+  private freePort({ context, key }: Allocation, of: number | string): number {
     const { choices } = context.server.site;
     const what = `port Service ${key}:${of}`;
-    const isPossible = (booked: string) => !this.ports.has(Number(booked));
-    const port = Number(choices.choose(what, String(this.drawnPort(context)), isPossible));
+    const isPossible = (recorded: string) => !this.ports.has(Number(recorded));
+    const port = Number(choices.choose(what, String(this.randomPort(context)), isPossible));
     context.reverts.push(() => choices.release(what, String(port)));
     return port;
   }
 
-  private drawnPort(context: RequestContext): number {
-    const { random: chance } = context.server.site;
-    const dynamic = this.portFirst + keptPorts(this.portLast - this.portFirst + 1);
+  private randomPort(context: RequestContext): number {
+    const { random: random } = context.server.site;
+    const dynamic = this.portFirst + staticPortCount(this.portLast - this.portFirst + 1);
     for (let turn = 0; turn < 200; turn++) {
-      const port = dynamic + chance.below(this.portLast - dynamic + 1);
+      const port = dynamic + random.below(this.portLast - dynamic + 1);
       if (!this.ports.has(port)) return port;
     }
     for (let port = this.portFirst; port <= this.portLast; port++)
@@ -278,13 +297,13 @@ export class ServiceAddresses {
     throw new StatusError(internalError('failed to allocate a nodePort: range is full'));
   }
 
-  private note(service: Service): void {
+  private track(service: Service): void {
     const key = `${service.metadata.namespace}/${service.metadata.name}`;
     for (const ip of service.spec?.clusterIPs ?? []) if (ip !== 'None') this.ips.set(ip, key);
     for (const port of portsOf(service)) this.ports.set(port, key);
   }
 
-  private forget(service: Service): void {
+  private untrack(service: Service): void {
     const key = `${service.metadata.namespace}/${service.metadata.name}`;
     for (const ip of service.spec?.clusterIPs ?? [])
       if (this.ips.get(ip) === key) this.ips.delete(ip);
@@ -307,8 +326,8 @@ const portsOf = ({ spec }: Service): readonly number[] =>
     (port): port is number => port !== undefined && port !== 0,
   );
 
-/** For whom addresses are taken. */
-interface Claim {
+/** The Service and request for which addresses are allocated. */
+interface Allocation {
   readonly context: RequestContext;
   readonly service: Service;
   readonly key: string;

@@ -1,14 +1,14 @@
 /**
- * Which IP families a Service gets in a cluster of IPv4 alone.
- * Follows pkg/registry/core/service/storage/{alloc,storage}.go (initIPFamilyFields,
- * normalizeClusterIPs, patchAllocatedValues).
+ * Sets a Service's IP families in an IPv4-only cluster. Follows
+ * pkg/registry/core/service/storage/{alloc,storage}.go (initIPFamilyFields, normalizeClusterIPs,
+ * patchAllocatedValues).
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { type FieldError, invalid } from '../../api/field.ts';
 import { checkAddresses } from '../../api/kinds/service-addresses.ts';
 import type { Service, ServicePort, ServiceSpec } from '../../api/types.gen.ts';
 
-/** The spec with its families, or what is wrong with those that it asks for. */
+/** Returns the spec with its IP families, and any errors in the requested ones. */
 export function withFamilies(
   spec: ServiceSpec,
   previous: ServiceSpec | undefined,
@@ -22,7 +22,7 @@ export function withFamilies(
     (isHeadless && isSelectorless ? 'RequireDualStack' : 'SingleStack');
   const asked = spec.ipFamilies ?? [];
   const errors: FieldError[] = [];
-  // Before anything is allotted: `clusterIP: none` is no address that lies out of range.
+  // Validate before allocating, so that `clusterIP: none` is not reported as out of range.
   checkAddresses(errors, spec);
   if (errors.length > 0) return { spec, errors };
   if (ipFamilyPolicy === 'SingleStack' && asked.length === 2) {
@@ -59,17 +59,17 @@ export function withFamilies(
   return { spec: { ...spec, ipFamilies: families, ipFamilyPolicy }, errors };
 }
 
-/** What a client that says nothing of addresses means: clusterIPs as clusterIP, and as before. */
-export function normalized(spec: ServiceSpec, previous: Service | undefined): ServiceSpec {
-  const kept = previous?.spec === undefined ? spec : withKept(spec, previous.spec);
+/** Fills in omitted addresses: clusterIPs from clusterIP, and both from the previous Service. */
+export function normalizeAddresses(spec: ServiceSpec, previous: Service | undefined): ServiceSpec {
+  const kept = previous?.spec === undefined ? spec : withAllocatedValues(spec, previous.spec);
   if (kept.clusterIP && kept.clusterIPs === undefined) {
     return { ...kept, clusterIPs: [kept.clusterIP] };
   }
-  return previous?.spec === undefined ? kept : withOneMind(kept, previous.spec);
+  return previous?.spec === undefined ? kept : syncClusterIps(kept, previous.spec);
 }
 
-/** Who changes clusterIP and leaves clusterIPs as it was means both (normalizeClusterIPs). */
-function withOneMind(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
+/** If only clusterIP was changed, applies the change to clusterIPs too (normalizeClusterIPs). */
+function syncClusterIps(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
   const { clusterIP, clusterIPs, ...rest } = spec;
   if (clusterIP === before.clusterIP || !isDeepEqual(clusterIPs, before.clusterIPs)) return spec;
   return clusterIP ? { ...spec, clusterIPs: [clusterIP] } : (rest as ServiceSpec);
@@ -79,7 +79,7 @@ const needsIp = ({ type }: ServiceSpec): boolean => type !== 'ExternalName';
 const needsPorts = ({ type }: ServiceSpec): boolean =>
   type === 'NodePort' || type === 'LoadBalancer';
 
-function withKept(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
+function withAllocatedValues(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
   let next = spec;
   if (needsIp(spec) && needsIp(before) && !spec.clusterIP && before.clusterIP) {
     const clusterIPs = spec.clusterIPs ?? before.clusterIPs;
@@ -90,11 +90,13 @@ function withKept(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
     };
   }
   if (!needsPorts(spec) || !needsPorts(before)) return next;
-  return { ...next, ports: keptPorts(next.ports ?? [], before.ports ?? []) };
+  return { ...next, ports: withPreviousNodePorts(next.ports ?? [], before.ports ?? []) };
 }
 
-/** A port keeps its node port, be it moved or renamed, unless another one has taken it. */
-function keptPorts(
+/**
+ * Keeps each port's node port, even if it was moved or renamed, unless another port now uses it.
+ */
+function withPreviousNodePorts(
   ports: readonly ServicePort[],
   before: readonly ServicePort[],
 ): readonly ServicePort[] {

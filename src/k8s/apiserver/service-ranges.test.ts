@@ -15,7 +15,7 @@ const refusal = (rig: Rig, path: string, body: object) =>
 const names = (rig: Rig) => rig.list(addresses).map(({ metadata }) => metadata.name);
 
 describe('addresses of Services', () => {
-  it('the default range is there, and the kubernetes Service has its address out of it', () => {
+  it("creates the default ServiceCIDR, and allocates the kubernetes Service's address from it", () => {
     const rig = startRig();
     expect(rig.get(`${ranges}/kubernetes`)).toMatchObject({
       spec: { cidrs: ['10.96.0.0/12'] },
@@ -52,7 +52,7 @@ describe('addresses of Services', () => {
   it.each<[string, object]>([
     ['headless', { clusterIP: 'None' }],
     ['an external name', { type: 'ExternalName', externalName: 'a.example' }],
-  ])('%s takes none', (_, spec) => {
+  ])('a Service that is %s gets no IPAddress', (_, spec) => {
     const rig = startRig();
     make(rig, 'web', spec);
     expect(names(rig)).toEqual(['10.96.0.1']);
@@ -77,7 +77,7 @@ describe('addresses of Services', () => {
     expect(names(rig)).toEqual(['10.96.0.1']);
   });
 
-  it('an IP with an IPAddress of somebody else is not allocated', () => {
+  it('does not allocate an IP whose IPAddress belongs to another object', () => {
     const rig = startRig();
     const parentRef = { group: 'gateway.networking.k8s.io', resource: 'gateways', name: 'g' };
     rig.create(addresses, { metadata: { name: '10.96.0.77' }, spec: { parentRef } });
@@ -125,7 +125,7 @@ describe('addresses of Services', () => {
     expect(rig.create<Service>(services, web).spec.clusterIP).toBe('10.5.0.9');
   });
 
-  it('a full ServiceCIDR is followed by the next', () => {
+  it('uses the next ServiceCIDR when one is full', () => {
     const rig = startRig({ apiserverArgs: ['--service-cluster-ip-range=10.7.0.0/30'] });
     make(rig, 'a');
     expect(refusal(rig, services, { metadata: { name: 'b' }, spec: port })).toContain(
@@ -173,7 +173,7 @@ describe('validation', () => {
   });
 });
 
-describe("the ranges' controller", () => {
+describe('the ServiceCIDR controller', () => {
   const cidr = (name: string, text: string, more: object = {}, status: object = {}) => ({
     apiVersion: 'networking.k8s.io/v1',
     kind: 'ServiceCIDR',

@@ -1,11 +1,11 @@
-/** What a kube-apiserver writes into its log while it comes up. */
+/** The log lines that kube-apiserver writes at startup. */
 import type { Process } from '../../host/index.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
 import { chainOf } from './admission/index.ts';
 import type { ServerOptions } from './options.ts';
 
-/** Before it calls etcd. */
+/** Logs the lines before it connects to etcd. */
 export function logStart(process: Process, options: ServerOptions): void {
   const info = (place: string, text: string) => klog(process, 'I', place, text);
   const loaded = (kind: string, step: 'admit' | 'validate') => {
@@ -20,7 +20,7 @@ export function logStart(process: Process, options: ServerOptions): void {
   info('instance.go:233', 'Using reconciler: lease');
 }
 
-/** When its port is open. */
+/** Logs the lines after its port is open. */
 export function logServing(
   process: Process,
   { kinds, bindAddress, securePort }: ServerOptions,

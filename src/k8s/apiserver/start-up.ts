@@ -1,7 +1,7 @@
 /**
- * What keeps a kube-apiserver from starting: values that make no sense, and files that are not there.
- * Upstream: cmd/kube-apiserver/app/options/validation.go, apiserver/pkg/server/options.
- * Simplified: `--runtime-config` is checked for its form, and turns no API on or off.
+ * The errors that keep kube-apiserver from starting: invalid flag values and missing files.
+ * Upstream: cmd/kube-apiserver/app/options/validation.go, apiserver/pkg/server/options. Simplified:
+ * `--runtime-config` is only checked for syntax, and does not enable or disable any API.
  */
 import type { Files } from '../../host/index.ts';
 import { missingFileError } from '../client/start-up.ts';
@@ -10,7 +10,9 @@ import { decodeCertificate, isKeyOf } from '../../lib/x509/certificate.ts';
 
 type Flags = ReadonlyMap<string, string>;
 
-/** Those that name a file, in the order in which they are opened, with what is said before. */
+/**
+ * The flags that name a file, in the order in which they are opened, each with its error prefix.
+ */
 const files: readonly string[] = [
   'service-account-signing-key-file: failed to parse service-account-issuer-key-file',
   'tls-cert-file',
@@ -34,20 +36,20 @@ const files: readonly string[] = [
   'service-account-key-file: failed to parse key file "%s"',
 ];
 
-/** Those with which it speaks with etcd: it looks for them last. */
+/** The flags for etcd's TLS files, which are opened last. */
 const etcdFiles: readonly string[] = ['etcd-certfile', 'etcd-keyfile', 'etcd-cafile'];
 
 const modes = new Set(['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node']);
 
-/** Several problems are said at once, as Go's aggregates do. */
-const together = (problems: readonly string[]): string | undefined =>
+/** Combines several errors as Go's aggregate errors do. */
+const aggregate = (problems: readonly string[]): string | undefined =>
   problems.length > 1 ? `[${problems.join(', ')}]` : problems[0];
 
-/** Why it does not start with these flags; undefined when it does. */
+/** Returns the error that prevents a start with these flags, if any. */
 export const startProblem = (flags: Flags, disk: Files): string | undefined =>
-  together(invalid(flags)) ?? missingFileError(disk, flags, files) ?? keyProblem(flags, disk);
+  aggregate(invalidFlags(flags)) ?? missingFileError(disk, flags, files) ?? keyProblem(flags, disk);
 
-/** Why it cannot even call etcd. */
+/** Returns the error for a missing etcd TLS file, if any. */
 export const etcdFileProblem = (flags: Flags, disk: Files): string | undefined =>
   missingFileError(disk, flags, etcdFiles);
 
@@ -59,7 +61,7 @@ function keyProblem(flags: Flags, disk: Files): string | undefined {
   const [text = '', key = ''] = [own, path].map((one) => disk.read(one));
   const certificate = decodeCertificate(text);
   if (certificate === undefined) return 'tls: failed to find any PEM data in certificate input';
-  // A finished cluster's certificates name no key: theirs is the one that lies beside them.
+  // A finished cluster's certificates name no key. The matching key is the file next to them.
   const beside =
     certificate.key === undefined ? disk.read(path.replace(/\.key$/, '.crt')) : undefined;
   return isKeyOf(certificate, key) && (beside ?? text) === text
@@ -67,7 +69,7 @@ function keyProblem(flags: Flags, disk: Files): string | undefined {
     : 'tls: private key does not match public key';
 }
 
-function invalid(flags: Flags): string[] {
+function invalidFlags(flags: Flags): string[] {
   const problems: string[] = [];
   const list = (name: string) => (flags.get(name) ?? '').split(',').filter(Boolean);
   const port = Number(flags.get('secure-port') ?? 6443);

@@ -1,6 +1,6 @@
 /**
- * The last step of every write and of many a read: etcd, with a note for history.
- * Follows apiserver pkg/storage/etcd3/store.go.
+ * Reads and writes objects in etcd, and attaches a note for the trace to each write. Follows
+ * apiserver pkg/storage/etcd3/store.go.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Service } from '../../api/types.gen.ts';
@@ -11,14 +11,20 @@ import type { Operation } from '../etcd/index.ts';
 import { nodePortGuard } from './node-port-guard.ts';
 import { type RequestContext, readRange, transact } from './request-context.ts';
 import type { Resource } from './resource.ts';
-import { type Entry, type EntryReader, type Stored, asStored, atRevision } from './stored.ts';
+import {
+  type StoredEntry,
+  type EntryReader,
+  type StoredValue,
+  asStored,
+  atRevision,
+} from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 
-/** Takes an object out of etcd, if it is still the one that we know. */
+/** Deletes an object from etcd. Returns false if it has changed since `entry`. */
 export function* removeEntry(
   context: RequestContext,
   resource: Resource,
-  entry: Entry,
+  entry: StoredEntry,
 ): Coroutine<boolean> {
   const { key, modRevision } = entry;
   const note = noteOf(context, 'delete', key, entry.object);
@@ -35,7 +41,7 @@ export function* removeEntry(
   return true;
 }
 
-/** Custom resources have readers of their own. */
+/** Returns the reader for a key. Custom resources have their own. */
 export function readerOf(context: RequestContext, key: string): EntryReader {
   const { resource } = context.route;
   if (resource?.reader === undefined || !key.startsWith(resource.prefix))
@@ -43,22 +49,25 @@ export function readerOf(context: RequestContext, key: string): EntryReader {
   return resource.reader;
 }
 
-/** An object as etcd has it now. */
-export function* readEntry(context: RequestContext, key: string): Coroutine<Entry | undefined> {
+/** Reads an object's current state from etcd. */
+export function* readEntry(
+  context: RequestContext,
+  key: string,
+): Coroutine<StoredEntry | undefined> {
   const { kvs } = yield* readRange({ key });
   return kvs[0] === undefined ? undefined : readerOf(context, key).read(kvs[0]);
 }
 
-/** With what a resource is encrypted from now on; undefined for plain values. */
+/** Returns the encryption prefix for new writes of a resource, or undefined if they are plain. */
 export const cipherOf = ({ server }: RequestContext, { kind }: Resource): string | undefined =>
   server.options.encryption?.(kind.plural, kind.group);
 
-/** Events are put with a lease, all else for good. */
+/** Builds the put operation. Only Events get a lease. */
 function* putOperation(
   context: RequestContext,
   resource: Resource,
   key: string,
-  plain: Stored,
+  plain: StoredValue,
 ): Coroutine<Operation> {
   const { custom } = resource.kind;
   const cipher = cipherOf(context, resource);
@@ -71,15 +80,15 @@ function* putOperation(
 }
 
 /**
- * Puts an object into etcd; undefined when somebody else was faster.
- * @param known the key, and the revision of what is there: 0 for nothing.
+ * Writes an object if its key is still at `modRevision` (0 for a new key). Returns undefined if
+ * another write came first.
  */
 export function* putEntry(
   context: RequestContext,
   resource: Resource,
-  { key, modRevision }: Pick<Entry, 'key' | 'modRevision'>,
-  value: Stored,
-): Coroutine<Entry | undefined> {
+  { key, modRevision }: Pick<StoredEntry, 'key' | 'modRevision'>,
+  value: StoredValue,
+): Coroutine<StoredEntry | undefined> {
   const note = noteOf(context, modRevision === 0 ? 'create' : 'update', key, value.object);
   const { kind, cache } = resource;
   const isContested = context.server.etcd.hasPeers && kind.kind === 'Service' && kind.group === '';
@@ -90,7 +99,7 @@ export function* putEntry(
     failure: [],
     note,
   });
-  // It was another Service that came between, and the cache has it now.
+  // The conflict was with another Service, which the cache now has. Retry.
   if (!succeeded && guard.length > 0 && (cache.get(key)?.modRevision ?? 0) === modRevision) {
     return yield* putEntry(context, resource, { key, modRevision }, value);
   }
@@ -98,9 +107,9 @@ export function* putEntry(
   return readerOf(context, key).read(results[0].kv);
 }
 
-/** All that is known of a write before it has happened. */
+/** The details of a write, which etcd traces when it commits it. */
 export interface WriteNote {
-  /** The API server's. */
+  /** The site of the API server. */
   readonly site: number;
   readonly key: string;
   readonly verb: string;
@@ -116,7 +125,7 @@ function noteOf(context: RequestContext, verb: string, key: string, object: ApiO
   return { site: server.site.index, key, verb, user: user.name, because, request: id, object };
 }
 
-/** History's record of a change: what the stage shows, and the answer to "why?". */
+/** Returns the trace record of a write, which the cluster view and "why?" use. */
 export function writeRecord(note: WriteNote, revision: number): TraceRecord {
   const { key, verb, user, because, request } = note;
   const object = verb === 'delete' ? note.object : atRevision(note.object, revision);
@@ -125,7 +134,7 @@ export function writeRecord(note: WriteNote, revision: number): TraceRecord {
   return { type: 'write', key, verb, revision, user, text, because, request, object };
 }
 
-/** A write, as far as managedFields care. */
+/** Describes a write for the managedFields computation. */
 export function managedWrite(
   context: RequestContext,
   resource: Resource,
@@ -138,12 +147,13 @@ export function managedWrite(
     apiVersion: resource.apiVersion,
     subresource,
     time: formatTime(context.server.site.clock),
-    ignored: subresource === 'status' ? notOfStatus : hasStatus(resource) ? notOfSpec : nothing,
+    ignored:
+      subresource === 'status' ? ignoredByStatus : hasStatus(resource) ? ignoredByMain : nothing,
   };
 }
 
-/** What a write through one door leaves as it is (the strategies' GetResetFields). */
-const notOfStatus = ['spec'];
-const notOfSpec = ['status'];
+/** The fields that a write to the status, or to the main resource, ignores (GetResetFields). */
+const ignoredByStatus = ['spec'];
+const ignoredByMain = ['status'];
 const nothing: readonly string[] = [];
 const hasStatus = ({ kind }: Resource): boolean => kind.subresources.includes('status');

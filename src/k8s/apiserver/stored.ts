@@ -1,24 +1,24 @@
 /**
- * What the API server keeps in etcd, and how it reads it back. The real one keeps protobuf bytes
- * (apiserver pkg/storage/etcd3); here the object itself is kept, by reference. As there, the stored
- * object has no resourceVersion: it is the revision at which etcd took it.
+ * The values that the API server stores in etcd, and how it reads them. The real server stores
+ * protobuf bytes (apiserver pkg/storage/etcd3); here the object itself is stored by reference. As
+ * upstream, the stored object has no resourceVersion, which is the key's etcd revision.
  */
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
 import type { KeyValue } from '../etcd/index.ts';
 import { FieldHistory } from './field-history.ts';
 
-/** The value of a key. */
-export interface Stored {
+/** The value of an etcd key. */
+export interface StoredValue {
   /** Without `resourceVersion` and `managedFields`. */
   readonly object: ApiObject;
-  /** Who set which fields: worked out when somebody asks. */
+  /** The source of its managedFields, which are computed lazily. */
   readonly history: FieldHistory | undefined;
-  /** What stands before it where it is encrypted: etcd shows no more. */
+  /** The encryption prefix, if it is encrypted. etcd then shows only this prefix. */
   readonly cipher?: string;
 }
 
-/** A stored object as clients see it, with what is needed to write it again. */
-export interface Entry {
+/** A stored object as clients see it, with what is needed to update it. */
+export interface StoredEntry {
   readonly key: string;
   readonly object: ApiObject;
   readonly modRevision: number;
@@ -26,54 +26,57 @@ export interface Entry {
   readonly cipher?: string;
 }
 
-const remembered = 1024;
+const cacheSize = 1024;
 
 /**
- * Turns what etcd holds into entries. An answer and the watch event of the same write give the same
- * entry, so that everyone shares one object: a short memory by revision sees to that.
+ * Converts etcd's values to entries. A small cache by revision makes a write's response and its
+ * watch event return the same entry, so that all clients share one object.
  */
 export class EntryReader {
-  private readonly memory: (Entry | undefined)[] = [];
-  private readonly shown: ((object: ApiObject) => ApiObject) | undefined;
+  private readonly cache: (StoredEntry | undefined)[] = [];
+  private readonly convert: ((object: ApiObject) => ApiObject) | undefined;
 
-  /** @param shown what becomes of an object on its way out of etcd (custom resources) */
-  constructor(shown?: (object: ApiObject) => ApiObject) {
-    this.shown = shown;
+  /** @param convert transforms each object that is read, for custom resources. */
+  constructor(convert?: (object: ApiObject) => ApiObject) {
+    this.convert = convert;
   }
 
-  read(kv: KeyValue): Entry {
-    const slot = kv.modRevision % remembered;
-    const known = this.memory[slot];
+  read(kv: KeyValue): StoredEntry {
+    const slot = kv.modRevision % cacheSize;
+    const known = this.cache[slot];
     if (known !== undefined && known.modRevision === kv.modRevision && known.key === kv.key) {
       return known;
     }
-    const { object, history, cipher } = kv.value as Stored;
-    const entry: Entry = {
+    const { object, history, cipher } = kv.value as StoredValue;
+    const entry: StoredEntry = {
       key: kv.key,
-      object: atRevision(this.shown === undefined ? object : this.shown(object), kv.modRevision),
+      object: atRevision(
+        this.convert === undefined ? object : this.convert(object),
+        kv.modRevision,
+      ),
       modRevision: kv.modRevision,
       history: FieldHistory.revive(history),
       ...(cipher === undefined ? {} : { cipher }),
     };
-    this.memory[slot] = entry;
+    this.cache[slot] = entry;
     return entry;
   }
 }
 
-/** Of custom resources: in the version that etcd keeps. */
-export const asStored = (stored: Stored, apiVersion: string): Stored =>
+/** Converts a custom resource to its storage version. */
+export const asStored = (stored: StoredValue, apiVersion: string): StoredValue =>
   stored.object.apiVersion === apiVersion
     ? stored
     : { ...stored, object: Object.freeze({ ...stored.object, apiVersion }) };
 
-/** The object with its resourceVersion. */
+/** Returns the object with its resourceVersion. */
 export function atRevision(object: ApiObject, revision: number): ApiObject {
   const metadata: ObjectMeta = { ...object.metadata, resourceVersion: String(revision) };
   Object.freeze(metadata);
   return Object.freeze({ ...object, metadata });
 }
 
-/** The object as it goes into etcd: without what etcd and the history know. */
+/** Returns the object without resourceVersion and managedFields, as it is stored. */
 export function withoutRevision(object: ApiObject): ApiObject {
   if (!('resourceVersion' in object.metadata) && !('managedFields' in object.metadata)) {
     return object;

@@ -3,7 +3,7 @@
  * kube-apiserver over the simulated network. Nothing else runs: no controllers, no kubelet.
  *
  *     const rig = startRig();                       // boots, and waits until /readyz says ok
- *     rig.request({ method: 'GET', path: '/api/v1/namespaces' })   // runs the world until the answer
+ *     rig.request({ method: 'GET', path: '/api/v1/namespaces' })   // runs the world until the response
  *     rig.create('/api/v1/namespaces/default/configmaps', { … })   // the object, or throws its Status
  *     const watch = rig.watch('/api/v1/pods');      // watch.events grows as the world runs
  *     rig.run(10_000);                              // lets ten simulated seconds pass
@@ -41,27 +41,27 @@ import { type WriteNote, writeRecord } from './storage.ts';
 export interface RigOptions {
   readonly seed?: number;
   readonly kinds?: readonly Kind[];
-  /** Further flags of kube-apiserver, such as `--authorization-mode=RBAC`. */
+  /** Additional kube-apiserver flags, such as `--authorization-mode=RBAC`. */
   readonly apiserverArgs?: readonly string[];
-  /** What lies on the first machine's disk. */
+  /** The files on the first machine's disk. */
   readonly files?: FileTable;
-  /** Names of further machines, at 192.168.56.11 and on. */
+  /** The names of additional machines, at 192.168.56.11 and up. */
   readonly machines?: readonly string[];
-  /** Keep the trace of requests, too; writes are always kept. */
+  /** Whether to keep the whole trace. Writes are always kept. */
   readonly keepsTrace?: boolean;
   /** Do not wait for the server to be ready. */
   readonly isCold?: boolean;
-  /** Do not make the `default` ServiceAccount that a controller would make in `default`. */
+  /** Do not create the `default` ServiceAccount, which a controller would normally create. */
   readonly hasNoServiceAccount?: boolean;
 }
 
-/** An open watch, and what has come so far. */
+/** An open watch and the events that it has received. */
 export interface RigWatch {
   readonly events: WatchEvent[];
-  /** The answer's head, or the whole answer when the watch was refused. */
+  /** The response that started the stream, or the error response. */
   readonly response: ApiResponse | undefined;
   readonly isOver: boolean;
-  /** `ADDED name` for each event, and forgets them. */
+  /** Returns the events as `ADDED name` and so on, and clears them. */
   take(): string[];
   cancel(): void;
 }
@@ -100,7 +100,7 @@ export class Rig {
     this.shard = new Shard(
       plan,
       () => true,
-      ({ at, record }) => this.note(at, record),
+      ({ at, record }) => this.onTrace(at, record),
     );
     const places = names.map((name, i) => ({
       site: i,
@@ -166,7 +166,7 @@ export class Rig {
     this.shard.runUntil(this.shard.now + ms);
   }
 
-  /** Asks as the cluster's administrator (unless the request says otherwise); runs to the answer. */
+  /** Sends a request, by default as the cluster's administrator, and runs until the response. */
   request(request: ApiRequest): ApiResponse {
     const id = this.send(request);
     while (!this.answers.has(id)) {
@@ -178,15 +178,15 @@ export class Rig {
     return answer;
   }
 
-  /** Asks without waiting; `answerOf` has the answer once the world has run. */
+  /** Sends a request without waiting. `responseTo` returns the response once the world has run. */
   send(request: ApiRequest): number {
     const id = (this.lastId += 1);
     const whole = { credential: admin, ...request };
-    this.tell({ type: 'request', id, request: whole });
+    this.sendMessage({ type: 'request', id, request: whole });
     return id;
   }
 
-  answerOf(id: number): ApiResponse | undefined {
+  responseTo(id: number): ApiResponse | undefined {
     return this.answers.get(id);
   }
 
@@ -202,7 +202,7 @@ export class Rig {
     return this.must({ method: 'PUT', path, body: body as JsonObject }) as unknown as T;
   }
 
-  /** A strategic merge patch, unless the content type says otherwise. */
+  /** Sends a patch. The default type is a strategic merge patch. */
   patch<T extends ApiObject = ApiObject>(
     path: string,
     body: Json,
@@ -216,14 +216,14 @@ export class Rig {
     return this.must({ method: 'DELETE', path, ...(body === undefined ? {} : { body }) });
   }
 
-  /** Items of a list. */
+  /** Returns the items of a list. */
   list<T extends ApiObject = ApiObject>(path: string): readonly T[] {
     return (this.must({ method: 'GET', path }) as { items: Json })['items'] as unknown as T[];
   }
 
-  /** Opens a watch and runs the world until the server has begun it (or refused). */
+  /** Opens a watch and runs the world until the server has started or rejected it. */
   watch(path: string, query: ApiRequest['query'] = {}, rest: Partial<ApiRequest> = {}): RigWatch {
-    const state = new WatchState((id) => this.tell({ type: 'cancel', id }));
+    const state = new WatchState((id) => this.sendMessage({ type: 'cancel', id }));
     const id = this.send({ method: 'GET', path, query: { ...query, watch: 'true' }, ...rest });
     state.id = id;
     this.watches.set(id, state);
@@ -244,7 +244,7 @@ export class Rig {
     this.create('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
   }
 
-  private tell(message: ClientMessage): void {
+  private sendMessage(message: ClientMessage): void {
     if (this.connection?.isOpen === true) this.connection.send(message);
     else this.dial(message);
   }
@@ -261,10 +261,10 @@ export class Rig {
           this.connection = opened;
           for (const each of waiting) opened.send(each);
         },
-        received: (payload) => this.hear(payload as ServerMessage),
+        received: (payload) => this.onMessage(payload as ServerMessage),
         closed: (reason) => {
           if (this.connection === connection) this.connection = undefined;
-          // Nobody listens yet, or any more: the request is answered as a Go client would word it.
+          // The server is not listening. Fail the request as a Go client would.
           for (const each of isOpen ? [] : waiting) {
             if (each.type === 'request') this.answers.set(each.id, { status: 0, body: reason });
           }
@@ -274,15 +274,18 @@ export class Rig {
     );
   }
 
-  private hear(message: ServerMessage): void {
+  private onMessage(message: ServerMessage): void {
     const watch = this.watches.get(message.id);
-    if (watch !== undefined) watch.hear(message);
+    if (watch !== undefined) watch.onMessage(message);
     else if (message.type === 'response') this.answers.set(message.id, message.response);
   }
 
-  private note(at: number, record: TraceRecord): void {
+  private onTrace(at: number, record: TraceRecord): void {
     if (record.type === 'commit') {
-      return this.note(at, writeRecord(record['note'] as WriteNote, record['revision'] as number));
+      return this.onTrace(
+        at,
+        writeRecord(record['note'] as WriteNote, record['revision'] as number),
+      );
     }
     if (record.type === 'write') this.writes.push(`${record['verb']} ${record['key']}`);
     if (this.options.keepsTrace === true) this.trace.push({ ...record, at });
@@ -300,7 +303,7 @@ class WatchState implements RigWatch {
     this.stop = stop;
   }
 
-  hear(message: ServerMessage): void {
+  onMessage(message: ServerMessage): void {
     if (message.type === 'response') {
       this.response = message.response;
       this.isOver = message.isStream !== true;

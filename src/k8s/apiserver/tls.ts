@@ -1,7 +1,8 @@
 /**
- * The server's certificate and its clients'; their files are read again when they change.
- * Simplified: a handshake has no messages of its own: a connection's first request says what its client
- * would check. Programs in Pods check no certificate, and curl only this one and etcd's.
+ * Checks the server's and the clients' certificates. The files are reread when they change.
+ * Simplified: there is no TLS handshake; a connection's first request carries what the client would
+ * verify. Programs in Pods verify no certificates, and curl verifies only the API server's and
+ * etcd's.
  */
 import { type Certificate, decodeCertificate, publicKeyOf } from '../../lib/x509/certificate.ts';
 import type { NetworkFailure } from '../client/network-failure.ts';
@@ -9,7 +10,10 @@ import type { VerifyOptions } from '../client/wire.ts';
 import { expiryProblem, handshakeProblem, signerProblem } from '../../lib/x509/verify.ts';
 import type { Server } from './request-context.ts';
 
-/** Each server's decoded certificates, by text: a file that came with the disk has no lasting entry. */
+/**
+ * Each server's decoded certificates, cached by text because a disk's own files have no stable
+ * entry.
+ */
 const decoded = new WeakMap<object, Map<string, Certificate | undefined>>();
 
 function certificateAt({ process }: Server, path: string | undefined): Certificate | undefined {
@@ -21,7 +25,7 @@ function certificateAt({ process }: Server, path: string | undefined): Certifica
   return known.get(entry.text);
 }
 
-/** What a client gets instead of an answer when it does not believe this server. */
+/** Returns the TLS failure for a client that does not trust this server, if any. */
 export function failedHandshake(
   server: Server,
   trust: VerifyOptions | undefined,
@@ -31,8 +35,11 @@ export function failedHandshake(
   return body === undefined ? undefined : { status: 0, reason: 'tls', body };
 }
 
-/** Why a client's certificate does not count; undefined when it does. */
-export function clientProblem(server: Server, certificate: Certificate): string | undefined {
+/** Returns an error message if a client's certificate is invalid. */
+export function clientCertificateProblem(
+  server: Server,
+  certificate: Certificate,
+): string | undefined {
   const authority =
     (certificate.issuerKey ?? certificate.issuer) &&
     certificateAt(server, server.options.clientCaFile);

@@ -1,7 +1,7 @@
 /**
- * Bearer tokens: those of ServiceAccounts (pkg/serviceaccount/{jwt,claims}.go), of machines that want
- * to join, and of the static token file. A ServiceAccount's token is made by `signToken` of the client's side; those
- * in Secrets have the claims of old.
+ * Bearer tokens: ServiceAccount tokens (pkg/serviceaccount/{jwt,claims}.go), bootstrap tokens and
+ * the static token file. ServiceAccount tokens are created by the client library's `signToken`.
+ * Those stored in Secrets have the legacy claims.
  */
 import type { Json } from '../../lib/json.ts';
 import { decodeBase64Url } from '../../lib/base64.ts';
@@ -9,8 +9,8 @@ import { hasValidSignature } from '../client/service-account-token.ts';
 import { readBootstrapToken } from './bootstrap-tokens.ts';
 import type { Server, User } from './request-context.ts';
 
-/** Whose token it is; undefined when it is nobody's, or of no use any more. */
-export function readToken(server: Server, token: string): User | undefined {
+/** Returns a token's user, or undefined if the token is invalid or has expired. */
+export function authenticateToken(server: Server, token: string): User | undefined {
   return (
     readStatic(server, token) ??
     readBootstrapToken(server, token) ??
@@ -18,7 +18,7 @@ export function readToken(server: Server, token: string): User | undefined {
   );
 }
 
-/** Lines of `token,user,uid,"group1,group2"`. */
+/** Looks up a token in the static file, whose lines are `token,user,uid,"group1,group2"`. */
 function readStatic({ options, process }: Server, token: string): User | undefined {
   if (options.tokenFile === undefined) return undefined;
   for (const line of (process.files.read(options.tokenFile) ?? '').split('\n')) {
@@ -28,8 +28,8 @@ function readStatic({ options, process }: Server, token: string): User | undefin
   return undefined;
 }
 
-/** The claims of a token in a Secret: it lives as long as that does. */
-interface OldClaims {
+/** The claims of a legacy token in a Secret. It is valid as long as the Secret exists. */
+interface LegacyClaims {
   readonly sub: string;
   readonly 'kubernetes.io/serviceaccount/namespace': string;
   readonly 'kubernetes.io/serviceaccount/service-account.name': string;
@@ -37,9 +37,9 @@ interface OldClaims {
   readonly 'kubernetes.io/serviceaccount/secret.name': string;
 }
 
-function claimsOf(claims: Claims | OldClaims): Claims {
+function claimsOf(claims: Claims | LegacyClaims): Claims {
   if ('kubernetes.io' in claims) return claims;
-  const old = (name: keyof OldClaims) => claims[name];
+  const old = (name: keyof LegacyClaims) => claims[name];
   return {
     exp: Infinity,
     sub: claims.sub,
@@ -66,7 +66,7 @@ interface Claims {
   };
 }
 
-// Clients send the same token again and again: it is checked once.
+// A cache. Clients send the same token with every request.
 const verified = new WeakMap<object, Map<string, Verified>>();
 interface Verified {
   readonly claims: Claims;
@@ -75,18 +75,18 @@ interface Verified {
 const verifiedMax = 2_000;
 
 function verify({ registry }: Server, token: string): Verified | undefined {
-  let memory = verified.get(registry);
-  if (memory === undefined || memory.size > verifiedMax) {
-    memory = new Map();
-    verified.set(registry, memory);
+  let cache = verified.get(registry);
+  if (cache === undefined || cache.size > verifiedMax) {
+    cache = new Map();
+    verified.set(registry, cache);
   }
-  const kept = memory.get(token);
-  if (kept !== undefined) return kept;
+  const cached = cache.get(token);
+  if (cached !== undefined) return cached;
   if (!hasValidSignature(token)) return undefined;
   const payload = decodeBase64Url(token.split('.')[1] ?? '') ?? 'null';
-  const claims = claimsOf(JSON.parse(payload) as Json as unknown as Claims | OldClaims);
+  const claims = claimsOf(JSON.parse(payload) as Json as unknown as Claims | LegacyClaims);
   const found = { claims, user: userOf(claims) };
-  memory.set(token, found);
+  cache.set(token, found);
   return found;
 }
 
@@ -95,8 +95,8 @@ function readServiceAccount(server: Server, token: string): User | undefined {
   if (found === undefined || found.claims.exp * 1000 < server.site.clock) return undefined;
   const { namespace, serviceaccount, pod, secretName } = found.claims['kubernetes.io'];
   if (secretName !== undefined && !hasSecret(server, namespace, secretName)) return undefined;
-  if (!isThere(server, 'serviceaccounts', namespace, serviceaccount)) return undefined;
-  if (pod !== undefined && !isThere(server, 'pods', namespace, pod)) return undefined;
+  if (!objectExists(server, 'serviceaccounts', namespace, serviceaccount)) return undefined;
+  if (pod !== undefined && !objectExists(server, 'pods', namespace, pod)) return undefined;
   return found.user;
 }
 
@@ -125,7 +125,7 @@ function hasSecret({ registry }: Server, namespace: string, name: string): boole
   return secrets?.cache.get(secrets.key(namespace, name)) !== undefined;
 }
 
-function isThere(
+function objectExists(
   { registry }: Server,
   plural: string,
   namespace: string,

@@ -1,6 +1,7 @@
 /**
- * Changing an object, again and again until etcd takes it. Follows apiserver
- * pkg/registry/generic/registry/store.go (Update) and pkg/storage/etcd3/store.go (GuaranteedUpdate).
+ * Updates an object, and retries until etcd accepts the write. Follows apiserver
+ * pkg/registry/generic/registry/store.go (Update) and pkg/storage/etcd3/store.go
+ * (GuaranteedUpdate).
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { freeze } from '../../api/freeze.ts';
@@ -12,37 +13,40 @@ import { type RequestContext, readRange } from './request-context.ts';
 import { FieldHistory, withHistory } from './field-history.ts';
 import type { Resource } from './resource.ts';
 import { cipherOf, managedWrite, putEntry, readEntry, removeEntry } from './storage.ts';
-import { type Entry, atRevision, withoutRevision } from './stored.ts';
+import { type StoredEntry, atRevision, withoutRevision } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 
-/** What is to become of an object. */
-export interface Changed {
-  /** The previous object itself where nothing is to change. */
+/** The result of an update function. */
+export interface UpdateResult {
+  /** The new object, or the previous object itself if nothing changes. */
   readonly object: ApiObject;
   /**
-   * Whose fields they are: as the client sent the object (for managedFields), or known already;
-   * absent: a write that nobody's fields come of, as upstream's own ones.
+   * The source of managedFields: the object as the client sent it, or a known history. If absent,
+   * the write claims no fields, like upstream's internal writes.
    */
   readonly tracked?: ApiObject | FieldHistory;
 }
 
-/** Given what is there, what a client wants. Throws a StatusError to refuse. */
-export type Change = (previous: Entry) => Coroutine<Changed>;
+/** Computes the new object from the current one. Throws a StatusError to reject the update. */
+export type UpdateFunction = (previous: StoredEntry) => Coroutine<UpdateResult>;
 
-export interface Update {
+export interface UpdateRequest {
   readonly resource: Resource;
   readonly key: string;
   readonly name: string;
   readonly subresource: string;
   readonly options: WriteOptions;
-  readonly change: Change;
+  readonly change: UpdateFunction;
 }
 
 /**
- * Changes an object: from the cache first, and again from what etcd holds when the cache was
- * behind (upstream's GuaranteedUpdate). The object goes for good when its last finalizer does.
+ * Updates an object, starting from the cache and retrying from etcd if the cache was stale
+ * (upstream's GuaranteedUpdate). Removing the last finalizer of a terminating object deletes it.
  */
-export function* updateObject(context: RequestContext, update: Update): Coroutine<Entry> {
+export function* updateObject(
+  context: RequestContext,
+  update: UpdateRequest,
+): Coroutine<StoredEntry> {
   const { resource, key } = update;
   let current = resource.cache.get(key);
   let isCached = current !== undefined;
@@ -60,41 +64,45 @@ export function* updateObject(context: RequestContext, update: Update): Coroutin
 
 function* tryUpdate(
   context: RequestContext,
-  update: Update,
-  current: Entry,
+  update: UpdateRequest,
+  current: StoredEntry,
   isCached: boolean,
-): Coroutine<Entry | 'stale'> {
-  let changed: Changed;
+): Coroutine<StoredEntry | 'stale'> {
+  let changed: UpdateResult;
   try {
     changed = yield* update.change(current);
   } catch (problem) {
-    // A refusal that rests on a cache behind its time would be unjust: look again.
+    // The error may be caused by a stale cache. If so, retry with the current object.
     if (isCached && problem instanceof StatusError && (yield* isBehind(context, current)))
       return 'stale';
     throw problem;
   }
   const isClaim = changed.tracked instanceof FieldHistory && changed.tracked !== current.history;
-  // What was encrypted otherwise is written again, though nothing in it has changed.
+  // An object that was encrypted with another key is rewritten even if it is unchanged.
   const isStale = cipherOf(context, update.resource) !== current.cipher;
-  const isKept = isSame(changed.object, current.object) && !disowns(changed, current);
-  if (!isClaim && !isStale && isKept) {
-    // Another server may have changed it since.
-    const isDoubtful = isCached && context.server.etcd.hasPeers;
-    return isDoubtful && (yield* isBehind(context, current)) ? 'stale' : current;
+  const isUnchanged =
+    isSame(changed.object, current.object) && !changesManagedFields(changed, current);
+  if (!isClaim && !isStale && isUnchanged) {
+    // Another API server may have changed it since it was cached.
+    const mayBeStale = isCached && context.server.etcd.hasPeers;
+    return mayBeStale && (yield* isBehind(context, current)) ? 'stale' : current;
   }
-  if (isEmptied(changed.object, current.object)) {
-    return yield* dropFinalized(context, update, changed, current);
+  if (shouldDeleteDuringUpdate(changed.object, current.object)) {
+    return yield* deleteDuringUpdate(context, update, changed, current);
   }
   return yield* replace(context, update, changed, current);
 }
 
-function* isBehind(context: RequestContext, { key, modRevision }: Entry): Coroutine<boolean> {
+function* isBehind(context: RequestContext, { key, modRevision }: StoredEntry): Coroutine<boolean> {
   const { kvs } = yield* readRange({ key });
   return kvs[0]?.modRevision !== modRevision;
 }
 
-/** Whether the client sent other managedFields than there are: a change, though of nothing else. */
-function disowns({ tracked }: Changed, { object, history }: Entry): boolean {
+/** Whether the client sent different managedFields, which counts as a change by itself. */
+function changesManagedFields(
+  { tracked }: UpdateResult,
+  { object, history }: StoredEntry,
+): boolean {
   if (tracked === undefined || tracked instanceof FieldHistory) return false;
   const given = tracked.metadata.managedFields;
   if (given === undefined) return false;
@@ -103,15 +111,15 @@ function disowns({ tracked }: Changed, { object, history }: Entry): boolean {
 
 function isSame(next: ApiObject, previous: ApiObject): boolean {
   if (next === previous) return true;
-  if (!isSameBesides(next, previous)) return false;
+  if (!isSameExceptMetadata(next, previous)) return false;
   return (
     next.metadata === previous.metadata ||
     isDeepEqual(withoutManaged(next.metadata), withoutManaged(previous.metadata))
   );
 }
 
-/** Whether all but the metadata is the same. */
-function isSameBesides(next: ApiObject, previous: ApiObject): boolean {
+/** Whether two objects are equal except for their metadata. */
+function isSameExceptMetadata(next: ApiObject, previous: ApiObject): boolean {
   const a = next as unknown as JsonObject;
   const b = previous as unknown as JsonObject;
   for (const key in a) if (key !== 'metadata' && !isDeepEqual(a[key], b[key])) return false;
@@ -124,8 +132,8 @@ function withoutManaged(metadata: ObjectMeta): object {
   return rest;
 }
 
-/** Being deleted, nobody to wait for any more, and no time to wait. */
-export const isEmptied = (
+/** Whether a terminating object has no finalizers and no grace period left. */
+export const shouldDeleteDuringUpdate = (
   { metadata: next }: ApiObject,
   { metadata: previous }: ApiObject,
 ): boolean =>
@@ -134,12 +142,12 @@ export const isEmptied = (
   (previous.deletionGracePeriodSeconds ?? 0) === 0 &&
   (next.deletionGracePeriodSeconds ?? 0) === 0;
 
-function* dropFinalized(
+function* deleteDuringUpdate(
   context: RequestContext,
-  update: Update,
-  changed: Changed,
-  current: Entry,
-): Coroutine<Entry | 'stale'> {
+  update: UpdateRequest,
+  changed: UpdateResult,
+  current: StoredEntry,
+): Coroutine<StoredEntry | 'stale'> {
   const { resource, options, key } = update;
   const next = changed.object;
   if (options.isDryRun) return { ...current, object: next };
@@ -155,10 +163,10 @@ const hasNamespaceFinalizers = (object: ApiObject): boolean =>
 
 function* replace(
   context: RequestContext,
-  update: Update,
-  changed: Changed,
-  current: Entry,
-): Coroutine<Entry | 'stale'> {
+  update: UpdateRequest,
+  changed: UpdateResult,
+  current: StoredEntry,
+): Coroutine<StoredEntry | 'stale'> {
   const { resource, options } = update;
   const object = freeze(withoutRevision(changed.object));
   const history = nextHistory(context, update, changed, current);
@@ -173,12 +181,12 @@ function* replace(
   return entry;
 }
 
-/** A client may send managedFields of its own: then those are the base. */
+/** Returns the history after this write. If the client sent managedFields, they are the base. */
 function nextHistory(
   context: RequestContext,
-  { resource, options, subresource }: Update,
-  { tracked }: Changed,
-  current: Entry,
+  { resource, options, subresource }: UpdateRequest,
+  { tracked }: UpdateResult,
+  current: StoredEntry,
 ): FieldHistory | undefined {
   if (tracked === undefined) return current.history;
   if (tracked instanceof FieldHistory) return tracked;

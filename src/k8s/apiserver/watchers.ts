@@ -9,7 +9,7 @@ import type { ApiObject } from '../../api/object.ts';
 import { matches, type Selector } from '../../api/selectors.ts';
 import type { WatchEvent } from '../client/wire.ts';
 import type { CacheEvent } from './cacher.ts';
-import { type Entry, atRevision } from './stored.ts';
+import { type StoredEntry, atRevision } from './stored.ts';
 
 /** Selects the objects of a watch or list. */
 export interface WatchFilter {
@@ -22,7 +22,7 @@ export interface WatchFilter {
 export interface Watcher {
   readonly filter: WatchFilter;
   /** Receives each matching change, with the event type that applies to this watcher. */
-  readonly notify: (type: WatchEvent['type'], entry: Entry) => void;
+  readonly notify: (type: WatchEvent['type'], entry: StoredEntry) => void;
   /** Ends the watch because the cache was reset. The client must list again. */
   readonly end: () => void;
 }
@@ -111,7 +111,7 @@ export function notifyWatcher(
 }
 
 /** Returns the last matching state of an object, at the revision at which it stopped matching. */
-const lastSeen = (previous: Entry, { revision }: CacheEvent): Entry => ({
+const lastSeen = (previous: StoredEntry, { revision }: CacheEvent): StoredEntry => ({
   ...previous,
   object: atRevision(previous.object, revision),
   modRevision: revision,

@@ -2,15 +2,19 @@
 import type { ApiObject } from '../../../api/object.ts';
 import { prefixEnd } from '../../etcd/index.ts';
 import type { Server } from '../request-context.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 
-const none: readonly Entry[] = [];
+const none: readonly StoredEntry[] = [];
 
 /**
  * @param resource such as `limitranges` or `runtimeclasses.node.k8s.io`. Without a namespace, lists
  * all.
  */
-export function entriesOf(server: Server, resource: string, namespace = ''): readonly Entry[] {
+export function entriesOf(
+  server: Server,
+  resource: string,
+  namespace = '',
+): readonly StoredEntry[] {
   const found = server.registry.named(resource);
   // A fast path: the cache is nearly always empty, and this runs for every Pod.
   if (found === undefined || found.cache.size === 0) return none;

@@ -60,7 +60,7 @@ describe('ResourceQuota', () => {
       rig.send({ method: 'POST', path: path('pods'), body: pod(`p${i}`) as unknown as JsonObject }),
     );
     rig.run(5_000);
-    const statuses = ids.map((id) => rig.answerOf(id)?.status);
+    const statuses = ids.map((id) => rig.responseTo(id)?.status);
     expect(statuses.filter((status) => status === 201)).toHaveLength(37);
     expect(statuses.filter((status) => status === 403)).toHaveLength(120 - 37);
     expect(rig.list(path('pods'))).toHaveLength(37);

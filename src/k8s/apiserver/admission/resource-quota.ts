@@ -14,7 +14,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { type RequestContext, type Server, pause } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { readEntry } from '../storage.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 import { updateObject } from '../updating.ts';
 import { entriesOf } from './namespace-contents.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
@@ -65,7 +65,7 @@ class NamespaceQueue {
   private waiting: Waiter[] = [];
   private isBusy = false;
   /** The quotas as this server last wrote them, because its cache may be behind. */
-  private readonly written = new Map<string, Entry>();
+  private readonly written = new Map<string, StoredEntry>();
 
   *admit(attributes: AdmissionAttributes): Coroutine {
     const waiter: Waiter = { attributes, outcome: undefined };
@@ -103,7 +103,7 @@ class NamespaceQueue {
     }
   }
 
-  private latestQuotas({ server, route }: RequestContext): readonly Entry[] {
+  private latestQuotas({ server, route }: RequestContext): readonly StoredEntry[] {
     return entriesOf(server, 'resourcequotas', route.namespace).map((entry) => {
       const own = this.written.get(entry.key);
       if (own !== undefined && own.modRevision > entry.modRevision) return own;
@@ -115,7 +115,7 @@ class NamespaceQueue {
   private *chargeAll(
     context: RequestContext,
     batch: readonly Waiter[],
-    entries: readonly Entry[],
+    entries: readonly StoredEntry[],
     retries: number,
   ): Coroutine {
     const before = entries.map(runningQuota);
@@ -146,11 +146,13 @@ class NamespaceQueue {
    */
   private *writeChanged(
     context: RequestContext,
-    entries: readonly Entry[],
+    entries: readonly StoredEntry[],
     before: readonly RunningQuota[],
     after: readonly RunningQuota[],
-  ): Coroutine<{ readonly error: StatusError; readonly stale: readonly Entry[] } | undefined> {
-    const stale: Entry[] = [];
+  ): Coroutine<
+    { readonly error: StatusError; readonly stale: readonly StoredEntry[] } | undefined
+  > {
+    const stale: StoredEntry[] = [];
     let error: StatusError | undefined;
     for (const [index, entry] of entries.entries()) {
       const used = after[index]?.used ?? {};
@@ -168,7 +170,7 @@ class NamespaceQueue {
   }
 }
 
-const runningQuota = ({ object }: Entry): RunningQuota => {
+const runningQuota = ({ object }: StoredEntry): RunningQuota => {
   const quota = object as ResourceQuota;
   return {
     quota,
@@ -198,7 +200,7 @@ function tryCharge(
 
 function* writeStatus(
   context: RequestContext,
-  { key, object, modRevision }: Entry,
+  { key, object, modRevision }: StoredEntry,
   status: object,
 ) {
   const resource = context.server.registry.named('resourcequotas') as Resource;
@@ -223,9 +225,9 @@ function* writeStatus(
 /** Rereads quotas from etcd. Deleted ones are dropped. */
 function* rereadQuotas(
   context: RequestContext,
-  stale: readonly Entry[],
-): Coroutine<readonly Entry[]> {
-  const found: Entry[] = [];
+  stale: readonly StoredEntry[],
+): Coroutine<readonly StoredEntry[]> {
+  const found: StoredEntry[] = [];
   for (const { key } of stale) {
     const entry = yield* readEntry(context, key);
     if (entry !== undefined) found.push(entry);

@@ -13,7 +13,7 @@ import type {
 } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { pause } from '../request-context.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 import { readEntry } from '../storage.ts';
 import { referencesOf } from './mirror-pod.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
@@ -75,7 +75,7 @@ function* accountOf(
   const accounts = context.server.registry.named('serviceaccounts');
   const namespace = context.route.namespace;
   const key = accounts?.key(namespace, name) ?? '';
-  let entry: Entry | undefined = accounts?.cache.get(key);
+  let entry: StoredEntry | undefined = accounts?.cache.get(key);
   // Wait only for the default account, which is created with its namespace.
   const attempts = name === 'default' ? maxAttempts : 1;
   for (let attempt = 0; attempt < attempts && entry === undefined; attempt++) {

@@ -9,7 +9,7 @@ import type { Reason } from '../../client/reason.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
 import { type Server, pause, readRange } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 import { terminating } from './conditions.ts';
 import type { Condition } from './names.ts';
 import { loopbackContext } from './loopback-context.ts';
@@ -48,7 +48,7 @@ export function* deleteInstances(
   return terminating('False', 'InstanceDeletionCompleted', 'removed all instances');
 }
 
-function* listAll(server: Server, resource: Resource): Coroutine<readonly Entry[]> {
+function* listAll(server: Server, resource: Resource): Coroutine<readonly StoredEntry[]> {
   const { kvs } = yield* readRange({ key: resource.prefix, end: resource.prefixEnd });
   return kvs.map((kv) => (resource.reader ?? server.reader).read(kv));
 }
@@ -56,7 +56,7 @@ function* listAll(server: Server, resource: Resource): Coroutine<readonly Entry[
 function* deleteInstance(
   server: Server,
   resource: Resource,
-  { key, object }: Entry,
+  { key, object }: StoredEntry,
   definition: string,
 ): Coroutine {
   const { name, namespace = '' } = object.metadata;

@@ -13,7 +13,7 @@ import { CoroutineRunner, type Coroutine, blocked } from '../../../kernel/index.
 import { Cacher, type CacheListener } from '../cacher.ts';
 import type { Server, ServerRequest } from '../request-context.ts';
 import { Resource } from '../resource.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 import { syncDefinition } from './sync.ts';
 
 /** The delay before a retry after an error, such as etcd being unavailable. */
@@ -49,14 +49,14 @@ export class CrdController implements CacheListener {
     for (const { runner } of this.work.values()) runner.cancel();
   }
 
-  onUpsert({ object }: Entry): void {
+  onUpsert({ object }: StoredEntry): void {
     const definition = object as CustomResourceDefinition;
     this.known.set(definition.metadata.name, definition);
     this.serve(definition);
     this.enqueue(definition.metadata.name);
   }
 
-  onDelete({ object }: Entry): void {
+  onDelete({ object }: StoredEntry): void {
     const { metadata, spec } = object as CustomResourceDefinition;
     this.replace(metadata.name, []);
     this.served.delete(metadata.name);

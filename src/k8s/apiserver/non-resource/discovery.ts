@@ -1,19 +1,19 @@
 /**
- * What kinds there are: plain documents, or all in one. Follows apiserver pkg/endpoints/discovery
- * (legacy.go, group.go, version.go, aggregated/).
+ * API discovery, as separate documents or in aggregated form. Follows apiserver
+ * pkg/endpoints/discovery (legacy.go, group.go, version.go, aggregated/).
  */
 import { type Kind, apiVersionOf } from '../../../api/kind.ts';
 import { compareVersions } from '../../../api/crd/versions.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { foreignResources, aggregatedVersions, backendUnavailable } from '../aggregation.ts';
+import { aggregatedApiResources, aggregatedVersions, backendUnavailable } from '../aggregation.ts';
 import { type RequestContext, header } from '../request-context.ts';
 import { base64Letters } from '../../../lib/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
-import { groupOrder, subresourceInfo, virtualResources } from './discovery-facts.ts';
+import { groupOrder, subresourceInfo, virtualResources } from './discovery-data.ts';
 
-/** A kind, or a subresource, as discovery lists it. */
-export interface Listed {
+/** A resource or subresource, as discovery lists it. */
+export interface DiscoveredResource {
   readonly name: string;
   readonly singular: string;
   readonly namespaced: boolean;
@@ -69,7 +69,7 @@ interface GroupVersions {
   readonly versions: readonly string[];
 }
 
-/** All groups with their versions, in the order of their priority. */
+/** Returns all groups with their versions, in order of priority. */
 function groupVersions({ server }: RequestContext): readonly GroupVersions[] {
   const found = new Map<string, string[]>();
   for (const { group, version } of [
@@ -99,22 +99,26 @@ const groups = (context: RequestContext) =>
     return { name, versions: list, preferredVersion: list[0] as JsonObject };
   });
 
-/** Everything of one group and version, subresources after their resource, in order of names. */
-function listedOf({ server }: RequestContext, group: string, version: string): readonly Listed[] {
+/** Returns the resources and subresources of one group version, sorted by name. */
+function resourcesOf(
+  { server }: RequestContext,
+  group: string,
+  version: string,
+): readonly DiscoveredResource[] {
   const stored = server.registry.all
     .map(({ kind }) => kind)
     .filter((kind) => kind.group === group && kind.version === version)
-    .flatMap(listed);
+    .flatMap(describeKind);
   const virtual = virtualResources.filter((one) => one.group === group && one.version === version);
-  const foreign = foreignResources(server).filter(
+  const foreign = aggregatedApiResources(server).filter(
     (one) => one.group === group && one.version === version,
   );
   return [...stored, ...virtual, ...foreign].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function listed(kind: Kind): readonly Listed[] {
+function describeKind(kind: Kind): readonly DiscoveredResource[] {
   const { plural, singular, namespaced, verbs, shortNames, categories, group, version } = kind;
-  const own: Listed = {
+  const own: DiscoveredResource = {
     name: plural,
     singular,
     namespaced,
@@ -125,7 +129,7 @@ function listed(kind: Kind): readonly Listed[] {
     shortNames,
     categories,
   };
-  const parts = kind.subresources.map((name): Listed => ({
+  const parts = kind.subresources.map((name): DiscoveredResource => ({
     ...own,
     name: `${plural}/${name}`,
     singular: '',
@@ -141,7 +145,7 @@ function resourceList(
   group: string,
   version: string,
 ): ApiResponse | undefined {
-  const all = listedOf(context, group, version);
+  const all = resourcesOf(context, group, version);
   if (all.length === 0) return isStale(context, group, version) ? backendUnavailable : undefined;
   const groupVersion = apiVersionOf({ group, version });
   const resources = all.map((one) => ({
@@ -167,21 +171,21 @@ function resourceList(
   });
 }
 
-/** Whether its server does not answer: clients are told that they do not see everything. */
+/** Whether an aggregated group version is unavailable, so that discovery is incomplete. */
 const isStale = ({ server }: RequestContext, group: string, version: string): boolean =>
   aggregatedVersions(server).some(
     (one) => one.group === group && one.version === version && !one.isAvailable,
   );
 
-/** Eight bytes in base64; upstream's are of a SHA-256 of group, version and kind. */
-function storageHash({ group, version, kind }: Listed): string {
+/** Returns eight bytes in base64. Upstream takes them from a SHA-256 of group, version and kind. */
+function storageHash({ group, version, kind }: DiscoveredResource): string {
   let text = '';
   for (let i = 0; i < 11; i++)
     text += base64Letters[fnv32a(`${group}/${version}/${kind}/${i}`) % 64];
   return `${text}=`;
 }
 
-/** Which of the aggregated forms the Accept header asks for first. */
+/** Returns the first aggregated discovery version that the Accept header asks for. */
 function aggregatedVersion(context: RequestContext): 'v2' | 'v2beta1' | undefined {
   for (const type of header(context, 'accept').split(',')) {
     if (!type.includes('g=apidiscovery.k8s.io') || !type.includes('as=APIGroupDiscoveryList'))
@@ -198,7 +202,7 @@ function aggregated(context: RequestContext, root: string, version: 'v2' | 'v2be
     metadata: name === '' ? { creationTimestamp: null } : { name, creationTimestamp: null },
     versions: versions.map((one) => ({
       version: one,
-      resources: aggregatedResources(listedOf(context, name, one)),
+      resources: aggregatedResources(resourcesOf(context, name, one)),
       freshness: isStale(context, name, one) ? 'Stale' : 'Current',
     })),
   }));
@@ -217,7 +221,7 @@ function aggregated(context: RequestContext, root: string, version: 'v2' | 'v2be
   };
 }
 
-function aggregatedResources(all: readonly Listed[]): JsonObject[] {
+function aggregatedResources(all: readonly DiscoveredResource[]): JsonObject[] {
   return all
     .filter(({ name }) => !name.includes('/'))
     .map((one) => {
@@ -241,4 +245,8 @@ function aggregatedResources(all: readonly Listed[]): JsonObject[] {
     });
 }
 
-const kindOf = ({ group, version, kind }: Listed): JsonObject => ({ group, version, kind });
+const kindOf = ({ group, version, kind }: DiscoveredResource): JsonObject => ({
+  group,
+  version,
+  kind,
+});

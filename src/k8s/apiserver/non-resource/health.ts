@@ -5,17 +5,17 @@
 import { goQuote } from '../../../lib/go/text.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { EtcdError, type RequestContext, ask } from '../request-context.ts';
+import { EtcdError, type RequestContext, callEtcd } from '../request-context.ts';
 
-/** What checks go by. */
-interface Findings {
+/** The server state that the checks read. */
+interface HealthState {
   readonly hasEtcd: boolean;
   readonly isReady: boolean;
 }
 
 interface Check {
   readonly name: string;
-  readonly isPassing: (found: Findings) => boolean;
+  readonly isPassing: (found: HealthState) => boolean;
 }
 
 const ping: Check = { name: 'ping', isPassing: () => true };
@@ -23,7 +23,7 @@ const log: Check = { name: 'log', isPassing: () => true };
 const etcd: Check = { name: 'etcd', isPassing: ({ hasEtcd }) => hasEtcd };
 const etcdReadiness: Check = { ...etcd, name: 'etcd-readiness' };
 const informerSync: Check = { name: 'informer-sync', isPassing: ({ isReady }) => isReady };
-/** In the order in which 1.33 has them, also those of what is not simulated. */
+/** The post-start hooks of 1.33 in order, including those of parts that are not simulated. */
 const hooks: readonly Check[] = [
   'start-apiserver-admission-initializer',
   'generic-apiserver-start-informers',
@@ -56,7 +56,7 @@ const hooks: readonly Check[] = [
   'apiservice-openapiv3-controller',
 ].map((name) => ({
   name: name === 'autoregister-completion' ? name : `poststarthook/${name}`,
-  isPassing: ({ isReady }: Findings) => isReady,
+  isPassing: ({ isReady }: HealthState) => isReady,
 }));
 const shutdown: Check = { name: 'shutdown', isPassing: () => true };
 
@@ -74,11 +74,15 @@ const headers = Object.freeze({
 /** `--etcd-healthcheck-timeout`. */
 const etcdTimeoutMs = 2_000;
 
-/** A member that is alone is its own quorum; one of several has to show that it has one. */
-function* isEtcdWell({ server }: RequestContext): Coroutine<boolean> {
+/** Whether etcd is healthy. With several members, a read must prove that there is a quorum. */
+function* isEtcdHealthy({ server }: RequestContext): Coroutine<boolean> {
   if (!server.etcd.isConnected || !server.etcd.hasPeers) return server.etcd.isConnected;
   try {
-    yield* ask({ type: 'range', query: { key: '/registry/health' }, timeoutMs: etcdTimeoutMs });
+    yield* callEtcd({
+      type: 'range',
+      query: { key: '/registry/health' },
+      timeoutMs: etcdTimeoutMs,
+    });
     return true;
   } catch (problem) {
     if (!(problem instanceof EtcdError)) throw problem;
@@ -90,7 +94,7 @@ export function* health(context: RequestContext): Coroutine<ApiResponse | undefi
   const [, group = '', ...rest] = context.request.path.split('/');
   const all = Object.hasOwn(checks, group) ? checks[group] : undefined;
   if (all === undefined) return undefined;
-  const found = { hasEtcd: yield* isEtcdWell(context), isReady: context.server.isReady };
+  const found = { hasEtcd: yield* isEtcdHealthy(context), isReady: context.server.isReady };
   const name = rest.join('/');
   if (name !== '') {
     const check = all.find((one) => one.name === name);
@@ -106,9 +110,9 @@ function report(
   context: RequestContext,
   group: string,
   all: readonly Check[],
-  found: Findings,
+  found: HealthState,
 ): ApiResponse {
-  // What probes and load balancers ask all day.
+  // A fast path for probes and load balancers.
   const isPlain = Object.keys(context.request.query ?? {}).length === 0;
   if (isPlain && found.hasEtcd && found.isReady) return { status: 200, headers, body: 'ok' };
   const excluded = new Set([context.request.query?.['exclude'] ?? []].flat());

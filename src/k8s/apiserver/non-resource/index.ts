@@ -1,9 +1,9 @@
-/** Paths that are no resources: health, version, discovery, OpenAPI. */
+/** Serves the non-resource paths: health, version, discovery, OpenAPI. */
 import { StatusError, methodNotAllowed } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type RequestContext } from '../request-context.ts';
-import { unserved } from '../unserved.ts';
+import { respondNotFound } from '../not-found.ts';
 import { discovery } from './discovery.ts';
 import { health, healthPaths } from './health.ts';
 import { metrics } from './metrics.ts';
@@ -21,12 +21,12 @@ export function* nonResource(context: RequestContext): Coroutine<ApiResponse> {
     metrics(context) ??
     openId(context) ??
     index(context);
-  if (answer === undefined) return unserved(context);
+  if (answer === undefined) return respondNotFound(context);
   if (method !== 'GET' && method !== 'HEAD') throw new StatusError(methodNotAllowed());
   return answer;
 }
 
-/** The paths that there are. */
+/** Serves `/`, the list of all paths. */
 function index(context: RequestContext): ApiResponse | undefined {
   if (context.request.path !== '/' && context.request.path !== '') return undefined;
   const groups = new Set<string>();

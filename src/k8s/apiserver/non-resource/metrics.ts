@@ -1,4 +1,4 @@
-/** /metrics, in Prometheus' text format: the few numbers that this server knows. */
+/** Serves /metrics in Prometheus' text format, with the few metrics that this server has. */
 import type { ApiResponse } from '../../client/wire.ts';
 import type { RequestContext } from '../request-context.ts';
 

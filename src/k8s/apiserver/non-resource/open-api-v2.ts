@@ -1,13 +1,13 @@
 /**
- * /openapi/v2 in JSON: one Swagger 2.0 document of all that the v3 documents say.
- * Follows k8s.io/kube-openapi pkg/handler and pkg/schemaconv. Left out: the prose of most query
- * parameters, and media types beyond JSON and YAML.
+ * /openapi/v2 in JSON: one Swagger 2.0 document, converted from the v3 documents. Follows
+ * k8s.io/kube-openapi pkg/handler and pkg/schemaconv. Left out: the descriptions of most query
+ * parameters, and media types other than JSON and YAML.
  */
 import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 
 type Draft = Record<string, Json>;
 
-/** What the most used query parameters are for (OpenAPI of 1.33). */
+/** The descriptions of the most common query parameters (OpenAPI of 1.33). */
 const parameterTexts: Readonly<Record<string, string>> = {
   fieldSelector:
     'A selector to restrict the list of returned objects by their fields. Defaults to everything.',
@@ -70,7 +70,7 @@ function definitionOf(name: string, schema: JsonObject): JsonObject {
   return { ...definition, properties: { ...properties, items: { description, ...items } } };
 }
 
-/** Good enough for prose. */
+/** A rough plural that is good enough for descriptions. */
 const plural = (word: string): string =>
   /[^aeiou]y$/.test(word)
     ? `${word.slice(0, -1)}ies`
@@ -78,7 +78,7 @@ const plural = (word: string): string =>
       ? `${word}es`
       : `${word}s`;
 
-/** Swagger has no oneOf, and a reference stands alone. */
+/** Converts a v3 schema. Swagger has no oneOf, and does not wrap references in allOf. */
 function schemaOf(value: Json): Json {
   if (Array.isArray(value)) return (value as Json[]).map(schemaOf);
   if (!isObject(value)) return value;
@@ -90,7 +90,7 @@ function schemaOf(value: Json): Json {
   }
   if (Array.isArray(allOf) && allOf.length === 1) Object.assign(next, schemaOf(allOf[0] as Json));
   if (oneOf !== undefined) next['type'] ??= 'string';
-  // What v3 says of zero values says nothing: v2 leaves them out.
+  // v2 omits defaults that are only zero values.
   if (typeof otherwise === 'string' && otherwise !== '') next['default'] = otherwise;
   return next;
 }

@@ -1,6 +1,6 @@
 /**
- * /openapi/v3 and the least of /openapi/v2 that clients can live with.
- * Follows k8s.io/kube-openapi pkg/handler3 and pkg/handler.
+ * /openapi/v3, and the minimum of /openapi/v2 that clients need. Follows k8s.io/kube-openapi
+ * pkg/handler3 and pkg/handler.
  */
 import type { Kind } from '../../../api/kind.ts';
 import { fnv32a } from '../../../api/names.ts';
@@ -8,12 +8,12 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { openApiIndex, openApiV3 } from '../../../api/open-api.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, header, type Server } from '../request-context.ts';
-import { subresourceInfo } from './discovery-facts.ts';
+import { subresourceInfo } from './discovery-data.ts';
 import { openApiV2 } from './open-api-v2.ts';
 
 /**
- * A v2 document in protobuf with no paths: swagger "2.0", info, an empty rest. Clients that find
- * v3 need no more of it (the bytes as text of one character each).
+ * An empty v2 document in protobuf, one character for each byte: swagger "2.0", info, and no paths.
+ * Clients that find v3 need no more.
  */
 const v2 = '\n\x032.0\x12\x15\n\nKubernetes\x12\x07v1.33.1B\x00J\x00';
 
@@ -42,10 +42,10 @@ const json = (body: JsonObject, hash = builtInHash): ApiResponse => ({
   body,
 });
 
-/** The documents of the server's own kinds change together, with the kinds and their prose. */
+/** The hash of all built-in documents, which change only together. */
 const builtInHash = 'KUBARIUM1331';
 
-/** Those of custom resources change with their definitions. */
+/** Returns a group version's hash. For custom resources it changes with their definitions. */
 function hashOf({ registry }: Server, groupVersion: string): string {
   const customs = registry.all.flatMap(({ apiVersion, kind }) =>
     apiVersion === groupVersion && kind.custom !== undefined ? [kind.custom.openApi()] : [],
@@ -54,7 +54,7 @@ function hashOf({ registry }: Server, groupVersion: string): string {
   return fnv32a(JSON.stringify(customs)).toString(16).toUpperCase().padStart(8, '0');
 }
 
-/** Made anew for each who asks: few do, and it is large. */
+/** Builds the v2 document. It is not cached, because it is large and rarely requested. */
 function wholeV2(server: Server): JsonObject {
   const documents = groupVersionsOf(server).map((one) => documentOf(server, one));
   return openApiV2(documents.filter((document) => document !== undefined));
@@ -71,22 +71,22 @@ const groupVersionsOf = ({ registry }: Server): readonly string[] =>
 const indexOf = (server: Server): JsonObject =>
   openApiIndex(groupVersionsOf(server), (groupVersion) => hashOf(server, groupVersion));
 
-/** Documents are large, and the same for as long as their kinds are. */
-interface Kept {
+/** A cached document. It stays valid as long as its kinds are the same. */
+interface CachedDocument {
   readonly kinds: readonly Kind[];
   readonly document: JsonObject;
 }
 
-const documents = new WeakMap<object, Map<string, Kept>>();
+const documents = new WeakMap<object, Map<string, CachedDocument>>();
 
 function documentOf(server: Server, groupVersion: string): JsonObject | undefined {
-  const kept = documents.get(server.registry) ?? new Map<string, Kept>();
-  documents.set(server.registry, kept);
+  const cache = documents.get(server.registry) ?? new Map<string, CachedDocument>();
+  documents.set(server.registry, cache);
   const kinds = server.registry.all
     .filter(({ apiVersion }) => apiVersion === groupVersion)
     .map(({ kind }) => kind);
   if (kinds.length === 0) return undefined;
-  const known = kept.get(groupVersion);
+  const known = cache.get(groupVersion);
   const isKnown = (kind: Kind, i: number) => known?.kinds[i] === kind;
   if (known?.kinds.length === kinds.length && kinds.every(isKnown)) return known.document;
   const { descriptions } = server;
@@ -96,6 +96,6 @@ function documentOf(server: Server, groupVersion: string): JsonObject | undefine
     partsOfKind,
     ...(descriptions === undefined ? {} : { descriptions }),
   });
-  kept.set(groupVersion, { kinds, document });
+  cache.set(groupVersion, { kinds, document });
   return document;
 }

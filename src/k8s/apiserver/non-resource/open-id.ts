@@ -1,7 +1,7 @@
 /**
- * Who issues the ServiceAccounts' tokens, and with which key: for those who want to check them.
- * The key is a likeness: tokens are not signed with RSA here.
- * Follows pkg/serviceaccount/openidmetadata.go and pkg/routes/openidmetadata.go.
+ * OpenID discovery: the issuer and key for verifying ServiceAccount tokens. The key is a
+ * placeholder, because tokens are not signed with RSA here. Follows
+ * pkg/serviceaccount/openidmetadata.go and pkg/routes/openidmetadata.go.
  */
 import { base64UrlLetters } from '../../../lib/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
@@ -11,13 +11,12 @@ import type { RequestContext } from '../request-context.ts';
 const configuration = '/.well-known/openid-configuration';
 const keys = '/openid/v1/jwks';
 
-/** Its two paths. */
 export const openIdPaths: readonly string[] = [configuration, keys];
 
 export function openId({ request, server }: RequestContext): ApiResponse | undefined {
   if (request.path === configuration) {
     const { advertiseAddress, securePort, serviceAccountIssuer } = server.options;
-    return answer('application/json', {
+    return cacheableResponse('application/json', {
       issuer: serviceAccountIssuer,
       jwks_uri: `https://${advertiseAddress}:${securePort}${keys}`,
       response_types_supported: ['id_token'],
@@ -34,16 +33,16 @@ export function openId({ request, server }: RequestContext): ApiResponse | undef
     n: modulus(),
     e: 'AQAB',
   };
-  return answer('application/jwk-set+json', { keys: [key] });
+  return cacheableResponse('application/jwk-set+json', { keys: [key] });
 }
 
-const answer = (type: string, body: ApiResponse['body']): ApiResponse => ({
+const cacheableResponse = (type: string, body: ApiResponse['body']): ApiResponse => ({
   status: 200,
   headers: { 'content-type': type, 'cache-control': 'public, max-age=3600' },
   body,
 });
 
-/** 2,048 bits in base64url. */
+/** Returns a fake modulus of 2,048 bits in base64url. */
 function modulus(): string {
   let text = '';
   for (let i = 0; i < 342; i++) text += base64UrlLetters[fnv32a(`kubarium-sa-key/${i}`) % 64];

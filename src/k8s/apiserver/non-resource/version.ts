@@ -1,4 +1,4 @@
-/** /version, as v1.33.1's build says it (k8s.io/component-base/version). */
+/** The /version response of the v1.33.1 build (k8s.io/component-base/version). */
 import { buildInfoOf } from '../../client/release.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { RequestContext } from '../request-context.ts';

@@ -1,6 +1,6 @@
 /**
- * A scheduler's word: this Pod runs on that node.
- * Follows pkg/registry/core/pod/storage/storage.go (BindingREST).
+ * The binding subresource, with which a scheduler assigns a Pod to a node. Follows
+ * pkg/registry/core/pod/storage/storage.go (BindingREST).
  */
 import { formatTime } from '../../../kernel/calendar.ts';
 import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
@@ -10,17 +10,17 @@ import { StatusError, badRequest, conflict, invalidObject } from '../../../api/s
 import type { Pod, PodCondition } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, answer } from '../request-context.ts';
-import { readData } from '../read-body.ts';
+import { type RequestContext, jsonResponse } from '../request-context.ts';
+import { parseBody } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { writeOptions } from '../write-options.ts';
 import { updateObject } from '../updating.ts';
 
-/** POST to `pods/NAME/binding`, or to `bindings` with the Pod's name inside. */
+/** Handles a POST to `pods/NAME/binding`, or to `bindings` with the Pod's name in the body. */
 export function* createBinding(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.server.registry.named('pods') as Resource;
   const options = writeOptions(context, 'CreateOptions');
-  const data = readData(context);
+  const data = parseBody(context);
   if (!isObject(data)) throw new StatusError(badRequest('not a Binding object'));
   const { namespace } = context.route;
   const name = context.route.name || ((data['metadata'] ?? {}) as { name?: string }).name || '';
@@ -37,7 +37,7 @@ export function* createBinding(context: RequestContext): Coroutine<ApiResponse> 
     options,
     // oxlint-disable-next-line require-yield -- a change is a coroutine
     *change({ object }) {
-      const pod = assigned(context, object as Pod, node);
+      const pod = assignNode(context, object as Pod, node);
       if (annotations === undefined && labels === undefined) return { object: pod };
       const { metadata } = pod;
       const merged = {
@@ -50,7 +50,7 @@ export function* createBinding(context: RequestContext): Coroutine<ApiResponse> 
       return { object: { ...pod, metadata: merged } as Pod };
     },
   });
-  return answer(context, 201, created as unknown as Json);
+  return jsonResponse(context, 201, created as unknown as Json);
 }
 
 const created = Object.freeze({
@@ -85,7 +85,7 @@ function nodeOf(binding: JsonObject, name: string): string {
   );
 }
 
-function assigned(context: RequestContext, pod: Pod, node: string): Pod {
+function assignNode(context: RequestContext, pod: Pod, node: string): Pod {
   const { metadata, spec, status } = pod;
   const refuse = (reason: string): never => {
     throw new StatusError(conflict({ group: '', plural: 'pods/binding' }, metadata.name, reason));

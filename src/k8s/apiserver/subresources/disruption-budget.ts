@@ -1,6 +1,6 @@
 /**
- * A PodDisruptionBudget, asked for one disruption more.
- * Follows pkg/registry/core/pod/storage/eviction.go (checkAndDecrement, getPodDisruptionBudgets).
+ * Checks and charges a PodDisruptionBudget for an eviction. Follows
+ * pkg/registry/core/pod/storage/eviction.go (checkAndDecrement, getPodDisruptionBudgets).
  */
 import { type Labels, matches, toSelector } from '../../../api/selectors.ts';
 import { ParseError } from '../../../lib/parse-error.ts';
@@ -25,13 +25,13 @@ type BudgetStatus = NonNullable<PodDisruptionBudget['status']>;
 const disruptedMax = 2_000;
 const refusal = "Cannot evict pod as it would violate the pod's disruption budget.";
 
-/** Nobody could say which of them counts. */
+/** The error for a Pod that matches more than one budget. */
 export const severalBudgets: Status = plainFailure(
   500,
   'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
 );
 
-/** Budgets whose selectors match; an empty selector matches nothing here. */
+/** Returns the budgets that select a Pod. An empty selector matches nothing here. */
 export const budgetsOf = (
   context: RequestContext,
   { metadata }: Pod,
@@ -52,15 +52,15 @@ function isFor({ spec }: PodDisruptionBudget, labels: Labels): boolean {
   }
 }
 
-/** Whether a Pod that is not ready may go without being counted. */
+/** Whether an unready Pod may be evicted without being counted. */
 export function allowsUnhealthy({ spec, status }: PodDisruptionBudget): boolean {
   if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;
   const desired = status?.desiredHealthy ?? 0;
   return desired > 0 && (status?.currentHealthy ?? 0) >= desired;
 }
 
-/** Come again: the budget's controller has not looked at it yet. */
-export const stillProcessed = (name: string): Status =>
+/** The retryable error for a budget that its controller has not processed yet. */
+export const budgetNotProcessed = (name: string): Status =>
   tooManyRequests(refusal, 10, [
     {
       reason: 'DisruptionBudget',
@@ -68,7 +68,7 @@ export const stillProcessed = (name: string): Status =>
     },
   ]);
 
-/** Counts one disruption, for this Pod. Throws a StatusError if there is none left. */
+/** Charges one disruption for this Pod. Throws a StatusError if none is allowed. */
 export function* takeDisruption(
   context: RequestContext,
   { metadata: { name, namespace = '' } }: PodDisruptionBudget,
@@ -96,7 +96,8 @@ export function* takeDisruption(
 }
 
 function check({ metadata: { name, generation = 0 }, status }: PodDisruptionBudget): void {
-  if ((status?.observedGeneration ?? 0) < generation) throw new StatusError(stillProcessed(name));
+  if ((status?.observedGeneration ?? 0) < generation)
+    throw new StatusError(budgetNotProcessed(name));
   const allowed = status?.disruptionsAllowed ?? 0;
   const refuse = (reason: string): never => {
     throw new StatusError(
@@ -109,11 +110,13 @@ function check({ metadata: { name, generation = 0 }, status }: PodDisruptionBudg
   }
   if (allowed > 0) return;
   throw new StatusError(
-    tooManyRequests(refusal, 0, [{ reason: 'DisruptionBudget', message: why(name, status) }]),
+    tooManyRequests(refusal, 0, [
+      { reason: 'DisruptionBudget', message: denialMessage(name, status) },
+    ]),
   );
 }
 
-function why(name: string, status: BudgetStatus | undefined): string {
+function denialMessage(name: string, status: BudgetStatus | undefined): string {
   const condition = status?.conditions?.find(({ type }) => type === 'DisruptionAllowed');
   if (condition?.status === 'False' && condition.reason === 'SyncFailed') {
     return (
@@ -127,7 +130,7 @@ function why(name: string, status: BudgetStatus | undefined): string {
   );
 }
 
-/** One less; the controller is told which Pod is about to go. */
+/** Decrements the allowed disruptions, and records the Pod for the controller. */
 function decremented(
   context: RequestContext,
   budget: PodDisruptionBudget,

@@ -54,11 +54,11 @@ const evict = (rig: Rig, name = 'web', more: object = {}) =>
     } as JsonObject,
   });
 
-const isGoing = (rig: Rig, name = 'web') =>
+const isTerminating = (rig: Rig, name = 'web') =>
   rig.get(`${pods}/${name}`).metadata.deletionTimestamp !== undefined;
 
 describe('an eviction', () => {
-  it('marks the Pod and deletes it, if no budget is for it', () => {
+  it('marks and deletes a Pod that has no budget', () => {
     const rig = startRig();
     addPod(rig);
     expect(evict(rig)).toMatchObject({ status: 201, body: { status: 'Success' } });
@@ -93,10 +93,10 @@ describe('an eviction', () => {
       },
       code: 429,
     });
-    expect(isGoing(rig)).toBe(false);
+    expect(isTerminating(rig)).toBe(false);
   });
 
-  it('waits for a budget that has changed to be looked at', () => {
+  it('must be retried while a changed budget has not been processed', () => {
     const rig = startRig();
     addPod(rig);
     addBudget(rig, { observedGeneration: 0, disruptionsAllowed: 1 });
@@ -111,13 +111,13 @@ describe('an eviction', () => {
     });
   });
 
-  it('takes one disruption, and tells the controller of the Pod', () => {
+  it('uses up one disruption and records the Pod in the budget', () => {
     const rig = startRig();
     for (const name of ['a', 'b', 'c']) addPod(rig, { name });
     addBudget(rig, { disruptionsAllowed: 2, currentHealthy: 3 });
     expect(evict(rig, 'a', { deleteOptions: { dryRun: ['All'] } }).status).toBe(201);
-    expect(isGoing(rig, 'a')).toBe(false);
-    // All at once: only two may go.
+    expect(isTerminating(rig, 'a')).toBe(false);
+    // Three concurrent evictions, of which only two may succeed.
     const ids = ['a', 'b', 'c'].map((name) =>
       rig.send({
         method: 'POST',
@@ -126,7 +126,7 @@ describe('an eviction', () => {
       }),
     );
     rig.run(100);
-    expect(ids.map((id) => rig.answerOf(id)?.status)).toEqual([201, 201, 429]);
+    expect(ids.map((id) => rig.responseTo(id)?.status)).toEqual([201, 201, 429]);
     const { status } = rig.get<PodDisruptionBudget>(`${budgets}/pdb`);
     expect(status?.disruptionsAllowed).toBe(0);
     expect(Object.keys(status?.disruptedPods ?? {})).toEqual(['a', 'b']);
@@ -152,7 +152,7 @@ describe('an eviction', () => {
     expect(evict(rig).status).toBe(code);
   });
 
-  it('cannot serve two budgets', () => {
+  it('fails if the Pod has two budgets', () => {
     const rig = startRig();
     addPod(rig);
     addBudget(rig, { disruptionsAllowed: 1 });
@@ -177,7 +177,7 @@ describe('an eviction', () => {
     expect(evict(rig, name, more).body).toMatchObject({ code, message });
   });
 
-  it('keeps to the version that the client has seen', () => {
+  it('respects the resourceVersion precondition', () => {
     const rig = startRig();
     addPod(rig);
     const preconditions = { resourceVersion: '1' };

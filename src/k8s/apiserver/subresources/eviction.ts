@@ -1,10 +1,10 @@
 /**
- * Asking politely for a Pod to go: its PodDisruptionBudget may say no. Follows
+ * The eviction subresource: deletes a Pod unless its PodDisruptionBudget forbids it. Follows
  * pkg/registry/core/pod/storage/eviction.go.
  */
 import type { ApiObject } from '../../../api/object.ts';
 import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
-import { StatusError, badRequest, conflict } from '../../../api/status.ts';
+import { StatusError, badRequest, conflict, notFound } from '../../../api/status.ts';
 import { isPodFinished, isPodReady } from '../../../api/kinds/pod/facts.ts';
 import type { Pod, PodCondition } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
@@ -12,20 +12,35 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { runValidation } from '../admission/index.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
-import { type RequestContext, answer, param, pause, statusAnswer } from '../request-context.ts';
-import { readData } from '../read-body.ts';
+import {
+  type RequestContext,
+  jsonResponse,
+  param,
+  pause,
+  statusResponse,
+} from '../request-context.ts';
+import { parseBody } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { updateObject } from '../updating.ts';
 import {
   allowsUnhealthy,
   budgetsOf,
   severalBudgets,
-  stillProcessed,
+  budgetNotProcessed,
   takeDisruption,
 } from './disruption-budget.ts';
-import { readPod } from './pod-now.ts';
+import { readEntry } from '../storage.ts';
 
-/** How often what somebody else changed meanwhile is tried again, and how long between. */
+/** Reads the request's Pod from etcd. */
+function* readPod(context: RequestContext): Coroutine<Pod> {
+  const resource = context.route.resource as Resource;
+  const { namespace, name } = context.route;
+  const entry = yield* readEntry(context, resource.key(namespace, name));
+  if (entry === undefined) throw new StatusError(notFound(resource.kind, name));
+  return entry.object as Pod;
+}
+
+/** The number of attempts after a conflict, and the delay between them. */
 const retries = { steps: 20, ms: 500 };
 
 export function* createEviction(context: RequestContext): Coroutine<ApiResponse> {
@@ -37,9 +52,9 @@ export function* createEviction(context: RequestContext): Coroutine<ApiResponse>
     subresource: 'eviction',
   });
   const pod = yield* deleteUnguarded(context, options);
-  if (pod === undefined) return answer(context, 201, evicted as unknown as Json);
+  if (pod === undefined) return jsonResponse(context, 201, evicted as unknown as Json);
   const budgets = budgetsOf(context, pod);
-  if (budgets.length > 1) return statusAnswer(context, severalBudgets);
+  if (budgets.length > 1) return statusResponse(context, severalBudgets);
   const [budget] = budgets;
   if (budget === undefined) yield* evict(context, options);
   else if (!isPodReady(pod) && allowsUnhealthy(budget)) {
@@ -48,7 +63,7 @@ export function* createEviction(context: RequestContext): Coroutine<ApiResponse>
     yield* takeDisruption(context, budget, pod.metadata.name, options.isDryRun);
     yield* evict(context, options);
   }
-  return answer(context, 201, evicted as unknown as Json);
+  return jsonResponse(context, 201, evicted as unknown as Json);
 }
 
 const evicted = Object.freeze({
@@ -60,7 +75,7 @@ const evicted = Object.freeze({
 });
 
 function readEviction(context: RequestContext): DeleteOptions {
-  const data = readData(context);
+  const data = parseBody(context);
   if (!isObject(data)) throw new StatusError(badRequest('not a Eviction object'));
   const given = ((data['metadata'] ?? {}) as JsonObject)['name'];
   if (given !== undefined && given !== '' && given !== context.route.name) {
@@ -79,20 +94,22 @@ function readEviction(context: RequestContext): DeleteOptions {
   };
 }
 
-/** Deletes what no budget guards: what has ended, not begun, or is going. Else the Pod as it is. */
+/**
+ * Deletes a finished, pending or terminating Pod, which no budget protects. Returns any other Pod.
+ */
 function* deleteUnguarded(
   context: RequestContext,
   options: DeleteOptions,
 ): Coroutine<Pod | undefined> {
   for (let step = 1; ; step++) {
     const pod = yield* readPod(context);
-    const isGoing = pod.metadata.deletionTimestamp !== undefined;
-    const isOver = isPodFinished(pod) || isGoing;
+    const isTerminating = pod.metadata.deletionTimestamp !== undefined;
+    const isOver = isPodFinished(pod) || isTerminating;
     if (!isOver && pod.status?.phase !== 'Pending') return pod;
     const isVersioned = options.preconditions.resourceVersion !== undefined;
     try {
-      // It might have become ready since, and guarded.
-      yield* evict(context, isOver || isVersioned ? options : asSeen(options, pod));
+      // A pending Pod may have become ready, and therefore protected, since it was read.
+      yield* evict(context, isOver || isVersioned ? options : ifUnchanged(options, pod));
       return undefined;
     } catch (problem) {
       if (isVersioned || step === retries.steps || !isConflict(problem)) throw problem;
@@ -101,8 +118,8 @@ function* deleteUnguarded(
   }
 }
 
-/** The deletion is for the Pod as it has been looked at. */
-const asSeen = (options: DeleteOptions, { metadata }: Pod): DeleteOptions => ({
+/** Adds a precondition that the Pod has not changed since it was read. */
+const ifUnchanged = (options: DeleteOptions, { metadata }: Pod): DeleteOptions => ({
   ...options,
   preconditions: {
     ...options.preconditions,
@@ -115,7 +132,7 @@ const asSeen = (options: DeleteOptions, { metadata }: Pod): DeleteOptions => ({
 const isConflict = (problem: unknown): boolean =>
   problem instanceof StatusError && problem.status.reason === 'Conflict';
 
-/** If it has become ready meanwhile, the client shall come again. */
+/** Evicts an unready Pod. If it has changed meanwhile, the client must retry. */
 function* evictUnhealthy(
   context: RequestContext,
   options: DeleteOptions,
@@ -123,14 +140,14 @@ function* evictUnhealthy(
   budgetName: string,
 ): Coroutine {
   try {
-    yield* evict(context, asSeen(options, pod));
+    yield* evict(context, ifUnchanged(options, pod));
   } catch (problem) {
     if (!isConflict(problem) || options.preconditions.resourceVersion !== undefined) throw problem;
-    throw new StatusError(stillProcessed(budgetName));
+    throw new StatusError(budgetNotProcessed(budgetName));
   }
 }
 
-/** Writes the reason into the Pod's status, and deletes it. */
+/** Sets the Pod's DisruptionTarget condition and deletes it. */
 function* evict(context: RequestContext, options: DeleteOptions): Coroutine {
   const resource = context.route.resource as Resource;
   const { namespace, name } = context.route;
@@ -150,7 +167,7 @@ function* evict(context: RequestContext, options: DeleteOptions): Coroutine {
         if (resourceVersion !== undefined && version !== resourceVersion) {
           throw new StatusError(conflict(resource.kind, name));
         }
-        return { object: asTarget(context, current.object as Pod) };
+        return { object: withDisruptionTarget(context, current.object as Pod) };
       },
     });
     const next = object.metadata.resourceVersion;
@@ -161,7 +178,7 @@ function* evict(context: RequestContext, options: DeleteOptions): Coroutine {
   yield* deleteObject(context, resource, { key, name }, { ...options, preconditions });
 }
 
-function asTarget(context: RequestContext, pod: Pod): ApiObject {
+function withDisruptionTarget(context: RequestContext, pod: Pod): ApiObject {
   const type = 'DisruptionTarget';
   const conditions = pod.status?.conditions ?? [];
   const old = conditions.find((one) => one.type === type);

@@ -1,17 +1,17 @@
 /**
- * The namespace controller's last word: the Namespace is empty, it may go.
+ * The finalize subresource, with which the namespace controller releases an empty Namespace.
  * Follows pkg/registry/core/namespace/strategy.go (finalize) and storage/storage.go.
  */
 import { StatusError, conflict } from '../../../api/status.ts';
 import type { Namespace } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, answer } from '../request-context.ts';
+import { type RequestContext, jsonResponse } from '../request-context.ts';
 import { present } from '../present.ts';
 import { readObject } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { writeOptions } from '../write-options.ts';
-import { type Changed, updateObject } from '../updating.ts';
+import { type UpdateResult, updateObject } from '../updating.ts';
 
 export function* finalize(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.route.resource as Resource;
@@ -25,7 +25,7 @@ export function* finalize(context: RequestContext): Coroutine<ApiResponse> {
     subresource: 'finalize',
     options,
     // oxlint-disable-next-line require-yield -- a change is a coroutine
-    *change({ object }): Coroutine<Changed> {
+    *change({ object }): Coroutine<UpdateResult> {
       const version = body.metadata.resourceVersion;
       if (version && version !== object.metadata.resourceVersion) {
         throw new StatusError(conflict(resource.kind, name));
@@ -36,5 +36,5 @@ export function* finalize(context: RequestContext): Coroutine<ApiResponse> {
       return { object: next as Namespace };
     },
   });
-  return answer(context, 200, present(context, resource, entry));
+  return jsonResponse(context, 200, present(context, resource, entry));
 }

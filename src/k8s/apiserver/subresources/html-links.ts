@@ -1,18 +1,18 @@
 /**
- * Links of a proxied page, made to lead through the proxy again.
- * Follows apimachinery pkg/util/proxy/transport.go (rewriteURL, rewriteHTML).
+ * Rewrites the links in a proxied page so that they go through the proxy. Follows apimachinery
+ * pkg/util/proxy/transport.go (rewriteURL, rewriteHTML).
  */
 
-interface Through {
+interface ProxyLocation {
   /** The path of the proxy. */
   readonly prefix: string;
-  /** What the server behind may call itself. */
+  /** The host names that the backend may use for itself. */
   readonly hosts: readonly string[];
   readonly scheme: string;
 }
 
-/** An absolute link of the server behind, as one through the proxy; others stay. */
-export function rewriteUrl(url: string, { prefix, hosts }: Through): string {
+/** Rewrites an absolute link to the backend. Other links are returned unchanged. */
+export function rewriteUrl(url: string, { prefix, hosts }: ProxyLocation): string {
   const parts = /^(?:([a-z][a-z0-9+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)([^]*)$/i.exec(url);
   if (parts === null) return url;
   const [, scheme = '', host = '', path = '', rest = ''] = parts;
@@ -23,7 +23,7 @@ export function rewriteUrl(url: string, { prefix, hosts }: Through): string {
   return `${prefix}${path === '/' ? '/' : path.replace(/\/{2,}/g, '/')}${rest}`;
 }
 
-/** Which attributes of which tags are links. */
+/** The attributes that hold links, by tag. */
 const links: Readonly<Record<string, readonly string[]>> = {
   a: ['href'],
   applet: ['codebase'],
@@ -56,7 +56,7 @@ const links: Readonly<Record<string, readonly string[]>> = {
 const markup = /<!--[^]*?-->|<([a-z][^\s/>]*)((?:"[^"]*"|'[^']*'|[^'">])*?)(\/?)>/gi;
 const attribute = /([^\s=/]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+)))?/g;
 
-/** The page with its links rewritten; start tags are written anew, as Go's tokenizer does. */
+/** Rewrites all links in a page. Start tags are reserialized, as Go's tokenizer does. */
 export const rewriteLinks = (page: string, rewrite: (url: string) => string): string =>
   page.replace(markup, (all: string, tag: string | undefined, given = '', end = '') => {
     if (tag === undefined) return all;

@@ -1,5 +1,5 @@
-/** Which handler answers which verb on which subresource. */
-import type { Handler } from '../request-context.ts';
+/** The handlers for each subresource, by verb. */
+import type { RequestHandler } from '../request-context.ts';
 import { get } from '../verbs/get.ts';
 import { patch } from '../verbs/patch.ts';
 import { update } from '../verbs/update.ts';
@@ -11,7 +11,7 @@ import { proxy } from './proxy.ts';
 import { getScale, patchScale, updateScale } from './scale.ts';
 import { createToken } from './token.ts';
 
-type Handlers = Readonly<Record<string, Handler>>;
+type Handlers = Readonly<Record<string, RequestHandler>>;
 
 const stored: Handlers = { get, update, patch };
 

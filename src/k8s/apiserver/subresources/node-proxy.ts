@@ -1,6 +1,6 @@
 /**
- * Logs, exec, attach and port-forward: handed on to the kubelet of the Pod's node, on port 10250,
- * in the same messages. Follows pkg/registry/core/pod/rest/{log,subresources}.go and strategy.go.
+ * Proxies logs, exec, attach and port-forward to the kubelet of the Pod's node, on port 10250, with
+ * the same messages. Follows pkg/registry/core/pod/rest/{log,subresources}.go and strategy.go.
  */
 import type { CloseReason, Connection } from '../../../host/index.ts';
 import {
@@ -18,11 +18,10 @@ import {
   channels,
   type ServerMessage,
 } from '../../client/wire.ts';
-import { type RequestContext, param, plainFailure, statusAnswer } from '../request-context.ts';
+import { type RequestContext, param, plainFailure, statusResponse } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { findEntry } from '../verbs/get.ts';
 
-/** Where kubelets listen. */
 export const kubeletPort = 10_250;
 
 /** The kubelet's paths (pkg/kubelet/server/server.go). */
@@ -38,23 +37,23 @@ export function* nodeProxy(context: RequestContext): Coroutine<ApiResponse | und
   const pod = object as Pod;
   const isForward = context.route.subresource === 'portforward';
   const container = isForward ? '' : containerOf(pod, param(context, 'container'));
-  // What runs for one answer has no streams (apimachinery pkg/util/proxy/upgradeaware.go).
+  // A request that cannot be upgraded has no streams (apimachinery pkg/util/proxy/upgradeaware.go).
   if (context.request.headers?.['upgrade'] === '') {
     throw new StatusError(badRequest('Upgrade request required'));
   }
   const nodeName = pod.spec?.nodeName ?? '';
   if (nodeName === '') {
-    // Nothing has been said yet by what has not begun.
+    // An unscheduled Pod has no logs yet.
     if (context.route.subresource === 'log') return { status: 200, headers: plain, body: '' };
     throw new StatusError(badRequest(`pod ${pod.metadata.name} does not have a host assigned`));
   }
-  forwardTo(context, addressOf(context, nodeName), kubeletRequest(context, pod, container));
+  forwardTo(context, nodeAddressOf(context, nodeName), kubeletRequest(context, pod, container));
   return undefined;
 }
 
 const plain = Object.freeze({ 'content-type': 'text/plain' });
 
-/** The container that is meant, in the words of strategy.go where it is none. */
+/** Returns the requested or only container. Otherwise throws the error of strategy.go. */
 function containerOf({ metadata, spec }: Pod, asked: string): string {
   const names = (spec?.containers ?? []).map(({ name }) => name);
   const initial = (spec?.initContainers ?? []).map(({ name }) => name);
@@ -64,16 +63,21 @@ function containerOf({ metadata, spec }: Pod, asked: string): string {
     throw new StatusError(badRequest(`container ${asked} is not valid for pod ${metadata.name}`));
   }
   if (names.length === 1 && initial.length === 0 && debug.length === 0) return names[0] as string;
-  if (names.length === 1 && initial.length > 0) return choose(metadata.name, names, initial);
+  if (names.length === 1 && initial.length > 0)
+    return throwAmbiguousContainer(metadata.name, names, initial);
   if (names.length === 0) {
     throw new StatusError(
       badRequest(`a container name must be specified for pod ${metadata.name}`),
     );
   }
-  return choose(metadata.name, names, initial);
+  return throwAmbiguousContainer(metadata.name, names, initial);
 }
 
-function choose(pod: string, names: readonly string[], initial: readonly string[]): never {
+function throwAmbiguousContainer(
+  pod: string,
+  names: readonly string[],
+  initial: readonly string[],
+): never {
   const inits =
     initial.length === 0 ? '' : ` or one of the init containers: [${initial.join(' ')}]`;
   throw new StatusError(
@@ -84,8 +88,8 @@ function choose(pod: string, names: readonly string[], initial: readonly string[
   );
 }
 
-/** A node's own address; throws what the server says when it knows none. */
-export function addressOf(context: RequestContext, name: string): string {
+/** Returns a node's InternalIP. Throws upstream's error if it has none. */
+export function nodeAddressOf(context: RequestContext, name: string): string {
   const nodes = context.server.registry.named('nodes') as Resource;
   const node = nodes.cache.get(nodes.key('', name))?.object as Node | undefined;
   const address = node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
@@ -115,7 +119,7 @@ function kubeletRequest(context: RequestContext, { metadata }: Pod, container: s
   };
 }
 
-/** One connection to the kubelet for one stream; both ends live and die together. */
+/** Opens one connection to the kubelet for one stream. When either side ends, so does the other. */
 export function forwardTo(context: RequestContext, ip: string, request: ApiRequest): void {
   const { process } = context.server;
   const { stream } = context;
@@ -128,7 +132,11 @@ export function forwardTo(context: RequestContext, ip: string, request: ApiReque
   const fail = (problem: string) => {
     if (isOver) return;
     isOver = true;
-    if (!hasBegun) refuse(context, statusAnswer(context, unreached(context, ip, request, problem)));
+    if (!hasBegun)
+      failStream(
+        context,
+        statusResponse(context, kubeletUnreachable(context, ip, request, problem)),
+      );
     stream.end();
   };
   const connection: Connection = process.net.connect(
@@ -143,7 +151,7 @@ export function forwardTo(context: RequestContext, ip: string, request: ApiReque
           hasBegun = message.isStream === true;
           if (hasBegun) stream.begin(message.response);
           else {
-            refuse(context, message.response);
+            failStream(context, message.response);
             finish();
           }
         } else if (message.type === 'data') {
@@ -164,16 +172,16 @@ export function forwardTo(context: RequestContext, ip: string, request: ApiReque
   stream.ended = finish;
 }
 
-/** A client of this protocol has been given its stream before the kubelet is asked. */
+/** Whether the client uses WebSocket v5, whose stream is opened before the kubelet is contacted. */
 const isTranslated = ({ request, route }: RequestContext): boolean =>
   (route.subresource === 'exec' || route.subresource === 'attach') &&
   (request.headers?.['sec-websocket-protocol'] ?? '').includes('v5.channel.k8s.io');
 
 /**
- * No stream comes of it. Who speaks WebSocket v5 hears that on the error channel, in the words of
- * the client that the API server then is itself (apiserver pkg/util/proxy/streamtranslator.go).
+ * Reports that no stream was opened. A WebSocket v5 client gets the error on its error channel,
+ * worded by the API server's own client (apiserver pkg/util/proxy/streamtranslator.go).
  */
-function refuse(context: RequestContext, response: ApiResponse): void {
+function failStream(context: RequestContext, response: ApiResponse): void {
   const { stream } = context;
   if (!isTranslated(context)) return stream.respond(response);
   const { body } = response;
@@ -184,7 +192,7 @@ function refuse(context: RequestContext, response: ApiResponse): void {
   stream.end();
 }
 
-/** How long the API server waits for a kubelet to take its call (kubelet/client: the dialer). */
+/** The timeout for connecting to a kubelet (the dialer in kubelet/client). */
 const dialTimeoutMs = 30_000;
 
 const dialProblems: Partial<Record<CloseReason, string>> = {
@@ -193,9 +201,12 @@ const dialProblems: Partial<Record<CloseReason, string>> = {
   timeout: 'i/o timeout',
 };
 
-/** Logs are an ordinary request; the others are translated (apiserver pkg/util/proxy). */
-// oxlint-disable-next-line max-params -- a request, where to, and what went wrong
-function unreached(
+/**
+ * Returns the error for an unreachable kubelet. Logs are an ordinary request; the others are
+ * translated (apiserver pkg/util/proxy).
+ */
+// oxlint-disable-next-line max-params -- the context, the kubelet, the request and the error
+function kubeletUnreachable(
   context: RequestContext,
   ip: string,
   request: ApiRequest,
@@ -223,7 +234,7 @@ function unreached(
     : internalError(`error sending request: Post ${failed}`);
 }
 
-/** The kubelet's own names of the streams (pkg/kubelet/types… remotecommand constants). */
+/** The kubelet's query parameters for the streams (pkg/kubelet/types… remotecommand constants). */
 const streamParameters: Readonly<Record<string, string>> = {
   stdin: 'input=1',
   stdout: 'output=1',
@@ -231,7 +242,7 @@ const streamParameters: Readonly<Record<string, string>> = {
   tty: 'tty=1',
 };
 
-/** As Go writes a query: by name; a command's words stay in their order. */
+/** Sorts query parameters by name, as Go does. A command's arguments keep their order. */
 function byParameter(one: string, other: string): number {
   const [a = '', b = ''] = [one, other].map((text) => text.slice(0, text.indexOf('=')));
   return a < b ? -1 : a > b ? 1 : 0;

@@ -8,7 +8,7 @@ const pods = '/api/v1/namespaces/default/pods';
 const services = '/api/v1/namespaces/default/services';
 const ip = '192.168.56.11';
 
-/** Says on port 8080 what it was asked; `/page` is HTML, `/away` leads elsewhere. */
+/** Serves port 8080 and echoes the request. `/page` returns HTML, and `/away` redirects. */
 function serve(rig: Rig): void {
   const process = rig.machineOf('worker-1').spawn({
     program: { name: 'web', start: () => ({}) },
@@ -18,13 +18,13 @@ function serve(rig: Rig): void {
     received: (payload: unknown) => {
       if (!isHttpRequest(payload)) return connection.send(httpResponse(400, ''));
       const { method, path, headers, body } = payload;
-      const said = `${method} ${path} ${headers['x-forwarded-uri'] ?? ''} ${body}`.trim();
+      const echo = `${method} ${path} ${headers['x-forwarded-uri'] ?? ''} ${body}`.trim();
       connection.send(
         path === '/page'
           ? httpResponse(200, "<p><a href='/x'>x</a>", { 'Content-Type': 'text/html' })
           : path === '/away'
             ? httpResponse(302, '', { Location: '/there' })
-            : httpResponse(200, said, { 'Content-Type': 'text/plain' }),
+            : httpResponse(200, echo, { 'Content-Type': 'text/plain' }),
       );
     },
   }));
@@ -61,7 +61,7 @@ const ask = (rig: Rig, path: string, more: Partial<ApiRequest> = {}) => {
   return [status, headers?.['location'] ?? text];
 };
 
-describe('proxies', () => {
+describe('the proxy subresource', () => {
   it.each<[string, Partial<ApiRequest>, number, string]>([
     [`${pods}/web/proxy/a/b`, { query: { q: '1' } }, 200, `GET /a/b?q=1 ${pods}/web/proxy/a/b`],
     [`${pods}/web:8080/proxy/`, {}, 200, `GET / ${pods}/web:8080/proxy/`],
@@ -101,7 +101,7 @@ describe('proxies', () => {
     expect(ask(rig, path, request)).toEqual([status, text]);
   });
 
-  it("goes to no address that is not a Pod's", () => {
+  it("does not connect to an endpoint that is not a Pod's address", () => {
     const rig = rigWithPod();
     expose(rig, { kind: 'Pod', namespace: 'default', name: 'other' });
     expect(ask(rig, `${services}/web:http/proxy/`)).toEqual([
@@ -110,7 +110,7 @@ describe('proxies', () => {
     ]);
   });
 
-  it('a Pod without an address', () => {
+  it('rejects a Pod without an address', () => {
     const rig = startRig();
     rig.create(pods, {
       metadata: { name: 'web' },
@@ -119,7 +119,7 @@ describe('proxies', () => {
     expect(ask(rig, `${pods}/web/proxy/`)).toEqual([400, 'address not allowed']);
   });
 
-  it('a node whose kubelet is away', () => {
+  it('reports an unreachable kubelet, and proxies to another port of the node', () => {
     const rig = startRig({ machines: ['worker-1'] });
     rig.create('/api/v1/nodes', { metadata: { name: 'n' } });
     rig.patch('/api/v1/nodes/n/status', {
@@ -137,7 +137,7 @@ describe('proxies', () => {
   });
 });
 
-describe('links', () => {
+describe('link rewriting', () => {
   const through = { prefix: '/p', hosts: ['1.2.3.4:80'], scheme: 'http' };
   it.each([
     ['/a', '/p/a'],
@@ -150,7 +150,7 @@ describe('links', () => {
     ['mailto:a@b', 'mailto:a@b'],
   ])('%s → %s', (url, wanted) => expect(rewriteUrl(url, through)).toBe(wanted));
 
-  it('only of tags that have them, and not in comments', () => {
+  it('rewrites only link attributes, and skips comments', () => {
     const rewrite = (url: string) => rewriteUrl(url, through);
     expect(
       rewriteLinks('<!-- <a href=/a> --><IMG src=/a alt="/b"><p title="/c">/d</p><br/>', rewrite),

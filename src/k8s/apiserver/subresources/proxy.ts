@@ -1,8 +1,8 @@
 /**
- * The way through the server to what a Pod, a Service or a Node serves by itself:
- * `…/pods/web:8080/proxy/path`. Follows pkg/registry/core/{pod,service,node} (ResourceLocation),
- * apimachinery pkg/util/proxy/upgradeaware.go and transport.go. Streams are not upgraded; TLS is
- * known by its ports.
+ * The proxy subresource of Pods, Services and Nodes: `…/pods/web:8080/proxy/path`. Follows
+ * pkg/registry/core/{pod,service,node} (ResourceLocation), apimachinery
+ * pkg/util/proxy/upgradeaware.go and transport.go. Connections are not upgraded, and TLS is
+ * recognized by its ports.
  */
 import { StatusError, badRequest, notFound, serviceUnavailable } from '../../../api/status.ts';
 import type { Endpoints, Pod, Service } from '../../../api/types.gen.ts';
@@ -11,9 +11,9 @@ import { type HttpResponse, httpRequest, isHttpResponse } from '../../../host/ne
 import type { Json } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiRequest, ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, statusAnswer } from '../request-context.ts';
+import { type RequestContext, statusResponse } from '../request-context.ts';
 import { rewriteLinks, rewriteUrl } from './html-links.ts';
-import { addressOf, forwardTo, kubeletPort } from './node-proxy.ts';
+import { nodeAddressOf, forwardTo, kubeletPort } from './node-proxy.ts';
 import { fromTls, overTls, plainHttpResponseError } from '../../client/tls-port.ts';
 
 interface Target {
@@ -22,8 +22,8 @@ interface Target {
   readonly port: number;
 }
 
-/** `https:web:8443` in its parts; the port may be a name. */
-interface Named {
+/** The parts of a name such as `https:web:8443`. The port may be a name. */
+interface SchemeNamePort {
   readonly scheme: string;
   readonly name: string;
   readonly port: string;
@@ -34,26 +34,26 @@ const dialTimeoutMs = 30_000;
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
 export function* proxy(context: RequestContext): Coroutine<ApiResponse | undefined> {
   const { request, route } = context;
-  const place = placeOf(request.path, route.namespace !== '');
-  const target = locate[route.plural]?.(context, namedOf(context));
+  const proxyPath = splitProxyPath(request.path, route.namespace !== '');
+  const target = locate[route.plural]?.(context, splitSchemeNamePort(context));
   const isRead = request.method === 'GET' || request.method === 'HEAD';
-  if (place.path === '' && isRead) return redirect(`${request.path}/${queryOf(request)}`);
+  if (proxyPath.path === '' && isRead) return redirect(`${request.path}/${queryOf(request)}`);
   if (target === undefined) {
-    forwardToKubelet(context, place.path);
+    forwardToKubelet(context, proxyPath.path);
     return undefined;
   }
-  carry(context, target, place);
+  proxyRequest(context, target, proxyPath);
   return undefined;
 }
 
-interface Place {
-  /** The request's path up to and with `proxy`. */
+interface ProxyPath {
+  /** The request's path up to and including `proxy`. */
   readonly prefix: string;
-  /** What follows; it begins with a slash, if there is anything. */
+  /** The rest of the path. It is empty or starts with a slash. */
   readonly path: string;
 }
 
-function placeOf(path: string, isNamespaced: boolean): Place {
+function splitProxyPath(path: string, isNamespaced: boolean): ProxyPath {
   const parts = path.split('/');
   const at = parts.indexOf('proxy', isNamespaced ? 7 : 5) + 1;
   const rest = parts.slice(at);
@@ -64,7 +64,7 @@ function placeOf(path: string, isNamespaced: boolean): Place {
 }
 
 /** apimachinery pkg/util/net/port_split.go (SplitSchemeNamePort). */
-function namedOf({ route }: RequestContext): Named {
+function splitSchemeNamePort({ route }: RequestContext): SchemeNamePort {
   const parts = route.name.split(':');
   const [scheme, name = '', port = ''] =
     parts.length === 3 ? parts : ['', parts[0], parts[1] ?? ''];
@@ -74,9 +74,9 @@ function namedOf({ route }: RequestContext): Named {
   throw new StatusError(badRequest(`invalid ${kind} request ${JSON.stringify(route.name)}`));
 }
 
-/** Where a request goes; undefined: to a kubelet. */
+/** Finds the target for each resource. Undefined means the kubelet. */
 const locate: Readonly<
-  Record<string, (context: RequestContext, named: Named) => Target | undefined>
+  Record<string, (context: RequestContext, named: SchemeNamePort) => Target | undefined>
 > = {
   pods: locatePod,
   services: locateService,
@@ -92,14 +92,14 @@ const cached = <T>(
   return resource?.cache.get(resource.key(route.namespace, name))?.object as T | undefined;
 };
 
-function found<T>(context: RequestContext, plural: string, name: string): T {
+function getCached<T>(context: RequestContext, plural: string, name: string): T {
   const object = cached<T>(context, plural, name);
   if (object !== undefined) return object;
   throw new StatusError(notFound({ group: '', plural }, name));
 }
 
-function locatePod(context: RequestContext, { scheme, name, port }: Named): Target {
-  const { spec, status } = found<Pod>(context, 'pods', name);
+function locatePod(context: RequestContext, { scheme, name, port }: SchemeNamePort): Target {
+  const { spec, status } = getCached<Pod>(context, 'pods', name);
   const declared = spec?.containers.flatMap(({ ports = [] }) => ports)[0]?.containerPort;
   const ip = status?.podIP ?? '';
   if (ip === '') throw new StatusError(badRequest('address not allowed'));
@@ -107,17 +107,17 @@ function locatePod(context: RequestContext, { scheme, name, port }: Named): Targ
   return { scheme, ip, port: port === '' ? fallback : Number(port) };
 }
 
-function locateService(context: RequestContext, { scheme, name, port }: Named): Target {
+function locateService(context: RequestContext, { scheme, name, port }: SchemeNamePort): Target {
   const wanted = /^[+-]?\d+$/.test(port) ? portName(context, name, Number(port)) : port;
-  const { subsets = [] } = found<Endpoints>(context, 'endpoints', name);
+  const { subsets = [] } = getCached<Endpoints>(context, 'endpoints', name);
   if (subsets.length === 0) throw noEndpoints(name);
-  const { random: chance } = context.server.site;
-  const first = chance.below(subsets.length);
+  const { random: random } = context.server.site;
+  const first = random.below(subsets.length);
   for (let i = 0; i < subsets.length; i++) {
     const { addresses = [], ports = [] } = subsets[(first + i) % subsets.length] ?? {};
     const number = ports.find((one) => (one.name ?? '') === wanted)?.port;
     if (addresses.length === 0 || number === undefined) continue;
-    const start = chance.below(addresses.length);
+    const start = random.below(addresses.length);
     for (let j = 0; j < addresses.length; j++) {
       const { ip, targetRef } = addresses[(start + j) % addresses.length] ?? { ip: '' };
       if (isPod(context, ip, targetRef)) return { scheme, ip, port: number };
@@ -130,14 +130,14 @@ const noEndpoints = (name: string): StatusError =>
   new StatusError(serviceUnavailable(`no endpoints available for service ${JSON.stringify(name)}`));
 
 function portName(context: RequestContext, name: string, port: number): string {
-  const { spec } = found<Service>(context, 'services', name);
+  const { spec } = getCached<Service>(context, 'services', name);
   const declared = spec.ports?.find((one) => one.port === port);
   if (declared !== undefined) return declared.name ?? '';
   const text = `no service port ${port} found for service ${JSON.stringify(name)}`;
   throw new StatusError(serviceUnavailable(text));
 }
 
-/** Only addresses that really are a Pod's are gone to. */
+/** Whether an endpoint address really belongs to its Pod. Only those are proxied to. */
 function isPod(
   context: RequestContext,
   ip: string,
@@ -148,9 +148,12 @@ function isPod(
   return pod?.status?.podIPs?.some((one) => one.ip === ip) === true;
 }
 
-function locateNode(context: RequestContext, { scheme, name, port }: Named): Target | undefined {
-  found(context, 'nodes', name);
-  const ip = addressOf(context, name);
+function locateNode(
+  context: RequestContext,
+  { scheme, name, port }: SchemeNamePort,
+): Target | undefined {
+  getCached(context, 'nodes', name);
+  const ip = nodeAddressOf(context, name);
   return port === '' || Number(port) === kubeletPort
     ? undefined
     : { scheme, ip, port: Number(port) };
@@ -158,8 +161,8 @@ function locateNode(context: RequestContext, { scheme, name, port }: Named): Tar
 
 function forwardToKubelet(context: RequestContext, path: string): void {
   const { request } = context;
-  const { name } = namedOf(context);
-  forwardTo(context, addressOf(context, name), {
+  const { name } = splitSchemeNamePort(context);
+  forwardTo(context, nodeAddressOf(context, name), {
     ...request,
     path,
     credential: {
@@ -183,8 +186,8 @@ function queryOf({ query = {} }: ApiRequest): string {
   return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }
 
-/** One request over one connection, and its answer with links that lead through here again. */
-function carry(context: RequestContext, target: Target, place: Place): void {
+/** Proxies one request over a new connection, and rewrites the links in its response. */
+function proxyRequest(context: RequestContext, target: Target, proxyPath: ProxyPath): void {
   const { process } = context.server;
   const isSecure = target.scheme === 'https';
   let isOver = false;
@@ -194,20 +197,21 @@ function carry(context: RequestContext, target: Target, place: Place): void {
     if (response !== undefined) context.stream.respond(response);
     connection.close();
   };
-  const fail = (problem: string) => finish(statusAnswer(context, unreached(problem)));
+  const fail = (problem: string) => finish(statusResponse(context, backendUnreachable(problem)));
   const connection: Connection = process.net.connect(
     process,
     { ip: target.ip, port: target.port },
     {
       opened: (opened) => {
-        const path = `${place.path}${queryOf(context.request)}`;
-        const request = requestOf(context, path, place);
+        const path = `${proxyPath.path}${queryOf(context.request)}`;
+        const request = requestOf(context, path, proxyPath);
         opened.send(isSecure ? overTls(request) : request, `${context.request.method} ${path}`);
       },
       received: (payload) => {
         const response = isHttpResponse(payload) ? payload : fromTls(payload);
         if (isSecure && isHttpResponse(payload)) fail(plainHttpResponseError);
-        else if (response !== undefined) finish(answerOf(context, response, target, place));
+        else if (response !== undefined)
+          finish(rewriteResponse(context, response, target, proxyPath));
         else fail('net/http: HTTP/1.x transport connection broken: malformed HTTP response');
       },
       closed: (reason) => fail(problemOf(reason, target)),
@@ -217,7 +221,7 @@ function carry(context: RequestContext, target: Target, place: Place): void {
   context.stream.ended = () => finish(undefined);
 }
 
-const unreached = (problem: string) =>
+const backendUnreachable = (problem: string) =>
   serviceUnavailable(`error trying to reach service: ${problem}`);
 
 const dialProblems: Partial<Record<CloseReason, string>> = {
@@ -233,7 +237,7 @@ function problemOf(reason: CloseReason, { ip, port }: Target): string {
 
 const ownHeaders = new Set(['authorization', 'connection', 'content-length', 'host', 'upgrade']);
 
-function requestOf(context: RequestContext, path: string, place: Place) {
+function requestOf(context: RequestContext, path: string, proxyPath: ProxyPath) {
   const { request, server } = context;
   const { advertiseAddress, securePort } = server.options;
   const headers = Object.fromEntries(
@@ -246,20 +250,20 @@ function requestOf(context: RequestContext, path: string, place: Place) {
     {
       host: request.headers?.['host'] ?? `${advertiseAddress}:${securePort}`,
       ...headers,
-      'x-forwarded-uri': `${place.prefix}${place.path}`,
+      'x-forwarded-uri': `${proxyPath.prefix}${proxyPath.path}`,
     },
     typeof body === 'string' ? body : JSON.stringify(body),
   );
 }
 
-function answerOf(
+function rewriteResponse(
   context: RequestContext,
   { status, headers, body }: HttpResponse,
   { scheme, ip, port }: Target,
-  place: Place,
+  proxyPath: ProxyPath,
 ): ApiResponse {
   const rewrite = (url: string) =>
-    rewriteUrl(url, { prefix: place.prefix, hosts: [`${ip}:${port}`, ip], scheme });
+    rewriteUrl(url, { prefix: proxyPath.prefix, hosts: [`${ip}:${port}`, ip], scheme });
   const given = Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]),
   );

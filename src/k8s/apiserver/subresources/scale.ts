@@ -1,6 +1,6 @@
 /**
- * The scale of a workload: its replicas, and nothing else.
- * Follows pkg/registry/apps/deployment/storage/storage.go (ScaleREST).
+ * The scale subresource, which exposes only a workload's replicas. Follows
+ * pkg/registry/apps/deployment/storage/storage.go (ScaleREST).
  */
 import type { Kind } from '../../../api/kind.ts';
 import { ageDescription, nameDescription } from '../../../api/kinds/column-descriptions.ts';
@@ -21,14 +21,14 @@ import type { Scale } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { beforeUpdate } from '../before-update.ts';
-import { type RequestContext, answer, header, param } from '../request-context.ts';
+import { type RequestContext, jsonResponse, header, param } from '../request-context.ts';
 import { formOf } from '../present.ts';
-import { readData } from '../read-body.ts';
+import { parseBody } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 import { findEntry } from '../verbs/get.ts';
 import { type WriteOptions, writeOptions } from '../write-options.ts';
-import { type Changed, updateObject } from '../updating.ts';
+import { type UpdateResult, updateObject } from '../updating.ts';
 import { jsonKind } from '../../../lib/go/json.ts';
 
 const schema = 'io.k8s.api.autoscaling.v1.Scale';
@@ -36,11 +36,11 @@ const schema = 'io.k8s.api.autoscaling.v1.Scale';
 export function* getScale(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.route.resource as Resource;
   const { object } = yield* findEntry(context, resource);
-  return answer(context, 200, presented(context, scaleOf(resource, object)));
+  return jsonResponse(context, 200, presentScale(context, scaleOf(resource, object)));
 }
 
 export function* updateScale(context: RequestContext): Coroutine<ApiResponse> {
-  const data = readData(context);
+  const data = parseBody(context);
   if (!isObject(data)) throw new StatusError(badRequest('not a Scale object'));
   return yield* write(context, writeOptions(context, 'UpdateOptions'), () => data);
 }
@@ -79,16 +79,16 @@ function* write(
     options,
     change: (current) => rescaled(context, resource, current, wanted, options),
   });
-  return answer(context, 200, presented(context, scaleOf(resource, entry.object)));
+  return jsonResponse(context, 200, presentScale(context, scaleOf(resource, entry.object)));
 }
 
 function* rescaled(
   context: RequestContext,
   resource: Resource,
-  current: Entry,
+  current: StoredEntry,
   wanted: (scale: JsonObject) => JsonObject,
   options: WriteOptions,
-): Coroutine<Changed> {
+): Coroutine<UpdateResult> {
   const { kind } = resource;
   const scale = wanted(scaleOf(resource, current.object));
   const metadata = (scale['metadata'] ?? {}) as { resourceVersion?: string; name?: string };
@@ -108,7 +108,7 @@ function* rescaled(
   return yield* beforeUpdate(context, resource, next, current, options);
 }
 
-/** Throws of what is no number of 32 bits. */
+/** Returns `spec.replicas`. Throws if it is not a 32-bit integer. */
 function replicasIn({ request }: RequestContext, scale: JsonObject): number {
   const replicas = ((scale['spec'] ?? {}) as JsonObject)['replicas'] ?? 0;
   if (typeof replicas === 'number' && (replicas | 0) === replicas) return replicas;
@@ -123,8 +123,8 @@ function replicasIn({ request }: RequestContext, scale: JsonObject): number {
   );
 }
 
-/** As the client wants to see it: `kubectl get --subresource=scale` wants a Table. */
-function presented(context: RequestContext, scale: JsonObject): Json {
+/** Formats a Scale as the client asked. `kubectl get --subresource=scale` asks for a Table. */
+function presentScale(context: RequestContext, scale: JsonObject): Json {
   const form = formOf(context);
   if (form === 'object') return scale;
   const object = scale as unknown as Scale;
@@ -137,7 +137,7 @@ function presented(context: RequestContext, scale: JsonObject): Json {
   }) as unknown as Json;
 }
 
-/** Just what a Table needs (printers.go, printScale). */
+/** The columns of a Scale's Table (printers.go, printScale). */
 const scaleKind = {
   columns: [
     { ...nameColumn, description: nameDescription },

@@ -1,5 +1,5 @@
 /**
- * A token for a ServiceAccount. Follows pkg/registry/core/serviceaccount/storage/token.go.
+ * Issues a token for a ServiceAccount. Follows pkg/registry/core/serviceaccount/storage/token.go.
  */
 import { type JsonObject, isObject } from '../../../lib/json.ts';
 import { invalid } from '../../../api/field.ts';
@@ -8,14 +8,17 @@ import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { signToken } from '../../client/service-account-token.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, answer } from '../request-context.ts';
-import { readData } from '../read-body.ts';
+import { type RequestContext, jsonResponse } from '../request-context.ts';
+import { parseBody } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { findEntry } from '../verbs/get.ts';
 
 const hour = 3_600;
 const shortest = 600;
-/** Clients that never ask again get a year (`--service-account-extend-token-expiration`). */
+/**
+ * Projected tokens last a year, for clients that never refresh
+ * (`--service-account-extend-token-expiration`).
+ */
 const warnAfter = 3_607;
 const extended = 365 * 24 * hour;
 
@@ -27,7 +30,7 @@ interface Spec {
 
 export function* createToken(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.route.resource as Resource;
-  const data = readData(context);
+  const data = parseBody(context);
   if (!isObject(data)) throw new StatusError(badRequest('not a TokenRequest object'));
   const spec = (data['spec'] ?? {}) as Spec;
   const seconds = spec.expirationSeconds ?? hour;
@@ -65,7 +68,7 @@ export function* createToken(context: RequestContext): Coroutine<ApiResponse> {
     nbf: now,
     sub: `system:serviceaccount:${namespace}:${name}`,
   });
-  return answer(context, 201, {
+  return jsonResponse(context, 201, {
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { name, namespace, creationTimestamp: formatTime(context.server.site.clock) },
@@ -79,7 +82,10 @@ export function* createToken(context: RequestContext): Coroutine<ApiResponse> {
   });
 }
 
-/** A token can be bound to a Pod (or a Secret, a Node): it is of use as long as that is there. */
+/**
+ * Returns the claims that bind a token to a Pod, Secret or Node. It is valid while that object
+ * exists.
+ */
 function boundClaims(
   context: RequestContext,
   { boundObjectRef }: Spec,

@@ -1,6 +1,6 @@
 /**
- * Deleting: at once, with a period of grace (Pods), or as far as finalizers let it.
- * Follows apiserver pkg/registry/generic/registry/store.go (Delete) and pkg/registry/rest/delete.go.
+ * The delete verbs: immediate, graceful (Pods), or delayed by finalizers. Follows apiserver
+ * pkg/registry/generic/registry/store.go (Delete) and pkg/registry/rest/delete.go.
  */
 import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 import { type FieldError, invalid, notSupported } from '../../../api/field.ts';
@@ -9,15 +9,15 @@ import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { runValidation } from '../admission/index.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
-import { type RequestContext, answer, intParam, param } from '../request-context.ts';
+import { type RequestContext, jsonResponse, intParam, param } from '../request-context.ts';
 import { present, presentList } from '../present.ts';
-import { readData } from '../read-body.ts';
+import { parseBody } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
-import { interestOf } from '../selection.ts';
-import type { Entry } from '../stored.ts';
+import { parseFilter } from '../list-options.ts';
+import type { StoredEntry } from '../stored.ts';
 import { listEntries } from './list.ts';
 
-/** Kinds whose deletion answers with the object that was, not with a Status. */
+/** Kinds whose deletion returns the deleted object instead of a Status. */
 const returnsObject = new Set([
   'Namespace',
   'Pod',
@@ -44,13 +44,13 @@ export function* deleteOne(context: RequestContext): Coroutine<ApiResponse> {
     { key: resource.key(namespace, name), name },
     options,
   );
-  return answer(context, 200, deletedBody(context, resource, entry, isGone));
+  return jsonResponse(context, 200, deletedBody(context, resource, entry, isGone));
 }
 
 function deletedBody(
   context: RequestContext,
   resource: Resource,
-  entry: Entry,
+  entry: StoredEntry,
   isGone: boolean,
 ): Json {
   const { kind } = resource;
@@ -65,39 +65,39 @@ function deletedBody(
   return status as unknown as Json;
 }
 
-/** Deletes one by one what a list would show; not all or nothing, as upstream's is not. */
+/** Deletes the objects that a list would return, one by one. As upstream, it is not atomic. */
 export function* deleteCollection(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.route.resource as Resource;
   const options = readOptions(context);
   const { entries, metadata } = yield* listEntries(
     context,
     resource,
-    interestOf(context, resource),
+    parseFilter(context, resource),
   );
   for (const { key, object } of entries) {
     const target = { key, name: object.metadata.name };
-    // Admission has its say of each, as of an object that is deleted alone.
+    // Admission checks each object as if it were deleted alone.
     const { name, namespace = '' } = object.metadata;
     const one = { ...context, route: { ...context.route, name, namespace, verb: 'delete' } };
     yield* runValidation({ context: one, resource, operation: 'DELETE' });
     try {
       yield* deleteObject(context, resource, target, options);
     } catch (problem) {
-      // Someone else was faster: it is gone, which is all that was asked for.
+      // An object that is already gone is not an error.
       if (!(problem instanceof StatusError) || problem.status.code !== 404) throw problem;
     }
   }
-  return answer(context, 200, presentList(context, resource, entries, metadata));
+  return jsonResponse(context, 200, presentList(context, resource, entries, metadata));
 }
 
 const policies = ['Foreground', 'Background', 'Orphan'];
 
-/** DeleteOptions: in the body, or else in the query. */
+/** Reads the DeleteOptions from the body, or else from the query. */
 export function readOptions(context: RequestContext): DeleteOptions {
   const data =
     context.request.body === undefined || context.request.body === null
       ? undefined
-      : readData(context);
+      : parseBody(context);
   const body: JsonObject = isObject(data) ? data : fromQuery(context);
   const { preconditions, orphanDependents, propagationPolicy, gracePeriodSeconds } = body;
   const dryRun =

@@ -1,21 +1,21 @@
-/** Reading one object. Follows apiserver pkg/endpoints/handlers/get.go. */
+/** The get verb. Follows apiserver pkg/endpoints/handlers/get.go. */
 import { StatusError, notFound } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { type RequestContext, answer, param } from '../request-context.ts';
+import { type RequestContext, jsonResponse, param } from '../request-context.ts';
 import { present } from '../present.ts';
 import type { Resource } from '../resource.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 import { readEntry } from '../storage.ts';
 
 export function* get(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.route.resource as Resource;
   const entry = yield* findEntry(context, resource);
-  return answer(context, 200, present(context, resource, entry));
+  return jsonResponse(context, 200, present(context, resource, entry));
 }
 
-/** The object that the path names: from etcd, or (with resourceVersion=0) from the cache. */
-export function* findEntry(context: RequestContext, resource: Resource): Coroutine<Entry> {
+/** Reads the object that the path names, from etcd or, with resourceVersion=0, from the cache. */
+export function* findEntry(context: RequestContext, resource: Resource): Coroutine<StoredEntry> {
   const { namespace, name } = context.route;
   const key = resource.key(namespace, name);
   const isCacheEnough = param(context, 'resourceVersion') === '0' && resource.cache.isReady;

@@ -1,5 +1,5 @@
-/** Which handler answers which verb on a resource. */
-import type { Handler } from '../request-context.ts';
+/** The handlers for a resource, by verb. */
+import type { RequestHandler } from '../request-context.ts';
 import { create } from './create.ts';
 import { deleteCollection, deleteOne } from './delete.ts';
 import { get } from './get.ts';
@@ -8,7 +8,7 @@ import { patch } from './patch.ts';
 import { update } from './update.ts';
 import { watch } from './watch.ts';
 
-export const verbs: Readonly<Record<string, Handler>> = {
+export const verbs: Readonly<Record<string, RequestHandler>> = {
   get,
   list,
   watch,

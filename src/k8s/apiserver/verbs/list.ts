@@ -1,22 +1,28 @@
 /**
- * Listing: from the cache once it is sure to be current (as since 1.31), from etcd in pages, at an
- * exact revision, or at once from the cache with resourceVersion=0.
- * Follows apiserver pkg/storage/cacher/{cacher,delegator}.go and pkg/storage/etcd3/store.go.
+ * The list verb. It reads from the cache once that is known to be current (as since 1.31), from
+ * etcd for pages or an exact revision, or directly from the cache with resourceVersion=0. Follows
+ * apiserver pkg/storage/cacher/{cacher,delegator}.go and pkg/storage/etcd3/store.go.
  */
 import { StatusError, badRequest, expired } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { encodeContinue, decodeContinue } from '../continue-token.ts';
-import { EtcdError, type RequestContext, answer, param, readRange } from '../request-context.ts';
+import {
+  EtcdError,
+  type RequestContext,
+  jsonResponse,
+  param,
+  readRange,
+} from '../request-context.ts';
 import { type ListMetadata, presentList } from '../present.ts';
 import type { Resource } from '../resource.ts';
-import { interestOf, versionsOf } from '../selection.ts';
-import type { Entry } from '../stored.ts';
+import { parseFilter, versionsOf } from '../list-options.ts';
+import type { StoredEntry } from '../stored.ts';
 import { type WatchFilter, matchesFilter } from '../watchers.ts';
 import { prefixEnd } from '../../etcd/index.ts';
 
-export interface Listed {
-  readonly entries: readonly Entry[];
+export interface ListResult {
+  readonly entries: readonly StoredEntry[];
   readonly metadata: ListMetadata;
 }
 
@@ -25,17 +31,17 @@ export function* list(context: RequestContext): Coroutine<ApiResponse> {
   const { entries, metadata } = yield* listEntries(
     context,
     resource,
-    interestOf(context, resource),
+    parseFilter(context, resource),
   );
-  return answer(context, 200, presentList(context, resource, entries, metadata));
+  return jsonResponse(context, 200, presentList(context, resource, entries, metadata));
 }
 
-/** What a list request selects. */
+/** Returns the entries that a list request selects. */
 export function* listEntries(
   context: RequestContext,
   resource: Resource,
-  interest: WatchFilter,
-): Coroutine<Listed> {
+  filter: WatchFilter,
+): Coroutine<ListResult> {
   const { resourceVersion, match } = versionsOf(context, false);
   const limit = Number(param(context, 'limit') || 0);
   const token = param(context, 'continue');
@@ -47,16 +53,16 @@ export function* listEntries(
   const { cache } = resource;
   const isPaged = token !== '' || (limit > 0 && resourceVersion !== '0');
   if (isPaged || match === 'Exact' || !cache.isReady) {
-    return yield* listPage(context, resource, interest, { limit, token, match, resourceVersion });
+    return yield* listPage(context, resource, filter, { limit, token, match, resourceVersion });
   }
   if (resourceVersion === '') yield* currentRevision(context);
   else if (Number(resourceVersion) > cache.revision) {
     throw new StatusError(tooLarge(resourceVersion, cache.revision));
   }
-  return listCached(resource, interest);
+  return listCached(resource, filter);
 }
 
-/** After etcd's answer every cache is as new as the answer is. */
+/** Reads etcd's revision. After the response, every cache is at least that fresh. */
 export function* currentRevision(_x: RequestContext): Coroutine<number> {
   const { revision } = yield* readRange({ key: '/registry/health' });
   return revision;
@@ -77,14 +83,14 @@ const tooLarge = (asked: string, current: number) =>
     },
   }) as const;
 
-/** All of interest that the cache has, in order of their keys. */
-export function listCached(resource: Resource, interest: WatchFilter): Listed {
+/** Returns the matching entries from the cache, sorted by key. */
+export function listCached(resource: Resource, filter: WatchFilter): ListResult {
   const { cache } = resource;
   const { kind } = resource.store;
-  const scope = resource.scope(interest.namespace);
+  const scope = resource.scope(filter.namespace);
   const all = cache.range(scope, prefixEnd(scope));
-  const isAll = interest.labels === undefined && interest.fields === undefined;
-  const entries = isAll ? all : all.filter(({ object }) => matchesFilter(kind, interest, object));
+  const isAll = filter.labels === undefined && filter.fields === undefined;
+  const entries = isAll ? all : all.filter(({ object }) => matchesFilter(kind, filter, object));
   return { entries, metadata: { resourceVersion: String(cache.revision) } };
 }
 
@@ -95,20 +101,20 @@ interface Page {
   readonly resourceVersion: string;
 }
 
-/** One page out of etcd: all pages of a list are of the revision of the first. */
+/** Reads one page from etcd. All pages of a list use the first page's revision. */
 function* listPage(
   context: RequestContext,
   resource: Resource,
-  interest: WatchFilter,
+  filter: WatchFilter,
   page: Page,
-): Coroutine<Listed> {
-  const scope = resource.scope(interest.namespace);
+): Coroutine<ListResult> {
+  const scope = resource.scope(filter.namespace);
   const from = page.token === '' ? undefined : decodeContinue(page.token, scope);
   const asked = page.match === 'Exact' ? Number(page.resourceVersion) : 0;
   let revision = from?.revision ?? asked;
   let key = from?.key ?? scope;
   const end = prefixEnd(scope);
-  const entries: Entry[] = [];
+  const entries: StoredEntry[] = [];
   for (;;) {
     const found = yield* rangeAt(
       context,
@@ -120,7 +126,7 @@ function* listPage(
     for (const kv of found.kvs) {
       taken += 1;
       const entry = (resource.reader ?? context.server.reader).read(kv);
-      if (matchesFilter(resource.store.kind, interest, entry.object)) entries.push(entry);
+      if (matchesFilter(resource.store.kind, filter, entry.object)) entries.push(entry);
       if (page.limit > 0 && entries.length === page.limit) break;
     }
     const last = found.kvs[taken - 1]?.key;
@@ -129,11 +135,11 @@ function* listPage(
       return { entries, metadata: { resourceVersion: String(revision) } };
     key = `${last}\0`;
     if (entries.length < page.limit) continue;
-    const isPlain = interest.labels === undefined && interest.fields === undefined;
+    const isPlain = filter.labels === undefined && filter.fields === undefined;
     const metadata: ListMetadata = {
       resourceVersion: String(revision),
       continue: encodeContinue(key, scope, revision),
-      // With a selector nobody knows how many of the rest it selects.
+      // With a selector, the number of remaining matches is unknown.
       ...(isPlain ? { remainingItemCount: left } : {}),
     };
     return { entries, metadata };

@@ -27,25 +27,25 @@ import { goPlain } from '../../../lib/go/text.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { beforeUpdate } from '../before-update.ts';
-import { type RequestContext, answer, header, param } from '../request-context.ts';
+import { type RequestContext, jsonResponse, header, param } from '../request-context.ts';
 import { FieldHistory, withHistory } from '../field-history.ts';
 import { asServed, present } from '../present.ts';
-import { type Reading, checkType, decodeObject } from '../read-body.ts';
+import { type DecodeSource, checkType, decodeObject } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 import { type WriteOptions, writeOptions } from '../write-options.ts';
 import { createObject } from '../creation.ts';
 import { managedWrite, readEntry } from '../storage.ts';
-import { type Changed, updateObject } from '../updating.ts';
+import { type UpdateResult, updateObject } from '../updating.ts';
 import { parseYaml } from '../yaml.ts';
-import { checkName, checkNamespace } from './place.ts';
+import { checkName, checkNamespace } from './name-checks.ts';
 
 const jsonType = 'application/json-patch+json';
 const mergeType = 'application/merge-patch+json';
 const strategicType = 'application/strategic-merge-patch+json';
 const applyType = 'application/apply-patch+yaml';
 const types = [jsonType, mergeType, strategicType, applyType];
-/** Nothing says how the lists of custom resources would merge strategically. */
+/** Custom resources have no merge strategies for their lists, so no strategic merge patch. */
 const customTypes = [jsonType, mergeType, applyType];
 
 export function* patch(context: RequestContext): Coroutine<ApiResponse> {
@@ -56,7 +56,7 @@ export function* patch(context: RequestContext): Coroutine<ApiResponse> {
   const options = writeOptions(context, 'PatchOptions');
   checkOptions(context, type);
   const { body: raw } = context.request;
-  const body = typeof raw === 'string' ? parsed(raw, type) : (raw ?? null);
+  const body = typeof raw === 'string' ? parsePatch(raw, type) : (raw ?? null);
   if (type === applyType) return yield* apply(context, resource, body, options);
   const { namespace, name, subresource } = context.route;
   const entry = yield* updateObject(context, {
@@ -67,11 +67,11 @@ export function* patch(context: RequestContext): Coroutine<ApiResponse> {
     options,
     change: (current) => change(context, resource, current, type, body, options),
   });
-  return answer(context, 200, present(context, resource, entry));
+  return jsonResponse(context, 200, present(context, resource, entry));
 }
 
-/** What kubectl could not read comes as text: only apply's may be YAML. */
-function parsed(text: string, type: string): Json {
+/** Parses a body that kubectl could not parse and sent as text. Only an apply patch may be YAML. */
+function parsePatch(text: string, type: string): Json {
   if (type === applyType || !/^\s*\{/.test(text)) {
     return parseYaml(text, (problem) => `error decoding YAML: ${problem}`);
   }
@@ -84,7 +84,7 @@ function parsed(text: string, type: string): Json {
   }
 }
 
-/** Force is for apply alone, and apply must say who applies. */
+/** Only apply may use `force`, and apply requires a `fieldManager`. */
 function checkOptions(context: RequestContext, type: string): void {
   const isApply = type === applyType;
   const errors = [
@@ -108,34 +108,34 @@ function checkOptions(context: RequestContext, type: string): void {
 function* change(
   context: RequestContext,
   resource: Resource,
-  current: Entry,
+  current: StoredEntry,
   type: string,
   body: Json,
   options: WriteOptions,
-): Coroutine<Changed> {
+): Coroutine<UpdateResult> {
   const served = asServed(resource, current.object);
   const object = mentionsManagedFields(type, body) ? withHistory(served, current.history) : served;
-  const patched = applied(resource, object as unknown as JsonObject, type, body);
+  const patched = applyPatch(resource, object as unknown as JsonObject, type, body);
   if (patched === (object as unknown)) return { object: current.object };
   if (!isObject(patched)) {
     throw new StatusError(badRequest('error decoding patch: the patched value is no object'));
   }
   const typed = checkType(resource, patched);
-  const reading = readingOf(type, patched, body);
+  const reading = decodeSourceOf(type, patched, body);
   const wanted = decodeObject(context, resource, typed, options, current.object, reading);
   checkNamespace(context, resource, wanted);
   checkName(wanted, context.route.name);
   return yield* beforeUpdate(context, resource.store, wanted, current, options);
 }
 
-/** A patch that leads to no object of its kind is refused with the patch, or what came of it. */
-function readingOf(type: string, patched: JsonObject, body: Json): Reading {
+/** Decoding errors of a patched object quote the patch or its result. */
+function decodeSourceOf(type: string, patched: JsonObject, body: Json): DecodeSource {
   const isMap = type === strategicType;
   const refuse = (_resource: Resource, reason: string) => {
     const shown = isMap ? goPlain(body) : JSON.stringify(patched);
     return invalidObject({ group: '', kind: '' }, '', [invalid('patch', shown, reason)]);
   };
-  return { source: isMap ? 'map' : 'json', refuse };
+  return { source: isMap ? 'map' : 'json', toStatus: refuse };
 }
 
 function mentionsManagedFields(type: string, body: Json): boolean {
@@ -144,7 +144,7 @@ function mentionsManagedFields(type: string, body: Json): boolean {
   return isObject(metadata) && metadata['managedFields'] !== undefined;
 }
 
-function applied(resource: Resource, object: JsonObject, type: string, body: Json): Json {
+function applyPatch(resource: Resource, object: JsonObject, type: string, body: Json): Json {
   try {
     if (type === jsonType) {
       checkOperations(body);
@@ -199,7 +199,7 @@ function patchStatus({ code, message }: PatchError): Status {
   };
 }
 
-/** What an error that is no Status becomes: it has no reason. */
+/** The Status for an ordinary Go error, which has no reason. */
 const plainFailure = (message: string): Status => ({
   kind: 'Status',
   apiVersion: 'v1',
@@ -209,7 +209,7 @@ const plainFailure = (message: string): Status => ({
   code: 500,
 });
 
-/** Apply has its own words for the first field that a kind does not have. */
+/** Returns apply's own error for the first unknown field. */
 function undeclared(
   { route }: RequestContext,
   { kind }: Resource,
@@ -222,7 +222,7 @@ function undeclared(
   );
 }
 
-/** Server-side apply: creates what is not there. */
+/** Server-side apply. Creates the object if it does not exist. */
 function* apply(
   context: RequestContext,
   resource: Resource,
@@ -242,7 +242,7 @@ function* apply(
     if (subresource !== '') throw new StatusError(notFound(resource.kind, name));
     const applied = applyManaged(undefined, config, write) as unknown as ApiObject;
     const entry = yield* createApplied(context, resource, applied, options);
-    return answer(context, 201, present(context, resource, entry));
+    return jsonResponse(context, 201, present(context, resource, entry));
   }
   const entry = yield* updateObject(context, {
     resource: resource.store,
@@ -260,10 +260,13 @@ function* apply(
       return { object, tracked: FieldHistory.of(decoded.metadata.managedFields ?? []) };
     },
   });
-  return answer(context, 200, present(context, resource, entry));
+  return jsonResponse(context, 200, present(context, resource, entry));
 }
 
-/** As versioncheck.go of apimachinery's managedfields: what is applied says what it is. */
+/**
+ * An applied object must state its kind and version (versioncheck.go in apimachinery's
+ * managedfields).
+ */
 function checkApplied({ kind, apiVersion }: Resource, body: JsonObject): void {
   const [given = '', of = ''] = [body['apiVersion'], body['kind']] as (string | undefined)[];
   if (given === apiVersion && of === kind.kind) return;
@@ -271,7 +274,7 @@ function checkApplied({ kind, apiVersion }: Resource, body: JsonObject): void {
   throw new StatusError(badRequest(`invalid object type: ${groupVersion}, Kind=${of}`));
 }
 
-/** The configuration: of the right kind and name, with nothing in it that the kind does not know. */
+/** Returns the applied configuration, checked for kind and name and without unknown fields. */
 function configOf(
   context: RequestContext,
   resource: Resource,
@@ -299,11 +302,13 @@ function configOf(
   checkName(named as unknown as ApiObject, name);
   checkNamespace(context, resource, named as unknown as ApiObject);
   const place = resource.kind.namespaced ? { name, namespace } : { name };
-  // Only what the client wrote is applied: not the zero values that decoding shows.
+  // Apply only what the client wrote, not the zero values that decoding adds.
   return { ...prune(body, object), metadata: { ...metadata, ...place } };
 }
 
-/** What was sent, without the fields that decoding threw out, quantities in canonical form. */
+/**
+ * Returns the sent object without the fields that decoding dropped, and with canonical quantities.
+ */
 function prune(sent: JsonObject, decoded: JsonObject): JsonObject {
   const kept: Record<string, Json> = {};
   for (const key in sent) {
@@ -323,7 +328,7 @@ function pruned(before: Json, after: Json): Json {
   return (before as readonly Json[]).map((item, index) => pruned(item, after[index] as Json));
 }
 
-/** Decoding leaves empty values out; applied, they still say who owns the field. */
+/** Decoding drops empty values, but an applied empty value still claims its field. */
 const isEmpty = (value: Json): boolean =>
   value === '' ||
   value === 0 ||
@@ -335,7 +340,7 @@ function* createApplied(
   resource: Resource,
   applied: ApiObject,
   options: WriteOptions,
-): Coroutine<Entry> {
+): Coroutine<StoredEntry> {
   const entries = applied.metadata.managedFields ?? [];
   const decoded = decodeObject(context, resource, applied as unknown as JsonObject, {
     ...options,

@@ -1,16 +1,18 @@
-/** Replacing an object, or its status. Follows apiserver pkg/endpoints/handlers/update.go. */
+/**
+ * The update verb, for an object or its status. Follows apiserver pkg/endpoints/handlers/update.go.
+ */
 import type { ApiObject } from '../../../api/object.ts';
 import { StatusError, conflict } from '../../../api/status.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { beforeUpdate } from '../before-update.ts';
-import { type RequestContext, answer } from '../request-context.ts';
+import { type RequestContext, jsonResponse } from '../request-context.ts';
 import { present } from '../present.ts';
 import { readObject } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { writeOptions } from '../write-options.ts';
 import { updateObject } from '../updating.ts';
-import { checkName, checkNamespace } from './place.ts';
+import { checkName, checkNamespace } from './name-checks.ts';
 
 export function* update(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.route.resource as Resource;
@@ -32,10 +34,10 @@ export function* update(context: RequestContext): Coroutine<ApiResponse> {
       return beforeUpdate(context, store, body, current, options);
     },
   });
-  return answer(context, 200, present(context, resource, entry));
+  return jsonResponse(context, 200, present(context, resource, entry));
 }
 
-/** A uid that a client sends is one that it insists on. */
+/** A uid in the body acts as a precondition. */
 function checkUid(resource: Resource, body: ApiObject, { metadata }: ApiObject): void {
   const uid = body.metadata.uid ?? '';
   if (uid === '' || uid === metadata.uid) return;

@@ -12,12 +12,12 @@ import {
 import { partialObject } from '../../../api/table.ts';
 import type { ApiResponse, WatchEvent } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { type RequestContext, answer, param } from '../request-context.ts';
+import { type RequestContext, jsonResponse, param } from '../request-context.ts';
 import { isTrue } from '../paths.ts';
-import { formOf, shown, tableOf } from '../present.ts';
+import { formOf, objectForClient, tableOf } from '../present.ts';
 import type { Resource } from '../resource.ts';
-import { interestOf, isInitialSent, versionsOf } from '../selection.ts';
-import type { Entry } from '../stored.ts';
+import { parseFilter, wantsInitialEvents, versionsOf } from '../list-options.ts';
+import type { StoredEntry } from '../stored.ts';
 import { type Watcher, notifyWatcher } from '../watchers.ts';
 import { currentRevision, listCached } from './list.ts';
 
@@ -27,13 +27,14 @@ const initialEventsEnd = 'k8s.io/initial-events-end';
 
 export function* watch(context: RequestContext): Coroutine<ApiResponse | undefined> {
   const resource = context.route.resource as Resource;
-  const filter = interestOf(context, resource);
+  const filter = parseFilter(context, resource);
   const { resourceVersion } = versionsOf(context, true);
   const { cache } = resource;
   if (!cache.isReady) {
     throw new StatusError(tooManyRequests('storage is (re)initializing', 1));
   }
-  const isInitial = resourceVersion === '' || resourceVersion === '0' || isInitialSent(context);
+  const isInitial =
+    resourceVersion === '' || resourceVersion === '0' || wantsInitialEvents(context);
   if (isInitial && resourceVersion === '') yield* currentRevision(context);
   const past = isInitial ? [] : cache.since(Number(resourceVersion));
   if (typeof past === 'number')
@@ -48,11 +49,11 @@ export function* watch(context: RequestContext): Coroutine<ApiResponse | undefin
     },
     end: () => context.stream.end(),
   };
-  context.stream.begin(answer(context, 200, ''));
+  context.stream.begin(jsonResponse(context, 200, ''));
   if (isInitial) {
     const { entries, metadata } = listCached(resource, filter);
     for (const entry of entries) session.send('ADDED', entry);
-    if (isInitialSent(context)) session.bookmark(Number(metadata.resourceVersion), true);
+    if (wantsInitialEvents(context)) session.bookmark(Number(metadata.resourceVersion), true);
   }
   for (const event of past) notifyWatcher(resource.store.kind, watcher, event);
   cache.watchers.add(watcher);
@@ -62,7 +63,7 @@ export function* watch(context: RequestContext): Coroutine<ApiResponse | undefin
 
 /** Responds to a watch from an expired revision with a single ERROR event. */
 function respondExpired(context: RequestContext, status: Status): undefined {
-  context.stream.begin(answer(context, 200, ''));
+  context.stream.begin(jsonResponse(context, 200, ''));
   context.stream.event({ type: 'ERROR', object: status as unknown as JsonObject });
   context.stream.end();
   return undefined;
@@ -107,7 +108,7 @@ class WatchSession {
     this.schedule(event.leftMs);
   }
 
-  send(type: WatchEvent['type'], entry: Entry): void {
+  send(type: WatchEvent['type'], entry: StoredEntry): void {
     this.context.stream.event({ type, object: this.shape(entry) });
   }
 
@@ -142,8 +143,8 @@ class WatchSession {
     };
   }
 
-  private shape(entry: Entry): JsonObject {
-    const object = shown(this.context, this.resource, entry);
+  private shape(entry: StoredEntry): JsonObject {
+    const object = objectForClient(this.context, this.resource, entry);
     if (this.form === 'object') return object as unknown as JsonObject;
     if (this.form === 'metadata') return partialObject(object.metadata);
     const { resourceVersion } = object.metadata;

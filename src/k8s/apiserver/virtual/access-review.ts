@@ -6,8 +6,8 @@ import { StatusError, badRequest, invalidObject, methodNotAllowed } from '../../
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type AccessAttributes, decideAccess, allowReason } from '../authorization.ts';
-import { type RequestContext, type User, answer } from '../request-context.ts';
-import { readData } from '../read-body.ts';
+import { type RequestContext, type User, jsonResponse } from '../request-context.ts';
+import { parseBody } from '../read-body.ts';
 
 interface Spec {
   readonly resourceAttributes?: {
@@ -36,7 +36,7 @@ export function* subjectAccessReview(context: RequestContext): Coroutine<ApiResp
 
 function review(context: RequestContext, kind: string, userOf: (spec: Spec) => User): ApiResponse {
   if (context.route.verb !== 'create') throw new StatusError(methodNotAllowed());
-  const data = readData(context);
+  const data = parseBody(context);
   if (!isObject(data)) throw new StatusError(badRequest(`not a ${kind}`));
   const spec = (data['spec'] ?? {}) as Spec;
   const errors = problemsOf(kind, spec, context.route.namespace);
@@ -46,7 +46,7 @@ function review(context: RequestContext, kind: string, userOf: (spec: Spec) => U
   const asked = { ...context, user: userOf(spec) };
   const verdict = decideAccess(asked, attemptedOf(spec));
   const reason = verdict === true ? allowReason(asked, attemptedOf(spec)) : verdict;
-  return answer(context, 201, {
+  return jsonResponse(context, 201, {
     kind,
     apiVersion: 'authorization.k8s.io/v1',
     metadata: { creationTimestamp: null },

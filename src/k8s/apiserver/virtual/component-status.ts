@@ -10,10 +10,10 @@ import { httpRequest } from '../../../host/net/http.ts';
 import type { Connection } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, answer, statusAnswer } from '../request-context.ts';
+import { type RequestContext, jsonResponse, statusResponse } from '../request-context.ts';
 import { present, presentList } from '../present.ts';
 import type { Resource } from '../resource.ts';
-import type { Entry } from '../stored.ts';
+import type { StoredEntry } from '../stored.ts';
 import { fromTls, overTls, plainHttpResponseError } from '../../client/tls-port.ts';
 
 interface Health {
@@ -49,11 +49,15 @@ export function* componentStatus(context: RequestContext): Coroutine<ApiResponse
     const [first] = entries;
     if (verb === 'list') {
       context.stream.respond(
-        answer(context, 200, presentList(context, resource, entries, { resourceVersion: '' })),
+        jsonResponse(
+          context,
+          200,
+          presentList(context, resource, entries, { resourceVersion: '' }),
+        ),
       );
     } else if (first !== undefined)
-      context.stream.respond(answer(context, 200, present(context, resource, first)));
-    else context.stream.respond(statusAnswer(context, notFound(resource.kind, name)));
+      context.stream.respond(jsonResponse(context, 200, present(context, resource, first)));
+    else context.stream.respond(statusResponse(context, notFound(resource.kind, name)));
   };
   for (const one of names) {
     probes[one]?.(context, (health) => {
@@ -98,7 +102,7 @@ function probe(
   );
 }
 
-function entryOf(name: string, { isHealthy, message }: Health): Entry {
+function entryOf(name: string, { isHealthy, message }: Health): StoredEntry {
   const status = isHealthy ? 'True' : 'False';
   const object = {
     apiVersion: 'v1',

@@ -1,5 +1,5 @@
 /** Kinds that are computed for each request and never stored. */
-import type { Handler } from '../request-context.ts';
+import type { RequestHandler } from '../request-context.ts';
 import { createBinding } from '../subresources/binding.ts';
 import { selfSubjectAccessReview, subjectAccessReview } from './access-review.ts';
 import { selfSubjectRulesReview } from './rules-review.ts';
@@ -7,7 +7,7 @@ import { componentStatus } from './component-status.ts';
 import { selfSubjectReview, tokenReview } from './subject-review.ts';
 
 /** The handlers, by `plural.group`. */
-export const virtualKinds: Readonly<Record<string, Handler>> = {
+export const virtualKinds: Readonly<Record<string, RequestHandler>> = {
   'bindings.': createBinding,
   'componentstatuses.': componentStatus,
   'selfsubjectaccessreviews.authorization.k8s.io': selfSubjectAccessReview,

@@ -7,9 +7,9 @@ import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.t
 import type { PolicyRule } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, answer } from '../request-context.ts';
+import { type RequestContext, jsonResponse } from '../request-context.ts';
 import { rulesOf } from '../rbac.ts';
-import { readData } from '../read-body.ts';
+import { parseBody } from '../read-body.ts';
 
 const allResources: PolicyRule = { verbs: ['*'], apiGroups: ['*'], resources: ['*'] };
 const allUrls: PolicyRule = { verbs: ['*'], nonResourceURLs: ['*'] };
@@ -17,7 +17,7 @@ const allUrls: PolicyRule = { verbs: ['*'], nonResourceURLs: ['*'] };
 // oxlint-disable-next-line require-yield -- a handler is a coroutine, whether or not it has to wait
 export function* selfSubjectRulesReview(context: RequestContext): Coroutine<ApiResponse> {
   if (context.route.verb !== 'create') throw new StatusError(methodNotAllowed());
-  const data = readData(context);
+  const data = parseBody(context);
   if (!isObject(data)) throw new StatusError(badRequest('not a SelfSubjectRulesReview'));
   const spec = (data['spec'] ?? {}) as JsonObject;
   const namespace = String(spec['namespace'] ?? '');
@@ -28,7 +28,7 @@ export function* selfSubjectRulesReview(context: RequestContext): Coroutine<ApiR
   // The Node authorizer also allows what a node's Pods need, which no rule lists.
   const isNode = context.user.groups.includes('system:nodes');
   const isIncomplete = isNode && context.server.options.authorizationModes.includes('Node');
-  return answer(context, 201, {
+  return jsonResponse(context, 201, {
     kind: 'SelfSubjectRulesReview',
     apiVersion: 'authorization.k8s.io/v1',
     metadata: { creationTimestamp: null },

@@ -4,13 +4,13 @@ import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.t
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, type User, answer } from '../request-context.ts';
-import { readData } from '../read-body.ts';
-import { readToken } from '../tokens.ts';
+import { type RequestContext, type User, jsonResponse } from '../request-context.ts';
+import { parseBody } from '../read-body.ts';
+import { authenticateToken } from '../tokens.ts';
 
 export function* selfSubjectReview(context: RequestContext): Coroutine<ApiResponse> {
   if (context.route.verb !== 'create') throw new StatusError(methodNotAllowed());
-  return answer(context, 201, {
+  return jsonResponse(context, 201, {
     kind: 'SelfSubjectReview',
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { creationTimestamp: formatTime(context.server.site.clock) },
@@ -20,11 +20,11 @@ export function* selfSubjectReview(context: RequestContext): Coroutine<ApiRespon
 
 export function* tokenReview(context: RequestContext): Coroutine<ApiResponse> {
   if (context.route.verb !== 'create') throw new StatusError(methodNotAllowed());
-  const data = readData(context);
+  const data = parseBody(context);
   if (!isObject(data)) throw new StatusError(badRequest('not a TokenReview'));
   const { token = '' } = (data['spec'] ?? {}) as { token?: string };
-  const user = readToken(context.server, token);
-  return answer(context, 201, {
+  const user = authenticateToken(context.server, token);
+  return jsonResponse(context, 201, {
     kind: 'TokenReview',
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { creationTimestamp: null },

@@ -1,10 +1,10 @@
 /**
- * Facts of discovery that no kind's literal has: the order of the groups
- * (pkg/controlplane/apiserver/aggregator.go), what subresources speak, and resources that are
- * only asked. Compared with golden/raw_api*.json.
+ * Discovery data that no kind defines: the order of the groups
+ * (pkg/controlplane/apiserver/aggregator.go), the kinds and verbs of subresources, and resources
+ * that are never stored. Compared with golden/raw_api*.json.
  */
 import type { Kind } from '../../../api/kind.ts';
-import type { Listed } from './discovery.ts';
+import type { DiscoveredResource } from './discovery.ts';
 
 export const groupOrder: readonly string[] = [
   'apiregistration.k8s.io',
@@ -28,12 +28,12 @@ export const groupOrder: readonly string[] = [
   'flowcontrol.apiserver.k8s.io',
 ];
 
-type Spoken = Partial<Pick<Listed, 'kind' | 'group' | 'version' | 'verbs'>>;
+type SubresourceInfo = Partial<Pick<DiscoveredResource, 'kind' | 'group' | 'version' | 'verbs'>>;
 
 const stored = { verbs: ['get', 'patch', 'update'] };
 const streamed = { verbs: ['create', 'get'] };
 
-const spoken: Readonly<Record<string, (kind: Kind) => Spoken>> = {
+const subresourceInfos: Readonly<Record<string, (kind: Kind) => SubresourceInfo>> = {
   scale: () => ({ ...stored, group: 'autoscaling', version: 'v1', kind: 'Scale' }),
   binding: () => ({ verbs: ['create'], kind: 'Binding' }),
   eviction: () => ({ verbs: ['create'], group: 'policy', version: 'v1', kind: 'Eviction' }),
@@ -54,10 +54,16 @@ const spoken: Readonly<Record<string, (kind: Kind) => Spoken>> = {
   }),
 };
 
-/** What a subresource speaks, where it is not its resource's own kind. */
-export const subresourceInfo = (name: string, kind: Kind): Spoken => spoken[name]?.(kind) ?? stored;
+/** Returns a subresource's verbs, and its kind if that differs from its resource's. */
+export const subresourceInfo = (name: string, kind: Kind): SubresourceInfo =>
+  subresourceInfos[name]?.(kind) ?? stored;
 
-const asked = (group: string, name: string, kind: string, namespaced = false): Listed => ({
+const virtualResource = (
+  group: string,
+  name: string,
+  kind: string,
+  namespaced = false,
+): DiscoveredResource => ({
   name,
   singular: kind.toLowerCase(),
   namespaced,
@@ -69,12 +75,17 @@ const asked = (group: string, name: string, kind: string, namespaced = false): L
   categories: [],
 });
 
-/** Resources that are asked, never stored. */
-export const virtualResources: readonly Listed[] = [
-  asked('', 'bindings', 'Binding', true),
-  asked('authentication.k8s.io', 'selfsubjectreviews', 'SelfSubjectReview'),
-  asked('authentication.k8s.io', 'tokenreviews', 'TokenReview'),
-  asked('authorization.k8s.io', 'localsubjectaccessreviews', 'LocalSubjectAccessReview', true),
-  asked('authorization.k8s.io', 'selfsubjectaccessreviews', 'SelfSubjectAccessReview'),
-  asked('authorization.k8s.io', 'subjectaccessreviews', 'SubjectAccessReview'),
+/** Resources that are computed for each request and never stored. */
+export const virtualResources: readonly DiscoveredResource[] = [
+  virtualResource('', 'bindings', 'Binding', true),
+  virtualResource('authentication.k8s.io', 'selfsubjectreviews', 'SelfSubjectReview'),
+  virtualResource('authentication.k8s.io', 'tokenreviews', 'TokenReview'),
+  virtualResource(
+    'authorization.k8s.io',
+    'localsubjectaccessreviews',
+    'LocalSubjectAccessReview',
+    true,
+  ),
+  virtualResource('authorization.k8s.io', 'selfsubjectaccessreviews', 'SelfSubjectAccessReview'),
+  virtualResource('authorization.k8s.io', 'subjectaccessreviews', 'SubjectAccessReview'),
 ];

@@ -1,5 +1,5 @@
 /**
- * An object lies where the path says, under the name that it says. Follows apiserver
+ * Checks that an object's name and namespace match its URL. Follows apiserver
  * pkg/endpoints/handlers/rest.go (checkName) and pkg/registry/rest/meta.go.
  */
 import type { ApiObject } from '../../../api/object.ts';
@@ -7,7 +7,7 @@ import { StatusError, badRequest } from '../../../api/status.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 
-/** An object may leave its namespace to the path, but not contradict it. */
+/** An object may omit its namespace, but must not contradict the path. */
 export function checkNamespace(
   context: RequestContext,
   resource: Resource,
@@ -27,7 +27,7 @@ export function checkNamespace(
   );
 }
 
-/** What is changed keeps its name. */
+/** An update must not change the name. */
 export function checkName({ metadata }: ApiObject, name: string): void {
   const given = metadata.name ?? '';
   if (given === name) return;

@@ -1,7 +1,7 @@
 /**
- * The ConfigMaps that the server keeps in kube-system: how clients prove who they are (for the
- * servers behind it), and since when tokens in Secrets have been watched.
- * Follows pkg/controlplane/controller/{clusterauthenticationtrust,legacytokentracking}.
+ * The ConfigMaps that the server creates in kube-system: the authentication settings for extension
+ * servers, and the date since which legacy tokens are tracked. Follows
+ * pkg/controlplane/controller/{clusterauthenticationtrust,legacytokentracking}.
  */
 import type { JsonObject } from '../../lib/json.ts';
 import type { Process } from '../../host/index.ts';
@@ -15,8 +15,8 @@ const configMap = (name: string, data: JsonObject): JsonObject => ({
   data,
 });
 
-/** What is there depends on the flags that the server was started with. */
-export function ownConfigMaps(process: Process): readonly JsonObject[] {
+/** Returns the ConfigMaps for the server's flags. */
+export function systemConfigMaps(process: Process): readonly JsonObject[] {
   const ca = flagOf(process, 'client-ca-file');
   if (ca === undefined) return [];
   const since = formatTime(process.site.clock).slice(0, 'YYYY-MM-DD'.length);
@@ -43,7 +43,7 @@ function requestHeaders(process: Process): JsonObject {
   };
 }
 
-/** A file's text; a disk that shows no certificates has them all the same. */
+/** Reads a certificate file, or makes up a certificate if the disk has none. */
 const certificateAt = ({ files }: Process, path: string, commonName: string): string =>
   files.read(path) ?? encodeCertificate({ commonName, organizations: [] });
 

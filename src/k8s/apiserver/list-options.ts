@@ -1,6 +1,6 @@
 /**
- * What a list or a watch is about: labelSelector, fieldSelector, resourceVersion and the rest of
- * ListOptions. Follows apimachinery pkg/apis/meta/internalversion/validation.
+ * Parses the ListOptions of a list or watch: labelSelector, fieldSelector, resourceVersion and so
+ * on. Follows apimachinery pkg/apis/meta/internalversion/validation.
  */
 import { fieldSelectorProblem, parseFieldSelector } from '../../api/field-selectors.ts';
 import type { FieldSelector } from '../../api/field-selectors.ts';
@@ -16,8 +16,8 @@ import type { Resource } from './resource.ts';
 import type { WatchFilter } from './watchers.ts';
 import { parseProblem } from '../../lib/go/strconv.ts';
 
-/** The interest of a list or watch request. Throws the Status of a bad selector. */
-export function interestOf(context: RequestContext, resource: Resource): WatchFilter {
+/** Returns the filter of a list or watch request. Throws a BadRequest for an invalid selector. */
+export function parseFilter(context: RequestContext, resource: Resource): WatchFilter {
   return {
     namespace: context.route.namespace,
     labels: labelsOf(param(context, 'labelSelector')),
@@ -35,7 +35,7 @@ function labelsOf(text: string): readonly Requirement[] | undefined {
   }
 }
 
-const nobody = {
+const emptyObject = {
   apiVersion: '',
   kind: '',
   metadata: { name: '' },
@@ -48,7 +48,9 @@ function fieldsOf(text: string, { kind }: Resource, name: string): FieldSelector
   try {
     const selector = parseFieldSelector(text);
     const known =
-      kind.selectableFields === undefined ? undefined : Object.keys(kind.selectableFields(nobody));
+      kind.selectableFields === undefined
+        ? undefined
+        : Object.keys(kind.selectableFields(emptyObject));
     const problem = fieldSelectorProblem(selector, known);
     if (problem !== undefined) throw new StatusError(badRequest(problem));
     const names = kind.storedAs?.fields;
@@ -61,7 +63,7 @@ function fieldsOf(text: string, { kind }: Resource, name: string): FieldSelector
   }
 }
 
-export interface Versions {
+export interface ResourceVersionOptions {
   /** `''`, `0` or a revision. */
   readonly resourceVersion: string;
   readonly match: '' | 'NotOlderThan' | 'Exact';
@@ -69,8 +71,8 @@ export interface Versions {
 
 const matches = ['Exact', 'NotOlderThan'];
 
-/** resourceVersion and resourceVersionMatch, checked as upstream does. */
-export function versionsOf(context: RequestContext, isWatch: boolean): Versions {
+/** Returns resourceVersion and resourceVersionMatch, validated as upstream does. */
+export function versionsOf(context: RequestContext, isWatch: boolean): ResourceVersionOptions {
   for (const name of ['limit', 'timeoutSeconds']) intParam(context, name);
   const resourceVersion = param(context, 'resourceVersion');
   const match = param(context, 'resourceVersionMatch');
@@ -82,7 +84,7 @@ export function versionsOf(context: RequestContext, isWatch: boolean): Versions 
     throw new StatusError(invalidObject(kind, '', errors));
   }
   checkVersion(resourceVersion);
-  return { resourceVersion, match: match as Versions['match'] };
+  return { resourceVersion, match: match as ResourceVersionOptions['match'] };
 }
 
 const matchField = 'resourceVersionMatch';
@@ -126,7 +128,7 @@ function watchErrors(
   return errors;
 }
 
-/** Throws when it is no number. */
+/** Throws if a resourceVersion is not a number. */
 export function checkVersion(text: string): void {
   if (text === '' || /^\d+$/.test(text)) return;
   const detail = parseProblem('ParseUint', text);
@@ -140,5 +142,5 @@ export function checkVersion(text: string): void {
   );
 }
 
-export const isInitialSent = (context: RequestContext): boolean =>
+export const wantsInitialEvents = (context: RequestContext): boolean =>
   isTrue(context.request.query?.['sendInitialEvents']);
