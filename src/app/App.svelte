@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** The page: the reader's column, bar, stage, timeline, dock; the inspector of what is selected. */
+  /** The page: lesson panel, top bar, cluster view, timeline, dock and inspector. */
   import { flushSync, onMount } from 'svelte';
   import type { Action } from './state/actions.ts';
   import Address from './layout/Address.svelte';
-  import { leaveInspector } from './layout/areas.ts';
+  import { leaveInspector } from './layout/focus-areas.ts';
   import Bar from './layout/Bar.svelte';
   import { shell } from './console/console.svelte.ts';
-  import Dock, { heightOf, type Pane } from './layout/Dock.svelte';
+  import Dock, { heightSettingOf, type Pane } from './layout/Dock.svelte';
   import Keys from './layout/Keys.svelte';
   import Notice from './ui/Notice.svelte';
   import { place } from './lesson/place.svelte.ts';
@@ -17,8 +17,8 @@
     hasRoomForEditor,
     hasTwoColumns,
     isNarrow,
-  } from './layout/room.ts';
-  import { isEmbedded } from './state/role.ts';
+  } from './layout/breakpoints.ts';
+  import { isEmbedded } from './state/page-mode.ts';
   import { applySettings, settings } from './state/settings.svelte.ts';
   import type { Shortcut } from './layout/shortcuts.ts';
   import Stage from './stage/Stage.svelte';
@@ -28,13 +28,13 @@
   import Way from './stage/Way.svelte';
   import { world } from './state/world.svelte.ts';
 
-  /** Pixels: what the inspector takes. */
-  const SIDE = 372;
+  /** The inspector's width in pixels. */
+  const INSPECTOR_WIDTH = 372;
   /** Commands whose effect is seen in the cluster view, rather than read in the console. */
   const CHANGES_CLUSTER =
     /\b(kubectl (apply|create|run|delete|scale|expose|set|label|patch|taint|drain|(un)?cordon|rollout (undo|restart))|kubeadm (init|join|reset)|systemctl (start|stop|restart)|ipmitool)\b(?!.*--(dry-run|help))/;
 
-  let isHelping = $state(false);
+  let isHelpOpen = $state(false);
   let isPresenting = $state(false);
   let isDropping = $state(false);
   let tab = $state<Tab>('stage');
@@ -44,14 +44,14 @@
   let dock: Dock;
   let isEditorLarge = $state(false);
   let barHeight = $state(0);
-  const hasReader = $derived(!settings.isReaderFolded && !isPresenting);
-  const isInLesson = $derived(hasReader && world.lessonId !== undefined);
-  /** The panel is a column from top to bottom. */
-  const isTall = $derived(hasReader && (hasColumn() || (isInLesson && hasLessonColumn())));
+  const hasPanel = $derived(!settings.isReaderFolded && !isPresenting);
+  const isInLesson = $derived(hasPanel && world.lessonId !== undefined);
+  /** Whether the lesson panel is a full-height column. */
+  const isTall = $derived(hasPanel && (hasColumn() || (isInLesson && hasLessonColumn())));
   const isBeside = $derived(isEditorLarge && hasRoomForEditor());
   /** Without room for its own column, the inspector takes the panel's place, but never a lesson's. */
   const isInColumn = $derived(
-    hasReader && !isInLesson && world.selected !== undefined && hasColumn() && !hasTwoColumns(),
+    hasPanel && !isInLesson && world.selected !== undefined && hasColumn() && !hasTwoColumns(),
   );
   /** Otherwise it is a card on the cluster view. */
   const isCard = $derived(
@@ -59,7 +59,7 @@
   );
   const isCovering = $derived(world.selected !== undefined && isCard);
 
-  // Before the effects of all that reads its colours from the page.
+  // A pre-effect, so that the theme is set before other effects read its colours.
   $effect.pre(() => applySettings());
 
   onMount(() => void world.start());
@@ -94,7 +94,7 @@
   $effect(() => {
     world.isPresented = isPresenting;
   });
-  /** `kubectl edit` waits for somebody who writes: on a phone, too, one has to see it. */
+  /** `kubectl edit` waits for the user, so a phone must switch to the tab with the editor. */
   $effect(() => {
     if (world.openFiles.length > 0) tab = 'console';
   });
@@ -108,7 +108,7 @@
     present: () => (isPresenting = !isPresenting),
     theme: () => (settings.theme = settings.theme === 'abyss' ? 'chart' : 'abyss'),
     language: () => (settings.language = settings.language === 'en' ? 'zh' : 'en'),
-    help: () => (isHelping = true),
+    help: () => (isHelpOpen = true),
     fit: () => stage.showAll(),
     break: () => {
       const key = world.focused ?? world.selected;
@@ -122,8 +122,8 @@
     world.selected = undefined;
   }
 
-  /** At once: the letter that asks for the console comes right after. */
-  function bringConsole(): void {
+  /** Shows the console synchronously, because the typed character is delivered right after. */
+  function showConsoleNow(): void {
     flushSync(() => {
       tab = 'console';
       if (pane !== 'console') dock.show('console');
@@ -146,7 +146,7 @@
 </script>
 
 <Address />
-{#if place.page === undefined}<Keys {actions} onescape={escape} ontype={bringConsole} />{/if}
+{#if place.page === undefined}<Keys {actions} onescape={escape} ontype={showConsoleNow} />{/if}
 <svelte:body
   ondragover={(event) => {
     event.preventDefault();
@@ -159,32 +159,32 @@
 <div
   class="page"
   class:presenting={isPresenting}
-  class:read={hasReader}
+  class:read={hasPanel}
   class:lesson={isInLesson}
   class:tall={isTall}
   class:beside={isBeside}
   class:covered={isEditorLarge && !isBeside}
   style:--top="{barHeight}px"
   data-tab={tab}
-  style:--side="{SIDE}px"
-  style:--dock="{settings[heightOf(pane)] * 100}%"
+  style:--side="{INSPECTOR_WIDTH}px"
+  style:--dock="{settings[heightSettingOf(pane)] * 100}%"
 >
   <div class="head" bind:offsetHeight={barHeight}>
-    <Bar onhelp={() => (isHelping = true)} onpresent={() => (isPresenting = true)} />
+    <Bar onhelp={() => (isHelpOpen = true)} onpresent={() => (isPresenting = true)} />
   </div>
-  {#if hasReader}
+  {#if hasPanel}
     <div class="column" inert={isInColumn}><Reader onact={act} /></div>
   {/if}
   <main>
-    <!-- A picture of how it was left is no world yet. -->
+    <!-- Dimmed while only the saved snapshot is shown and the session is still replaying. -->
     <div class="sea" class:waiting={!world.isOpen && world.playback.isSeeking}>
       <Stage
         bind:this={stage}
-        covered={isCovering ? SIDE : 0}
+        covered={isCovering ? INSPECTOR_WIDTH : 0}
         onmenu={(key, at) => (menu = { key, ...at })}
       />
       <Way />
-      {#if !hasReader || !hasColumn() || isInLesson}
+      {#if !hasPanel || !hasColumn() || isInLesson}
         {#await import('./narration/Narration.svelte') then { default: Narration }}<Narration
             {isPresenting}
           />{/await}
@@ -232,9 +232,9 @@
 {#if isEmbedded()}
   {#await import('./embed/Embed.svelte') then { default: Embed }}<Embed onact={act} />{/await}
 {/if}
-{#if isHelping}
+{#if isHelpOpen}
   {#await import('./layout/Help.svelte') then { default: Help }}<Help
-      bind:isOpen={isHelping}
+      bind:isOpen={isHelpOpen}
     />{/await}
 {/if}
 {#if world.crash}
@@ -324,7 +324,7 @@
     grid-area: main;
     align-self: start;
     justify-self: end;
-    /* The timeline and the narration stay free. */
+    /* Does not cover the timeline and the narration. */
     height: calc(100% - var(--dock) - 128px);
     margin: 8px;
     border: 1px solid var(--hairline);
@@ -353,7 +353,7 @@
       --column: 400px;
     }
   }
-  /* No room for a column: the panel stands beside the console. */
+  /* No room for a column: the lesson panel goes beside the console. */
   @media (min-width: 641px) and (max-width: 1199px) and (min-height: 501px),
     (min-width: 1001px) and (max-width: 1199px) {
     .page:not(.tall) {
@@ -374,7 +374,9 @@
       margin-left: 45%;
     }
   }
-  /* A phone, see room.ts: one thing at a time. The lesson is a sheet that can be pulled up. */
+  /*
+   * A phone (see `isNarrow`) shows one part at a time. The lesson is a sheet that can be pulled up.
+   */
   @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
     .page {
       grid-template:
@@ -388,7 +390,7 @@
       grid-area: column;
       align-self: stretch;
       width: auto;
-      /* The stage keeps its height, whatever is said below it. */
+      /* A fixed height, so that the cluster view does not move when the text changes. */
       height: 32dvh;
       border: 0;
       border-top: 1px solid var(--hairline);
@@ -434,7 +436,7 @@
       box-shadow: none;
     }
   }
-  /* Lying, it has room beside the stage. */
+  /* In landscape, the lesson panel fits beside the cluster view. */
   @media (min-width: 641px) and (max-width: 1000px) and (max-height: 500px) {
     .page.lesson {
       --column: 300px;

@@ -3,13 +3,13 @@ import './ui/theme.css';
 import '../scene/scene.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
-import { missingFile } from './ui/notice.ts';
-import { isAudience, isEmbedded, isHandout } from './state/role.ts';
+import { missingFileNotice } from './ui/notice.ts';
+import { isAudience, isEmbedded, isHandout } from './state/page-mode.ts';
 import { settings } from './state/settings.svelte.ts';
 import { speak } from './words/index.svelte.ts';
 import { world } from './state/world.svelte.ts';
 
-addEventListener('vite:preloadError', () => (world.notice = missingFile()));
+addEventListener('vite:preloadError', () => (world.notice = missingFileNotice()));
 
 // Browser tests wait for commands and advance simulated time through this (tests/e2e/clock.ts).
 if (navigator.webdriver) {
@@ -19,23 +19,23 @@ if (navigator.webdriver) {
 }
 
 const target = document.getElementById('app');
-// public/browser-check.js takes it away where the page cannot work.
+// public/browser-check.js removes the element in unsupported browsers.
 if (target === null) throw new Error('the page has no #app');
 const mixesColors = CSS.supports('color', 'color-mix(in srgb, red, red)');
 if (!mixesColors) void import('./older-browsers/color-mix.ts');
-// The first words are in the reader's language.
+// Load the language first, so that the first render is already translated.
 void speak(settings.language).then(async () => {
   if (isAudience()) mount((await import('./present/Audience.svelte')).default, { target });
   else if (isHandout()) mount((await import('./handout/Handout.svelte')).default, { target });
   else mount(App, { target });
 });
 
-// A reader of another page did not ask for all of this one to be kept.
+// An embedded page installs no service worker: its visitors did not ask to cache the app.
 const worker = import.meta.env.PROD && !isEmbedded() ? navigator.serviceWorker : undefined;
-// Text does not wait for its letters, nor the world for them: what is kept here is there at once.
-const isLineFree = worker?.controller ? Promise.resolve() : world.reached;
-void isLineFree.then(() => import('./ui/fonts.css'));
+// Load the fonts after the director, unless they are cached. Nothing waits for them.
+const canLoadFonts = worker?.controller ? Promise.resolve() : world.reached;
+void canLoadFonts.then(() => import('./ui/fonts.css'));
 
-/** Real ms after the opening until all that may ever be needed is fetched, to be kept. */
-const keepMs = 3_000;
-void world.opened.then(() => setTimeout(() => void worker?.register('./sw.js'), keepMs));
+/** Real ms after opening until the service worker starts caching everything for offline use. */
+const cacheDelayMs = 3_000;
+void world.opened.then(() => setTimeout(() => void worker?.register('./sw.js'), cacheDelayMs));

@@ -7,7 +7,7 @@
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { clock } from '../../src/app/ui/clock.ts';
+import { formatClock } from '../../src/app/ui/format-time.ts';
 import { reasonInEnglish } from '../../src/app/words/reasons.en.ts';
 import { reasonInChinese } from '../../src/app/words/reasons.zh.ts';
 import { storyIn as english } from '../../src/app/words/story.en.ts';
@@ -54,7 +54,7 @@ function tell(plot: string): string {
       const news = observer.narrator.update(true).filter(({ id }) => id > last);
       last = news.at(-1)?.id ?? last;
       const lines = news.flatMap((activity) => [
-        `${clock(activity.at, 1).padStart(8)}  ${written(inEnglish[activity.did](activity), ': ', '.')}`,
+        `${formatClock(activity.at, 1).padStart(8)}  ${written(inEnglish[activity.did](activity), ': ', '.')}`,
         `${' '.repeat(10)}${written(inChinese[activity.did](activity), '：', '。')}`,
       ]);
       return [step, ...lines, ''].join('\n');

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Who has answered: the Pod whose page it is, to be looked at on the stage. */
+  /** Names the Pod that served the page, and highlights it in the cluster view. */
   import { onMount } from 'svelte';
   import type { RequestHop } from '../../worker/protocol.ts';
   import { world } from '../state/world.svelte.ts';
@@ -7,7 +7,7 @@
 
   let { by, at }: { by: readonly RequestHop[]; at: number } = $props();
 
-  /** Simulated ms, and real ones: for so long an answer is of now, and is shown on the stage. */
+  /** A response newer than `FRESH_MS` (simulated) highlights its Pod for `SHOWN_MS` (real). */
   const FRESH_MS = 3_000;
   const SHOWN_MS = 4_000;
 
@@ -30,7 +30,7 @@
     };
   });
 
-  /** As on the stage: the end of the name tells it from its siblings. */
+  /** Splits off the name's suffix, which distinguishes the Pod from its siblings. */
   const parts = (name: string): string[] => /^(.*-)([^-]+)$/.exec(name)?.slice(1) ?? ['', name];
 </script>
 
@@ -80,7 +80,7 @@
     color: var(--quiet);
     font: 12px var(--mono);
     text-overflow: ellipsis;
-    /* Where there is no room for all of it, the end stays. */
+    /* Truncates at the start, so that the suffix stays visible. */
     direction: rtl;
     unicode-bidi: plaintext;
   }

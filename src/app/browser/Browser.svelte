@@ -1,8 +1,8 @@
 <script lang="ts">
-  /** The web browser of the laptop: what is opened here goes through the simulated network. */
+  /** The laptop's web browser. Its requests go through the simulated network. */
   import type { Input } from '../../worker/protocol.ts';
   import Icon from '../ui/Icon.svelte';
-  import { isOfInputMethod } from '../layout/shortcuts.ts';
+  import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { world } from '../state/world.svelte.ts';
   import { hostOf, shortAddress } from './address.ts';
   import Answer from './Answer.svelte';
@@ -14,20 +14,20 @@
 
   type Visit = Input & { readonly type: 'visit' };
 
-  /** Simulated ms: who has not answered by then may never do so. */
-  const DOUBT_MS = 3_000;
+  /** Simulated ms without a response after which the waiting page is shown. */
+  const SLOW_MS = 3_000;
 
   let field: HTMLInputElement;
   const view = $derived(world.browser);
   const page = $derived(view?.page);
   const loading = $derived(view?.loading);
   const shown = $derived(shortAddress(loading?.url ?? page?.url ?? ''));
-  const isDoubtful = $derived(loading !== undefined && world.now - loading.since > DOUBT_MS);
+  const isSlow = $derived(loading !== undefined && world.now - loading.since > SLOW_MS);
   const doors = $derived.by(() => {
     void world.version;
     return nodePortLinks(world.model);
   });
-  /** What is being typed, until one goes there. */
+  /** The text in the address bar while it is being edited. */
   let typed = $state<string | undefined>();
 
   function visit(url: string, more: Partial<Omit<Visit, 'type' | 'url'>> = {}): void {
@@ -36,7 +36,7 @@
   }
 
   function press(event: KeyboardEvent): void {
-    if (isOfInputMethod(event) || event.key !== 'Escape') return;
+    if (isInputMethodKey(event) || event.key !== 'Escape') return;
     event.stopPropagation();
     typed = undefined;
     field.select();
@@ -102,7 +102,7 @@
     {/if}
   </form>
   <div class="view" class:loading={loading !== undefined}>
-    {#if isDoubtful}
+    {#if isSlow}
       <div class="waiting">
         <h2>{said.now.loading(hostOf(loading?.url ?? ''))}</h2>
         {#if loading?.doubt !== undefined}<Why why={loading.doubt} onvisit={visit} />{/if}
@@ -158,7 +158,7 @@
   }
   @media (max-width: 640px) {
     input {
-      /* Smaller, and phones zoom the page when it is touched. */
+      /* Phones zoom in on a focused field with a smaller font. */
       font-size: 16px;
     }
   }
@@ -184,7 +184,7 @@
     font-size: 18px;
     font-weight: 560;
   }
-  /* A line that runs while the page is on its way. */
+  /* A progress bar that moves while the page is loading. */
   .loading::before {
     content: '';
     position: absolute;

@@ -1,9 +1,9 @@
 <script lang="ts">
-  /** A page that did not come: the browser's own words, and one sentence of why. */
+  /** The browser's error page, with one sentence that explains the cause. */
   import type { Snippet } from 'svelte';
   import type { LoadFailureCause as Reason } from '../../worker/protocol.ts';
   import Why from './Why.svelte';
-  import type { Said } from './words/en.ts';
+  import type { ErrorPageText } from './words/en.ts';
 
   let {
     host,
@@ -14,15 +14,15 @@
     children,
   }: {
     host: string;
-    told: Said;
+    told: ErrorPageText;
     code: string;
     why: Reason | undefined;
     onvisit: (url: string) => void;
-    /** What else one can do. */
+    /** Additional actions. */
     children?: Snippet;
   } = $props();
 
-  /** The host stands out, where the sentence names it. */
+  /** The text before and after the host name, which is shown in bold. */
   const [before, after] = $derived(told[1]('\n').split('\n'));
 </script>
 

@@ -1,24 +1,24 @@
 <script lang="ts">
   /**
-   * The page that came, in a frame without scripts, forms, pop-ups or a network. It shares the
-   * page's origin for one thing: so that a click on its links can be heard from out here.
+   * Shows a loaded page in a frame without scripts, forms, pop-ups or network access. The frame
+   * shares this page's origin only so that clicks on its links can be handled from here.
    */
   import type { PageView } from '../../worker/protocol.ts';
-  import { linkNumber, sheetOf } from './sheet.ts';
+  import { linkNumber, sandboxPage } from './sandboxed-page.ts';
   import { said } from './words/index.ts';
 
   let { page, onvisit }: { page: PageView; onvisit: (url: string) => void } = $props();
 
   let frame: HTMLIFrameElement;
-  const sheet = $derived(sheetOf(page));
+  const sandboxed = $derived(sandboxPage(page));
 
   function follow(address: string): boolean {
-    const to = sheet.links[linkNumber(address) ?? -1];
+    const to = sandboxed.links[linkNumber(address) ?? -1];
     if (to !== undefined) onvisit(to);
     return to !== undefined;
   }
 
-  /** Left to itself, the browser would scroll the whole page around the frame, too. */
+  /** Scrolls only the frame. The browser's default would also scroll the page around it. */
   function scrollTo({ documentElement: root, defaultView }: Document, place: string): void {
     const target = place === '' ? root : root.querySelector(`[id="${CSS.escape(place)}"]`);
     if (target === null) return;
@@ -27,8 +27,8 @@
 
   function listen(): void {
     const inside = frame.contentDocument;
-    // Safari lets nobody listen in a frame without scripts: there the link has led to its number.
-    if (inside !== null && follow(inside.URL)) frame.srcdoc = sheet.html;
+    // Safari fires no listeners in a frame without scripts, so the link has already navigated.
+    if (inside !== null && follow(inside.URL)) frame.srcdoc = sandboxed.html;
     inside?.addEventListener('click', (event) => {
       const address = (event.target as Element).closest('[href]')?.getAttribute('href') ?? '';
       const [, place] = /^about:srcdoc#(.*)$/.exec(address) ?? [];
@@ -40,13 +40,13 @@
 
 <iframe
   bind:this={frame}
-  title={sheet.title || said.now.page}
+  title={sandboxed.title || said.now.page}
   sandbox="allow-same-origin"
   referrerpolicy="no-referrer"
-  srcdoc={sheet.html}
+  srcdoc={sandboxed.html}
   onload={listen}
 ></iframe>
-{#if sheet.hasScripts}<p class="note">{said.now.noScripts}</p>{/if}
+{#if sandboxed.hasScripts}<p class="note">{said.now.noScripts}</p>{/if}
 
 <style>
   iframe {

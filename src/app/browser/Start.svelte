@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Before anything was opened: what can be. */
+  /** The browser's start page, which lists the addresses that can be opened. */
   import type { NodePortLink } from './node-port-links.ts';
   import { said } from './words/index.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What came of an address: the page, a file that is no page, or the browser's own words. */
+  /** Shows the result of a visit: the page, a note about a file, or an error page. */
   import type { PageView } from '../../worker/protocol.ts';
   import { hostOf } from './address.ts';
   import Problem from './Problem.svelte';
@@ -13,7 +13,7 @@
   }: {
     page: PageView;
     onvisit: (url: string) => void;
-    /** Goes on though nobody vouches for the server. */
+    /** Proceeds despite an untrusted certificate. */
     ontrust: (url: string) => void;
   } = $props();
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One sentence of why an address does not answer, and where to go instead. */
+  /** Explains in one sentence why an address does not respond, and offers an alternative. */
   import type { LoadFailureCause } from '../../worker/protocol.ts';
   import { said } from './words/index.ts';
 

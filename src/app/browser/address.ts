@@ -1,4 +1,4 @@
-/** As browsers show an address: the usual scheme and a bare path say nothing. */
+/** Shortens an address as browsers do, by dropping `http://` and an empty path. */
 export const shortAddress = (url: string): string =>
   url.replace(/^http:\/\//, '').replace(/^([^/]+)\/$/, '$1');
 

@@ -6,7 +6,7 @@
   import { isServed } from '../state/served.ts';
   import { addressOfHandout } from '../session/address.ts';
   import { words } from '../words/index.svelte.ts';
-  import { ofTheDay, surprise } from './challenge-picks.ts';
+  import { challengeOfTheDay, randomChallenge } from './challenge-picks.ts';
   import Continue from './Continue.svelte';
   import { contents } from './entries.ts';
   import Entry from './Entry.svelte';
@@ -19,12 +19,12 @@
   import { text } from './words.ts';
 
   const { courses, path, challenges, demos, sandboxes } = contents;
-  const today = ofTheDay(challenges, new Date());
+  const today = challengeOfTheDay(challenges, new Date());
   const next = $derived(nextLesson(path, learner));
   const solved = $derived(challenges.filter(({ id }) => learner.isFinished(id)).length);
 
   function playAny(): void {
-    const found = surprise(challenges, learner.isFinished, learner.open, Math.random());
+    const found = randomChallenge(challenges, learner.isFinished, learner.open, Math.random());
     if (found !== undefined) void play(found.id);
   }
 </script>

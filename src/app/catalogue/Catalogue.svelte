@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import Icon from '../ui/Icon.svelte';
   import { closeCatalogue, place } from '../lesson/place.svelte.ts';
-  import { isEmbedded } from '../state/role.ts';
+  import { isEmbedded } from '../state/page-mode.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Exports, imports and resets the learner's progress. */
   import { download } from '../ui/download.ts';
-  import { textOf } from '../session/files.ts';
+  import { readFileText } from '../session/files.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import { resetAll, resetLesson } from '../progress/resets.ts';
   import { world } from '../state/world.svelte.ts';
@@ -13,7 +13,7 @@
     const file = input.files?.[0];
     input.value = '';
     if (file === undefined) return;
-    const content = await textOf(file);
+    const content = await readFileText(file);
     if (content === undefined) return;
     const { savedJson } = await import('../../worker/saved.ts');
     const found = savedJson(content);

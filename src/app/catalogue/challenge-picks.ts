@@ -6,14 +6,14 @@ const DAY_MS = 86_400_000;
  * Returns the challenge for a local calendar date, the same for everyone. Each one comes once before any
  * repeats, and each round has another order.
  */
-export function ofTheDay<Entry extends { readonly id: string }>(
+export function challengeOfTheDay<Entry extends { readonly id: string }>(
   all: readonly Entry[],
   date: Date,
 ): Entry | undefined {
   const day = Date.UTC(date.getFullYear(), date.getMonth(), date.getDate()) / DAY_MS;
   const round = Math.floor(day / all.length);
-  const lot = ({ id }: Entry): number => hashOf(`${round} ${id}`);
-  return all.toSorted((a, b) => lot(a) - lot(b))[day % all.length];
+  const sortKey = ({ id }: Entry): number => hashOf(`${round} ${id}`);
+  return all.toSorted((a, b) => sortKey(a) - sortKey(b))[day % all.length];
 }
 
 /** FNV-1a with a final mix, so that similar texts differ in all bits. */
@@ -25,7 +25,7 @@ function hashOf(text: string): number {
 }
 
 /** Returns an unsolved challenge if there is one, and never the open one. `random` is in [0, 1). */
-export function surprise<Entry extends { readonly id: string }>(
+export function randomChallenge<Entry extends { readonly id: string }>(
   all: readonly Entry[],
   isSolved: (id: string) => boolean,
   open: string | undefined,

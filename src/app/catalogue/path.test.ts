@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { arrange, nextLesson, statusOf } from './path.ts';
+import { arrangeCatalogue, nextLesson, statusOf } from './path.ts';
 import { entry, learner } from './testing.ts';
 
 it('keeps the order of the courses, and sorts challenges by difficulty and then by length', () => {
   const [a, b, c] = [entry('a'), entry('b'), entry('c')];
   const demo = entry('demo', { kind: 'demo' });
   const title = { en: '', zh: '' };
-  const { path, challenges, demos } = arrange(
+  const { path, challenges, demos } = arrangeCatalogue(
     [
       { id: 'first', title, lessons: [c, a], demos: [], sandboxes: [] },
       { id: 'second', title, lessons: [b], demos: [demo], sandboxes: [] },

@@ -20,7 +20,10 @@ export interface Contents {
   readonly byId: ReadonlyMap<string, CatalogueEntry>;
 }
 
-export function arrange(courses: readonly Course[], entries: readonly CatalogueEntry[]): Contents {
+export function arrangeCatalogue(
+  courses: readonly Course[],
+  entries: readonly CatalogueEntry[],
+): Contents {
   const byId = new Map(entries.map((entry) => [entry.id, entry]));
   const find = (listed: Course['lessons']): CatalogueEntry[] =>
     listed.flatMap(({ id }) => byId.get(id) ?? []);
@@ -38,7 +41,7 @@ export function arrange(courses: readonly Course[], entries: readonly CatalogueE
   };
 }
 
-/** What the browser remembers of a learner. */
+/** The learner's stored progress. */
 export interface Learner {
   readonly isFinished: (id: string) => boolean;
   readonly stepsOf: (id: string) => readonly string[];

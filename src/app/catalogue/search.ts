@@ -76,7 +76,7 @@ export function search(
       const rows = fields.map((field) => ({ field, scores: query.map((w) => scoreOf(field, w)) }));
       const best = query.map((_, at) => Math.max(...rows.map(({ scores }) => scores[at] ?? 0)));
       if (best.includes(0)) return [];
-      // Words that stand together, as in one command, count twice.
+      // Words that match in the same field, as in one command, count twice.
       const together = rows.map(({ scores }) => (scores.includes(0) ? 0 : sum(scores)));
       const score = sum(best) + Math.max(...together);
       return [{ entry, score, matches: matchesToShow(rows, language) }];

@@ -1,4 +1,4 @@
-/** What the catalogue remembers between visits, and how it opens a lesson. */
+/** The catalogue's state between visits, and how it opens a lesson. */
 import type { Difficulty, Topic } from '../../worker/protocol.ts';
 import { isFinished } from '../progress/finished.svelte.ts';
 import { goToLesson } from '../lesson/place.svelte.ts';

@@ -1,4 +1,4 @@
-/** The words of the catalogue and the cheat sheet. */
+/** The messages of the catalogue and the cheat sheet. */
 import type { Difficulty, Topic } from '../../worker/protocol.ts';
 import { words } from '../words/index.svelte.ts';
 

@@ -1,9 +1,11 @@
 <script lang="ts">
-  /** The console as ordinary text and an ordinary field: for screen readers, and for fingers. */
+  /**
+   * The console as plain text with an ordinary input field, for screen readers and touch screens.
+   */
   import { onMount, tick } from 'svelte';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { isOfInputMethod } from '../layout/shortcuts.ts';
+  import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { splitAtAddresses } from './addresses.ts';
   import { PASTE_MAX, shell } from './console.svelte.ts';
 
@@ -14,7 +16,7 @@
   let value = $state('');
   let lines = $state.raw<readonly { id: number; text: string }[]>([]);
 
-  /** What is kept of a long session; the rest can be seen by scrolling the terminal. */
+  /** The number of lines kept. The terminal view has a longer scrollback. */
   const LINES_MAX = 600;
   // oxlint-disable-next-line no-control-regex
   const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\x1b[()][A-Z0-9]|\x1b[78=>]|\r/g;
@@ -38,20 +40,20 @@
       columns: 60,
     };
     let later: ReturnType<typeof setTimeout> | undefined;
-    const unhear = world.onTerminal(() => {
+    const unsubscribe = world.onTerminal(() => {
       later ??= setTimeout(() => {
         later = undefined;
         read(world.transcript);
       }, 60);
     });
     return () => {
-      unhear();
+      unsubscribe();
       clearTimeout(later);
     };
   });
 
   function press(event: KeyboardEvent): void {
-    if (isOfInputMethod(event)) return;
+    if (isInputMethodKey(event)) return;
     const keys: Record<string, string> = { Enter: '\r', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
     const isTab = event.key === 'Tab' && !event.shiftKey && value.trim() !== '' && event.ctrlKey;
     const data = isTab
@@ -62,7 +64,7 @@
     if (data === undefined) return;
     event.preventDefault();
     shell.editor.set(value, field.selectionStart ?? value.length);
-    shell.hear(data);
+    shell.handleInput(data);
     value = shell.editor.line.text;
   }
 
@@ -73,8 +75,8 @@
     if (text.length <= PASTE_MAX && !text.includes('\n')) return;
     event.preventDefault();
     shell.editor.set(value);
-    if (text.length > PASTE_MAX) shell.refuse(text);
-    else shell.hear(text);
+    if (text.length > PASTE_MAX) shell.refusePaste(text);
+    else shell.handleInput(text);
     value = shell.editor.line.text;
   }
 </script>
@@ -100,7 +102,7 @@
     onsubmit={(event) => {
       event.preventDefault();
       shell.editor.set(value);
-      shell.hear('\r');
+      shell.handleInput('\r');
     }}
   >
     <span class="sign" aria-hidden="true">$</span>
@@ -159,7 +161,7 @@
     border: 0;
     background: transparent;
     font: inherit;
-    /* Smaller, and phones zoom the page when it is touched. */
+    /* Phones zoom in on a focused field with a smaller font. */
     font-size: 16px;
   }
   @media (min-width: 641px) {

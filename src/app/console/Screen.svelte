@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** The console as a terminal; loaded right after the first picture. */
+  /** The console as a terminal. It is loaded right after the first render. */
   import { onMount } from 'svelte';
-  import { isEmbedded } from '../state/role.ts';
+  import { isEmbedded } from '../state/page-mode.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
@@ -28,8 +28,8 @@
 
   function open(createScreen: typeof import('./screen.ts').createScreen): () => void {
     const made = createScreen(host, {
-      data: (data) => shell.hear(data),
-      leaves: (event) => shell.leaves(event),
+      data: (data) => shell.handleInput(data),
+      isPageKey: (event) => shell.isPageKey(event),
       leave: onleave,
       open: onopen,
     });
@@ -53,7 +53,7 @@
         return made.columns;
       },
     };
-    const unhear = world.onTerminal(({ text }, isWhole) => {
+    const unsubscribe = world.onTerminal(({ text }, isWhole) => {
       if (!isWhole) shell.sent = [];
       made.write(tintLabels(text, world.model.pods.values()), isWhole);
       shell.view?.redraw();
@@ -61,10 +61,10 @@
     const observer = new ResizeObserver(() => made.fit());
     observer.observe(host);
     isReady = true;
-    // In a frame, that would scroll the page around it.
+    // When embedded, focusing would scroll the surrounding page.
     if (document.activeElement === document.body && !isEmbedded()) made.focus();
     return () => {
-      unhear();
+      unsubscribe();
       observer.disconnect();
       made.dispose();
       shell.view = undefined;
@@ -84,13 +84,13 @@
     position: absolute;
     inset: 8px 4px 4px 14px;
     overflow: hidden;
-    /* For screen readers xterm measures each line that it writes: no more than this is laid out. */
+    /* For screen readers xterm measures each line that it writes. This limits the layout work. */
     contain: strict;
   }
   .screen :global(.xterm) {
     height: 100%;
   }
-  /* Letters on their way through an input method. */
+  /* Text that an input method is composing. */
   .screen :global(.composition-view) {
     padding-bottom: 1px;
     border-bottom: 1px solid var(--accent);

@@ -1,16 +1,18 @@
 <script lang="ts">
-  /** The clicked commands that wait for the prompt, why they wait, and the way out. */
+  /**
+   * Lists the clicked commands that wait for the prompt, with the reason and a button to fix it.
+   */
   import { messages } from '../lesson/words/index.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
-  import { clearObstacle, obstacle } from './obstacle.ts';
+  import { clearPromptBlocker, promptBlocker } from './prompt-blocker.ts';
 
-  let heard = $state(0);
-  $effect(() => world.onTerminal(() => queueMicrotask(() => (heard += 1))));
+  let outputCount = $state(0);
+  $effect(() => world.onTerminal(() => queueMicrotask(() => (outputCount += 1))));
 
-  const why = $derived((void heard, obstacle()));
-  const [reason, way] = $derived(
+  const why = $derived((void outputCount, promptBlocker()));
+  const [reason, remedy] = $derived(
     {
       editor: [messages.current.waitsForEditor],
       paused: [messages.current.waitsForClock, words.now.play],
@@ -28,7 +30,8 @@
       {#each shell.waiting.slice(0, 3) as job (job)}<li><code>{job.command}</code></li>{/each}
     </ol>
   </div>
-  {#if way}<button class="button way" onclick={() => void clearObstacle()}>{way}</button>{/if}
+  {#if remedy}<button class="button way" onclick={() => void clearPromptBlocker()}>{remedy}</button
+    >{/if}
   <button class="button" onclick={() => shell.cancelWaiting()}>{words.now.cancel}</button>
 </div>
 

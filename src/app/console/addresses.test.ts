@@ -4,7 +4,7 @@ import { splitAtAddresses } from './addresses.ts';
 const addresses = (text: string): readonly string[] =>
   splitAtAddresses(text).filter((_, index) => index % 2 === 1);
 
-test('finds what a browser can open, and leaves the sentence around it', () => {
+test('splits a text at the addresses that a browser can open', () => {
   expect(splitAtAddresses('Forwarding from 127.0.0.1:8080 -> 80')).toEqual([
     'Forwarding from ',
     '127.0.0.1:8080',

@@ -1,8 +1,8 @@
-/** Addresses in what the console prints that a web browser can open. */
+/** Matches addresses in console output that a web browser can open. */
 const ADDRESS =
   /\bhttps?:\/\/[^\s'"<>`()[\]{}]*[^\s'"<>`()[\]{}.,;:!?]|(?<![\w.:/])(?:localhost|\d{1,3}(?:\.\d{1,3}){3}):\d{2,5}\b(?:\/[^\s'"<>`]*)?/g;
 
-/** Every other one is an address, from the second on. */
+/** Splits a text so that the pieces at odd indexes are addresses. */
 export function splitAtAddresses(text: string): readonly string[] {
   const pieces: string[] = [];
   let at = 0;

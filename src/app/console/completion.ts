@@ -1,14 +1,17 @@
-/** What Tab does with the director's candidates: finish the word, or list the choices. */
+/** Applies the director's candidates to the line: Tab completes the word or lists the choices. */
 import type { Completion } from '../../worker/protocol.ts';
 import type { Line } from './line-editor.ts';
 
-export interface Completed {
+export interface CompletionResult {
   readonly line: Line;
-  /** To be shown under the line when there is more than one way on. */
+  /** The candidates to list under the line, if the word is ambiguous. */
   readonly choices: readonly string[];
 }
 
-export function completed({ text, cursor }: Line, { from, candidates }: Completion): Completed {
+export function applyCompletion(
+  { text, cursor }: Line,
+  { from, candidates }: Completion,
+): CompletionResult {
   const tail = text.slice(cursor);
   const whole = (word: string, end: string): Line => ({
     text: text.slice(0, from) + word + end + tail,
@@ -34,8 +37,8 @@ function commonStart(words: readonly string[]): string {
   return start;
 }
 
-/** Columns as a shell lists them. */
-export function inColumns(choices: readonly string[], width: number): string {
+/** Formats choices in columns, as a shell does. */
+export function formatColumns(choices: readonly string[], width: number): string {
   const cell = Math.max(...choices.map((each) => each.length)) + 2;
   const columns = Math.max(1, Math.floor(width / cell));
   const rows = Math.ceil(choices.length / columns);

@@ -1,33 +1,33 @@
-/** The console's wits: the line, its history, completion, pasting; shared by both its looks. */
+/** The console's state: the line, history, completion and pasting. Both console views share it. */
 import { world } from '../state/world.svelte.ts';
 import { words } from '../words/index.svelte.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';
 
 const HISTORY_KEY = 'kubarium.history';
-/** More than this at once is for the editor. */
+/** A larger paste is offered to the editor instead. */
 export const PASTE_MAX = 64 * 1024;
 const TYPING_MS = 420;
 
-const rest = (): void => undefined;
+const noop = (): void => undefined;
 
-export interface View {
+export interface ConsoleView {
   redraw(): void;
   clear(): void;
-  /** Words of the page, not of the world: choices of a completion. */
+  /** Prints text that is not part of the session, such as completion choices. */
   note(text: string): void;
   focus(): void;
   readonly columns: number;
 }
 
 interface RunOptions {
-  /** Typed, but left for the learner to finish. */
+  /** Whether the command is only typed, for the learner to finish. */
   readonly isDraft?: boolean | undefined;
   readonly takesFocus?: boolean;
 }
 
 /** A command that was clicked. */
-interface Job extends RunOptions {
+interface ClickedCommand extends RunOptions {
   readonly command: string;
   readonly resolve: (output: string | undefined) => void;
 }
@@ -44,33 +44,33 @@ function readHistory(): string[] {
 class Console {
   readonly editor = new LineEditor(readHistory());
   /** A paste too large for a line: offered to the editor instead. */
-  refused = $state<string | undefined>();
-  view: View | undefined;
+  refusedPaste = $state<string | undefined>();
+  view: ConsoleView | undefined;
   /**
-   * Whether the focus is here because nothing else had a use for it: until something is typed, what
-   * is no letter is still the page's and the browser's.
+   * Whether the console has the focus only because nothing else needed it. Until something is
+   * typed, keys other than characters still go to the page and the browser.
    */
   isLent = false;
-  /** Lines that the world has not answered to yet: they stay in sight until it does. */
+  /** Lines that were sent but not echoed yet. They stay visible until they are. */
   sent: readonly string[] = [];
-  /** Ends at once what is being typed for the learner: whoever goes on does not wait for it. */
-  #hurry = rest;
+  /** Finishes the typing animation at once, so that the user's next key need not wait for it. */
+  #finishTyping = noop;
   /** Clicked commands that wait for the prompt, in order. */
-  waiting = $state.raw<readonly Job[]>([]);
-  /** The clicked commands that have had their turn. */
+  waiting = $state.raw<readonly ClickedCommand[]>([]);
+  /** The clicked commands that have been typed. */
   typed = $state.raw<ReadonlySet<string>>(new Set());
   /** Called right before a line goes to the shell. */
   beforeLine: ((line: string) => void) | undefined;
-  #typing: Job | undefined;
+  #typing: ClickedCommand | undefined;
   /** The line that was entered at the prompt, until the next prompt. */
-  #running: { readonly job: Job | undefined; output: string } | undefined;
+  #running: { readonly job: ClickedCommand | undefined; output: string } | undefined;
   #prompts: number | undefined;
 
   constructor() {
     world.onTerminal(({ text, prompts }, isWhole) => {
       const hasPrompted = prompts !== this.#prompts && world.isAtPrompt;
       if (world.isAtPrompt) this.#prompts = prompts;
-      // The history has changed: what waited was meant for another moment.
+      // After a seek or a new session, the waiting commands no longer apply.
       if (isWhole && world.isOpen) this.cancelWaiting();
       if (this.#running?.job) this.#running.output += text;
       if (isWhole || hasPrompted) this.#finish(isWhole ? undefined : this.#running?.output);
@@ -86,40 +86,40 @@ class Console {
     return this.#isFree && this.waiting.length === 0;
   }
 
-  /** Keys as a terminal sends them. */
-  hear(data: string): void {
-    this.#hurry();
+  /** Handles input in the form that a terminal sends. */
+  handleInput(data: string): void {
+    this.#finishTyping();
     this.isLent = false;
-    if (data.length > PASTE_MAX) return this.refuse(data);
+    if (data.length > PASTE_MAX) return this.refusePaste(data);
     const isPaste = data.startsWith('\x1b[200~');
-    this.#do(this.editor.key(isPaste ? data.slice(6).replace('\x1b[201~', '') : data));
+    this.#apply(this.editor.key(isPaste ? data.slice(6).replace('\x1b[201~', '') : data));
   }
 
-  lend(): void {
+  borrowFocus(): void {
     this.view?.focus();
     this.isLent = this.editor.line.text === '';
   }
 
-  /** Keys that the terminal would swallow, though it has no use for them. */
-  leaves(event: KeyboardEvent): boolean {
+  /** Whether a key should go to the page instead of the terminal. */
+  isPageKey(event: KeyboardEvent): boolean {
     const { key, ctrlKey, metaKey, altKey } = event;
     if (/^F\d/.test(key)) return true;
     if (key === 'Escape') return this.editor.searchPrompt === undefined;
     if (!this.isLent || event.getModifierState('AltGraph')) return false;
-    // What runs is stopped from wherever one is.
+    // Ctrl+C always interrupts the running command.
     if (ctrlKey && key === 'c') return false;
     return key === 'Tab' || ctrlKey || metaKey || (altKey && key.length > 1);
   }
 
-  refuse(text: string): void {
-    this.refused = text;
+  refusePaste(text: string): void {
+    this.refusedPaste = text;
     world.say(
       words.now.pasteTooLarge(`${Math.ceil(text.length / 1024).toLocaleString('en')} kB`),
       'bad',
     );
   }
 
-  #do(action: EditorAction): void {
+  #apply(action: EditorAction): void {
     if (action.do === 'send') return this.#send(action.lines);
     if (action.do === 'redraw') this.view?.redraw();
     if (action.do === 'clear') this.view?.clear();
@@ -132,16 +132,16 @@ class Console {
     }
   }
 
-  #send(lines: readonly string[], job?: Job): void {
+  #send(lines: readonly string[], job?: ClickedCommand): void {
     if (world.isAtPrompt) this.#running ??= { job, output: '' };
-    // A waiting shell shows the lines of a paste one by one, as it comes to them.
+    // A shell at its prompt echoes pasted lines one by one, as it reaches them.
     this.sent = [...this.sent, ...(world.isAtPrompt ? lines.slice(0, 1) : lines)];
     this.view?.redraw();
-    this.#keep();
+    this.#saveHistory();
     void this.#enter(lines.join('\n'));
   }
 
-  /** What a lesson refuses never reaches the world; the arrow up still has it. */
+  /** Sends a line, unless the lesson forbids it. A forbidden line still enters the history. */
   async #enter(text: string): Promise<void> {
     const refused = world.lesson?.isRestricted && (await world.director?.refusedIn(text));
     if (refused === undefined) {
@@ -154,17 +154,17 @@ class Console {
     world.notice = { text: words.now.notInThisStep(refused), kind: 'bad', isOfLast: true };
   }
 
-  #keep(): void {
+  #saveHistory(): void {
     try {
       localStorage.setItem(HISTORY_KEY, JSON.stringify(this.editor.history.slice(-200)));
     } catch {
-      // History is a comfort; without storage it lasts as long as the page.
+      // Without storage, the history lasts only as long as the page.
     }
   }
 
   async complete(): Promise<void> {
     const { line } = this.editor;
-    const [found, { completed, inColumns }] = await Promise.all([
+    const [found, { applyCompletion: completed, formatColumns: inColumns }] = await Promise.all([
       world.director?.complete(world.terminal, line.text, line.cursor),
       import('./completion.ts'),
     ]);
@@ -207,7 +207,7 @@ class Console {
   }
 
   /** Types a command slowly enough to be read. What the learner had typed comes back after it. */
-  #type(job: Job): void {
+  #type(job: ClickedCommand): void {
     const { command, isDraft = false, takesFocus = true } = job;
     const before = this.editor.line;
     this.#typing = job;
@@ -217,15 +217,15 @@ class Console {
     const start = performance.now();
     const step = (time: number): void => {
       const share = Math.min(1, Math.max(0, (time - start) / TYPING_MS));
-      if (share === 1) return this.#hurry();
+      if (share === 1) return this.#finishTyping();
       this.editor.set(command.slice(0, Math.ceil(share * command.length)));
       this.view?.redraw();
       frame = requestAnimationFrame(step);
     };
     let frame = requestAnimationFrame(step);
-    this.#hurry = () => {
+    this.#finishTyping = () => {
       cancelAnimationFrame(frame);
-      this.#hurry = rest;
+      this.#finishTyping = noop;
       this.editor.set(command);
       this.#typing = undefined;
       if (isDraft) {

@@ -1,34 +1,33 @@
-/** The terminal's cursor blinks by a timer. */
+/** Blinks the terminal's cursor with a timer. */
 import type { Terminal } from '@xterm/xterm';
 import { inTime } from '../stage/beat.ts';
 
-/** Real ms for which it is seen, and then is not. */
+/** Real ms for which the cursor is visible, and then hidden. */
 const BLINK_MS = 500;
 
 /**
- * xterm's own way is an animation without an end: for two pictures a second the browser computes the
- * page's style with each of its frames, also when nothing else happens.
- * Gives what ends it.
+ * Starts blinking and returns a function that stops it. xterm's own endless CSS animation makes the
+ * browser recompute styles on every frame, even when nothing else happens.
  */
-export function blink(host: HTMLElement, terminal: Terminal): () => void {
+export function blinkCursor(host: HTMLElement, terminal: Terminal): () => void {
   const field = terminal.textarea;
-  const stillness = matchMedia('(prefers-reduced-motion: reduce)');
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   let timer: ReturnType<typeof setInterval> | undefined;
   const show = (): void => {
     clearInterval(timer);
     host.removeAttribute('data-unseen-cursor');
   };
-  /** Seen for a whole turn, so that one does not lose it while it moves. */
-  const begin = (): void => {
+  /** Restarts with a full visible phase, so that the cursor stays visible while it moves. */
+  const restart = (): void => {
     show();
-    if (stillness.matches) return;
+    if (reducedMotion.matches) return;
     timer = setInterval(
       () => void inTime(false, () => host.toggleAttribute('data-unseen-cursor')),
       BLINK_MS,
     );
   };
-  field?.addEventListener('focus', begin);
+  field?.addEventListener('focus', restart);
   field?.addEventListener('blur', show);
-  terminal.onData(begin);
+  terminal.onData(restart);
   return show;
 }

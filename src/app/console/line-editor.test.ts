@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { completed, inColumns } from './completion.ts';
+import { applyCompletion, formatColumns } from './completion.ts';
 import { LineEditor } from './line-editor.ts';
 
-/** Plays keys; `|` marks the cursor in what comes out. */
+/** Feeds keys to a line editor. Returns its text, with `|` at the cursor. */
 function play(keys: readonly string[], history: readonly string[] = []): string {
   const editor = new LineEditor(history);
   for (const key of keys) editor.key(key);
@@ -52,22 +52,22 @@ describe('history', () => {
     expect(play(keys, history)).toBe(expected);
   });
 
-  it('remembers a line once, and no empty ones', () => {
+  it('stores a repeated line once, and no empty lines', () => {
     const editor = new LineEditor();
     for (const key of ['ls', '\r', 'ls', '\r', '\r', 'pwd', '\r']) editor.key(key);
     expect(editor.history).toEqual(['ls', 'pwd']);
   });
 });
 
-describe('what is to be done', () => {
-  it('Enter sends the line and starts anew', () => {
+describe('returned actions', () => {
+  it('Enter sends the line and clears it', () => {
     const editor = new LineEditor();
     editor.key('ls');
     expect(editor.key('\r')).toEqual({ do: 'send', lines: ['ls'] });
     expect(editor.line.text).toBe('');
   });
 
-  it('a paste of lines sends all but the last, which stays to be edited', () => {
+  it('a multi-line paste sends all lines but the last, which stays editable', () => {
     const editor = new LineEditor();
     expect(editor.key('cat <<EOF\r\na: 1\r\n\tb: 2\nEOF')).toEqual({
       do: 'send',
@@ -76,7 +76,7 @@ describe('what is to be done', () => {
     expect(editor.line.text).toBe('EOF');
   });
 
-  it('spaces out of a web page are spaces', () => {
+  it('converts Unicode spaces pasted from a web page to ordinary spaces', () => {
     const editor = new LineEditor();
     expect(editor.key('kubectl\u00a0get\u3000pods\u200b\r')).toEqual({
       do: 'send',
@@ -103,12 +103,12 @@ describe('completion', () => {
     ['nothing found, nothing changed', 'xyz', [], 'xyz', []],
   ])('%s', (_, text, candidates, line, choices) => {
     const from = text.lastIndexOf(' ') + 1;
-    const got = completed({ text, cursor: text.length }, { from, candidates });
+    const got = applyCompletion({ text, cursor: text.length }, { from, candidates });
     expect(got.line.text).toBe(line);
     expect(got.choices).toEqual(choices);
   });
 
   it('lists choices down the columns', () => {
-    expect(inColumns(['get', 'describe', 'delete'], 24)).toBe('get       delete\ndescribe');
+    expect(formatColumns(['get', 'describe', 'delete'], 24)).toBe('get       delete\ndescribe');
   });
 });

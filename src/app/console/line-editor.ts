@@ -1,6 +1,6 @@
 /**
- * The line being typed: text, cursor, history, search. It knows no terminal and no page; keys go
- * in, and what is to be done comes out.
+ * The line editor: text, cursor, history and search. It is independent of the terminal and the
+ * page: it takes keys and returns actions.
  */
 import { asMeant } from '../../worker/protocol.ts';
 
@@ -19,7 +19,7 @@ export class LineEditor {
   #text = '';
   #cursor = 0;
   #history: string[] = [];
-  /** Place in the history; its length is the line being written. */
+  /** The position in the history. The history's length means the new line. */
   #at = 0;
   #draft = '';
   #cut = '';
@@ -38,7 +38,7 @@ export class LineEditor {
     return this.#history;
   }
 
-  /** What stands before the line while the history is searched. */
+  /** The prompt shown before the line during a history search. */
   get searchPrompt(): string | undefined {
     return this.#search && `(reverse-i-search)\`${this.#search.query}': `;
   }
@@ -53,7 +53,7 @@ export class LineEditor {
     this.set(head + text + tail, this.#cursor + text.length);
   }
 
-  /** One key or escape sequence as a terminal sends it; printable text may be longer. */
+  /** Handles one key or escape sequence as a terminal sends it, or a run of printable text. */
   key(data: string): EditorAction {
     if (this.#search !== undefined) return this.#searchKey(data);
     const bound = KEYS[data];
@@ -62,7 +62,7 @@ export class LineEditor {
     return this.#type(data);
   }
 
-  /** Text with line breaks runs line by line; what follows the last one stays to be edited. */
+  /** Inserts text. Complete lines are sent; the text after the last line break stays editable. */
   #type(data: string): EditorAction {
     const pieces = data.replaceAll('\r\n', '\n').replaceAll('\r', '\n').split('\n');
     const rest = pieces.pop() ?? '';
@@ -100,8 +100,8 @@ export class LineEditor {
     return { do: 'redraw' };
   }
 
-  left = (): EditorAction => this.move(this.#cursor - lastLetter(this.#parts().head).length);
-  right = (): EditorAction => this.move(this.#cursor + firstLetter(this.#parts().tail).length);
+  left = (): EditorAction => this.move(this.#cursor - lastGrapheme(this.#parts().head).length);
+  right = (): EditorAction => this.move(this.#cursor + firstGrapheme(this.#parts().tail).length);
   home = (): EditorAction => this.move(0);
   end = (): EditorAction => this.move(this.#text.length);
   wordLeft = (): EditorAction => this.move(wordStart(this.#text, this.#cursor));
@@ -116,14 +116,14 @@ export class LineEditor {
   backspace(): EditorAction {
     if (this.#cursor === 0) return { do: 'nothing' };
     const { head, tail } = this.#parts();
-    const kept = head.slice(0, head.length - lastLetter(head).length);
+    const kept = head.slice(0, head.length - lastGrapheme(head).length);
     this.set(kept + tail, kept.length);
     return { do: 'redraw' };
   }
 
   delete(): EditorAction {
     const { head, tail } = this.#parts();
-    this.set(head + tail.slice(firstLetter(tail).length), this.#cursor);
+    this.set(head + tail.slice(firstGrapheme(tail).length), this.#cursor);
     return { do: 'redraw' };
   }
 
@@ -194,18 +194,18 @@ export class LineEditor {
 }
 
 const printable = (text: string): string =>
-  // Tabs in pasted manifests are indentation; other control letters are noise. A page's spaces that do
-  // not break would be part of a word.
+  // Tabs in pasted manifests become indentation, and other control characters are dropped.
+  // Non-breaking spaces from web pages would otherwise be part of a word.
   [...asMeant(text).replaceAll('\t', '  ')]
     .filter((each) => each >= ' ' && each !== '\x7f')
     .join('');
 
-/** What one sees as one letter: an emoji may be several characters. */
-const letters = new Intl.Segmenter();
-const firstLetter = (text: string): string =>
-  [...letters.segment(text.slice(0, 40))][0]?.segment ?? '';
-const lastLetter = (text: string): string =>
-  [...letters.segment(text.slice(-40))].at(-1)?.segment ?? '';
+/** Splits text into graphemes, since an emoji may be several code points. */
+const graphemes = new Intl.Segmenter();
+const firstGrapheme = (text: string): string =>
+  [...graphemes.segment(text.slice(0, 40))][0]?.segment ?? '';
+const lastGrapheme = (text: string): string =>
+  [...graphemes.segment(text.slice(-40))].at(-1)?.segment ?? '';
 
 const isWord = (letter: string | undefined): boolean =>
   letter !== undefined && /[\p{L}\p{N}]/u.test(letter);

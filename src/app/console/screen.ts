@@ -1,18 +1,20 @@
-/** The terminal on the page: xterm shows the world's text, and the line being typed after it. */
+/** The xterm terminal. It shows the session's output, followed by the line being typed. */
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import { LABEL_HUES } from '../../scene/text.ts';
-import { isOfInputMethod } from '../layout/shortcuts.ts';
-import { blink } from './cursor.ts';
+import { isInputMethodKey } from '../layout/shortcuts.ts';
+import { blinkCursor } from './cursor.ts';
 import type { Line } from './line-editor.ts';
 import { linkAddresses } from './links.ts';
 
 export interface Screen {
   readonly columns: number;
-  /** Text of the world: whole, or what is new. */
+  /** Writes the session's output: all of it, or only the new part. */
   write(text: string, isWhole: boolean): void;
-  /** Shows the line after the world's text; `prefix` stands for a search, or for lines sent before. */
+  /**
+   * Shows the typed line after the output. `prefix` is the search prompt or lines not yet echoed.
+   */
   showLine(line: Line, prefix: string): void;
   clear(): void;
   focus(): void;
@@ -23,22 +25,22 @@ export interface Screen {
 
 export interface ScreenHandlers {
   data(data: string): void;
-  /** Whether a key is not for the terminal. */
-  leaves(event: KeyboardEvent): boolean;
+  /** Whether a key should go to the page instead of the terminal. */
+  isPageKey(event: KeyboardEvent): boolean;
   leave(): void;
-  /** An address was clicked. */
+  /** Called when an address is clicked. */
   open(address: string): void;
 }
 
-const LETTERS = '"JetBrains Mono Variable"';
-const STAND_IN = '"Mono Stand-in", ui-monospace, Menlo, monospace';
+const FONT = '"JetBrains Mono Variable"';
+const FALLBACK_FONTS = '"Mono Stand-in", ui-monospace, Menlo, monospace';
 
 export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Screen {
   const terminal = new Terminal({
     convertEol: true,
     cursorStyle: 'bar',
     cursorWidth: 2,
-    fontFamily: STAND_IN,
+    fontFamily: FALLBACK_FONTS,
     fontSize: 13,
     lineHeight: 1.3,
     scrollback: 5000,
@@ -46,41 +48,41 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     theme: themeOf(host),
   });
   const fitting = new FitAddon();
-  /** As many lines as there is room for, in letters as large as those around the terminal. */
+  /** Fits the terminal to its container, at the container's font size. */
   const fit = (): void => {
     const size = parseFloat(getComputedStyle(host).fontSize);
     if (size > 0) terminal.options.fontSize = size;
     const { viewportY, baseY } = terminal.buffer.active;
     fitting.fit();
-    // Whoever was reading the last line goes on doing so: with fewer lines it lies further down.
+    // Keep the last line in view if it was visible before.
     if (viewportY >= baseY) terminal.scrollToBottom();
   };
   terminal.loadAddon(fitting);
   terminal.open(host);
   terminal.textarea?.setAttribute('aria-describedby', 'console-keys');
   let tail = '';
-  /** Whether the cursor is behind the typed line. */
+  /** Whether the cursor is at the end of the typed line. */
   let isAtEnd = true;
-  /** The letters may come after the terminal, which measures them when it is told of others. */
+  /** Switches to the web font once it has loaded. Changing the option makes xterm measure it. */
   const measure = (): void => {
-    // `check` is content with a family that no style sheet has named yet.
+    // `document.fonts.check` returns true for a family that no stylesheet has declared yet.
     const isHere = [...document.fonts].some(
-      ({ family, status }) => status === 'loaded' && `"${family.replaceAll('"', '')}"` === LETTERS,
+      ({ family, status }) => status === 'loaded' && `"${family.replaceAll('"', '')}"` === FONT,
     );
     if (!isHere) return;
-    terminal.options.fontFamily = `${LETTERS}, ${STAND_IN}`;
+    terminal.options.fontFamily = `${FONT}, ${FALLBACK_FONTS}`;
     fit();
   };
   document.fonts.addEventListener('loadingdone', measure);
   measure();
 
-  const stopBlinking = blink(host, terminal);
+  const stopBlinking = blinkCursor(host, terminal);
   terminal.onData((data) => handlers.data(data));
   terminal.attachCustomKeyEventHandler(keyGuard(terminal, handlers));
-  hearWithoutKeys(terminal, handlers);
+  handleKeylessInput(terminal, handlers);
   linkAddresses(terminal, (address) => handlers.open(address));
 
-  /** Takes the typed line away again, so that what the world says comes after its own prompt. */
+  /** Returns the sequence that erases the typed line, so that output continues after the prompt. */
   function eraseLine(): string {
     if (tail === '') return '';
     tail = '';
@@ -98,11 +100,11 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     },
     showLine({ text, cursor }, prefix) {
       const shown = prefix + text;
-      // Whatever is typed, by whomever, is read at the end.
+      // Typing scrolls to the bottom.
       if (shown !== '' && shown !== tail) terminal.scrollToBottom();
       const wasAtEnd = isAtEnd;
       isAtEnd = cursor === text.length;
-      // What is typed on comes alone: sooner, and a screen reader does not say the line anew.
+      // Write only the appended text: it is faster, and a screen reader does not repeat the line.
       if (tail !== '' && wasAtEnd && isAtEnd && shown.startsWith(tail)) {
         if (shown !== tail) terminal.write(shown.slice(tail.length));
         tail = shown;
@@ -110,7 +112,8 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
       }
       let out = eraseLine();
       if (shown !== '') {
-        // Written again as far as the cursor: the terminal knows best how wide each letter is.
+        // Place the cursor by rewriting the text before it, since only xterm knows character
+        // widths.
         const head = cursor < text.length ? `\x1b8${prefix}${text.slice(0, cursor)}` : '';
         out += `\x1b7${shown}${head}`;
         tail = shown;
@@ -134,45 +137,48 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
 }
 
 /**
- * Text that comes without a key, or by one that an input method has taken: dictated, out of a list
- * of emoji, a full-width comma. Where screen readers are served, xterm leaves the first alone, for
- * it cannot tell it from keys that it has heard; for the second it looks once, maybe too early.
+ * Handles text that arrives without a key, or through an input method: dictation, an emoji picker,
+ * a full-width comma. In screen reader mode xterm ignores text without a key, which it cannot
+ * distinguish from keys already handled, and it checks for input method text only once, maybe too
+ * early.
  */
-function hearWithoutKeys(terminal: Terminal, handlers: ScreenHandlers): void {
+function handleKeylessInput(terminal: Terminal, handlers: ScreenHandlers): void {
   const field = terminal.textarea;
   let isTyped = false;
   let isTaken = false;
-  /** Until xterm has sent what was composed, and with it all that came right after. */
+  /** True until xterm has sent the composed text and anything typed right after it. */
   let isComposing = false;
-  /** What it has yet to send. When a key comes before its timer, it sends only a part. */
-  let owed = '';
+  /**
+   * Composed text that xterm has yet to send. If a key comes before its timer, it sends only part.
+   */
+  let unsent = '';
   const settle = (): void => {
     isComposing = false;
-    owed = '';
+    unsent = '';
   };
   terminal.onData((sent) => {
-    const rest = owed.startsWith(sent) ? owed.slice(sent.length) : '';
+    const rest = unsent.startsWith(sent) ? unsent.slice(sent.length) : '';
     settle();
     if (rest !== '') handlers.data(rest);
   });
   field?.addEventListener('compositionstart', () => {
     isComposing = true;
-    owed = '';
+    unsent = '';
   });
   field?.addEventListener('compositionend', ({ data }) => {
-    owed = data;
+    unsent = data;
     setTimeout(settle);
   });
   field?.addEventListener('keydown', (event) => {
     const { key, metaKey, ctrlKey, altKey } = event;
-    isTaken = isOfInputMethod(event);
-    // A shortcut types nothing; it may well be what opens a list of emoji.
+    isTaken = isInputMethodKey(event);
+    // A shortcut types nothing, and may be what opens an emoji picker.
     isTyped = !isTaken && key.length === 1 && !metaKey && (!ctrlKey || altKey);
   });
   field?.addEventListener('keyup', () => (isTyped = false));
   field?.addEventListener('input', (event) => {
     const { inputType, data } = event as InputEvent;
-    if (owed !== '' && inputType === 'insertText') owed += data ?? '';
+    if (unsent !== '' && inputType === 'insertText') unsent += data ?? '';
     if (isComposing) return;
     if (inputType === 'insertText' && data && !isTyped) handlers.data(data);
     if (inputType === 'deleteContentBackward' && isTaken) handlers.data('\x7f');
@@ -180,13 +186,13 @@ function hearWithoutKeys(terminal: Terminal, handlers: ScreenHandlers): void {
   });
 }
 
-/** Which keys are the page's, not the terminal's: leaving by Tab, copying, pasting. */
+/** Returns xterm's key filter, which leaves Tab navigation, copying and pasting to the page. */
 function keyGuard(terminal: Terminal, handlers: ScreenHandlers): (event: KeyboardEvent) => boolean {
   let isTabFree = false;
   return (event) => {
-    if (event.type === 'keydown' && (isOfInputMethod(event) || handlers.leaves(event)))
+    if (event.type === 'keydown' && (isInputMethodKey(event) || handlers.isPageKey(event)))
       return false;
-    // Ctrl+M frees Tab, so that the console holds no one captive.
+    // Ctrl+M releases Tab, so that the console is not a keyboard trap.
     if (event.ctrlKey && event.key === 'm') {
       if (event.type === 'keydown') isTabFree = !isTabFree;
       event.preventDefault();

@@ -1,13 +1,15 @@
-/** Label pairs in the console's output, in the hue that they have everywhere else on the page. */
+/** Colours labels in the console's output with the hue that they have elsewhere on the page. */
 import { hueOf } from '../../scene/text.ts';
 import type { PodView } from '../../worker/protocol.ts';
 
 const PAIR = /[A-Za-z0-9][\w./-]*=[\w.-]+/g;
 
-/** Where the terminal's own colours end the hues begin: what is written follows the theme. */
+/**
+ * The first palette index of the label hues. Using the palette lets old output follow the theme.
+ */
 export const HUES_FROM = 16;
 
-/** Colours pairs that are labels of Pods; the text itself is the world's and stays as it is. */
+/** Colours the `key=value` pairs that are Pod labels. The text itself is unchanged. */
 export function tintLabels(text: string, pods: Iterable<PodView>): string {
   if (!text.includes('=')) return text;
   const known = new Set<string>();

@@ -5,12 +5,12 @@
   import Icon from '../ui/Icon.svelte';
   import { messages } from '../lesson/words/index.ts';
   import { settings } from '../state/settings.svelte.ts';
-  import { isOfInputMethod } from '../layout/shortcuts.ts';
+  import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
   import { EditorFiles } from './files.svelte.ts';
-  import type { Sheet, Slip } from './monaco.ts';
+  import type { ManifestEditor, Diagnostic } from './monaco.ts';
   import type { EditorRequest } from './request.ts';
   import Status from './Status.svelte';
 
@@ -26,24 +26,24 @@
     isVisible: boolean;
     isLarge: boolean;
     onapply: () => void;
-    /** Called unless kubectl reports an error, which is read here. */
+    /** Called unless kubectl reports an error, which is shown in the editor. */
     onapplied: () => void;
     /** Enlarges the editor, or closes the large one. */
     onresize: () => void;
   } = $props();
 
-  /** Real ms between two looks at the file on the laptop. */
+  /** Real ms between two reads of the file on the laptop. */
   const REFRESH_MS = 700;
 
   const files = new EditorFiles();
   let host: HTMLElement;
   let compareHost: HTMLElement;
-  let sheet = $state.raw<Sheet | undefined>();
+  let editor = $state.raw<ManifestEditor | undefined>();
   let hasFailed = $state(false);
   let isLoaded = $state(false);
   let message = $state('');
-  /** The first thing that the schema finds wrong. */
-  let slip = $state.raw<Slip | undefined>();
+  /** The first schema error. */
+  let diagnostic = $state.raw<Diagnostic | undefined>();
   let answer = $state.raw<ApplyAnswer | undefined>();
   let isApplying = $state(false);
   let comparison = $state.raw<{ name: string; before: string; after: string }[] | undefined>();
@@ -54,7 +54,7 @@
   let opened = 0;
   let requested: string | undefined;
 
-  const isReady = $derived(isLoaded && (sheet !== undefined || hasFailed));
+  const isReady = $derived(isLoaded && (editor !== undefined || hasFailed));
   const key = $derived(files.key);
   const text = $derived(files.text);
   const isEditing = $derived(files.edited !== undefined);
@@ -68,16 +68,16 @@
     });
 
     async function start(): Promise<void> {
-      // Its menus speak the language that is there before it.
+      // Monaco's menus use the language pack that is loaded before it.
       if (settings.language === 'zh') await import('monaco-editor/nls/lang/zh-cn');
-      const [{ configure, createSheet }, schema] = await Promise.all([
+      const [{ configure, createManifestEditor: createSheet }, schema] = await Promise.all([
         import('./monaco.ts'),
         world.director?.schema(),
         world.opened,
       ]);
       if (isGone) return;
       configure(schema);
-      sheet = createSheet(host, compareHost, typed, (first) => (slip = first));
+      editor = createSheet(host, compareHost, typed, (first) => (diagnostic = first));
     }
     // In a lesson, `kubectl apply -f` typed in the console uses what the editor shows.
     shell.beforeLine = (line) => {
@@ -87,13 +87,13 @@
     return () => {
       isGone = true;
       shell.beforeLine = undefined;
-      sheet?.dispose();
+      editor?.dispose();
     };
   });
 
   $effect(() => {
     void settings.theme;
-    sheet?.restyle();
+    editor?.restyle();
   });
 
   // Each session has its own files.
@@ -136,7 +136,7 @@
     // `vi` also opens files such as /etc/fstab.
     const isManifest = files.edited === undefined || /\.(ya?ml|json)$/i.test(files.edited.path);
     if (isReady && text !== undefined) {
-      sheet?.open(key, text, files.isReadOnly, isManifest ? 'yaml' : 'plaintext');
+      editor?.open(key, text, files.isReadOnly, isManifest ? 'yaml' : 'plaintext');
     }
   });
 
@@ -145,11 +145,11 @@
     if (isReady && isEditing) focus();
   });
 
-  // Monaco takes the focus only when it has a text.
+  // Monaco can be focused only when it has a model.
   $effect(() => {
     if (!wantsFocus || !isReady || text === undefined) return;
     wantsFocus = false;
-    void tick().then(() => sheet?.focus());
+    void tick().then(() => editor?.focus());
   });
 
   const focus = (): void => void (wantsFocus = true);
@@ -211,18 +211,18 @@
   function showComparison(index: number): void {
     compared = index;
     const object = comparison?.[index];
-    if (object !== undefined) sheet?.compare(object.before, object.after);
+    if (object !== undefined) editor?.compare(object.before, object.after);
   }
 
   function leaveComparison(): void {
     comparison = undefined;
-    sheet?.leaveComparison();
+    editor?.leaveComparison();
   }
 
   function nameFile(event: KeyboardEvent & { currentTarget: HTMLInputElement }): void {
     if (event.key === 'Escape') isNaming = false;
-    if (event.key !== 'Enter' || isOfInputMethod(event)) return;
-    // It names the file, and is no first line of it.
+    if (event.key !== 'Enter' || isInputMethodKey(event)) return;
+    // Enter confirms the name and must not insert a line into the file.
     event.preventDefault();
     const name = event.currentTarget.value.trim();
     isNaming = false;
@@ -326,7 +326,7 @@
         readonly={files.isReadOnly}
         spellcheck="false"
         oninput={(event) => typed(key, event.currentTarget.value)}></textarea>
-    {:else if sheet === undefined}<p class="opening" role="status">
+    {:else if editor === undefined}<p class="opening" role="status">
         {messages.current.openingEditor}
       </p>{/if}
     <div
@@ -336,7 +336,7 @@
       hidden={comparison !== undefined}
     ></div>
     <div class="sheet" bind:this={compareHost} hidden={comparison === undefined}></div>
-    {#if sheet && text === '' && !files.isReadOnly}
+    {#if editor && text === '' && !files.isReadOnly}
       <p class="empty" aria-hidden="true">{messages.current.emptyFile}</p>
     {/if}
   </div>
@@ -344,8 +344,8 @@
     {files}
     {answer}
     message={isApplying ? messages.current.applying : message}
-    slip={comparison ? undefined : slip}
-    ongo={(found) => sheet?.goTo(found)}
+    slip={comparison ? undefined : diagnostic}
+    ongo={(found) => editor?.goTo(found)}
   />
   <p class="unseen">{messages.current.tabMoves}</p>
 </div>
@@ -440,7 +440,7 @@
   .sheet {
     position: absolute;
     inset: 0;
-    /* Its menu lies beside the editor, where Monaco's own colours do not reach. */
+    /* Monaco's context menu is outside the editor element, where its theme does not apply. */
     --vscode-menu-background: var(--raised);
     --vscode-menu-foreground: var(--ink);
     --vscode-menu-border: var(--hairline);

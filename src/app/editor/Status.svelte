@@ -3,7 +3,7 @@
   import { messages } from '../lesson/words/index.ts';
   import type { ApplyAnswer } from './apply.ts';
   import type { EditorFiles } from './files.svelte.ts';
-  import type { Slip } from './monaco.ts';
+  import type { Diagnostic } from './monaco.ts';
 
   let {
     files,
@@ -15,8 +15,8 @@
     files: EditorFiles;
     answer: ApplyAnswer | undefined;
     message: string;
-    slip: Slip | undefined;
-    ongo: (slip: Slip) => void;
+    slip: Diagnostic | undefined;
+    ongo: (slip: Diagnostic) => void;
   } = $props();
 
   const state = $derived.by(() => {

@@ -18,11 +18,11 @@ describe('Apply', () => {
     'error: no objects passed to apply',
     'deployment.apps/web created\nThe Service "web" is invalid: spec.ports: Required value',
     '^C',
-  ])('takes this for an error: %s', (text) => {
+  ])('treats this output as an error: %s', (text) => {
     expect(answerIn(printed(text)).isError).toBe(true);
   });
 
-  it('knows which command lines send a file to the cluster', () => {
+  it('detects command lines that send a file to the cluster', () => {
     expect(sendsFile('kubectl apply -f web.yaml', 'web.yaml')).toBe(true);
     expect(sendsFile('kubectl -n a replace --force --filename=./web.yaml; ls', 'web.yaml')).toBe(
       true,

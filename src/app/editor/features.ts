@@ -1,5 +1,5 @@
-/** The parts of Monaco that a manifest needs; each left out is bytes saved. */
-// `features/suggest/register` of 0.57 brings the inline part only: the list is named by itself.
+/** Imports only the Monaco features that manifests need, to keep the download small. */
+// In 0.57 `features/suggest/register` has only inline suggestions, so import the list too.
 import 'monaco-editor/editor/contrib/suggest/browser/suggestController.js';
 import 'monaco-editor/features/codeEditor/register';
 import 'monaco-editor/features/codicon/register';

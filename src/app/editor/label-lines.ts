@@ -1,8 +1,8 @@
-/** Finds the label pairs of a manifest by its lines: they are coloured while one writes. */
+/** Finds the labels in a manifest line by line, so that they can be coloured while typing. */
 import { hueOf } from '../../scene/text.ts';
 
 export interface LabelLine {
-  /** Lines and columns from 1, as editors count. */
+  /** Lines and columns count from 1. */
   readonly line: number;
   readonly from: number;
   readonly to: number;

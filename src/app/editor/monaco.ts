@@ -18,7 +18,9 @@ interface OldOptions {
   readonly createData: unknown;
 }
 
-/** monaco-yaml 5.5 asks for a worker as Monaco did before 0.55; since then it wants a live one. */
+/**
+ * monaco-yaml 5.5 creates workers with the API from before Monaco 0.55, which now needs a Worker.
+ */
 const bridged = {
   ...monaco,
   editor: {
@@ -34,11 +36,11 @@ const bridged = {
 
 let isConfigured = false;
 
-/** Gives the editor the world's own schema; once, since every world has the same kinds. */
+/** Sets the schema. Only the first call counts, since every world has the same kinds. */
 export function configure(schema: unknown): void {
   if (isConfigured) return;
   isConfigured = true;
-  // Tab takes the first offer, without it being chosen.
+  // Tab accepts the first suggestion even if none is selected.
   monaco.editor.addKeybindingRule({
     keybinding: monaco.KeyCode.Tab,
     command: 'focusAndAcceptSuggestion',
@@ -54,14 +56,14 @@ export function configure(schema: unknown): void {
   });
 }
 
-/** What is wrong with a manifest, and where. */
-export interface Slip {
+/** An error in a manifest, with its position. */
+export interface Diagnostic {
   readonly line: number;
   readonly column: number;
   readonly message: string;
 }
 
-export interface Sheet {
+export interface ManifestEditor {
   /** Shows a text. Each key has its own undo history. Only `yaml` is checked as a manifest. */
   open(key: string, text: string, isReadOnly: boolean, language: 'yaml' | 'plaintext'): void;
   readonly text: string;
@@ -69,12 +71,12 @@ export interface Sheet {
   leaveComparison(): void;
   restyle(): void;
   focus(): void;
-  /** To what is wrong there. */
-  goTo(slip: Slip): void;
+  /** Moves the cursor to an error. */
+  goTo(diagnostic: Diagnostic): void;
   dispose(): void;
 }
 
-const LOOKS = {
+const EDITOR_OPTIONS = {
   automaticLayout: true,
   minimap: { enabled: false },
   fontFamily: '"JetBrains Mono Variable", ui-monospace, Menlo, monospace',
@@ -93,19 +95,19 @@ const LOOKS = {
   fixedOverflowWidgets: true,
   padding: { top: 8, bottom: 8 },
   quickSuggestions: { other: true, comments: false, strings: true },
-  // Nothing is chosen before one chooses: so Enter is a new line, whatever is offered.
+  // No suggestion is preselected, so Enter always inserts a new line.
   suggest: { selectionMode: 'never' },
 } as const;
 
-export function createSheet(
+export function createManifestEditor(
   host: HTMLElement,
   compareHost: HTMLElement,
   changed: (path: string, text: string) => void,
-  judged: (first: Slip | undefined) => void,
-): Sheet {
+  onDiagnostic: (first: Diagnostic | undefined) => void,
+): ManifestEditor {
   restyle(host);
-  const editor = monaco.editor.create(host, { ...LOOKS, ariaLabel: 'YAML', model: null });
-  let differ: monaco.editor.IStandaloneDiffEditor | undefined;
+  const editor = monaco.editor.create(host, { ...EDITOR_OPTIONS, ariaLabel: 'YAML', model: null });
+  let diffEditor: monaco.editor.IStandaloneDiffEditor | undefined;
   let path = '';
   let isLoading = false;
   const models = new Map<string, monaco.editor.ITextModel>();
@@ -115,19 +117,19 @@ export function createSheet(
     if (!isLoading) changed(path, editor.getValue());
     colour();
   });
-  const judge = (): void => judged(firstSlip(editor.getModel()?.uri));
+  const reportDiagnostic = (): void => onDiagnostic(firstDiagnostic(editor.getModel()?.uri));
   editor.onDidChangeModel(() => {
     colour();
-    judge();
+    reportDiagnostic();
   });
-  const judging = monaco.editor.onDidChangeMarkers(judge);
+  const markerListener = monaco.editor.onDidChangeMarkers(reportDiagnostic);
 
   function leaveComparison(): void {
-    const pair = differ?.getModel();
-    differ?.dispose();
+    const pair = diffEditor?.getModel();
+    diffEditor?.dispose();
     pair?.original.dispose();
     pair?.modified.dispose();
-    differ = undefined;
+    diffEditor = undefined;
   }
 
   return {
@@ -153,14 +155,14 @@ export function createSheet(
     },
     compare(before, after) {
       leaveComparison();
-      differ = monaco.editor.createDiffEditor(compareHost, {
-        ...LOOKS,
+      diffEditor = monaco.editor.createDiffEditor(compareHost, {
+        ...EDITOR_OPTIONS,
         readOnly: true,
         renderSideBySide: true,
         useInlineViewWhenSpaceIsLimited: true,
         hideUnchangedRegions: { enabled: true },
       });
-      differ.setModel({
+      diffEditor.setModel({
         original: monaco.editor.createModel(before, 'yaml'),
         modified: monaco.editor.createModel(after, 'yaml'),
       });
@@ -174,7 +176,7 @@ export function createSheet(
       editor.focus();
     },
     dispose() {
-      judging.dispose();
+      markerListener.dispose();
       leaveComparison();
       editor.dispose();
       for (const model of models.values()) model.dispose();
@@ -182,8 +184,8 @@ export function createSheet(
   };
 }
 
-/** The gravest comes first, and of several the one that is read first. */
-function firstSlip(resource: monaco.Uri | undefined): Slip | undefined {
+/** Returns the most severe diagnostic, and among those the first in the file. */
+function firstDiagnostic(resource: monaco.Uri | undefined): Diagnostic | undefined {
   if (resource === undefined) return undefined;
   const [first] = monaco.editor
     .getModelMarkers({ resource })
@@ -192,7 +194,7 @@ function firstSlip(resource: monaco.Uri | undefined): Slip | undefined {
   return { line: first.startLineNumber, column: first.startColumn, message: first.message };
 }
 
-/** Label pairs of a manifest in the hue that they have on the stage. */
+/** Returns decorations that give labels the same hues as in the cluster view. */
 function labelDecorations(text: string): monaco.editor.IModelDeltaDecoration[] {
   return labelLines(text).map(({ line, from, to, hue }) => ({
     range: new monaco.Range(line, from, line, to),
@@ -200,7 +202,7 @@ function labelDecorations(text: string): monaco.editor.IModelDeltaDecoration[] {
   }));
 }
 
-/** Monaco's theme out of the page's: it wants plain hexadecimal colours. */
+/** Builds Monaco's theme from the page's. Monaco needs plain hexadecimal colours. */
 function restyle(host: HTMLElement): void {
   const style = getComputedStyle(host);
   const colour = (name: string): string => style.getPropertyValue(`--${name}`).trim();

@@ -1,3 +1,3 @@
-/** Stands in for prettier in monaco-yaml's worker: documents are not reformatted there. */
+/** A stub for prettier in monaco-yaml's worker, which never formats documents here. */
 export const format = (text: string): string => text;
 export default {};

@@ -1,8 +1,8 @@
 <script lang="ts">
   /**
-   * In a frame of another page: without the bar, since that page decides on language and colours; and with
-   * an ear for it. Only the page right around is heard and told, and only of the origin that the address
-   * names (`?embed=https://school.example`), when it names one.
+   * Embedded mode, in another page's frame. It hides the top bar, since the host chooses language
+   * and theme, and exchanges messages with the parent window only. If the address names an origin
+   * (`?embed=https://school.example`), the parent must have that origin.
    */
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
@@ -12,53 +12,53 @@
   import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { askedIn, type Asked, progressOf } from './messages.ts';
+  import { parseEmbedCommand, type EmbedCommand, progressOf } from './messages.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
-  const partner = new URLSearchParams(location.search).get('embed') || '*';
+  const hostOrigin = new URLSearchParams(location.search).get('embed') || '*';
 
-  function tell(what: string, more: object = {}): void {
-    if (parent !== window) parent.postMessage({ kubarium: what, ...more }, partner);
+  function post(what: string, more: object = {}): void {
+    if (parent !== window) parent.postMessage({ kubarium: what, ...more }, hostOrigin);
   }
 
   const progress = $derived(progressOf(world.lesson));
-  const told = $derived(JSON.stringify(progress));
+  const progressJson = $derived(JSON.stringify(progress));
   let isReady = $state(false);
   let wasFinished = false;
   let reached: ReadonlySet<string> = new Set();
 
   void world.opened.then(() => {
-    tell('ready', { language: settings.language, theme: settings.theme });
+    post('ready', { language: settings.language, theme: settings.theme });
     isReady = true;
   });
 
   $effect(() => {
     if (!isReady) return;
-    const { lesson, step, goals, ...rest } = JSON.parse(told) as typeof progress;
+    const { lesson, step, goals, ...rest } = JSON.parse(progressJson) as typeof progress;
     const here = goals.map((goal) => `${lesson}/${step}/${goal}`);
     for (const [index, key] of here.entries()) {
-      if (!reached.has(key)) tell('goal', { lesson, step, goal: goals[index] });
+      if (!reached.has(key)) post('goal', { lesson, step, goal: goals[index] });
     }
     reached = new Set(here);
-    tell('state', { lesson, step, goals, ...rest });
-    if (rest.isFinished && !wasFinished) tell('finished', { lesson });
+    post('state', { lesson, step, goals, ...rest });
+    if (rest.isFinished && !wasFinished) post('finished', { lesson });
     wasFinished = rest.isFinished;
   });
 
   async function onMessage({ source, origin, data }: MessageEvent): Promise<void> {
     if (source !== parent || parent === window) return;
-    if (partner !== '*' && origin !== partner) return;
-    const asked = askedIn(data);
+    if (hostOrigin !== '*' && origin !== hostOrigin) return;
+    const asked = parseEmbedCommand(data);
     if (asked === undefined) return;
     const { id } = data as { readonly id?: unknown };
     const why = 'why' in asked ? asked.why : await handleCommand(asked);
-    if (why === undefined) tell('done', { id });
-    else tell('refused', { id, why });
+    if (why === undefined) post('done', { id });
+    else post('refused', { id, why });
   }
 
-  /** @returns why not. */
-  async function handleCommand(asked: Asked): Promise<string | undefined> {
+  /** Runs a command from the host page. Returns the reason if it is refused. */
+  async function handleCommand(asked: EmbedCommand): Promise<string | undefined> {
     await world.opened;
     switch (asked.do) {
       case 'open':
@@ -76,14 +76,14 @@
         settings.theme = asked.theme ?? settings.theme;
         return undefined;
       case 'state':
-        tell('state', JSON.parse(told) as object);
+        post('state', JSON.parse(progressJson) as object);
     }
     return undefined;
   }
 
   const ownWindow = $derived(words.language === 'zh' ? '在新窗口中打开' : 'Open in a new window');
-  /** The same lesson with all the room that there is. */
-  const whole = $derived.by(() => {
+  /** The address of the same lesson in a full window. */
+  const fullPageAddress = $derived.by(() => {
     const asked = new URLSearchParams({ lang: settings.language, theme: settings.theme });
     const page = `${location.pathname}?${asked.toString()}`;
     return world.lessonId === undefined
@@ -94,7 +94,7 @@
 
 <svelte:window onmessage={(event) => void onMessage(event)} />
 
-<a class="button" href={whole} target="_blank" rel="noopener" title={ownWindow}
+<a class="button" href={fullPageAddress} target="_blank" rel="noopener" title={ownWindow}
   ><Icon name="fit" /><span class="unseen">{ownWindow}</span></a
 >
 
@@ -102,7 +102,7 @@
   :global(.page .head:has(.bar)) {
     display: none;
   }
-  /* This link lies over the corner of the large editor. */
+  /* Leaves room for this link in the corner of the large editor. */
   :global(.page.covered .editor.large .row) {
     padding-right: 40px;
   }

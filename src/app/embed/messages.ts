@@ -1,26 +1,26 @@
 /**
- * What a page says to the Kubarium in its frame, and hears from it: plain objects through `postMessage`,
- * each with its name under `kubarium`. lessons/README.md shows them at work.
+ * The messages between a host page and an embedded Kubarium: plain objects sent with `postMessage`,
+ * each with its name under `kubarium`. The documentation on embedding has examples.
  */
 import type { LessonView } from '../../worker/protocol.ts';
 import type { Theme } from '../state/settings.svelte.ts';
 import type { Language } from '../words/index.svelte.ts';
 
-export type Asked =
+export type EmbedCommand =
   | { readonly do: 'open'; readonly lesson: string; readonly isAnew: boolean }
   | { readonly do: 'run'; readonly command: string }
   | { readonly do: 'look'; readonly language?: Language; readonly theme?: Theme }
   | { readonly do: 'state' };
 
-/** Why something is not done: said to whoever writes the page around. */
-export interface Refused {
+/** The reason why a command is refused, written for the host page's author. */
+export interface EmbedRefusal {
   readonly why: string;
 }
 
-const LONGEST_COMMAND = 1_000;
+const MAX_COMMAND_LENGTH = 1_000;
 
-/** Undefined for what is said to somebody else: a page has many frames and scripts that talk. */
-export function askedIn(data: unknown): Asked | Refused | undefined {
+/** Parses a message. Returns undefined if it is not for Kubarium, since other scripts post too. */
+export function parseEmbedCommand(data: unknown): EmbedCommand | EmbedRefusal | undefined {
   if (typeof data !== 'object' || data === null || !Object.hasOwn(data, 'kubarium'))
     return undefined;
   const {
@@ -49,19 +49,19 @@ export function askedIn(data: unknown): Asked | Refused | undefined {
   }
 }
 
-function readCommand(command: unknown): Asked | Refused {
+function readCommand(command: unknown): EmbedCommand | EmbedRefusal {
   if (typeof command !== 'string' || command.trim() === '') {
     return { why: '"run" needs a command: {kubarium: "run", command: "kubectl get pods"}' };
   }
-  if (command.length > LONGEST_COMMAND) {
-    return { why: `a command has at most ${LONGEST_COMMAND} characters` };
+  if (command.length > MAX_COMMAND_LENGTH) {
+    return { why: `a command has at most ${MAX_COMMAND_LENGTH} characters` };
   }
   // oxlint-disable-next-line no-control-regex
   if (/[\0-\x1f\x7f]/.test(command)) return { why: 'a command is one line of text, without keys' };
   return { do: 'run', command };
 }
 
-function readLook(language: unknown, theme: unknown): Asked | Refused {
+function readLook(language: unknown, theme: unknown): EmbedCommand | EmbedRefusal {
   const isLanguage = language === 'en' || language === 'zh';
   const isTheme = theme === 'abyss' || theme === 'chart';
   if ((language !== undefined && !isLanguage) || (theme !== undefined && !isTheme)) {
@@ -70,8 +70,8 @@ function readLook(language: unknown, theme: unknown): Asked | Refused {
   return { do: 'look', ...(isLanguage && { language }), ...(isTheme && { theme }) };
 }
 
-/** How far somebody has come, for a page that keeps account of it. */
-export interface Progress {
+/** The learner's progress, for a host page that records it. */
+export interface EmbedProgress {
   readonly lesson: string | undefined;
   readonly step: string | undefined;
   readonly solved: readonly string[];
@@ -80,8 +80,8 @@ export interface Progress {
   readonly isFinished: boolean;
 }
 
-/** What was only shown is nobody's: it counts for nothing. */
-export function progressOf(view: LessonView | undefined): Progress {
+/** Returns the learner's progress. A demonstrated step does not count. */
+export function progressOf(view: LessonView | undefined): EmbedProgress {
   const steps = view?.steps ?? [];
   const solved = steps
     .filter(({ id, solvedAt }) => solvedAt !== undefined && !(view?.isShown && id === view.step))

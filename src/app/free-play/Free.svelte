@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Without a lesson: one sentence on what to try, and the command for it, run at a click. */
   import type { Action } from '../state/actions.ts';
-  import { hasColumn } from '../layout/room.ts';
+  import { hasColumn } from '../layout/breakpoints.ts';
   import { later } from '../stage/beat.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';

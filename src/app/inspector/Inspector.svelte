@@ -4,7 +4,7 @@
   import type { Inspection } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
   import { actionsFor } from '../state/actions.ts';
-  import { leaveInspector, showInspector } from '../layout/areas.ts';
+  import { leaveInspector, onInspectorMounted } from '../layout/focus-areas.ts';
   import Icon from '../ui/Icon.svelte';
   import { nameOf, subjectOf, termOf } from '../state/subject.ts';
   import { cardMeanings } from '../words/card-meanings.ts';
@@ -64,7 +64,7 @@
   });
   $effect(() => () => clearTimeout(timer));
 
-  onMount(showInspector);
+  onMount(onInspectorMounted);
 
   const actions = $derived.by(() => {
     void world.version;

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Why a thing is as it is: who did what to it, and to what made it, back to somebody's command. */
   import type { Cause } from '../../worker/protocol.ts';
-  import { clock } from '../ui/clock.ts';
+  import { formatClock } from '../ui/format-time.ts';
   import { reasonText } from '../words/reason-text.ts';
   import { speaker } from '../words/speaker.ts';
   import { words } from '../words/index.svelte.ts';
@@ -27,7 +27,7 @@
         {#each link.steps as step, at (at)}
           <li>
             <button class="number" title={words.now.goThere} onclick={() => world.seek(step.at)}
-              >{clock(step.at, 2)}</button
+              >{formatClock(step.at, 2)}</button
             >
             <div>
               <b>{speaker(step.by)}</b>

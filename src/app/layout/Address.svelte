@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Follows the address bar, sets the document's title, and loads the catalogue when it is asked for. */
+  /** Follows the address bar, sets the document's title, and loads the catalogue on demand. */
   import type { LessonModule } from '../../worker/protocol.ts';
   import { fetchLesson } from '../lesson/fetch-lesson.ts';
   import { closeCatalogue, followAddress, place } from '../lesson/place.svelte.ts';
@@ -7,7 +7,9 @@
   import { world } from '../state/world.svelte.ts';
 
   let open = $state.raw<LessonModule | undefined>();
-  /** Following a link takes the focus away before the catalogue is there to remember it. */
+  /**
+   * The element to focus when the catalogue closes. A link moves the focus before it has loaded.
+   */
   let opener: EventTarget | null = null;
   const restoreFocus = (): void => (opener as HTMLElement | null)?.focus?.({ preventScroll: true });
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The bar: the name, the world, the session, and how the page looks and speaks. */
+  /** The top bar: the app's name, the session menu, sharing, language, theme and help. */
   import Icon from '../ui/Icon.svelte';
   import Popover from '../ui/Popover.svelte';
   import { settings } from '../state/settings.svelte.ts';
@@ -9,7 +9,7 @@
 
   let { onhelp, onpresent }: { onhelp: () => void; onpresent: () => void } = $props();
 
-  /** By name: what it is called, and what it is for. */
+  /** Each world's name, and the message keys of its title and its description. */
   const WORLDS: readonly (readonly [string, keyof Words, keyof Words])[] = [
     ['three-nodes', 'worldThreeNodes', 'worldThreeNodesFor'],
     ['one-node', 'worldOneNode', 'worldOneNodeFor'],
@@ -20,7 +20,7 @@
     ['bare-ha', 'worldBareHa', 'worldBareHaFor'],
   ];
 
-  const EARLIER = 6;
+  const MAX_EARLIER_SESSIONS = 6;
 
   /** Lets the user choose a session file, and opens it. */
   function openFile(): void {
@@ -87,7 +87,7 @@
       {#if world.earlier.length > 0}
         <hr />
         <h3>{words.now.earlierSessions}</h3>
-        {#each world.earlier.slice(0, EARLIER) as each (each.tab)}
+        {#each world.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
           <button class="item" onclick={() => void world.openEarlier(each)}>
             <code>{each.last}</code><small class="number">{words.now.date(each.savedAt)}</small>
           </button>
@@ -198,7 +198,7 @@
       padding-left: var(--s3);
     }
   }
-  /* The logo stands for the name where the buttons need the room. */
+  /* The logo replaces the name when the buttons need the room. */
   @media (max-width: 420px) {
     button + h1 {
       gap: 0;
@@ -211,7 +211,7 @@
       font-size: 0;
     }
   }
-  /* A phone that lies. */
+  /* A phone in landscape. */
   @media (max-width: 1000px) and (max-height: 500px) {
     .wide {
       display: none;

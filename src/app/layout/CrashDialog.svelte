@@ -1,6 +1,9 @@
 <script lang="ts">
-  /** The simulation threw: say so, hand the session over, and go on from where all was well. */
-  import { clock } from '../ui/clock.ts';
+  /**
+   * Shown when the simulation throws. Offers the session file, and recovery from the last good
+   * time.
+   */
+  import { formatClock } from '../ui/format-time.ts';
   import { shell } from '../console/console.svelte.ts';
   import { download } from '../ui/download.ts';
   import { type RecoveryOption, recoveryOf } from '../session/recovery.ts';
@@ -14,8 +17,8 @@
     else dialog.close();
   });
 
-  function goOn(way: RecoveryOption): void {
-    // What the simulation stopped at is not waiting for an answer any more.
+  function recover(way: RecoveryOption): void {
+    // The line that caused the crash will never be echoed.
     shell.sent = [];
     void world.recover(way);
   }
@@ -41,8 +44,8 @@
             JSON.stringify({ ...crash.session, crash: crash.message }),
           )}>{crashWords.now.crashDownload}</button
       >
-      <button class="button strong" onclick={() => goOn(way)}>
-        {way.without === undefined ? crashWords.now.crashGoOn : crashWords.now.crashGoBack} · {clock(
+      <button class="button strong" onclick={() => recover(way)}>
+        {way.without === undefined ? crashWords.now.crashGoOn : crashWords.now.crashGoBack} · {formatClock(
           way.at,
         )}
       </button>

@@ -1,22 +1,22 @@
 <script lang="ts" module>
   export type Pane = 'console' | 'editor' | 'browser' | 'events';
 
-  /** Whose height it is: what one reads and writes in needs more of it than a few lines. */
-  export const heightOf = (pane: Pane): 'editorShare' | 'dockShare' =>
+  /** Returns the setting that holds a pane's height. The editor and the browser need more room. */
+  export const heightSettingOf = (pane: Pane): 'editorShare' | 'dockShare' =>
     pane === 'editor' || pane === 'browser' ? 'editorShare' : 'dockShare';
 </script>
 
 <script lang="ts">
   /**
-   * Below the timeline: console, editor, browser, events. Its height is dragged, or set by arrow keys.
-   * The large editor leaves it, and stands beside the cluster view or covers it.
+   * The dock below the timeline: console, editor, browser and events. Its height is set by dragging
+   * or by arrow keys. The large editor leaves the dock and goes beside or over the cluster view.
    */
   import { tick, untrack } from 'svelte';
   import Screen from '../console/Screen.svelte';
   import { shell } from '../console/console.svelte.ts';
   import type { EditorRequest } from '../editor/request.ts';
   import Icon from '../ui/Icon.svelte';
-  import { hasRoomForEditor, isNarrow } from './room.ts';
+  import { hasRoomForEditor, isNarrow } from './breakpoints.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
@@ -28,7 +28,7 @@
     isEditorLarge = $bindable(),
     isPresenting,
   }: { pane: Pane; isEditorLarge: boolean; isPresenting: boolean } = $props();
-  const height = $derived(heightOf(pane));
+  const height = $derived(heightSettingOf(pane));
   const canEnlarge = $derived(!isNarrow() && !isPresenting);
   let hasEditor = $state(false);
   let dock: HTMLElement;
@@ -49,7 +49,7 @@
     isEditorLarge = canEnlarge && (isLarge || isEditorLarge);
     if (!isEditorLarge) pane = 'editor';
     else if (pane === 'editor') pane = 'console';
-    // The inspector would lie on top of it.
+    // The inspector would cover the editor.
     if (isEditorLarge && !hasRoomForEditor()) world.selected = undefined;
   }
 
@@ -66,7 +66,7 @@
     document.getElementById('tab-editor')?.focus();
   }
 
-  /** After Apply, the cluster is what there is to see. */
+  /** Shows the cluster view after Apply. */
   function showCluster(): void {
     if (isEditorLarge && hasRoomForEditor()) return;
     closeEditor();
@@ -90,7 +90,7 @@
     pane = 'editor';
   });
 
-  /** `kubectl edit` shows its file here, and goes on in the console. */
+  /** `kubectl edit` opens its file here, and returns to the console afterwards. */
   let wasEditing = false;
   let wasLarge = false;
   $effect(() => {
@@ -123,14 +123,14 @@
     });
   }
 
-  function press(event: KeyboardEvent): void {
+  function onGripKey(event: KeyboardEvent): void {
     const by = { ArrowUp: 0.04, ArrowDown: -0.04 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
     settings[height] = clamp(settings[height] + by);
   }
 
-  function walk(event: KeyboardEvent): void {
+  function onTabKey(event: KeyboardEvent): void {
     const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
@@ -153,10 +153,10 @@
     aria-label={words.now.resizeDock}
     aria-valuenow={Math.round(settings[height] * 100)}
     onpointerdown={drag}
-    onkeydown={press}
+    onkeydown={onGripKey}
   ></div>
   <div class="head">
-    <div class="tabs" role="tablist" tabindex="-1" onkeydown={walk}>
+    <div class="tabs" role="tablist" tabindex="-1" onkeydown={onTabKey}>
       {#each PANES as each (each)}
         <button
           class="tab"

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Help, shortcuts, how to read the stage, settings: all in one place. */
+  /** The help dialog: shortcuts, the legend of the cluster view, and settings. */
   import { type Snippet, onMount } from 'svelte';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
@@ -9,11 +9,11 @@
   let { isOpen = $bindable(false) }: { isOpen: boolean } = $props();
   let dialog: HTMLDialogElement;
 
-  const said = $derived({ ...words.now, ...helpWords[words.language] });
+  const messages = $derived({ ...words.now, ...helpWords[words.language] });
 
   onMount(() => dialog.showModal());
 
-  type Keys = readonly (readonly [string, keyof typeof said])[];
+  type Keys = readonly (readonly [string, keyof typeof messages])[];
   const isApple = /Mac|iPhone|iPad/.test(navigator.platform);
   const EVERYWHERE: Keys = [
     [isApple ? '⌘ Z' : 'Ctrl Z', 'keyUndo'],
@@ -23,7 +23,7 @@
     ['F9', 'keyNextStep'],
     ['Esc', 'keyEscape'],
   ];
-  const ON_STAGE: Keys = [
+  const IN_CLUSTER_VIEW: Keys = [
     ['Enter', 'keyInspect'],
     ['Shift F10', 'keyActions'],
     ['z', 'zoomTo'],
@@ -35,8 +35,8 @@
     ['t  l', 'keyLooks'],
     ['?', 'keyHelp'],
   ];
-  /** Each with the mark that it tells of. */
-  const LEGEND: readonly (readonly [keyof typeof said, Snippet])[] = [
+  /** Each legend text with its sample drawing. */
+  const LEGEND: readonly (readonly [keyof typeof messages, Snippet])[] = [
     ['legendTank', tank],
     ['legendRim', capsule],
     ['legendDone', shell],
@@ -55,7 +55,7 @@
   <dl>
     {#each keys as [key, word] (key)}
       <dt><kbd>{key}</kbd></dt>
-      <dd>{said[word]}</dd>
+      <dd>{messages[word]}</dd>
     {/each}
   </dl>
 {/snippet}
@@ -112,43 +112,43 @@
 
 <dialog bind:this={dialog} aria-labelledby="help-title" onclose={() => (isOpen = false)}>
   <div class="head">
-    <h2 id="help-title">{said.helpTitle}</h2>
-    <button class="button" aria-label={said.close} onclick={() => dialog.close()}
+    <h2 id="help-title">{messages.helpTitle}</h2>
+    <button class="button" aria-label={messages.close} onclick={() => dialog.close()}
       ><Icon name="close" /></button
     >
   </div>
-  <p>{said.helpIntro}</p>
+  <p>{messages.helpIntro}</p>
   <div class="columns">
     <section>
-      <h3>{said.legend}</h3>
+      <h3>{messages.legend}</h3>
       <ul>
         {#each LEGEND as [word, mark] (word)}
           <li>
             <svg viewBox="0 0 40 24" aria-hidden="true">{@render mark()}</svg>
-            {said[word]}
+            {messages[word]}
           </li>
         {/each}
       </ul>
     </section>
     <section>
-      <h3>{said.shortcuts}</h3>
-      <p>{said.keysType}</p>
+      <h3>{messages.shortcuts}</h3>
+      <p>{messages.keysType}</p>
       {@render table(EVERYWHERE)}
-      <p class="small">{said.consoleKeys}</p>
-      <h3>{said.keysOnStage}</h3>
-      {@render table(settings.hasSingleKeys ? ON_STAGE : ON_STAGE.slice(0, 3))}
-      <h3>{said.settings}</h3>
+      <p class="small">{messages.consoleKeys}</p>
+      <h3>{messages.keysOnStage}</h3>
+      {@render table(settings.hasSingleKeys ? IN_CLUSTER_VIEW : IN_CLUSTER_VIEW.slice(0, 3))}
+      <h3>{messages.settings}</h3>
       <label
         ><input type="checkbox" bind:checked={settings.hasSingleKeys} />
-        {said.singleKeys}</label
+        {messages.singleKeys}</label
       >
       <label
         ><input type="checkbox" bind:checked={settings.isMotionReduced} />
-        {said.reduceMotion}</label
+        {messages.reduceMotion}</label
       >
       <label
         ><input type="checkbox" bind:checked={settings.isPlainConsole} />
-        {said.plainTextHint}</label
+        {messages.plainTextHint}</label
       >
     </section>
   </div>

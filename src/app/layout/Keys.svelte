@@ -1,10 +1,11 @@
 <script lang="ts">
   /**
-   * Who hears a key. Letters go to the console, wherever one has clicked: a click on what has no
-   * use for the keyboard lends it to the console at once, so that an input method finds a field;
-   * from everywhere else the first letter brings the console, and is not lost.
+   * Routes key presses. Typed characters go to the console wherever the user has clicked. After a
+   * click on something that needs no keyboard, the console borrows the focus at once, so that an
+   * input method has a field. Otherwise the first character shows the console and is delivered to
+   * it.
    */
-  import { walkAreas } from './areas.ts';
+  import { focusNextArea } from './focus-areas.ts';
   import { shell } from '../console/console.svelte.ts';
   import { moveOf } from '../narration/story-keys.ts';
   import { settings } from '../state/settings.svelte.ts';
@@ -18,43 +19,45 @@
   }: {
     actions: Readonly<Record<keys.Shortcut, () => void>>;
     onescape: () => void;
-    /** Shows the console, now: a letter is on its way to it. */
+    /** Shows the console synchronously, before a character is delivered to it. */
     ontype: () => void;
   } = $props();
 
-  /** Whether it was a mouse that chose what has the focus. On a touch a keyboard would come up. */
+  /** Whether the focus was set by a mouse. After a touch, focusing would open the keyboard. */
   let isByMouse = false;
 
-  /** Nothing else waits for an answer: no dialog, no file that a program has opened. */
+  /** Whether nothing else is waiting for input: no dialog, and no file opened by a program. */
   const isFree = (): boolean =>
     document.querySelector('dialog[open]') === null && world.openFiles.length === 0;
 
-  /** Letters choose in a list that the keyboard went to; one that was clicked has been used. */
+  /**
+   * Whether typing should go to the console. A select reached by keyboard uses it for type-ahead.
+   */
   const wantsConsole = (target: Element): boolean =>
     isFree() && !keys.takesText(target) && (isByMouse || target.closest('select') === null);
 
   function press(event: KeyboardEvent): void {
     const target = event.target as Element;
-    const isOfStage = settings.hasSingleKeys && keys.isOnStage(target);
+    const isInClusterView = settings.hasSingleKeys && keys.isInClusterTree(target);
     if (event.defaultPrevented) return;
-    if (keys.isOfInputMethod(event) || event.key === 'Dead') {
-      // The sign that it makes is still to come, to whatever has the focus then.
-      if (!isOfStage && wantsConsole(target)) ontype();
+    if (keys.isInputMethodKey(event) || event.key === 'Dead') {
+      // The composed character arrives later, at whatever has the focus then.
+      if (!isInClusterView && wantsConsole(target)) ontype();
       return;
     }
-    // Dialogs and menus close by it, too.
+    // Escape also closes dialogs and menus, so it is not prevented.
     if (event.key === 'Escape') return onescape();
     const isForField = keys.takesText(target) && !shell.isLent;
-    if (event.key === 'F6') walkAreas(event.shiftKey ? -1 : 1);
+    if (event.key === 'F6') focusNextArea(event.shiftKey ? -1 : 1);
     else if (keys.isUndo(event) && !isForField) void world.undo();
-    else if (isOfStage) {
+    else if (isInClusterView) {
       const name = keys.singleKey(event);
       if (name === undefined) return;
       actions[name]();
-    } else if (keys.isLetter(event) && wantsConsole(target)) {
+    } else if (keys.isCharacterKey(event) && wantsConsole(target)) {
       target.closest<HTMLElement>('[popover]')?.hidePopover();
       ontype();
-      shell.hear(event.key);
+      shell.handleInput(event.key);
     } else return;
     event.preventDefault();
   }
@@ -64,18 +67,18 @@
     if (event.defaultPrevented || text === '' || !wantsConsole(event.target as Element)) return;
     event.preventDefault();
     ontype();
-    shell.hear(text);
+    shell.handleInput(text);
   }
 
-  /** After a click on a button or on the stage. What it opens takes the focus after this. */
-  function lend(event: Event): void {
+  /** Lends the focus to the console after a click. Anything that the click opens takes it later. */
+  function lendFocus(event: Event): void {
     if (!isByMouse || (event.type === 'click' && keys.keepsFocus(event.target as Element))) return;
     setTimeout(() => {
       const isSelecting = getSelection()?.isCollapsed === false;
       const here = document.activeElement ?? document.body;
       const isKept =
         keys.takesText(here) || here.closest('[popover], [data-popover], [role=menu]') !== null;
-      if (isFree() && !isSelecting && !isKept) shell.lend();
+      if (isFree() && !isSelecting && !isKept) shell.borrowFocus();
     });
   }
 </script>
@@ -89,13 +92,13 @@
     if (event.key === 'Tab' || event.key === 'F6') isByMouse = false;
     const direction = moveOf(event);
     if (direction === undefined) return;
-    // Before a terminal or an editor hears it.
+    // Handled in the capture phase, before the terminal or the editor gets it.
     event.preventDefault();
     event.stopPropagation();
     world.step(direction);
   }}
   onkeydown={press}
   onpaste={paste}
-  onclick={lend}
-  onchange={(event) => (event.target as Element).matches('select') && lend(event)}
+  onclick={lendFocus}
+  onchange={(event) => (event.target as Element).matches('select') && lendFocus(event)}
 />

@@ -4,7 +4,7 @@ import { midRollout, nodeLost } from '../../scene/fixtures/sample-states.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { nodeMonitorGracePeriodMs, type ViewUpdate, type Tick } from '../../worker/protocol.ts';
 import { actionsFor } from '../state/actions.ts';
-import { clock, factorText } from '../ui/clock.ts';
+import { formatClock, formatSpeed } from '../ui/format-time.ts';
 import { planChart } from '../inspector/chart-layout.ts';
 import { flatten, outline } from '../stage/outline.ts';
 import { bucketsOf } from '../timeline/buckets.ts';
@@ -26,7 +26,7 @@ describe('clock', () => {
     [3_725_004, 3, '1:02:05.004'],
     [-5, 0, '0:00'],
   ])('%d ms: %s', (ms, digits, text) => {
-    expect(clock(ms, digits)).toBe(text);
+    expect(formatClock(ms, digits)).toBe(text);
   });
 
   it.each([
@@ -37,14 +37,14 @@ describe('clock', () => {
     [0.008, '0.008×'],
     [0, '0×'],
   ])('factor %d: %s', (factor, text) => {
-    expect(factorText(factor)).toBe(text);
+    expect(formatSpeed(factor)).toBe(text);
   });
 });
 
 describe('the scale of the timeline', () => {
   const scale = timeScale([1_000, 2_000, 302_000, 303_000], { from: 0, until: 304_000 }, 1000);
 
-  it('grows with time and comes back', () => {
+  it('converts between time and position in both directions', () => {
     for (const at of [0, 500, 1_500, 200_000, 302_500, 304_000]) {
       expect(scale.toTime(scale.toX(at))).toBeCloseTo(at, 3);
     }
@@ -52,14 +52,14 @@ describe('the scale of the timeline', () => {
     expect(scale.toX(304_000)).toBe(1000);
   });
 
-  it('gives silence less room than its length', () => {
+  it('compresses idle time', () => {
     const busy = scale.toX(2_000) - scale.toX(1_000);
     const silent = scale.toX(302_000) - scale.toX(2_000);
     expect(silent / busy).toBeLessThan(20);
     expect(silent).toBeGreaterThan(busy);
   });
 
-  it('names moments that do not lie on one another', () => {
+  it('places time labels without overlap', () => {
     const places = marksOf(scale, 304_000, 1000).map(scale.toX);
     expect(places.length).toBeGreaterThan(3);
     places
@@ -67,7 +67,7 @@ describe('the scale of the timeline', () => {
       .forEach((x, index) => expect(x - (places[index] as number)).toBeGreaterThan(80));
   });
 
-  it('gathers thousands of ticks into as many marks as there is room for', () => {
+  it('merges thousands of ticks into as many marks as fit', () => {
     const ticks = Array.from({ length: 5000 }, (_, index): Tick => ({
       at: index * 60,
       kind: index === 2500 ? 'failed' : 'created',
@@ -83,7 +83,7 @@ describe('actions', () => {
   const model = modelOf(midRollout());
   const pod = 'uid-nginx-deployment-66b6c48dd5-8kxqw';
 
-  it('types the command where Kubernetes has one, and breaks what has none', () => {
+  it('uses a command where Kubernetes has one, and otherwise a fault', () => {
     const actions = actionsFor(pod, model, en);
     expect(actions.find((each) => each.id === 'delete')?.command).toBe(
       'kubectl delete pod nginx-deployment-66b6c48dd5-8kxqw',
@@ -95,7 +95,7 @@ describe('actions', () => {
     });
   });
 
-  it('offers of two opposites the one that is possible', () => {
+  it('offers only the applicable one of two opposite actions', () => {
     const lost = modelOf(nodeLost());
     const ids = (name: string): string[] =>
       actionsFor(`machine/${name}`, lost, en).map((each) => each.id);
@@ -104,15 +104,15 @@ describe('actions', () => {
     expect(ids('worker-2')).toContain('mend');
   });
 
-  it('names the namespace where it is not the default one', () => {
+  it('adds -n for a namespace other than default', () => {
     const system = [...model.pods.values()].find((each) => each.namespace === 'kube-system');
     const actions = actionsFor(system?.uid ?? '', model, en);
     expect(actions[0]?.command).toMatch(/ -n kube-system$/);
   });
 });
 
-describe('the stage in words', () => {
-  it('says of every machine and every Pod what it is, in both languages', () => {
+describe('the cluster view as text', () => {
+  it('describes every machine and every Pod in both languages', () => {
     const model = modelOf(nodeLost());
     for (const words of [en, zh]) {
       const rows = flatten(outline(model, words));
@@ -124,7 +124,7 @@ describe('the stage in words', () => {
   });
 });
 
-describe('a statechart on paper', () => {
+describe('the statechart layout', () => {
   const chart = {
     id: 'container',
     subject: 'nginx',
@@ -138,7 +138,7 @@ describe('a statechart on paper', () => {
     ],
   };
 
-  it('has every state inside the paper, none on another, every arrow drawn', () => {
+  it('keeps all states inside the width, without overlap, and draws every arrow', () => {
     const plan = planChart(chart, 330);
     expect(plan.states).toHaveLength(4);
     expect(plan.arrows).toHaveLength(4);
@@ -152,8 +152,8 @@ describe('a statechart on paper', () => {
   });
 });
 
-describe('words', () => {
-  it('lessons tell how long a node may be silent, as the controller has it', () => {
+describe('messages', () => {
+  it("lessons state the controller's node monitor grace period", () => {
     const seconds = nodeMonitorGracePeriodMs / 1000;
     for (const [language, unit] of [
       ['en', 'seconds'],
@@ -164,11 +164,11 @@ describe('words', () => {
     }
   });
 
-  it('says the same things in both languages', () => {
+  it('have the same keys in both languages', () => {
     expect(Object.keys(zh)).toEqual(Object.keys(en));
   });
 
-  it('writes Chinese with full-width punctuation and a space beside Latin letters', () => {
+  it('use full-width punctuation in Chinese, and a space beside Latin letters', () => {
     for (const [key, text] of Object.entries({ ...zh, ...meaningsInChinese })) {
       const said = typeof text === 'function' ? String(text) : text;
       const chinese = /[\u4e00-\u9fff]/;
@@ -179,8 +179,8 @@ describe('words', () => {
   });
 });
 
-describe('one pair, one hue, everywhere', () => {
-  it('in the console, for labels that are', () => {
+describe('a label has the same hue everywhere', () => {
+  it('in the console, for labels that Pods have', () => {
     const model = modelOf(midRollout());
     const tinted = tintLabels('app=nginx x=y', model.pods.values());
     expect(tinted).toBe(`\x1b[38;5;${16 + hueOf('app', 'nginx')}mapp=nginx\x1b[39m x=y`);

@@ -1,10 +1,10 @@
 /**
- * What a key means to the page. Letters are text, and text is for the console. On the stage's tree,
- * where only the keyboard leads, they are shortcuts; these can be turned off.
+ * Classifies key presses. Characters normally go to the console. In the cluster view's tree, which
+ * only the keyboard reaches, they are shortcuts, unless the user has turned those off.
  */
 
-/** On the stage's tree; `z`, Enter and the space bar are the tree's own. */
-const ON_STAGE = {
+/** The shortcuts in the cluster view. The tree itself handles `z`, Enter and Space. */
+const CLUSTER_VIEW_KEYS = {
   k: 'play',
   ',': 'back',
   '.': 'forward',
@@ -18,40 +18,41 @@ const ON_STAGE = {
   x: 'break',
 } as const;
 
-export type Shortcut = (typeof ON_STAGE)[keyof typeof ON_STAGE];
+export type Shortcut = (typeof CLUSTER_VIEW_KEYS)[keyof typeof CLUSTER_VIEW_KEYS];
 
 /**
- * Enter, Escape and the arrows choose among signs while an input method composes. Safari says that
- * it has ended before it tells of the key that ended it, and marks that key with this code only.
+ * Whether a key belongs to an input method, which uses Enter, Escape and arrows while composing.
+ * Safari ends the composition before it sends the final key, and marks that key only with code 229.
  */
-export const isOfInputMethod = ({ isComposing, keyCode }: KeyboardEvent): boolean =>
+export const isInputMethodKey = ({ isComposing, keyCode }: KeyboardEvent): boolean =>
   isComposing || keyCode === 229;
 
-export const isOnStage = (element: Element): boolean => element.closest('[role=tree]') !== null;
+export const isInClusterTree = (element: Element): boolean =>
+  element.closest('[role=tree]') !== null;
 
-/** With Ctrl or Cmd a key is a command; but AltGr, which makes letters, counts as Ctrl and Alt. */
+/** Whether Ctrl or Cmd is held. AltGr, which types characters, is reported as Ctrl+Alt. */
 const isCommand = (event: KeyboardEvent): boolean =>
   (event.ctrlKey || event.metaKey) && !event.getModifierState('AltGraph');
 
 export function singleKey(event: KeyboardEvent): Shortcut | undefined {
   if (isCommand(event) || event.altKey) return undefined;
-  return (ON_STAGE as Readonly<Record<string, Shortcut>>)[event.key];
+  return (CLUSTER_VIEW_KEYS as Readonly<Record<string, Shortcut>>)[event.key];
 }
 
-/** A sign that a key writes. The space bar is none here: it presses buttons and turns pages. */
-export const isLetter = (event: KeyboardEvent): boolean =>
+/** Whether a key types a character. Space is excluded, because it presses buttons and scrolls. */
+export const isCharacterKey = (event: KeyboardEvent): boolean =>
   !isCommand(event) && event.key !== ' ' && [...event.key].length === 1;
 
 export const isUndo = (event: KeyboardEvent): boolean =>
   isCommand(event) && !event.shiftKey && !event.altKey && event.key.toLowerCase() === 'z';
 
-/** Fields, editors and dialogs keep what is typed in them. */
+/** Whether an element consumes typed text: a field, an editor or a dialog. */
 export const takesText = (element: Element): boolean =>
   element.closest(
     'input:not([type=checkbox]), textarea, [contenteditable], dialog, .monaco-editor',
   ) !== null;
 
-/** What has a use of its own for the keyboard after it was clicked: arrows, scrolling, choosing. */
+/** Whether an element needs the keyboard after a click, for arrows, scrolling or choosing. */
 export const keepsFocus = (element: Element): boolean =>
   takesText(element) ||
   element.closest('select, label, [role=tab], [role=tabpanel], [role=slider], [role=separator]') !==

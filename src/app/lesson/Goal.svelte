@@ -1,7 +1,7 @@
 <script lang="ts">
   /** One goal: whether it is met, and if not, why not; where it broke for good, one can go there. */
   import type { GoalView, StepWords } from '../../worker/protocol.ts';
-  import { clock } from '../ui/clock.ts';
+  import { formatClock } from '../ui/format-time.ts';
   import { world } from '../state/world.svelte.ts';
   import Answer from './Answer.svelte';
   import { lesson } from './lesson.svelte.ts';
@@ -39,7 +39,7 @@
     {#if isMet}<span class="unseen">({messages.current.met})</span>{/if}
     {#if brokenAt !== undefined}
       <small>
-        {messages.current.broken(clock(brokenAt))}
+        {messages.current.broken(formatClock(brokenAt))}
         {#if why}<Said spans={why} />{/if}
         {#if !isThere && world.lesson?.isShown !== true}
           <button class="there" onclick={() => world.seek(brokenAt)}

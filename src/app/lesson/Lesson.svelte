@@ -4,7 +4,7 @@
   import { untrack } from 'svelte';
   import type { Action } from '../state/actions.ts';
   import Icon from '../ui/Icon.svelte';
-  import { isNarrow } from '../layout/room.ts';
+  import { isNarrow } from '../layout/breakpoints.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { broken } from '../challenges/broken-words.ts';

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { StepWords } from '../../worker/protocol.ts';
   import type { Action } from '../state/actions.ts';
-  import { hasLessonColumn } from '../layout/room.ts';
+  import { hasLessonColumn } from '../layout/breakpoints.ts';
   import { world } from '../state/world.svelte.ts';
   import Blocks, { type Look } from './Blocks.svelte';
   import { broken } from '../challenges/broken-words.ts';

@@ -1,5 +1,5 @@
 /** Keeps the page in step with its address: links, Back and Forward open lessons and the catalogue. */
-import { isGuest } from '../state/role.ts';
+import { isGuest } from '../state/page-mode.ts';
 import {
   type CataloguePage,
   cataloguePageInAddress,

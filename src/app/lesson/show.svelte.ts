@@ -5,7 +5,7 @@
 import type { LearnerAction, Pace, Solutions } from '../../worker/protocol.ts';
 import type { Action } from '../state/actions.ts';
 import { shell } from '../console/console.svelte.ts';
-import { clearObstacle } from '../console/obstacle.ts';
+import { clearPromptBlocker } from '../console/prompt-blocker.ts';
 import { world } from '../state/world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
 import { pass, perform, until } from './perform.ts';
@@ -62,7 +62,7 @@ class Show {
       await pass(READ_MS);
       // The step may have begun inside `ssh` or a command that never ends.
       while ('command' in action && isOn() && !shell.isIdle) {
-        await clearObstacle();
+        await clearPromptBlocker();
         await pass(READ_MS);
       }
       await perform(action, act, isOn);

@@ -4,7 +4,7 @@
    * takes no room until something has happened.
    */
   import Icon from '../ui/Icon.svelte';
-  import { isNarrow } from '../layout/room.ts';
+  import { isNarrow } from '../layout/breakpoints.ts';
   import { world } from '../state/world.svelte.ts';
   import Story from './Story.svelte';
   import StoryLine from './StoryLine.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Where there is no column for the whole story: the sentence of now, under the stage. */
-  import { isNarrow } from '../layout/room.ts';
+  import { isNarrow } from '../layout/breakpoints.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import StorySentence from './StorySentence.svelte';

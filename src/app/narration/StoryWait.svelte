@@ -1,7 +1,7 @@
 <script lang="ts">
   /** How much of a wait is left: an image on its way, a container that is tried again, an eviction. */
   import type { Activity } from '../../worker/protocol.ts';
-  import { clock } from '../ui/clock.ts';
+  import { formatClock } from '../ui/format-time.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
@@ -14,7 +14,7 @@
 {#if left > 0}
   <p aria-hidden="true">
     <span class="bar"><span style:transform="scaleX({share})"></span></span>
-    <span class="number">{words.now.timeLeft(clock(left + 999))}</span>
+    <span class="number">{words.now.timeLeft(formatClock(left + 999))}</span>
   </p>
 {/if}
 

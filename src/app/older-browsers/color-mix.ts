@@ -1,14 +1,14 @@
 /**
- * `color-mix()` for browsers without it (Chrome before 111): each mix of the theme's colours becomes a
- * property of the root, worked out again when the theme changes.
+ * A `color-mix()` polyfill for Chrome before 111. Each mix of theme colours becomes a custom
+ * property on the root, recomputed when the theme changes.
  */
-import { mixed } from './mixed.ts';
+import { mixColors } from './mix-colors.ts';
 
-/** `color-mix(in srgb, var(--ink) 8%, transparent)`: other mixtures are not in use. */
+/** Matches `color-mix(in srgb, var(--ink) 8%, transparent)`, the only form in use. */
 const mixture = /color-mix\(in srgb, ?var\((--[\w-]+)\) (\d+)%, ?(transparent|var\(--[\w-]+\))\)/g;
 
 const root = document.documentElement;
-/** The property that stands for each mixture. */
+/** The custom property that replaces each mix. */
 const names = new Map<string, string>();
 
 function colorOf(value: string): string {
@@ -23,20 +23,20 @@ function colorOf(value: string): string {
 function mix(): void {
   for (const [text, name] of names) {
     const [, one = '', share = '', other = ''] = [...text.matchAll(mixture)][0] ?? [];
-    const color = mixed(colorOf(`var(${one})`), colorOf(other), Number(share) / 100);
+    const color = mixColors(colorOf(`var(${one})`), colorOf(other), Number(share) / 100);
     root.style.setProperty(name, color);
   }
 }
 
 function nameOf(text: string, property: string): string {
-  // The editor's colours are its own: no property of the root can stand for them.
+  // The editor's colours are not defined on the root, so they cannot be replaced.
   if (getComputedStyle(root).getPropertyValue(property) === '') return text;
   const name = names.get(text) ?? `--mixed-${names.size}`;
   names.set(text, name);
   return `var(${name})`;
 }
 
-/** A browser keeps what it does not understand where a property stands in it. */
+/** Rewrites the rules. Browsers keep an unknown function if it contains a `var()`. */
 function rewrite(rules: CSSRuleList): void {
   for (const rule of rules) {
     if ('cssRules' in rule) rewrite(rule.cssRules as CSSRuleList);
@@ -52,5 +52,5 @@ function rewriteAll(): void {
 
 rewriteAll();
 new MutationObserver(mix).observe(root, { attributeFilter: ['data-theme'] });
-// Parts of the page bring their styles with them; a sheet's `load` does not bubble.
+// Lazy chunks add stylesheets. Their `load` event does not bubble, so it is captured.
 document.addEventListener('load', rewriteAll, true);

@@ -1,13 +1,13 @@
 <script lang="ts">
   /** Hears a presenter's remote, wherever the focus is. */
   import { shell } from '../console/console.svelte.ts';
-  import { isOfInputMethod } from '../layout/shortcuts.ts';
+  import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { type Press, pressOf } from './remote.ts';
 
   let { onpress }: { onpress: (press: Press) => void } = $props();
 
   function hear(event: KeyboardEvent): void {
-    if (isOfInputMethod(event)) return;
+    if (isInputMethodKey(event)) return;
     const { line, searchPrompt } = shell.editor;
     const { isLent } = shell;
     // A command that is typed for the class is nobody's typing.

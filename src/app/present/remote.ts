@@ -3,7 +3,7 @@
  * some the arrows; Logitech's have a button that sends F5 and Escape in turn, and one that sends a full
  * stop for a black screen.
  */
-import { isOnStage, keepsFocus, takesText } from '../layout/shortcuts.ts';
+import { isInClusterTree, keepsFocus, takesText } from '../layout/shortcuts.ts';
 
 export type Press = 'forward' | 'back' | 'black' | 'start';
 
@@ -42,7 +42,7 @@ export function pressOf(event: KeyboardEvent, console: Typing): Press | undefine
   }
   if (takesText(target)) return undefined;
   if (isRemote) return press;
-  const isUsed = keepsFocus(target) || isOnStage(target);
+  const isUsed = keepsFocus(target) || isInClusterTree(target);
   return isUsed || (key === ' ' && target.closest('button, a, summary') !== null)
     ? undefined
     : press;

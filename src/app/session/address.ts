@@ -2,7 +2,7 @@
  * The fragment of the page's address: a shared session (`#s=…`), a lesson (`#lesson=ID`), or a page of the
  * catalogue (`#lessons`). Without one, the page shows the learner's own cluster.
  */
-import { isEmbedded } from '../state/role.ts';
+import { isEmbedded } from '../state/page-mode.ts';
 
 const LESSON_MARK = '#lesson=';
 const CATALOGUE_PAGES = ['lessons', 'challenges', 'demos', 'cheat-sheet'] as const;

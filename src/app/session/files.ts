@@ -1,16 +1,19 @@
-/** Files that come from outside. */
+/** Reads files that the user imports or drops on the page. */
 import { asMeant, type SessionFile } from '../../worker/protocol.ts';
 import { checkSession, isRefusal } from './check.ts';
 import { words } from '../words/index.svelte.ts';
 import { refusalText } from '../words/refusals.ts';
 import { world } from '../state/world.svelte.ts';
 
-/** A session file is a few kilobytes; the editor and the world take somewhat more. */
+/** The size limit. A session file is a few kilobytes; manifests can be larger. */
 const FILE_MAX = 32 * 1024 * 1024;
 
-/** @param asManifest gets what is no session, but an object of Kubernetes. */
+/**
+ * Opens a session file.
+ * @param asManifest called instead if the file is a Kubernetes object.
+ */
 export async function readSession(file: File, asManifest?: (text: string) => void): Promise<void> {
-  const text = await textOf(file);
+  const text = await readFileText(file);
   if (text === undefined) return;
   if (asManifest !== undefined && /"apiVersion"\s*:/.test(text.slice(0, 10_000))) {
     return asManifest(asMeant(text));
@@ -28,19 +31,21 @@ export async function readSession(file: File, asManifest?: (text: string) => voi
 async function openSession(session: SessionFile): Promise<void> {
   world.notice = undefined;
   if (!(await world.openSession(session))) return;
-  // What differs from how it was saved matters more.
+  // A notice about differences from the saved session takes priority.
   world.notice ??= { text: words.now.sessionImported, kind: 'good' };
   if ('result' in session) await (await import('../progress/certificate.ts')).verify(session);
 }
 
-/** A manifest or a script that was dropped on the page. */
+/** Reads a manifest or a script that was dropped on the page. */
 export async function readManifest(file: File, opened: (text: string) => void): Promise<void> {
-  const text = await textOf(file);
+  const text = await readFileText(file);
   if (text !== undefined) opened(asMeant(text));
 }
 
-/** What a file says, however it was saved; undefined when the reader has been told why not. */
-export async function textOf(file: File): Promise<string | undefined> {
+/**
+ * Returns a file's text in any Unicode encoding. On failure, shows a notice and returns undefined.
+ */
+export async function readFileText(file: File): Promise<string | undefined> {
   if (file.size > FILE_MAX) {
     world.say(words.now.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`), 'bad');
     return undefined;

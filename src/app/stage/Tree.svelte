@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The stage as text: a tree that arrow keys walk and screen readers read. */
-  import { enterInspector } from '../layout/areas.ts';
+  import { enterInspector } from '../layout/focus-areas.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { later } from './beat.ts';

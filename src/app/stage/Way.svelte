@@ -4,7 +4,7 @@
    * console is there before its world is: one may type, and nothing is lost.
    */
   import type { ReplayProgress } from '../../worker/protocol.ts';
-  import { clock } from '../ui/clock.ts';
+  import { formatClock } from '../ui/format-time.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
@@ -51,7 +51,7 @@
   {/if}
 </div>
 {#if way && !isStarting}
-  {@const text = words.now.replayed(clock(way.now, 1), clock(way.until))}
+  {@const text = words.now.replayed(formatClock(way.now, 1), formatClock(way.until))}
   <div
     class="way number"
     role="progressbar"

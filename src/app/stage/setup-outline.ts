@@ -53,13 +53,13 @@ function raftSection(
   const quorum = quorumOf(all);
   const { role, raft } = quorum?.members.find((each) => each.name === name) ?? {};
   if (quorum === undefined || role === undefined || raft === undefined) return undefined;
-  const { standing, variants: ways } = quorumStatus(quorum, words);
+  const { status, variants } = quorumStatus(quorum, words);
   const chosen = quorum.members.filter((each) => each.raft?.member === raft.vote);
   return {
     id: 'raft',
     title: `etcd: ${words.roles[role]}, ${words.term(raft.term)}`,
     items: [
-      { key: memberKey(name), text: ways[0] ?? '', isAmiss: standing !== 'good' },
+      { key: memberKey(name), text: variants[0] ?? '', isAmiss: status !== 'good' },
       { text: words.log(raft.lastIndex, raft.commitIndex) },
       ...chosen.map((each) => ({ text: words.votedFor(each.name) })),
       ...raft.leases.map((component) => ({ text: words.holdsLease(component) })),

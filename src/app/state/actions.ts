@@ -1,6 +1,6 @@
 /**
- * What can be done to a thing. Where Kubernetes has a command for it, the command is what is done:
- * it is typed on the console, to be seen and learnt. Faults have no command: they happen.
+ * The actions available for an object. If Kubernetes has a command for one, that command is typed
+ * in the console so that the learner sees it. Faults have no command and are injected directly.
  */
 import type { Fault, MachineView, OwnerView, PodView } from '../../worker/protocol.ts';
 import type { SceneModel } from '../../scene/model.ts';
@@ -11,17 +11,17 @@ export interface Action {
   readonly id: string;
   readonly text: string;
   readonly command?: string;
-  /** Typed, but left for the learner to finish. */
+  /** Whether the command is only typed, for the learner to finish. */
   readonly isDraft?: boolean;
   readonly fault?: Fault;
   /** An address to open in the laptop's browser. */
   readonly visit?: string;
   /** Opens a file in the large editor, or closes the editor. */
   readonly editor?: EditorRequest | 'close';
-  /** The stage goes to these things; without any, it shows all. */
+  /** Keys that the cluster view zooms to. An empty list shows everything. */
   readonly look?: readonly string[];
   readonly isBreaking?: boolean;
-  /** The stage gets the screen: a class looks at it. */
+  /** Whether it enters presentation mode. */
   readonly isForAll?: boolean;
 }
 
@@ -31,9 +31,9 @@ export function actionsFor(key: string, model: SceneModel, words: Words): Action
   const owner = model.owners.get(key);
   if (owner !== undefined) return ownerActions(owner, words);
   const service = model.services.get(key);
-  if (service !== undefined) return plainActions('Service', service, words);
+  if (service !== undefined) return genericActions('Service', service, words);
   const card = model.cards.get(key);
-  if (card !== undefined) return plainActions(card.kind, card, words);
+  if (card !== undefined) return genericActions(card.kind, card, words);
   const [type, name, component] = key.split('/');
   const machine = model.machines.get(name ?? '');
   if (machine === undefined) return [];
@@ -41,12 +41,12 @@ export function actionsFor(key: string, model: SceneModel, words: Words): Action
   return type === 'component' ? componentActions(machine, component ?? '', words) : [];
 }
 
-const flag = (namespace: string): string =>
+const namespaceFlag = (namespace: string): string =>
   /^(default)?$/.test(namespace) ? '' : ` -n ${namespace}`;
 
 function podActions(pod: PodView, words: Words): Action[] {
   const { namespace, name } = pod;
-  const n = flag(namespace);
+  const n = namespaceFlag(namespace);
   const running = pod.containers.filter((each) => !each.isInit);
   const [key, value] = Object.entries(pod.labels)[0] ?? ['app', 'web'];
   return [
@@ -84,7 +84,7 @@ function podActions(pod: PodView, words: Words): Action[] {
 }
 
 function ownerActions(owner: OwnerView, words: Words): Action[] {
-  const n = flag(owner.namespace);
+  const n = namespaceFlag(owner.namespace);
   const what = `${owner.kind.toLowerCase()}/${owner.name}`;
   const isScalable = owner.kind === 'Deployment' || owner.kind === 'ReplicaSet';
   const scaled = (replicas: number): string => `kubectl scale ${what} --replicas=${replicas}${n}`;
@@ -113,13 +113,13 @@ function ownerActions(owner: OwnerView, words: Words): Action[] {
   ];
 }
 
-/** What can be done with an object of any kind. */
-function plainActions(
+/** Returns the actions for an object of any kind. */
+function genericActions(
   kind: string,
   { namespace, name }: { readonly namespace: string; readonly name: string },
   words: Words,
 ): Action[] {
-  const what = `${kind.toLowerCase()} ${name}${flag(namespace)}`;
+  const what = `${kind.toLowerCase()} ${name}${namespaceFlag(namespace)}`;
   return [
     { id: 'describe', text: words.describe, command: `kubectl describe ${what}` },
     {
@@ -165,7 +165,7 @@ function machineActions(machine: MachineView, words: Words): Action[] {
   ];
 }
 
-/** What systemd runs on a machine; the rest are Pods. */
+/** The components that systemd runs. The others are Pods. */
 const UNITS = new Set(['kubelet', 'containerd', 'haproxy']);
 
 function componentActions(machine: MachineView, name: string, words: Words): Action[] {

@@ -1,4 +1,4 @@
-/** The page's end of the line to the director: a worker behind Comlink, or a served world. */
+/** Connects the page to the director: a worker through Comlink, or a served world. */
 import { proxy, wrap } from 'comlink';
 import {
   type CrashReport,
@@ -6,35 +6,38 @@ import {
   type UpdateListener,
   remoteDirector,
 } from '../../worker/protocol.ts';
-import { connectServed, isServed, type LineListener } from './served.ts';
+import { connectServed, isServed, type ConnectionListener } from './served.ts';
 
-/** A worker whose script has arrived; whoever asked another one would wait for ever. */
-function startWorker(heardFiles: LineListener, isAgain = false): Promise<Worker> {
+/**
+ * Resolves once the worker's script has loaded. Calls to a worker that failed would hang forever.
+ */
+function startWorker(onChunk: ConnectionListener, isRetry = false): Promise<Worker> {
   return new Promise((resolve) => {
     const worker = new Worker(new URL('../../worker/director.worker.ts', import.meta.url), {
       type: 'module',
       name: 'director',
     });
-    worker.onerror = () => (isAgain ? heardFiles(false) : resolve(startWorker(heardFiles, true)));
+    worker.onerror = () => (isRetry ? onChunk(false) : resolve(startWorker(onChunk, true)));
     worker.onmessage = ({ data }) => {
-      // What Comlink says are objects.
+      // Comlink's messages are objects; the worker's load status is a boolean.
       if (typeof data !== 'boolean') return;
       worker.onerror = null;
       resolve(worker);
-      heardFiles(data);
+      onChunk(data);
     };
   });
 }
 
 /**
- * @param heardLine is told when the line to a served world is lost, and when it is back.
- * @param heardFiles is told when a part of the program does not arrive, and when it is there.
+ * Connects to the director.
+ * @param onConnection called when the connection to a served world is lost or restored.
+ * @param onChunk called when part of the program fails to load, and when it has loaded.
  */
 export async function connect(
-  heardLine: LineListener,
-  heardFiles: LineListener,
+  onConnection: ConnectionListener,
+  onChunk: ConnectionListener,
 ): Promise<Director> {
-  if (isServed()) return connectServed(heardLine);
+  if (isServed()) return connectServed(onConnection);
   if (import.meta.env.DEV) {
     const name = new URLSearchParams(location.search).get('fixture');
     if (name !== null) {
@@ -42,17 +45,17 @@ export async function connect(
       return fixtureDirector(name);
     }
   }
-  // In an object: a promise would take Comlink's proxy, which answers to any name, for another one.
-  const door = startWorker(heardFiles).then((worker) => ({
+  // Wrapped in an object, because a promise would mistake Comlink's proxy for a thenable.
+  const connection = startWorker(onChunk).then((worker) => ({
     remote: wrap<Director>(worker) as unknown as Director,
   }));
   return {
-    ...remoteDirector(async (call, words) => {
-      const { remote } = await door;
+    ...remoteDirector(async (call, args) => {
+      const { remote } = await connection;
       const ask = remote[call] as (...given: readonly unknown[]) => Promise<unknown>;
-      return ask(...words);
+      return ask(...args);
     }),
     subscribe: async (listener: UpdateListener, crashed: (crash: CrashReport) => void) =>
-      (await door).remote.subscribe(proxy(listener), proxy(crashed)),
+      (await connection).remote.subscribe(proxy(listener), proxy(crashed)),
   };
 }

@@ -1,7 +1,7 @@
 import type { Playback } from '../../worker/protocol.ts';
 
-/** How it plays while there is no world. */
-export const IDLE: Playback = {
+/** The playback state before a world is open. */
+export const IDLE_PLAYBACK: Playback = {
   isPlaying: false,
   pace: 'explain',
   factor: 0,

@@ -1,4 +1,4 @@
-/** The lessons of the page: the list comes with it, each lesson when it is opened. */
+/** The lessons. The list of courses is in this chunk; each lesson is loaded when it is opened. */
 import type { Course, LessonModule, Solutions } from '../../worker/protocol.ts';
 
 const files = import.meta.glob<Course>('../../../lessons/courses/*.yaml', {
@@ -14,14 +14,14 @@ const solutions = import.meta.glob<Solutions>(
   { query: '?solutions', import: 'default' },
 );
 
-/** In the order of their files' names. */
+/** The courses, in the order of their file names. */
 export const courses = Object.values(files) as [Course, ...Course[]];
 
-/** The one that has a lesson; demos and broken clusters have no place in any. */
+/** Returns the course that has a lesson. Demos and challenges are in none. */
 export const courseOf = (id: string | undefined): Course | undefined =>
   courses.find(({ lessons }) => lessons.some((each) => each.id === id));
 
-/** What comes after a lesson: behind the last of a course, the first of the next. */
+/** Returns the lesson after this one, continuing with the next course. */
 export function lessonAfter(id: string): Course['lessons'][number] | undefined {
   const all = courses.flatMap(({ lessons }) => lessons);
   return all.find((_, at) => all[at - 1]?.id === id);
@@ -32,7 +32,7 @@ export const hasLesson = (id: string): boolean => loaderOf(modules, id) !== unde
 /** Rejects when there is no such lesson, or when it cannot be fetched. */
 export const loadLesson = (id: string): Promise<LessonModule> => loadFrom(modules, id);
 
-/** How its steps can be solved; rejects as `loadLesson` does. */
+/** Loads a lesson's solutions. Rejects as `loadLesson` does. */
 export const loadSolutions = (id: string): Promise<Solutions> => loadFrom(solutions, id);
 
 type Loaders<Part> = Readonly<Record<string, () => Promise<Part>>>;

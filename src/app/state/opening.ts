@@ -1,6 +1,6 @@
 /**
- * The default world at the moment at which it opens, for the page to show at once. The build puts the
- * recording here (build/first-visit.ts); in development the page waits for the world.
+ * The default world's first update, so that the page can show it at once. The build inserts the
+ * recording here (build/first-visit.ts). In development the page waits for the world.
  */
 import type { UpdateMessage } from '../../worker/protocol.ts';
 

@@ -1,4 +1,4 @@
-/** The page's line to a world that `kubarium serve` serves: the director's doors over a socket. */
+/** The page's connection to a world in `kubarium serve`: the director's API over a WebSocket. */
 import {
   type Director,
   type UpdateListener,
@@ -7,23 +7,23 @@ import {
   remoteDirector,
 } from '../../worker/protocol.ts';
 
-/** Whether this page was given out by `kubarium serve`, which says so in the address. */
+/** Whether this page comes from `kubarium serve`, which marks it in the address. */
 export const isServed = (): boolean => new URLSearchParams(location.search).has('served');
 
-/** Told when the line is lost, and when it is there again. */
-export type LineListener = (isThere: boolean) => void;
+/** Called with false when the connection is lost, and with true when it is restored. */
+export type ConnectionListener = (isConnected: boolean) => void;
 
-/** Real ms until the next try after the line was lost. */
-const againMs = 2_000;
+/** Real ms before reconnecting. */
+const reconnectMs = 2_000;
 
-interface Waiting {
+interface PendingCall {
   resolve(value: unknown): void;
   reject(problem: Error): void;
 }
 
-/** Connects; what is asked before the socket is open waits for it. */
-export function connectServed(heardLine: LineListener): Director {
-  const waiting = new Map<number, Waiting>();
+/** Connects. Calls made before the socket is open wait for it. */
+export function connectServed(onConnection: ConnectionListener): Director {
+  const waiting = new Map<number, PendingCall>();
   let listener: UpdateListener | undefined;
   let lastId = 0;
   let isLost = false;
@@ -34,23 +34,23 @@ export function connectServed(heardLine: LineListener): Director {
     address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
     const made = new WebSocket(address);
     made.addEventListener('open', () => {
-      if (isLost) heardLine(true);
+      if (isLost) onConnection(true);
       isLost = false;
     });
-    made.addEventListener('message', ({ data }) => hear(JSON.parse(String(data))));
-    made.addEventListener('close', lost);
+    made.addEventListener('message', ({ data }) => onMessage(JSON.parse(String(data))));
+    made.addEventListener('close', onClose);
     return made;
   }
 
-  function lost(): void {
+  function onClose(): void {
     for (const { reject } of waiting.values()) reject(new Error('the served world was lost'));
     waiting.clear();
-    if (!isLost) heardLine(false);
+    if (!isLost) onConnection(false);
     isLost = true;
-    setTimeout(() => (socket = open()), againMs);
+    setTimeout(() => (socket = open()), reconnectMs);
   }
 
-  function hear(message: ServedMessage): void {
+  function onMessage(message: ServedMessage): void {
     if ('update' in message) {
       listener?.(message.update, message.playback);
       return send({ heard: message.count });
@@ -67,20 +67,20 @@ export function connectServed(heardLine: LineListener): Director {
     else socket.addEventListener('open', () => socket.send(text), { once: true });
   }
 
-  function ask(call: Exclude<keyof Director, 'subscribe'>, words: readonly unknown[]) {
+  function ask(call: Exclude<keyof Director, 'subscribe'>, args: readonly unknown[]) {
     lastId += 1;
     const id = lastId;
     return new Promise<unknown>((resolve, reject) => {
       waiting.set(id, { resolve, reject });
-      send({ id, call, with: words });
+      send({ id, call, with: args });
     });
   }
 
   return {
     ...remoteDirector(ask),
-    // Every socket is told all from the start: there is nothing to ask for.
-    subscribe: async (heard) => {
-      listener = heard;
+    // The server sends all updates to every socket, so there is nothing to request.
+    subscribe: async (onUpdate) => {
+      listener = onUpdate;
     },
   };
 }

@@ -1,31 +1,31 @@
-/** What the reader chose for this page: kept in this browser, no part of a session. */
-import { isAudience, isEmbedded, isHandout } from './role.ts';
-import { NARROW } from '../layout/room.ts';
+/** The user's settings. They are stored in this browser and are not part of a session. */
+import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
+import { NARROW } from '../layout/breakpoints.ts';
 import type { Language } from '../words/index.svelte.ts';
 import { bringUpToDate } from '../session/storage-format.ts';
 import { languageOfBrowser, speak } from '../words/index.svelte.ts';
 
 export type Theme = 'abyss' | 'chart';
 
-interface Kept {
+interface Settings {
   theme: Theme;
   language: Language;
   hasSingleKeys: boolean;
   isMotionReduced: boolean;
   isPlainConsole: boolean;
-  /** Height of the dock as a share of the window; one who writes needs more of it. */
+  /** The dock's height as a share of the window. The editor has its own, larger value. */
   dockShare: number;
   editorShare: number;
   isReaderFolded: boolean;
-  /** The first visit is over: nobody asks again whether to begin. */
+  /** Whether the welcome screen has been dismissed. */
   hasLookedAround: boolean;
 }
 
 const KEY = 'kubarium.settings';
 
-function initial(): Kept {
+function initial(): Settings {
   const isLight = matchMedia('(prefers-color-scheme: light)').matches;
-  const usual: Kept = {
+  const defaults: Settings = {
     theme: isLight ? 'chart' : 'abyss',
     language: languageOfBrowser(),
     hasSingleKeys: true,
@@ -37,21 +37,21 @@ function initial(): Kept {
     hasLookedAround: false,
   };
   const asked = new URLSearchParams(location.search);
-  return { ...usual, ...read(), ...only(asked) };
+  return { ...defaults, ...read(), ...settingsInAddress(asked) };
 }
 
-function read(): Partial<Kept> {
+function read(): Partial<Settings> {
   try {
     bringUpToDate(localStorage);
-    return JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Kept>;
+    return JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Settings>;
   } catch {
-    // A browser without storage, or an edited value: the usual settings do.
+    // Without storage, or with a corrupt value, use the defaults.
     return {};
   }
 }
 
-/** `?theme=chart&lang=zh` in the address: for links and for screenshots. */
-function only(asked: URLSearchParams): Partial<Kept> {
+/** Reads `?theme=chart&lang=zh` from the address, for links and screenshots. */
+function settingsInAddress(asked: URLSearchParams): Partial<Settings> {
   const theme = asked.get('theme');
   const language = asked.get('lang');
   return {
@@ -60,7 +60,7 @@ function only(asked: URLSearchParams): Partial<Kept> {
   };
 }
 
-export const settings = $state<Kept>(initial());
+export const settings = $state<Settings>(initial());
 
 export function applySettings(): void {
   const root = document.documentElement;
@@ -69,11 +69,11 @@ export function applySettings(): void {
   void speak(settings.language);
   const paper = getComputedStyle(root).getPropertyValue('--backdrop').trim();
   document.querySelector('meta[name=theme-color]')?.setAttribute('content', paper);
-  // These were chosen by another page, or for paper.
+  // In these modes the settings were not chosen by the user, so they are not saved.
   if (isAudience() || isEmbedded() || isHandout()) return;
   try {
     localStorage.setItem(KEY, JSON.stringify($state.snapshot(settings)));
   } catch {
-    // Not being able to keep a setting is no reason to trouble anyone.
+    // A failure to save settings is not worth a notice.
   }
 }

@@ -1,4 +1,4 @@
-/** From a key on the stage to what the director can be asked about, and to a name. */
+/** Maps a key in the cluster view to an inspector subject, a term and a name. */
 import type { SceneModel } from '../../scene/model.ts';
 import type { InspectorSubject } from '../../worker/protocol.ts';
 
@@ -11,7 +11,7 @@ export function subjectOf(key: string): InspectorSubject {
   return { type: 'object', uid: key };
 }
 
-/** What kind of thing it is: a program by its name, a machine by its role, an object by its kind. */
+/** Returns a key's glossary term: a component's name, a machine's role or an object's kind. */
 export function termOf(
   key: string,
   { pods, owners, services, cards, machines }: SceneModel,

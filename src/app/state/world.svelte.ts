@@ -23,18 +23,18 @@ import type {
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { connect } from './director.ts';
 import { download } from '../ui/download.ts';
-import { IDLE } from './idle.ts';
+import { IDLE_PLAYBACK } from './idle.ts';
 import { opening } from './opening.ts';
-import { afterFile, type Notice } from '../ui/notice.ts';
+import { noticeAfterLoad, type Notice } from '../ui/notice.ts';
 import { fetchLesson, missingLessonNotice } from '../lesson/fetch-lesson.ts';
 import { lessonInAddress, showInAddress } from '../session/address.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
-import { isEmbedded, isGuest } from './role.ts';
+import { isEmbedded, isGuest } from './page-mode.ts';
 import { type Earlier, type Found, Keeper } from '../session/keeper.ts';
 import { pictureOf } from '../session/picture.ts';
 import { Saver } from '../session/saver.ts';
 import { inTime } from '../stage/beat.ts';
-import { stopUnwatched } from './unwatched.ts';
+import { pauseWhenAway } from './auto-pause.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
 import { words } from '../words/index.svelte.ts';
 import { refusalText } from '../words/refusals.ts';
@@ -47,7 +47,7 @@ const DEFAULT_WORLD = 'three-nodes';
 
 class World {
   readonly model = emptyModel();
-  playback = $state.raw<Playback>(IDLE);
+  playback = $state.raw<Playback>(IDLE_PLAYBACK);
   now = $state(0);
   /** Follows the model's version, at most once a frame. */
   version = $state(0);
@@ -113,7 +113,7 @@ class World {
 
   /** Connects, unless somebody has, and opens what the address or the browser's store says. */
   async start(director?: Director): Promise<void> {
-    const heardFiles = (isThere: boolean) => (this.notice = afterFile(isThere, this.notice));
+    const heardFiles = (isThere: boolean) => (this.notice = noticeAfterLoad(isThere, this.notice));
     this.director = director ?? (await connect((isThere) => this.#hearLine(isThere), heardFiles));
     // The director hears this before anything else: nothing need wait until it is there.
     const subscribed = this.director.subscribe(
@@ -129,7 +129,7 @@ class World {
     addEventListener('pagehide', () => this.#keepMoment(true));
     addEventListener('visibilitychange', () => this.#keepMoment());
     setInterval(() => this.#keepMoment(), 2_000);
-    stopUnwatched(document, {
+    pauseWhenAway(document, {
       isPlaying: () => this.playback.isPlaying,
       isShown: () => this.isPresented,
       isShownElsewhere: () => this.onlooker !== undefined,
@@ -137,7 +137,7 @@ class World {
         this.#isUnwatched = true;
         this.pause();
       },
-      goOn: () => {
+      resume: () => {
         this.#isUnwatched = false;
         this.play();
         this.say(words.now.unwatched, 'good');

@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** What happened, newest first; each line leads back to its moment. */
+  /** The list of events, newest first. Clicking one seeks to its time. */
   import type { Tick } from '../../worker/protocol.ts';
-  import { clock } from '../ui/clock.ts';
+  import { formatClock } from '../ui/format-time.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
@@ -24,7 +24,7 @@
     {#each ticks as tick, index (`${tick.at}/${tick.kind}/${tick.what}/${index}`)}
       <li class:ahead={tick.at > world.now}>
         <button title={words.now.goThere} onclick={() => world.seek(tick.at)}>
-          <time class="number">{clock(tick.at, 1)}</time>
+          <time class="number">{formatClock(tick.at, 1)}</time>
           <span class="kind" data-kind={tick.kind}>{words.now.tickKind(tick.kind)}</span>
           <code>{tick.what}</code>
         </button>

@@ -4,7 +4,7 @@
    * it the branches that left it.
    */
   import type { Branch, ClusterPreview, Tick } from '../../worker/protocol.ts';
-  import { clock } from '../ui/clock.ts';
+  import { formatClock } from '../ui/format-time.ts';
   import { later } from '../stage/beat.ts';
   import { words } from '../words/index.svelte.ts';
   import { world } from '../state/world.svelte.ts';
@@ -156,7 +156,7 @@
     aria-valuemin={Math.round(from)}
     aria-valuemax={Math.round(until)}
     aria-valuenow={Math.round(world.now)}
-    aria-valuetext={clock(world.now, 1)}
+    aria-valuetext={formatClock(world.now, 1)}
     bind:this={slider}
     onkeydown={press}
     onpointerdown={(event) => {
@@ -183,7 +183,7 @@
         {#each marks as at (at)}
           {@const x = Math.round(scale.toX(at))}
           <path class="mark" d="M{x} 22v4" />
-          <text {x} y="40">{clock(at)}</text>
+          <text {x} y="40">{formatClock(at)}</text>
         {/each}
         {#each shapes as { kind, d } (kind)}
           <path class="tick" data-kind={kind} {d} />
@@ -217,7 +217,7 @@
     {@const x = scale.toX(peekedBranch.forkedAt)}
     <div class="peek" style:left="{Math.min(Math.max(x, 90), width - 260)}px">
       {#each peekedBranch.done as action, index (index)}
-        <div class="action"><span class="number">{clock(action.at)}</span> {action.what}</div>
+        <div class="action"><span class="number">{formatClock(action.at)}</span> {action.what}</div>
       {/each}
       <small>{words.now.branchGo}</small>
     </div>

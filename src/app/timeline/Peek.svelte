@@ -1,7 +1,7 @@
 <script lang="ts">
   /** What was at another moment: the cluster in small, and what happened just then. */
   import type { ClusterPreview, Tick } from '../../worker/protocol.ts';
-  import { clock } from '../ui/clock.ts';
+  import { formatClock } from '../ui/format-time.ts';
   import { words } from '../words/index.svelte.ts';
 
   let {
@@ -14,7 +14,7 @@
 </script>
 
 <div class="head">
-  <b class="number">{clock(at, 1)}</b>
+  <b class="number">{formatClock(at, 1)}</b>
   {#each glimpse?.owners ?? [] as owner (owner.kind + owner.name)}
     <span class="owner" class:whole={owner.ready === owner.wanted}
       >{owner.name} <span class="number">{owner.ready}/{owner.wanted}</span></span

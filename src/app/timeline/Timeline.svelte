@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The memory of the world: play, step, speed, and the line of what happened. */
   import type { Breakpoint, Pace } from '../../worker/protocol.ts';
-  import { clock, factorText } from '../ui/clock.ts';
+  import { formatClock, formatSpeed } from '../ui/format-time.ts';
   import Icon from '../ui/Icon.svelte';
   import Popover from '../ui/Popover.svelte';
   import type { Words } from '../words/en.ts';
@@ -29,8 +29,8 @@
 
   /** Slow motion as one would say it; its last digits would only flicker. */
   function paceText(factor: number): string {
-    if (factor >= 1 || factor <= 0) return factorText(factor);
-    return words.now.slower(factorText(Number((1 / factor).toPrecision(1))));
+    if (factor >= 1 || factor <= 0) return formatSpeed(factor);
+    return words.now.slower(formatSpeed(Number((1 / factor).toPrecision(1))));
   }
 
   function toggleBreak(breakpoint: Breakpoint): void {
@@ -71,13 +71,13 @@
       >
         {#each paces as pace (pace)}
           <option value={String(pace)}
-            >{pace === 'explain' ? words.now.explainSpeed : factorText(pace)}</option
+            >{pace === 'explain' ? words.now.explainSpeed : formatSpeed(pace)}</option
           >
         {/each}
       </select>
     </label>
     <output class="clock number" aria-live="off" aria-label={words.now.simulatedTime}>
-      <b>{clock(world.now, 1)}</b>
+      <b>{formatClock(world.now, 1)}</b>
       {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
     </output>
   </div>
@@ -117,7 +117,7 @@
             aria-current={isHere}
             onclick={() => void world.switchBranch(branch.id)}
           >
-            <span class="when number">{clock(branch.forkedAt)}</span>
+            <span class="when number">{formatClock(branch.forkedAt)}</span>
             <code>{nameOfBranch(branch, words.now)}</code>
             {#if isHere}<small>{words.now.branchHere}</small>{/if}
           </button>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Signs drawn on a grid of 16, one line thick. */
+  /** Line icons on a 16 by 16 grid. */
   const paths = {
     play: 'M5 3.2v9.6L13 8z',
     pause: 'M5 3v10M11 3v10',

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * What can be done to a thing on the stage, beside the pointer; arrow keys walk it. It begins with
-   * what does no harm, and nothing lies under the pointer: a second click or Enter breaks nothing.
+   * The context menu of an object in the cluster view. Harmless actions come first and no item is
+   * under the pointer, so that a second click or Enter cannot break anything.
    */
   import { onMount } from 'svelte';
   import type { Action } from '../state/actions.ts';
@@ -24,7 +24,7 @@
     onzoom: (key: string) => void;
   } = $props();
 
-  /** Pixels from the pointer, and from the window's edge. */
+  /** The distances from the pointer and from the window's edge, in pixels. */
   const BESIDE = 3;
   const EDGE = 8;
 
@@ -44,7 +44,7 @@
     };
     menu.querySelector<HTMLElement>('[role=menuitem]')?.focus();
     return () => {
-      // Whoever went on typing elsewhere is there already.
+      // Do not restore the focus if the user has already moved it elsewhere.
       const here = document.activeElement;
       if (here === null || here === document.body || menu.contains(here)) before?.focus?.();
     };

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One message at a time: what happened, why, and what to do. */
+  /** Shows one notice at a time, with an optional action button. */
   import { shell } from '../console/console.svelte.ts';
   import Icon from './Icon.svelte';
   import { words } from '../words/index.svelte.ts';
@@ -9,19 +9,20 @@
 
   $effect(() => {
     const { notice } = world;
-    // What offers a way on waits for an answer.
-    if (notice === undefined || notice.way !== undefined || shell.refused !== undefined) return;
+    // A notice with an action stays until the user responds.
+    if (notice === undefined || notice.way !== undefined || shell.refusedPaste !== undefined)
+      return;
     const timer = setTimeout(close, notice.kind === 'good' ? 6_000 : 20_000);
     return () => clearTimeout(timer);
   });
 
   function close(): void {
     world.notice = undefined;
-    shell.refused = undefined;
+    shell.refusedPaste = undefined;
   }
 
   function open(): void {
-    const text = shell.refused;
+    const text = shell.refusedPaste;
     close();
     if (text !== undefined) onopen(text);
   }
@@ -31,7 +32,7 @@
   {#if world.notice}
     <div class="notice" data-kind={world.notice.kind}>
       <span>{world.notice.text}</span>
-      {#if shell.refused !== undefined}
+      {#if shell.refusedPaste !== undefined}
         <button class="button strong" onclick={open}>{words.now.pasteToEditor}</button>
       {:else if world.notice.way}
         {@const way = world.notice.way}

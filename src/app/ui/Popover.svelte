@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A button with a sign, and a sheet that it opens; Escape and a click elsewhere close it. */
+  /** A button that opens a popover. Escape or a click elsewhere closes it. */
   import { type ComponentProps, type Snippet, tick } from 'svelte';
   import Icon from './Icon.svelte';
 
@@ -26,7 +26,7 @@
   let sheet: HTMLElement;
   let isOpen = $state(false);
 
-  /** Chrome has popovers since 114, Safari since 17, Firefox since 125; others are opened by hand. */
+  /** Native popovers need Chrome 114, Safari 17 or Firefox 125. Older browsers use a fallback. */
   const isNative = 'popover' in HTMLElement.prototype;
 
   function place(): void {

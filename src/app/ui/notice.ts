@@ -1,24 +1,26 @@
 import { words } from '../words/index.svelte.ts';
 
-/** What the page says for a moment, above everything else. */
+/** A short message shown above everything else. */
 export interface Notice {
   readonly text: string;
   readonly kind: 'good' | 'bad';
-  /** What can be done about it. */
+  /** The notice's action button. */
   readonly way?: { readonly text: string; readonly go: () => void };
-  /** What is done next settles it. */
+  /** Whether the user's next input dismisses it. */
   readonly isOfLast?: boolean;
 }
 
-/** A file of the page itself does not arrive. */
-export const missingFile = (): Notice => ({
+/** Returns the notice for a part of the page that failed to load. */
+export const missingFileNotice = (): Notice => ({
   text: words.now.fileMissing,
   kind: 'bad',
   way: { text: words.now.reload, go: () => location.reload() },
 });
 
-/** What is shown once a file has come, or has not: another message stays where it is. */
-export function afterFile(isThere: boolean, shown: Notice | undefined): Notice | undefined {
-  if (!isThere) return missingFile();
+/**
+ * Returns the notice to show after a chunk loaded or failed. Success clears only its own notice.
+ */
+export function noticeAfterLoad(isLoaded: boolean, shown: Notice | undefined): Notice | undefined {
+  if (!isLoaded) return missingFileNotice();
   return shown?.text === words.now.fileMissing ? undefined : shown;
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 const css = readFileSync(new URL('theme.css', import.meta.url), 'utf8');
 
-/** The plain colours of a theme; those with transparency are laid over what is under them. */
+/** Returns a theme's opaque colours. Translucent ones depend on their background. */
 function themeOf(name: string): Map<string, string> {
   const block = new RegExp(`\\[data-theme='${name}'\\] \\{([^}]*)\\}`).exec(css)?.[1] ?? '';
   return new Map(
@@ -42,24 +42,24 @@ const TEXTS = [
   'lost',
   'done',
 ];
-const GROUNDS = ['backdrop', 'paper', 'raised', 'screen', 'capsule', 'tint', 'knock', 'float'];
+const BACKGROUNDS = ['backdrop', 'paper', 'raised', 'screen', 'capsule', 'tint', 'knock', 'float'];
 
-describe.each(['abyss', 'chart'])('%s: text stands out from its ground by 4.5 to 1', (name) => {
+describe.each(['abyss', 'chart'])('%s: text has a contrast of at least 4.5 to 1', (name) => {
   const theme = themeOf(name);
 
   it.each(TEXTS)('%s', (text) => {
-    for (const ground of GROUNDS) {
-      const [front, back] = [theme.get(text), theme.get(ground)];
+    for (const background of BACKGROUNDS) {
+      const [front, back] = [theme.get(text), theme.get(background)];
       expect(front, text).toBeDefined();
-      expect(back, ground).toBeDefined();
+      expect(back, background).toBeDefined();
       expect(
         contrast(front as string, back as string),
-        `${text} on ${ground}`,
+        `${text} on ${background}`,
       ).toBeGreaterThanOrEqual(4.5);
     }
   });
 
-  it('what a lit capsule says', () => {
+  it('text on a ready Pod', () => {
     for (const text of ['ink', 'quiet', 'ready']) {
       expect(
         contrast(theme.get(text) as string, theme.get('lit') as string),
@@ -68,14 +68,14 @@ describe.each(['abyss', 'chart'])('%s: text stands out from its ground by 4.5 to
     }
   });
 
-  it('what is written on flags', () => {
+  it('text on labels', () => {
     for (let hue = 0; hue < 6; hue += 1) {
       const ratio = contrast(theme.get('on-hue') as string, theme.get(`hue-${hue}`) as string);
       expect(ratio, `hue ${hue}`).toBeGreaterThanOrEqual(4.5);
     }
   });
 
-  it('rims and wires, by 3 to 1 where they carry a meaning', () => {
+  it('Pod outlines have at least 3 to 1', () => {
     for (const mark of ['ready', 'running', 'waiting', 'warning', 'failed', 'leaving', 'lost']) {
       expect(
         contrast(theme.get(mark) as string, theme.get('tint') as string),

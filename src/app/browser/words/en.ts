@@ -7,9 +7,9 @@ const moved = (host: string): string =>
   `The webpage at ${host} might be temporarily down or it may have moved permanently to a new web address.`;
 
 /** An error page's heading, and its text for a host. */
-export type Said = readonly [string, (host: string) => string];
+export type ErrorPageText = readonly [string, (host: string) => string];
 
-const problems: Readonly<Record<PageProblem, Said>> = {
+const problems: Readonly<Record<PageProblem, ErrorPageText>> = {
   ERR_ADDRESS_UNREACHABLE: [unreachable, (host) => `${host} is unreachable.`],
   ERR_CERT_AUTHORITY_INVALID: [
     'Your connection is not private',
@@ -79,7 +79,7 @@ export const en = {
   notFound: [
     'This page can’t be found',
     (host: string) => `No webpage was found at ${host} for this address.`,
-  ] as Said,
+  ] as ErrorPageText,
   answeredBy: 'Answered by the Pod',
   on: (machine: string) => `on ${machine}`,
   through: (pod: string) => `through ${pod}`,
@@ -91,7 +91,7 @@ export const en = {
   serverError: [
     broken,
     (host: string) => `${host} is currently unable to handle this request.`,
-  ] as Said,
+  ] as ErrorPageText,
   startTitle: 'The web browser of your laptop',
   startAbout: 'Type an address. The request goes from your laptop to the simulated cluster.',
   startNone:
@@ -99,4 +99,4 @@ export const en = {
   startSome: 'Reachable from your laptop:',
 };
 
-export type BrowserWords = typeof en;
+export type BrowserMessages = typeof en;

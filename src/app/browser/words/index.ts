@@ -1,10 +1,10 @@
-/** The browser's words in the language of the page. */
+/** The browser's messages in the page's language. */
 import { words } from '../../words/index.svelte.ts';
-import { type BrowserWords, en } from './en.ts';
+import { type BrowserMessages, en } from './en.ts';
 import { zh } from './zh.ts';
 
 export const said = {
-  get now(): BrowserWords {
+  get now(): BrowserMessages {
     return words.language === 'zh' ? zh : en;
   },
 };

@@ -1,12 +1,12 @@
 /** 笔记本电脑上浏览器的中文。打不开的网页用 Chromium 自己的说法。 */
-import type { BrowserWords } from './en.ts';
+import type { BrowserMessages } from './en.ts';
 
 const unreachable = '无法访问此网站';
 const broken = '该网页无法正常运作';
 const moved = (host: string): string =>
   `${host} 的网页可能暂时无法连接，或者它已永久性地移动到了新网址。`;
 
-export const zh: BrowserWords = {
+export const zh: BrowserMessages = {
   address: '网址',
   addressHint: '网址：192.168.56.11:30080、localhost:8080……',
   back: '后退',

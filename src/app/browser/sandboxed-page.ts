@@ -1,41 +1,41 @@
 /**
- * What a server sent as a document for a frame that runs no script and fetches nothing: its styles and
- * images, which came through the simulated network, are put into it. Links get addresses that lead
- * nowhere: `about:blank#2` is the third one, and whoever shows the frame knows where it goes.
+ * Turns a response into a document for a frame that runs no scripts and fetches nothing. The styles
+ * and images, which came through the simulated network, are inlined. Links get inert addresses:
+ * `about:blank#2` is the third link, and the component that shows the frame looks up its target.
  */
 import type { PageView, PartView } from '../../worker/protocol.ts';
 
-export interface Sheet {
+export interface SandboxedPage {
   readonly html: string;
   readonly title: string;
-  /** Where the page's links lead. */
+  /** The targets of the page's links. */
   readonly links: readonly string[];
-  /** It has scripts, which were left out. */
+  /** Whether the page had scripts, which were removed. */
   readonly hasScripts: boolean;
 }
 
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 
-/** What would run, fetch, or say where to. */
-const BARRED = 'script, base, link, iframe, frame, object, embed, source, meta[http-equiv]';
+/** Elements that would run code, fetch something or redirect. */
+const FORBIDDEN = 'script, base, link, iframe, frame, object, embed, source, meta[http-equiv]';
 
 const linkAddress = (number: number): string => `about:blank#${number}`;
 
-/** The number of a link whose address is this one. */
+/** Returns the number of the link with this inert address. */
 export function linkNumber(address: string): number | undefined {
   const number = /^about:blank#(\d+)$/.exec(address)?.[1];
   return number === undefined ? undefined : Number(number);
 }
 
-export function sheetOf({ url, content, parts = [] }: PageView): Sheet {
+export function sandboxPage({ url, content, parts = [] }: PageView): SandboxedPage {
   const { form, text = '' } = content ?? {};
   const page = new DOMParser().parseFromString(form === 'html' ? text : '', 'text/html');
   if (form === 'text') showText(page, text);
   if (form === 'image') showImage(page, text);
-  else putIn(page, parts);
+  else inlineParts(page, parts);
   const hasScripts = page.querySelector('script') !== null;
-  for (const each of page.querySelectorAll(BARRED)) each.remove();
-  const links = [...page.querySelectorAll('[href]')].flatMap(numbered(url));
+  for (const each of page.querySelectorAll(FORBIDDEN)) each.remove();
+  const links = [...page.querySelectorAll('[href]')].flatMap(linkRewriter(url));
   const policy = page.createElement('meta');
   policy.httpEquiv = 'Content-Security-Policy';
   policy.content = POLICY;
@@ -60,7 +60,7 @@ function showImage(page: Document, address: string): void {
   page.body.append(image);
 }
 
-function putIn(page: Document, parts: readonly PartView[]): void {
+function inlineParts(page: Document, parts: readonly PartView[]): void {
   const texts = new Map(parts.map(({ kind, reference, text }) => [`${kind} ${reference}`, text]));
   for (const link of page.querySelectorAll('link[rel~=stylesheet i]')) {
     const style = page.createElement('style');
@@ -73,20 +73,20 @@ function putIn(page: Document, parts: readonly PartView[]): void {
     image.removeAttribute('srcset');
     if (reference.startsWith('data:')) continue;
     const text = texts.get(`image ${reference}`);
-    if (text === undefined) leaveOut(image, reference);
+    if (text === undefined) showPlaceholder(image, reference);
     else image.src = text;
   }
 }
 
-/** Its place is seen, and what should be there. */
-function leaveOut(image: HTMLImageElement, reference: string): void {
+/** Replaces an image that was not loaded with an outline and its name. */
+function showPlaceholder(image: HTMLImageElement, reference: string): void {
   image.removeAttribute('src');
   image.alt ||= reference.replace(/^.*\//, '');
   image.style.outline = '1px dashed #888';
 }
 
-/** Gives each link its number; what leads to a place on the page itself stays a link. */
-function numbered(base: string): (element: Element) => string[] {
+/** Returns a function that gives each link its inert address. In-page anchors keep working. */
+function linkRewriter(base: string): (element: Element) => string[] {
   let count = 0;
   return (element) => {
     const reference = element.getAttribute('href')?.trim() ?? '';
@@ -104,7 +104,7 @@ function absolute(reference: string, base: string): string | undefined {
     const to = new URL(reference, /^\w+:\/\//.test(base) ? base : `http://${base}`);
     return /^https?:$/.test(to.protocol) ? to.href : undefined;
   } catch {
-    // No browser could go there.
+    // An invalid URL.
     return undefined;
   }
 }

@@ -1,8 +1,8 @@
-/** Two colours as a browser computes them, `rgb(1, 2, 3)` or `rgba(1, 2, 3, 0.5)`, mixed. */
-export function mixed(one: string, other: string, share: number): string {
+/** Mixes two computed colours, each `rgb(1, 2, 3)` or `rgba(1, 2, 3, 0.5)`. */
+export function mixColors(one: string, other: string, share: number): string {
   const [a, b] = [partsOf(one), partsOf(other)];
   const alpha = a.alpha * share + b.alpha * (1 - share);
-  // What is transparent has no colour of its own to give.
+  // Premultiplied alpha: a transparent colour contributes nothing.
   const part = (i: number): number =>
     Math.round(
       ((a.parts[i] ?? 0) * a.alpha * share + (b.parts[i] ?? 0) * b.alpha * (1 - share)) /

@@ -1,7 +1,7 @@
-/** How much room the page has. */
+/** The page's layout breakpoints. */
 import { MediaQuery } from 'svelte/reactivity';
 
-/** A phone, upright or lying; App.svelte lays the page out for the same sizes. */
+/** A phone in portrait or landscape. App.svelte uses the same sizes in its styles. */
 export const NARROW = '(max-width: 640px), (max-width: 1000px) and (max-height: 500px)';
 
 const narrow = new MediaQuery(NARROW);
@@ -10,11 +10,11 @@ const columns = new MediaQuery('(min-width: 1700px)');
 const lessonColumn = new MediaQuery('(min-width: 900px) and (min-height: 501px)');
 const wide = new MediaQuery('(min-width: 1280px)');
 
-/** One thing at a time, chosen by tabs. */
+/** Whether the page shows one part at a time, chosen by tabs. */
 export const isNarrow = (): boolean => narrow.current;
-/** A column stands beside the stage, from top to bottom. */
+/** Whether a full-height column fits beside the cluster view. */
 export const hasColumn = (): boolean => column.current;
-/** The reader and the inspector each have a column. */
+/** Whether the lesson panel and the inspector each have a column. */
 export const hasTwoColumns = (): boolean => columns.current;
 /** A lesson gets the full height of the page. */
 export const hasLessonColumn = (): boolean => lessonColumn.current;

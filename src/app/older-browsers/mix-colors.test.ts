@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mixed } from './mixed.ts';
+import { mixColors } from './mix-colors.ts';
 
 // What Chromium computes for color-mix(in srgb, …), in whole numbers.
 it.each([
@@ -7,5 +7,5 @@ it.each([
   ['rgb(130, 206, 255)', 'rgb(14, 42, 51)', 0.16, 'rgba(33, 68, 84, 1)'],
   ['rgba(100, 0, 0, 0.5)', 'rgb(0, 100, 0)', 0.5, 'rgba(33, 67, 0, 0.75)'],
 ])('%s with %s', (one, other, share, color) => {
-  expect(mixed(one, other, share)).toBe(color);
+  expect(mixColors(one, other, share)).toBe(color);
 });

@@ -1,8 +1,8 @@
-/** The parts of the page that F6 goes through; of each, what may get the focus, the best first. */
+/** The page areas that F6 cycles through, each as selectors to focus in order of preference. */
 const AREAS = [
   ['#stage-tree [tabindex="0"]'],
   ['aside [role=tab][aria-selected=true]'],
-  // Not while the inspector stands in its place.
+  // Skipped while the inspector covers the lesson panel.
   ['.option:enabled', '.command:enabled', '.big', '.button'].map(
     (each) => `.column:not([inert]) ${each}:not([data-off], [data-off] *)`,
   ),
@@ -12,15 +12,15 @@ const AREAS = [
 
 const PARTS = 'section, aside, .pane.large';
 
-const isInSight = (element: Element | null): boolean =>
+const isVisible = (element: Element | null): boolean =>
   element !== null &&
   element.getClientRects().length > 0 &&
   getComputedStyle(element).visibility === 'visible';
 
-/** Goes to the next part of the page that is in sight, or to the one before. */
-export function walkAreas(by: 1 | -1): void {
+/** Moves the focus to the next or previous visible area. */
+export function focusNextArea(by: 1 | -1): void {
   const stops = AREAS.flatMap(
-    (area) => area.map((each) => document.querySelector<HTMLElement>(each)).find(isInSight) ?? [],
+    (area) => area.map((each) => document.querySelector<HTMLElement>(each)).find(isVisible) ?? [],
   );
   const here = document.activeElement;
   const at = stops.findIndex((stop) => stop.closest(PARTS)?.contains(here) === true);
@@ -28,24 +28,24 @@ export function walkAreas(by: 1 | -1): void {
   stops[(from + by + stops.length) % stops.length]?.focus();
 }
 
-let isAwaited = false;
+let isFocusPending = false;
 const headingOfInspector = () => document.querySelector<HTMLElement>('.inspector h2');
 
-/** Who opened it by keyboard wants to read it; it may have to be fetched first. */
+/** Focuses the inspector after it was opened by keyboard, or as soon as it has loaded. */
 export function enterInspector(): void {
-  isAwaited = headingOfInspector() === null;
+  isFocusPending = headingOfInspector() === null;
   headingOfInspector()?.focus();
 }
 
-/** It is there now. */
-export function showInspector(): void {
-  if (isAwaited) headingOfInspector()?.focus();
-  isAwaited = false;
+/** Called when the inspector mounts. Focuses it if `enterInspector` was waiting. */
+export function onInspectorMounted(): void {
+  if (isFocusPending) headingOfInspector()?.focus();
+  isFocusPending = false;
 }
 
-/** From the inspector, which is about to go, back to what one came from. */
+/** Returns the focus to the cluster view when the inspector is about to close. */
 export function leaveInspector(): void {
-  isAwaited = false;
+  isFocusPending = false;
   if (document.activeElement?.closest('.inspector') == null) return;
   document.querySelector<HTMLElement>('#stage-tree [tabindex="0"]')?.focus();
 }

@@ -1,0 +1,16 @@
+/** The page's mode, from its address. Without a mode parameter it is a learner's own page. */
+import { isServed } from './served.ts';
+
+const hasParameter = (word: string): boolean => new URLSearchParams(location.search).has(word);
+
+/** Whether this is the audience window, which mirrors the presenter's world. */
+export const isAudience = (): boolean => hasParameter('audience');
+
+/** Whether the page is embedded in another one, which chooses its language and theme. */
+export const isEmbedded = (): boolean => hasParameter('embed');
+
+/** Whether this is a printable handout, which plays a lesson to draw its picture. */
+export const isHandout = (): boolean => hasParameter('handout');
+
+/** Whether the page shows a world that it neither opens nor saves itself. */
+export const isGuest = (): boolean => isServed() || isAudience() || isHandout();
