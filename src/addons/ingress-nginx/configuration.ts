@@ -68,8 +68,8 @@ export function renderNginxConfig(cluster: IngressSources): RenderedConfig {
   }
   const bodies = servers.map((server) => renderServer(server, upstreams));
   const pools = [...upstreams].filter(([, endpoints]) => endpoints.length > 0).map(renderUpstream);
-  const frame = servers.map((server) => renderServer(server)).join('');
-  return { text: `${head}${[...pools, ...bodies].join('')}}\n`, withoutEndpoints: frame };
+  const withoutEndpoints = servers.map((server) => renderServer(server)).join('');
+  return { text: `${head}${[...pools, ...bodies].join('')}}\n`, withoutEndpoints };
 }
 
 const renderUpstream = ([name, endpoints]: readonly [string, readonly string[]]): string =>

@@ -120,7 +120,7 @@ export const localPathManifest = [
   config,
 ].join('---\n');
 
-/** Of its main branch, or a release's. */
+/** Whether a URL points to the upstream manifest, on the main branch or in a release. */
 export const isManifestUrl = (url: string): boolean =>
   /^https:\/\/raw\.githubusercontent\.com\/rancher\/local-path-provisioner\/(master|v[\d.]+)\/deploy\/local-path-storage\.yaml$/.test(
     url,

@@ -65,9 +65,10 @@ export interface DirectiveSpec {
 export const knownDirectives: ReadonlyMap<string, readonly DirectiveSpec[]> = (() => {
   const known = new Map<string, DirectiveSpec[]>();
   for (const line of table.trim().split(/[\n|]/)) {
-    const [name = '', contexts = '', words = ''] = line.trim().split(' ');
-    const one = { contexts, words: words.replace('{', ''), hasBlock: words.endsWith('{') };
-    known.set(name, [...(known.get(name) ?? []), one]);
+    const [name = '', contexts = '', counts = ''] = line.trim().split(' ');
+    const argumentCounts = counts.replace('{', '');
+    const spec = { contexts, argumentCounts, hasBlock: counts.endsWith('{') };
+    known.set(name, [...(known.get(name) ?? []), spec]);
   }
   return known;
 })();

@@ -3,7 +3,7 @@ import type { FlagList } from '../client/command-line.ts';
 import { servingFlags } from '../client/flag-groups.ts';
 
 export const apiserverFlags: FlagList = {
-  usual: `ip advertise-address
+  common: `ip advertise-address
 bool allow-privileged enable-bootstrap-token-auth
 list authorization-mode enable-admission-plugins disable-admission-plugins etcd-servers
 list kubelet-preferred-address-types requestheader-allowed-names service-account-key-file

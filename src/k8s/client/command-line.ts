@@ -1,43 +1,46 @@
 /**
- * Command lines of Kubernetes' programs: which flags there are, and what pflag says of the others.
- * Upstream: github.com/spf13/pflag (flag.go), component-base/cli/flag.
+ * Parses the command lines of Kubernetes components, with pflag's error messages. Upstream:
+ * github.com/spf13/pflag (flag.go), component-base/cli/flag.
  */
 import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/pflag.ts';
 
-/** Lines of `type name name …`. Types are pflag's; `text` stands for all that take any words. */
+/**
+ * A program's flags, as lines of `type name name …`. The types are pflag's, and `text` stands for
+ * every type that accepts any string.
+ */
 export interface FlagList {
-  /** What kubeadm sets, and little more: enough for most command lines. */
-  readonly usual: string;
-  /** The whole list, for whoever uses others. */
+  /** The flags that kubeadm sets and a few more, which is enough for most command lines. */
+  readonly common: string;
+  /** Returns the full list. It is only parsed when a flag is not in `common`. */
   readonly all: () => string;
 }
 
-/** Name → type. */
-type Types = ReadonlyMap<string, string>;
+/** Maps each flag name to its type. */
+type FlagTypes = ReadonlyMap<string, string>;
 
-const lists = new Map<string, Types>();
+const parsedLists = new Map<string, FlagTypes>();
 
-function typesOf(list: string): Types {
-  const known = lists.get(list);
+function parseFlagTypes(list: string): FlagTypes {
+  const known = parsedLists.get(list);
   if (known !== undefined) return known;
   const types = new Map<string, string>();
   for (const line of list.split('\n')) {
     const [type = '', ...names] = line.trim().split(' ');
     for (const name of names) types.set(name, type);
   }
-  lists.set(list, types);
+  parsedLists.set(list, types);
   return types;
 }
 
-/** Flags by name, or, as a text, what is wrong with one. Lists that are given twice are joined. */
-export function readCommandLine(
+/** Returns the flag values by name, or an error message. Repeated list flags are joined. */
+export function parseCommandLine(
   args: readonly string[],
   list: FlagList,
 ): ReadonlyMap<string, string> | string {
   const flags = new Map<string, string>();
-  const usual = typesOf(list.usual);
+  const common = parseFlagTypes(list.common);
   const typeOf = (name: string) =>
-    usual.get(name) ?? typesOf(list.all()).get(name) ?? common.get(name);
+    common.get(name) ?? parseFlagTypes(list.all()).get(name) ?? common.get(name);
   const tokens = scanFlags(args.slice(1), {
     lookup(name) {
       const type = typeOf(name);
@@ -61,8 +64,8 @@ export function readCommandLine(
 
 const shorthands: Readonly<Record<string, string>> = { h: 'help', v: 'v' };
 
-/** What every program of Kubernetes takes. */
-const common: Types = new Map([
+/** The flags that every Kubernetes component accepts. */
+const globalFlags: FlagTypes = new Map([
   ['help', 'bool'],
   ['version', 'bool'],
   ['v', 'int'],

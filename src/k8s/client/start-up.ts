@@ -4,7 +4,7 @@
  */
 import { goQuote } from '../../lib/go/text.ts';
 import type { Daemon, Files, Process } from '../../host/index.ts';
-import { type FlagList, readCommandLine } from './command-line.ts';
+import { type FlagList, parseCommandLine } from './command-line.ts';
 import { klog } from './klog.ts';
 import { releaseOf } from './release.ts';
 import { gatesProblem } from './feature-gates.ts';
@@ -31,7 +31,7 @@ export function parseStartupFlags(
   list: FlagList,
   showsUsage: boolean,
 ): ReadonlyMap<string, string> | Daemon {
-  const flags = readCommandLine(process.args, list);
+  const flags = parseCommandLine(process.args, list);
   const { name } = process.program;
   if (typeof flags !== 'string') {
     const gates = flags.get('feature-gates');
@@ -52,7 +52,7 @@ export function parseStartupFlags(
 }
 
 /** Lists all flags of a program. The real usage also describes each one. */
-function usage(program: string, { usual, all }: FlagList): string {
+function usage(program: string, { common: usual, all }: FlagList): string {
   const lines = `${usual}\n${all()}`.split('\n').flatMap((line) => {
     const [type = '', ...names] = line.split(' ');
     return names.map(

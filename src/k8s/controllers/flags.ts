@@ -3,7 +3,7 @@ import type { FlagList } from '../client/command-line.ts';
 import { electionFlags, servingFlags } from '../client/flag-groups.ts';
 
 export const controllerManagerFlags: FlagList = {
-  usual: `bool allocate-node-cidrs leader-elect use-service-account-credentials
+  common: `bool allocate-node-cidrs leader-elect use-service-account-credentials
 ip bind-address
 list controllers
 text authentication-kubeconfig authorization-kubeconfig client-ca-file cluster-cidr cluster-name

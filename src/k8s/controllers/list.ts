@@ -135,7 +135,7 @@ export const loops: Readonly<Record<string, LoopEntry>> = {
   'namespace-controller': {
     account: 'namespace-controller',
     loop: namespaceController,
-    haste: { qps: 20, burst: 100 },
+    rateFactor: { qps: 20, burst: 100 },
   },
   'garbage-collector-controller': { account: 'generic-garbage-collector', loop: garbageCollector },
   'node-lifecycle-controller': { account: 'node-controller', loop: nodeLifecycle },

@@ -46,7 +46,7 @@ export interface LoopEntry {
   readonly account: string;
   readonly loop: StartController;
   /** The factors by which its rate limits exceed the default. */
-  readonly haste?: { readonly qps: number; readonly burst: number };
+  readonly rateFactor?: { readonly qps: number; readonly burst: number };
 }
 
 export function optionsFrom(

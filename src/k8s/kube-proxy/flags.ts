@@ -2,7 +2,7 @@
 import type { FlagList } from '../client/command-line.ts';
 
 export const proxyFlags: FlagList = {
-  usual: 'text config hostname-override kubeconfig',
+  common: 'text config hostname-override kubeconfig',
   all: () => `bool bind-address-hard-fail cleanup conntrack-tcp-be-liberal init-only
 bool iptables-localhost-nodeports ipvs-strict-arp masquerade-all profiling
 duration config-sync-period conntrack-tcp-timeout-close-wait conntrack-tcp-timeout-established

@@ -9,7 +9,9 @@ import type { Container, Pod, VolumeMount } from '../../api/types.gen.ts';
 import type { ContainerConfig, ContainerMount } from '../../host/runtime/index.ts';
 import { type Files, parentOf } from '../../host/index.ts';
 import type { KubeletConfig } from './config.ts';
+import type { NodeContext } from './context.ts';
 import { ContainerConfigError } from './environment.ts';
+import { podText } from './events.ts';
 import { expandVariables, expandAll } from './expansion.ts';
 import type { MountedVolume, PodDisk } from './volumes.ts';
 import { limitsOf } from './resize.ts';
@@ -20,6 +22,32 @@ export const terminationMessagePolicy = 'io.kubernetes.container.terminationMess
 /** Returns `spec.hostname`, or the Pod's name truncated to a valid host name. */
 export const hostnameOf = ({ metadata, spec }: Pod): string =>
   spec?.hostname ?? metadata.name.slice(0, 63).replace(/[.-]+$/, '');
+
+/** Returns an error message if runAsNonRoot is set and the container might run as root. */
+export function verifyRunAsNonRoot(
+  kubelet: NodeContext,
+  pod: Pod,
+  spec: Container,
+): string | undefined {
+  const own = spec.securityContext;
+  const shared = pod.spec?.securityContext;
+  if (!(own?.runAsNonRoot ?? shared?.runAsNonRoot)) return undefined;
+  const about = `(pod: "${podText(pod)}", container: ${spec.name})`;
+  const runAsUser = own?.runAsUser ?? shared?.runAsUser;
+  if (runAsUser !== undefined) {
+    return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${about}` : undefined;
+  }
+  const user = kubelet.runtime.findImage(spec.image ?? '')?.user ?? '';
+  const [name = ''] = user.split(':');
+  if (name === '' || name === '0' || name === 'root') {
+    return `container has runAsNonRoot and image will run as root ${about}`;
+  }
+  if (/^\d+$/.test(name)) return undefined;
+  return (
+    `container has runAsNonRoot and image has non-numeric user (${name}), ` +
+    `cannot verify user is non-root ${about}`
+  );
+}
 
 /** Builds a container's configuration. Throws a ContainerConfigError. */
 export function containerConfig(

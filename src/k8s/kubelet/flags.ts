@@ -2,7 +2,7 @@
 import type { FlagList } from '../client/command-line.ts';
 
 export const kubeletFlags: FlagList = {
-  usual: `text config kubeconfig bootstrap-kubeconfig container-runtime-endpoint hostname-override
+  common: `text config kubeconfig bootstrap-kubeconfig container-runtime-endpoint hostname-override
 text pod-infra-container-image register-with-taints`,
   all: () => `bool anonymous-auth authentication-token-webhook cgroups-per-qos contention-profiling
 bool cpu-cfs-quota enable-controller-attach-detach enable-debugging-handlers enable-server

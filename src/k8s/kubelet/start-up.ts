@@ -8,7 +8,7 @@ import type { Machine, Process } from '../../host/index.ts';
 import { cgroupsOf } from '../../host/kernel-facts/index.ts';
 import { type ContainerRuntime, runtimeOf } from '../../host/runtime/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { readCommandLine } from '../client/command-line.ts';
+import { parseCommandLine } from '../client/command-line.ts';
 import { type ClientConfig, clientConfig, parseKubeconfig } from '../client/kubeconfig.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
@@ -31,7 +31,7 @@ export type KubeletStart = KubeletConfig | { readonly anonymous: KubeletConfig }
 
 /** Reads flags and files. */
 export function readKubeletConfig(process: Process): KubeletStart {
-  const flags = readCommandLine(process.args, kubeletFlags);
+  const flags = parseCommandLine(process.args, kubeletFlags);
   if (typeof flags === 'string') {
     return flags.startsWith('unknown command') ? flags : `failed to parse kubelet flag: ${flags}`;
   }

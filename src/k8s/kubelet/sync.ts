@@ -17,7 +17,13 @@ import type { EventDraft } from '../client/event-recorder.ts';
 import type { BackOff } from './back-off.ts';
 import { MountError } from './claims.ts';
 import { timing } from './config.ts';
-import { containerConfig, hostnameOf, oomScoreOf, writePodFiles } from './container-config.ts';
+import {
+  containerConfig,
+  hostnameOf,
+  oomScoreOf,
+  verifyRunAsNonRoot,
+  writePodFiles,
+} from './container-config.ts';
 import type { PodContext } from './context.ts';
 import {
   ContainerConfigError,
@@ -248,7 +254,7 @@ function* configure(
   const last = new PodView(kubelet.runtime.recordsOf(pod.metadata.uid)).find(spec.name);
   const attempt =
     last === undefined ? (work.attempts.get(spec.name) ?? 0) : last.config.attempt + 1;
-  const problem = nonRootProblem(kubelet, pod, spec);
+  const problem = verifyRunAsNonRoot(kubelet, pod, spec);
   if (problem !== undefined) return problem;
   try {
     const env = yield* makeEnvironmentVariables(
@@ -284,28 +290,6 @@ function pidNamespaceOf(
   const { targetContainerName: target } = spec as EphemeralContainer;
   if (target === undefined || target === '') return undefined;
   return new PodView(kubelet.runtime.recordsOf(pod.metadata.uid)).find(target)?.id;
-}
-
-/** Checks runAsNonRoot before the container is created. */
-function nonRootProblem(kubelet: SyncContext, pod: Pod, spec: ContainerSpec): string | undefined {
-  const own = spec.securityContext;
-  const shared = pod.spec?.securityContext;
-  if (!(own?.runAsNonRoot ?? shared?.runAsNonRoot)) return undefined;
-  const about = `(pod: "${podText(pod)}", container: ${spec.name})`;
-  const runAsUser = own?.runAsUser ?? shared?.runAsUser;
-  if (runAsUser !== undefined) {
-    return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${about}` : undefined;
-  }
-  const user = kubelet.runtime.findImage(spec.image ?? '')?.user ?? '';
-  const [name = ''] = user.split(':');
-  if (name === '' || name === '0' || name === 'root') {
-    return `container has runAsNonRoot and image will run as root ${about}`;
-  }
-  if (/^\d+$/.test(name)) return undefined;
-  return (
-    `container has runAsNonRoot and image has non-numeric user (${name}), ` +
-    `cannot verify user is non-root ${about}`
-  );
 }
 
 function* postStart(

@@ -3,7 +3,7 @@ import type { FlagList } from '../client/command-line.ts';
 import { electionFlags, servingFlags } from '../client/flag-groups.ts';
 
 export const schedulerFlags: FlagList = {
-  usual: `bool leader-elect
+  common: `bool leader-elect
 ip bind-address
 text authentication-kubeconfig authorization-kubeconfig config kubeconfig`,
   all: () => `${servingFlags()}

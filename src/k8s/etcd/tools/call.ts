@@ -1,4 +1,4 @@
-/** One run of etcdctl or etcdutl: its words and flags, its server, its ways to print. */
+/** One invocation of etcdctl or etcdutl: its arguments, flags, requests and output formats. */
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { type Process } from '../../../host/index.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
@@ -10,19 +10,21 @@ import type { EtcdRequestBody, EtcdAnswer } from '../protocol.ts';
 import { tlsFilesProblem } from '../tls.ts';
 import { formatTable } from './tables.ts';
 
-export type Command = (call: Call, disk: EtcdDisk) => Coroutine<void>;
+export type EtcdctlCommand = (call: EtcdctlCall, disk: EtcdDisk) => Coroutine<void>;
 
-/** Ends the command with `Error: …`; without a message, all has been said. */
-export class Refusal extends Error {}
+/**
+ * Ends the command with `Error: …`. Without a message, the command has already printed the error.
+ */
+export class EtcdctlError extends Error {}
 
-/** The same, of words that make no sense: another exit code. */
-export class Misuse extends Refusal {}
+/** An error in the arguments. It ends the command with exit code 128 instead of 1. */
+export class EtcdctlUsageError extends EtcdctlError {}
 
-const switches = () =>
+const booleanFlags = () =>
   'cluster count-only debug from-key h help hex insecure-skip-tls-verify insecure-transport keys-only learner mark-compacted physical prefix print-value-only skip-hash-check'.split(
     ' ',
   );
-const valued = () =>
+const valueFlags = () =>
   (
     'bump-revision cacert cert command-timeout consistency data-dir dial-timeout endpoints initial-advertise-peer-urls ' +
     'initial-cluster initial-cluster-token keepalive-time keepalive-timeout key limit name order peer-urls rev sort-by w wal-dir write-out'
@@ -30,13 +32,13 @@ const valued = () =>
 
 const flagSet: FlagSet = {
   lookup: (name) =>
-    switches().includes(name) ? { bare: 'true' } : valued().includes(name) ? {} : undefined,
+    booleanFlags().includes(name) ? { bare: 'true' } : valueFlags().includes(name) ? {} : undefined,
   nameOfShorthand: () => undefined,
 };
 
-export class Call {
+export class EtcdctlCall {
   readonly process: Process;
-  readonly words: string[] = [];
+  readonly args: string[] = [];
   readonly flags = new Map<string, string>();
   private flagError: string | undefined;
 
@@ -49,26 +51,26 @@ export class Call {
       at < end ? arg.replace(/^-w(?=[a-z])/, '-w=').replace(/^-(?=[a-z][a-z-]*(=|$))/, '--') : arg,
     );
     for (const token of scanFlags(args, flagSet)) {
-      if (token.kind === 'argument') this.words.push(token.text);
+      if (token.kind === 'argument') this.args.push(token.text);
       else if (token.kind === 'flag') this.flags.set(token.name, token.text);
       else if (token.kind === 'terminator') continue;
       else if (/^--[a-z-]+(=|$)/.test(token.arg)) this.flagError ??= token.message;
       // An argument such as `-1` is a key or a value.
-      else this.words.push(token.arg);
+      else this.args.push(token.arg);
     }
   }
 
   /** Throws if a flag is unknown or lacks its value. */
   checkFlags(): void {
-    if (this.flagError !== undefined) throw new Refusal(this.flagError);
+    if (this.flagError !== undefined) throw new EtcdctlError(this.flagError);
   }
 
-  /** Whether a switch is on. */
-  is(name: string): boolean {
+  /** Whether a boolean flag is set. */
+  isSet(name: string): boolean {
     return (this.flags.get(name) ?? 'false') !== 'false';
   }
 
-  /** A flag, or what the environment says: ETCDCTL_CACERT. */
+  /** Returns a flag's value, or else its environment variable, such as ETCDCTL_CACERT. */
   value(name: string): string | undefined {
     return (
       this.flags.get(name) ?? this.process.env[`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`]
@@ -83,8 +85,12 @@ export class Call {
     return this.value('write-out') ?? this.value('w') ?? 'simple';
   }
 
-  /** Prints rows, or the same as JSON, as `--write-out` says. */
-  show(heads: readonly string[], cells: readonly (readonly unknown[])[], json: unknown): void {
+  /** Prints the result as a table, as JSON or as plain rows, depending on `--write-out`. */
+  printResult(
+    heads: readonly string[],
+    cells: readonly (readonly unknown[])[],
+    json: unknown,
+  ): void {
     const { process, format } = this;
     const rows = cells.map((row) => row.map(String));
     if (format === 'table') process.print(formatTable(heads, rows));
@@ -93,12 +99,15 @@ export class Call {
     else for (const row of rows) process.print(`${row.join(', ')}\n`);
   }
 
-  /** An id for `show`: JSON has it as a number, which is too long for one of JavaScript's. */
+  /**
+   * Marks an id that `printResult` must print as a JSON number, because it is too large for a
+   * JavaScript number.
+   */
   jsonId(id: string): string {
-    return this.is('hex') ? id : `#${BigInt(`0x${id}`)}`;
+    return this.isSet('hex') ? id : `#${BigInt(`0x${id}`)}`;
   }
 
-  /** etcdctl logs JSON, etcdutl lines for people. */
+  /** Writes a log line: JSON for etcdctl, human-readable text for etcdutl. */
   log(caller: string, msg: string, more: Readonly<Record<string, unknown>> = {}): void {
     const { site, args } = this.process;
     const ts = formatMicroTime(site.clock);
@@ -115,27 +124,27 @@ export class Call {
     this.process.printError(`${ts.slice(0, 19)}Z\tinfo\t${caller}\t${msg}${facts}\n`);
   }
 
-  /** Asks one of the servers, with the certificates that it wants to see. */
-  attempt(ask: EtcdRequestBody, endpoints = this.endpoints): Coroutine<EtcdAnswer> {
+  /** Sends a request to one of the endpoints, with the TLS files from the flags. */
+  tryRequest(ask: EtcdRequestBody, endpoints = this.endpoints): Coroutine<EtcdAnswer> {
     const { process } = this;
     const [authority, certificate, key] = ['cacert', 'cert', 'key'].map((name) => this.value(name));
-    const tls = { authority, certificate, key, isInsecure: this.is('insecure-skip-tls-verify') };
+    const tls = { authority, certificate, key, isInsecure: this.isSet('insecure-skip-tls-verify') };
     const problem = tlsFilesProblem(process, tls);
-    if (problem !== undefined) throw new Misuse(problem);
-    // A snapshot may be large, so it has no deadline: without certificates it hangs.
-    const usualMs = ask.type === 'snapshot' ? Infinity : 5_000;
-    const timeoutMs = Math.ceil(parseGoDuration(this.value('command-timeout') ?? '') ?? usualMs);
+    if (problem !== undefined) throw new EtcdctlUsageError(problem);
+    // A snapshot may be large, so it has no timeout: without certificates it hangs.
+    const defaultMs = ask.type === 'snapshot' ? Infinity : 5_000;
+    const timeoutMs = Math.ceil(parseGoDuration(this.value('command-timeout') ?? '') ?? defaultMs);
     return callEtcd({ process, endpoints, timeoutMs, tls }, ask);
   }
 
-  /** As `attempt`; any other answer than the expected one ends the command. */
-  *ask<Type extends EtcdAnswer['type']>(
+  /** Like `tryRequest`, but throws an EtcdctlError unless the response has the expected type. */
+  *request<Type extends EtcdAnswer['type']>(
     ask: EtcdRequestBody,
     expected: Type,
     endpoints = this.endpoints,
   ): Coroutine<EtcdAnswer & { readonly type: Type }> {
-    const answer = yield* this.attempt(ask, endpoints);
+    const answer = yield* this.tryRequest(ask, endpoints);
     if (answer.type === expected) return answer as EtcdAnswer & { readonly type: Type };
-    throw new Refusal(answer.type === 'error' ? answer.message : `unexpected ${answer.type}`);
+    throw new EtcdctlError(answer.type === 'error' ? answer.message : `unexpected ${answer.type}`);
   }
 }

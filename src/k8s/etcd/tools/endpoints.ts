@@ -5,7 +5,7 @@
 import { formatGoDuration } from '../../../lib/go/duration.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type MemberStatus, etcdErrors } from '../protocol.ts';
-import { type Call, type Command, Misuse, Refusal } from './call.ts';
+import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 import { parseId } from './members.ts';
 import { sizeText } from './tables.ts';
 
@@ -13,28 +13,28 @@ import { sizeText } from './tables.ts';
 const handshakeMs = 8;
 
 /** Returns the given endpoints or, with `--cluster`, those of all members. */
-export function* endpointsOf(call: Call): Coroutine<readonly string[]> {
-  if (!call.is('cluster')) return call.endpoints;
-  const answer = yield* call.attempt({ type: 'member-list' });
+export function* endpointsOf(call: EtcdctlCall): Coroutine<readonly string[]> {
+  if (!call.isSet('cluster')) return call.endpoints;
+  const answer = yield* call.tryRequest({ type: 'member-list' });
   if (answer.type === 'members') return answer.members.flatMap(({ clientUrls }) => clientUrls);
   const why = answer.type === 'error' ? answer.message : '';
-  throw new Refusal(`failed to fetch endpoints from etcd cluster member list: ${why}`);
+  throw new EtcdctlError(`failed to fetch endpoints from etcd cluster member list: ${why}`);
 }
 
-function* activeAlarms(call: Call, endpoint: string): Coroutine<string | undefined> {
-  const answer = yield* call.attempt({ type: 'status' }, [endpoint]);
+function* activeAlarms(call: EtcdctlCall, endpoint: string): Coroutine<string | undefined> {
+  const answer = yield* call.tryRequest({ type: 'status' }, [endpoint]);
   if (answer.type !== 'status') return 'Unable to fetch the alarm list';
   const { length } = answer.status.alarms;
   return length === 0 ? undefined : `Active Alarm(s): ${'NOSPACE '.repeat(length)}`;
 }
 
 /** A member is healthy if it can serve a linearizable read, which needs a quorum. */
-export const endpointHealth: Command = function* (call) {
+export const endpointHealth: EtcdctlCommand = function* (call) {
   const { process } = call;
   const found = [];
   for (const endpoint of yield* endpointsOf(call)) {
     const startedAt = process.site.now;
-    const answer = yield* call.attempt({ type: 'range', query: { key: 'health' } }, [endpoint]);
+    const answer = yield* call.tryRequest({ type: 'range', query: { key: 'health' } }, [endpoint]);
     const took = formatGoDuration(process.site.now - startedAt + handshakeMs);
     const error = answer.type === 'error' ? answer.message : yield* activeAlarms(call, endpoint);
     found.push({ endpoint, health: error === undefined, took, error });
@@ -52,18 +52,18 @@ export const endpointHealth: Command = function* (call) {
       took,
       error,
     ]);
-    call.show(['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'], rows, found);
+    call.printResult(['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'], rows, found);
   }
-  if (found.some(({ health }) => !health)) throw new Refusal('unhealthy cluster');
+  if (found.some(({ health }) => !health)) throw new EtcdctlError('unhealthy cluster');
 };
 
 type EndpointStatus = MemberStatus & { readonly endpoint: string };
 
-export const endpointStatus: Command = function* (call) {
+export const endpointStatus: EtcdctlCommand = function* (call) {
   const endpoints = yield* endpointsOf(call);
   const found: EndpointStatus[] = [];
   for (const endpoint of endpoints) {
-    const answer = yield* call.attempt({ type: 'status' }, [endpoint]);
+    const answer = yield* call.tryRequest({ type: 'status' }, [endpoint]);
     if (answer.type === 'status') found.push({ ...answer.status, endpoint });
     if (answer.type !== 'error') continue;
     call.process.printError(
@@ -72,12 +72,12 @@ export const endpointStatus: Command = function* (call) {
   }
   const heads =
     'ENDPOINT,ID,VERSION,DB SIZE,IS LEADER,IS LEARNER,RAFT TERM,RAFT INDEX,RAFT APPLIED INDEX,ERRORS';
-  call.show(
+  call.printResult(
     heads.split(','),
     found.map(statusRow),
     found.map((status) => statusJson(call, status)),
   );
-  if (found.length < endpoints.length) throw new Refusal();
+  if (found.length < endpoints.length) throw new EtcdctlError();
 };
 
 /** Formats the alarm of the member with this ID. */
@@ -101,7 +101,7 @@ const statusRow = (status: EndpointStatus) => [
   errorsOf(status).join(', '),
 ];
 
-const statusJson = (call: Call, status: EndpointStatus) => ({
+const statusJson = (call: EtcdctlCall, status: EndpointStatus) => ({
   Endpoint: status.endpoint,
   Status: {
     header: {
@@ -122,15 +122,15 @@ const statusJson = (call: Call, status: EndpointStatus) => ({
   },
 });
 
-export const moveLeader: Command = function* (call) {
-  const { words, endpoints, process } = call;
-  if (words.length !== 2) throw new Misuse('move-leader command needs 1 argument');
+export const moveLeader: EtcdctlCommand = function* (call) {
+  const { args: words, endpoints, process } = call;
+  if (words.length !== 2) throw new EtcdctlUsageError('move-leader command needs 1 argument');
   const member = parseId(words[1] as string);
   for (const endpoint of endpoints) {
-    const { status } = yield* call.ask({ type: 'status' }, 'status', [endpoint]);
+    const { status } = yield* call.request({ type: 'status' }, 'status', [endpoint]);
     if (status.leader !== status.memberId) continue;
-    yield* call.ask({ type: 'move-leader', member }, 'move-leader', [endpoint]);
+    yield* call.request({ type: 'move-leader', member }, 'move-leader', [endpoint]);
     return process.print(`Leadership transferred from ${status.leader} to ${member}\n`);
   }
-  throw new Misuse(`no leader endpoint given at [${endpoints.join(' ')}]`);
+  throw new EtcdctlUsageError(`no leader endpoint given at [${endpoints.join(' ')}]`);
 };

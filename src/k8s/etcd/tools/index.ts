@@ -7,17 +7,17 @@
 import type { Program } from '../../../host/index.ts';
 import type { EtcdDisk } from '../disk.ts';
 import { etcdVersion } from '../server.ts';
-import { Call, type Command, Misuse, Refusal } from './call.ts';
+import { EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 import { endpointHealth, endpointStatus, moveLeader } from './endpoints.ts';
 import { get, write } from './keys.ts';
 import { alarm, compaction, defrag } from './maintenance.ts';
 import { memberAdd, memberChange, memberList } from './members.ts';
 import { restore, save, snapshotStatus } from './snapshots.ts';
 
-type Commands = Readonly<Record<string, Command>>;
+type Commands = Readonly<Record<string, EtcdctlCommand>>;
 
 // oxlint-disable-next-line require-yield -- a command like the others
-const version = (name: string): Command =>
+const version = (name: string): EtcdctlCommand =>
   function* ({ process }) {
     process.print(`${name} version: ${etcdVersion}\nAPI version: 3.5\n`);
   };
@@ -52,8 +52,8 @@ function tool(name: string, disk: EtcdDisk, commands: () => Commands): Program {
     name,
     *main(process) {
       const known: Commands = { ...commands(), version: version(name) };
-      const call = new Call(process);
-      const verb = [call.words.slice(0, 2).join(' '), call.words[0] ?? ''].find((one) =>
+      const call = new EtcdctlCall(process);
+      const verb = [call.args.slice(0, 2).join(' '), call.args[0] ?? ''].find((one) =>
         Object.hasOwn(known, one),
       );
       if (verb === undefined) {
@@ -62,19 +62,19 @@ function tool(name: string, disk: EtcdDisk, commands: () => Commands): Program {
           .map((one) => `\t${one}\n`)
           .join('');
         process.printError(`NAME:\n\t${name}\n\nCOMMANDS:\n${names}`);
-        return call.words.length === 0 ? 0 : 1;
+        return call.args.length === 0 ? 0 : 1;
       }
       if (name === 'etcdctl' && verb in offline()) {
         process.printError(`Deprecated: Use \`etcdutl ${verb}\` instead.\n\n`);
       }
       try {
         call.checkFlags();
-        yield* (known[verb] as Command)(call, disk);
+        yield* (known[verb] as EtcdctlCommand)(call, disk);
         return 0;
       } catch (problem) {
-        if (!(problem instanceof Refusal)) throw problem;
+        if (!(problem instanceof EtcdctlError)) throw problem;
         if (problem.message !== '') process.printError(`Error: ${problem.message}\n`);
-        return problem instanceof Misuse ? 128 : 1;
+        return problem instanceof EtcdctlUsageError ? 128 : 1;
       }
     },
   };

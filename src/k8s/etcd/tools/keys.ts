@@ -3,14 +3,16 @@ import { sha256 } from '../../../lib/sha256.ts';
 import { textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type KeyValue, prefixEnd } from '../protocol.ts';
-import { type Call, type Command, Misuse } from './call.ts';
+import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError } from './call.ts';
 
-function* range(call: Call): Coroutine<readonly KeyValue[]> {
-  const [, key, until] = call.words;
+function* range(call: EtcdctlCall): Coroutine<readonly KeyValue[]> {
+  const [, key, until] = call.args;
   if (key === undefined)
-    throw new Misuse('get command needs one argument as key and an optional argument as range_end');
-  const isRange = until !== undefined || call.is('prefix') || call.is('from-key');
-  const end = until ?? (call.is('from-key') || key === '' ? '\uffff' : prefixEnd(key));
+    throw new EtcdctlUsageError(
+      'get command needs one argument as key and an optional argument as range_end',
+    );
+  const isRange = until !== undefined || call.isSet('prefix') || call.isSet('from-key');
+  const end = until ?? (call.isSet('from-key') || key === '' ? '\uffff' : prefixEnd(key));
   const limit = Number(call.value('limit') ?? 0);
   const query = {
     key,
@@ -19,7 +21,7 @@ function* range(call: Call): Coroutine<readonly KeyValue[]> {
     ...(isRange ? { end } : {}),
   };
   const isSerializable = call.value('consistency') === 's';
-  return (yield* call.ask({ type: 'range', query, isSerializable }, 'range')).result.kvs;
+  return (yield* call.request({ type: 'range', query, isSerializable }, 'range')).result.kvs;
 }
 
 /** Returns unreadable bytes of about the same length, to stand in for ciphertext. */
@@ -38,22 +40,22 @@ function valueText(value: unknown): string {
   return typeof value === 'string' ? value : `k8s\0\n${JSON.stringify(object ?? value)}`;
 }
 
-export const get: Command = function* (call) {
+export const get: EtcdctlCommand = function* (call) {
   const found = yield* range(call);
-  if (call.is('count-only')) return call.process.print(`${found.length}\n`);
+  if (call.isSet('count-only')) return call.process.print(`${found.length}\n`);
   for (const { key, value } of found) {
-    if (!call.is('print-value-only')) call.process.print(`${key}\n`);
-    call.process.print(call.is('keys-only') ? '\n' : `${valueText(value)}\n`);
+    if (!call.isSet('print-value-only')) call.process.print(`${key}\n`);
+    call.process.print(call.isSet('keys-only') ? '\n' : `${valueText(value)}\n`);
   }
 };
 
-export const write = (op: 'put' | 'delete', done: (count: number) => string): Command =>
+export const write = (op: 'put' | 'delete', done: (count: number) => string): EtcdctlCommand =>
   function* (call) {
-    const [, key = '', value = ''] = call.words;
-    const end = call.is('prefix') ? { end: prefixEnd(key) } : {};
+    const [, key = '', value = ''] = call.args;
+    const end = call.isSet('prefix') ? { end: prefixEnd(key) } : {};
     const operation = op === 'put' ? { op, key, value } : { op, key, ...end };
     const txn = { compare: [], success: [operation], failure: [] };
-    const answer = yield* call.ask({ type: 'txn', txn }, 'txn');
+    const answer = yield* call.request({ type: 'txn', txn }, 'txn');
     const [result] = answer.result.results;
     call.process.print(`${done(result?.op === 'delete' ? result.deleted.length : 1)}\n`);
   };

@@ -1,11 +1,11 @@
 /** `etcdctl member …`. Upstream: etcdctl/ctlv3/command/member_command.go. */
 import { initialClusterOf } from '../membership.ts';
 import { urlProblem } from '../urls.ts';
-import { type Call, type Command, Misuse, Refusal } from './call.ts';
+import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 
-export const memberList: Command = function* (call) {
-  const { members, clusterId } = yield* call.ask({ type: 'member-list' }, 'members');
-  call.show(
+export const memberList: EtcdctlCommand = function* (call) {
+  const { members, clusterId } = yield* call.request({ type: 'member-list' }, 'members');
+  call.printResult(
     ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'],
     members.map(({ id, name, peerUrls, clientUrls, isLearner }) => {
       return [
@@ -30,11 +30,11 @@ export const memberList: Command = function* (call) {
   );
 };
 
-function peerUrlsOf(call: Call): string[] {
+function peerUrlsOf(call: EtcdctlCall): string[] {
   const urls = (call.value('peer-urls') ?? '').split(',').filter(Boolean);
-  if (urls.length === 0) throw new Misuse('member peer urls not provided');
+  if (urls.length === 0) throw new EtcdctlUsageError('member peer urls not provided');
   const problem = urls.map(urlProblem).find(Boolean);
-  if (problem !== undefined) throw new Refusal(problem);
+  if (problem !== undefined) throw new EtcdctlError(problem);
   return urls;
 }
 
@@ -46,24 +46,31 @@ export function parseId(word: string, wrapError = (problem: string) => problem):
   const id = word.toLowerCase().replace(/^0+(?=.)/, '');
   if (/^[0-9a-f]{1,16}$/.test(id)) return id;
   const why = /^[0-9a-f]+$/.test(id) ? 'value out of range' : 'invalid syntax';
-  throw new Misuse(wrapError(`strconv.ParseUint: parsing "${word}": ${why}`));
+  throw new EtcdctlUsageError(wrapError(`strconv.ParseUint: parsing "${word}": ${why}`));
 }
 
-function printMemberChange({ process }: Call, id: string, done: string, cluster: string): void {
+function printMemberChange(
+  { process }: EtcdctlCall,
+  id: string,
+  done: string,
+  cluster: string,
+): void {
   process.print(`Member ${id.padStart(16)} ${done} cluster ${cluster.padStart(16)}\n`);
 }
 
-export const memberAdd: Command = function* (call) {
-  const [, , name, ...more] = call.words;
-  if (name === undefined) throw new Misuse('member name not provided');
+export const memberAdd: EtcdctlCommand = function* (call) {
+  const [, , name, ...more] = call.args;
+  if (name === undefined) throw new EtcdctlUsageError('member name not provided');
   if (more.length > 0) {
     const urls = more.filter((word) => word.startsWith('http'));
-    throw new Misuse(['too many arguments', ...urls].join(', did you mean --peer-urls='));
+    throw new EtcdctlUsageError(
+      ['too many arguments', ...urls].join(', did you mean --peer-urls='),
+    );
   }
   const peerUrls = peerUrlsOf(call);
   const [url = ''] = peerUrls;
-  const ask = { type: 'member-add', peerUrls, isLearner: call.is('learner') } as const;
-  const { members, clusterId } = yield* call.ask(ask, 'members');
+  const ask = { type: 'member-add', peerUrls, isLearner: call.isSet('learner') } as const;
+  const { members, clusterId } = yield* call.request(ask, 'members');
   printMemberChange(
     call,
     members.find((one) => one.peerUrls.includes(url))?.id ?? '',
@@ -82,12 +89,13 @@ ETCD_INITIAL_CLUSTER_STATE="existing"
 export const memberChange = (
   type: 'member-remove' | 'member-promote' | 'member-update',
   done: string,
-): Command =>
+): EtcdctlCommand =>
   function* (call) {
-    const [, , word, ...more] = call.words;
-    if (word === undefined || more.length > 0) throw new Misuse('member ID is not provided');
+    const [, , word, ...more] = call.args;
+    if (word === undefined || more.length > 0)
+      throw new EtcdctlUsageError('member ID is not provided');
     const member = parseId(word, (why) => `bad member ID arg (${why}), expecting ID in Hex`);
     const ask =
       type === 'member-update' ? { type, member, peerUrls: peerUrlsOf(call) } : { type, member };
-    printMemberChange(call, member, done, (yield* call.ask(ask, 'members')).clusterId);
+    printMemberChange(call, member, done, (yield* call.request(ask, 'members')).clusterId);
   };

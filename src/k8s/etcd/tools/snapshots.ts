@@ -4,33 +4,33 @@ import { parseInitialCluster } from '../bootstrap.ts';
 import { initialMemberData } from '../disk.ts';
 import { etcdVersion } from '../server.ts';
 import { Store } from '../store.ts';
-import { type Call, type Command, Misuse, Refusal } from './call.ts';
+import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 import { sizeText } from './tables.ts';
 
-export const save: Command = function* (call) {
+export const save: EtcdctlCommand = function* (call) {
   const { process, endpoints } = call;
   const [endpoint] = endpoints;
-  const [, , given] = call.words;
-  if (given === undefined) throw new Refusal('snapshot save expects one argument');
+  const [, , given] = call.args;
+  if (given === undefined) throw new EtcdctlError('snapshot save expects one argument');
   if (endpoints.length > 1) {
-    throw new Refusal(
+    throw new EtcdctlError(
       `snapshot must be requested to one selected node, not multiple [${endpoints.join(' ')}]`,
     );
   }
   const path = normalizePath(given, process.cwd);
   if (process.files.stat(parentOf(path))?.type !== 'directory') {
-    throw new Refusal(
+    throw new EtcdctlError(
       `could not open ${given}.part (open ${given}.part: no such file or directory)`,
     );
   }
   call.log('snapshot/v3_snapshot.go:65', 'created temporary db file', { path: `${given}.part` });
-  const answer = yield* call.ask({ type: 'snapshot' }, 'snapshot');
+  const answer = yield* call.request({ type: 'snapshot' }, 'snapshot');
   const client = { logger: 'client' };
   const source = `v3@v${etcdVersion}/maintenance.go`;
   call.log(`${source}:212`, 'opened snapshot stream; downloading', client);
   call.log('snapshot/v3_snapshot.go:73', 'fetching snapshot', { endpoint });
   if (process.files.write(path, answer.text, 0o600) !== undefined)
-    throw new Refusal(`could not open ${given}.part (open ${given}.part: permission denied)`);
+    throw new EtcdctlError(`could not open ${given}.part (open ${given}.part: permission denied)`);
   const size = sizeText(answer.text.length);
   call.log(`${source}:220`, 'completed snapshot read; closing', client);
   call.log('snapshot/v3_snapshot.go:88', 'fetched snapshot', { endpoint, size, took: 'now' });
@@ -39,18 +39,18 @@ export const save: Command = function* (call) {
 };
 
 // oxlint-disable-next-line require-yield -- a command like the others, that only reads a file
-export const snapshotStatus: Command = function* (call, disk) {
+export const snapshotStatus: EtcdctlCommand = function* (call, disk) {
   const { files, cwd } = call.process;
-  const path = call.words[2] ?? '';
+  const path = call.args[2] ?? '';
   const text = files.read(normalizePath(path, cwd));
-  if (text === undefined) throw new Refusal(`stat ${path}: no such file or directory`);
+  if (text === undefined) throw new EtcdctlError(`stat ${path}: no such file or directory`);
   const store = disk.find(call.process, text)?.store;
-  if (store === undefined) throw new Refusal('invalid database');
+  if (store === undefined) throw new EtcdctlError('invalid database');
   const { revision } = store;
   const totalKey = store.versions.length;
   const hash = (revision * 2_654_435_761) >>> 0;
   const totalSize = Math.max(text.length, Store.of(store).bytes);
-  call.show(
+  call.printResult(
     ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'],
     [[hash.toString(16), revision, totalKey, sizeText(totalSize)]],
     { hash, revision, totalKey, totalSize },
@@ -58,19 +58,19 @@ export const snapshotStatus: Command = function* (call, disk) {
 };
 
 // oxlint-disable-next-line require-yield -- a command like the others, that only writes files
-export const restore: Command = function* (call, disk) {
+export const restore: EtcdctlCommand = function* (call, disk) {
   const { files, cwd } = call.process;
-  const path = call.words[2] ?? '';
+  const path = call.args[2] ?? '';
   const directory = call.value('data-dir') ?? `${call.value('name') ?? 'default'}.etcd`;
   const bump = bumpOf(call);
   // The old membership is discarded: each member of the new cluster is restored with the full list.
   const initial = parseInitialCluster(call.flags);
-  if (typeof initial === 'string') throw new Refusal(initial);
+  if (typeof initial === 'string') throw new EtcdctlError(initial);
   const at = normalizePath(directory, cwd);
   const text = files.read(normalizePath(path, cwd));
-  if (text === undefined) throw new Refusal(`open ${path}: no such file or directory`);
+  if (text === undefined) throw new EtcdctlError(`open ${path}: no such file or directory`);
   if ((files.list(at) ?? []).some((name) => name !== '.keep')) {
-    throw new Refusal(`data-dir "${directory}" not empty or could not be read`);
+    throw new EtcdctlError(`data-dir "${directory}" not empty or could not be read`);
   }
   const places = {
     path,
@@ -81,7 +81,8 @@ export const restore: Command = function* (call, disk) {
   };
   call.log('snapshot/v3_snapshot.go:265', 'restoring snapshot', places);
   const image = disk.find(call.process, text);
-  if (image === undefined) throw new Refusal('snapshot missing hash but --skip-hash-check=false');
+  if (image === undefined)
+    throw new EtcdctlError('snapshot missing hash but --skip-hash-check=false');
   const data = initialMemberData(initial.own.id, initial.members, image);
   const { store, clusterId } = data.database;
   if (bump > 0) store.compact((store.revision += bump));
@@ -102,8 +103,8 @@ export const restore: Command = function* (call, disk) {
  * Returns `--bump-revision`. Bumping the revision keeps client caches from seeming newer than the
  * database.
  */
-function bumpOf(call: Call): number {
+function bumpOf(call: EtcdctlCall): number {
   const bump = Math.max(0, parseInt(call.value('bump-revision') ?? '') || 0);
-  if (bump > 0 === call.is('mark-compacted')) return bump;
-  throw new Misuse('--mark-compacted required if --revision-bump > 0');
+  if (bump > 0 === call.isSet('mark-compacted')) return bump;
+  throw new EtcdctlUsageError('--mark-compacted required if --revision-bump > 0');
 }

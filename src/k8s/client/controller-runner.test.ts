@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JsonObject } from '../../api/object.ts';
 import { ApiClient } from './api-client.ts';
 import type { Controller } from './controller.ts';
-import { Harness } from './harness.ts';
+import { ControllerRunner } from './controller-runner.ts';
 import { InformerFactory } from './informer.ts';
 import { ApiClientRig, server } from './testing.ts';
 
@@ -19,15 +19,15 @@ function startController(rig: ApiClientRig, controller: Controller): void {
     start: (process) => {
       const client = new ApiClient(process, { server, userAgent: 'test/v1' });
       const informers = new InformerFactory(client);
-      new Harness({ client, informers }, controller).start();
+      new ControllerRunner({ client, informers }, controller).start();
       informers.start();
       return {};
     },
   });
 }
 
-// The harness waited for its cache to show the written version. That never came, so a ReplicaSet
-// was never reconciled again.
+// Regression: the runner waited for its cache to show the written version, which never arrived, so
+// a ReplicaSet was never reconciled again.
 test.each(['delete', 'patch'] as const)(
   'a key is reconciled again if the Pod of its %s was removed before the response came',
   (verb) => {
