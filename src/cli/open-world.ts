@@ -13,7 +13,7 @@ import {
   worldByName,
 } from '../world/index.ts';
 import { openingOf } from '../session/session-clock.ts';
-import { isRefusal, parseSession, type SessionFile } from '../session/session-file.ts';
+import { isSessionProblem, parseSession, type SessionFile } from '../session/session-file.ts';
 import { descriptions } from './descriptions.ts';
 import { readText, describeSystemError } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
@@ -68,7 +68,7 @@ export function sessionOf(
 /** Reads a session file. Throws a readable error if it is invalid. */
 export async function readSessionFile(file: string): Promise<SessionFile> {
   const session = parseSession(await readText(file));
-  if (isRefusal(session)) {
+  if (isSessionProblem(session)) {
     const { error, detail } = session;
     const what = {
       damaged: 'is damaged',

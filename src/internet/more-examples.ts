@@ -1,6 +1,6 @@
 /**
- * Manifests of the documentation that no recording has: those of its tutorial about changed ConfigMaps,
- * and two of its smaller examples.
+ * Manifests of the documentation that were not recorded: those of the tutorial on updating
+ * ConfigMaps, and two smaller examples.
  */
 import type { JsonObject } from '../lib/json.ts';
 
@@ -10,19 +10,19 @@ const everyTenSeconds = (command: string): string[] => [
   '-c',
   `while true; do ${command}; sleep 10; done;`,
 ];
-const say = (words: string): string => `echo "$(date) ${words}"`;
+const echoWithDate = (words: string): string => `echo "$(date) ${words}"`;
 const configVolume = (name: string): JsonObject => ({ name: 'config-volume', configMap: { name } });
 const configMount = { name: 'config-volume', mountPath: '/etc/config' };
 
-const teller = (words: string, more: JsonObject): JsonObject => ({
+const printingContainer = (words: string, more: JsonObject): JsonObject => ({
   name: 'alpine',
   image: 'alpine:3',
-  command: everyTenSeconds(say(words)),
+  command: everyTenSeconds(echoWithDate(words)),
   ports: [{ containerPort: 80 }],
   ...more,
 });
 
-/** Three Pods that tell again and again what their ConfigMap says. */
+/** Returns a Deployment of three Pods, which use a ConfigMap. */
 const deployment = (name: string, spec: JsonObject): readonly JsonObject[] => [
   {
     apiVersion: 'apps/v1',
@@ -36,13 +36,13 @@ const deployment = (name: string, spec: JsonObject): readonly JsonObject[] => [
   },
 ];
 
-/** One container writes a page, and nginx beside it shows it. */
+/** A container that writes a page, which nginx in the same Pod serves. */
 const writer: JsonObject = {
   name: 'alpine',
   image: 'alpine:3',
   volumeMounts: [{ name: 'shared-data', mountPath: '/pod-data' }, configMount],
   command: everyTenSeconds(
-    `${say('My preferred color is $(cat /etc/config/color)')} > /pod-data/index.html`,
+    `${echoWithDate('My preferred color is $(cat /etc/config/color)')} > /pod-data/index.html`,
   ),
 };
 const server: JsonObject = {
@@ -54,17 +54,19 @@ const pageVolumes = [{ name: 'shared-data', emptyDir: {} }, configVolume('color'
 
 const resized = { memory: '200Mi', cpu: '700m' };
 
-/** By their path below `examples/`. */
+/** The manifests, by their path below `examples/`. */
 export const moreExamples: Readonly<Record<string, readonly JsonObject[] | undefined>> = {
   'deployments/deployment-with-configmap-as-volume.yaml': deployment('configmap-volume', {
     containers: [
-      teller('My preferred sport is $(cat /etc/config/sport)', { volumeMounts: [configMount] }),
+      printingContainer('My preferred sport is $(cat /etc/config/sport)', {
+        volumeMounts: [configMount],
+      }),
     ],
     volumes: [configVolume('sport')],
   }),
   'deployments/deployment-with-configmap-as-envvar.yaml': deployment('configmap-env-var', {
     containers: [
-      teller('The basket is full of $FRUITS', {
+      printingContainer('The basket is full of $FRUITS', {
         env: [
           { name: 'FRUITS', valueFrom: { configMapKeyRef: { name: 'fruits', key: 'fruits' } } },
         ],
@@ -87,7 +89,7 @@ export const moreExamples: Readonly<Record<string, readonly JsonObject[] | undef
     'immutable-configmap-volume',
     {
       containers: [
-        teller('The name of the company is $(cat /etc/config/company_name)', {
+        printingContainer('The name of the company is $(cat /etc/config/company_name)', {
           volumeMounts: [configMount],
         }),
       ],

@@ -4,14 +4,16 @@ import { webPage } from './web.ts';
 it.each([
   'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
   'https://github.com/kubernetes-sigs/metrics-server/releases/download/v0.7.2/components.yaml',
-])('metrics-server lies at %s', (url) => expect(webPage(url)).toContain('v1beta1.metrics.k8s.io'));
+])("serves metrics-server's manifest at %s", (url) =>
+  expect(webPage(url)).toContain('v1beta1.metrics.k8s.io'),
+);
 
-it('elsewhere there is nothing', () =>
+it('serves nothing at a wrong URL', () =>
   expect(
     webPage('https://github.com/kubernetes-sigs/metrics-server/components.yaml'),
   ).toBeUndefined());
 
-it("the documentation's tutorial about ConfigMaps finds its files", () => {
+it("serves the files of the documentation's ConfigMap tutorial", () => {
   const names = ['as-volume', 'as-envvar', 'two-containers', 'and-sidecar-container'];
   for (const name of names) {
     const url = `https://k8s.io/examples/deployments/deployment-with-configmap-${name}.yaml`;

@@ -1,7 +1,7 @@
 /**
- * What kubectl, curl and wget find at https://…: the documentation's manifests and those of a few add-ons, under
- * the addresses that they have there. A world has no other web. The objects are data (tests/world/
- * record-documentation.mjs); their text is made when it is asked for.
+ * The simulated web for kubectl, curl and wget: the manifests of the documentation and of a few
+ * add-ons, at their real URLs. The objects are stored as data
+ * (tests/world/record-documentation.mjs), and rendered on request.
  */
 import type { JsonObject } from '../lib/json.ts';
 import { hexDigest } from '../lib/sha256.ts';
@@ -19,14 +19,14 @@ const examples = documentation as unknown as Readonly<
   Record<string, readonly JsonObject[] | undefined>
 >;
 
-/** Where the documentation keeps its examples. */
-const places = [
+/** The URLs of the documentation's examples. */
+const exampleUrls = [
   /^https?:\/\/(?:www\.)?k8s\.io\/examples\/(.+)$/,
   /^https?:\/\/kubernetes\.io\/(?:[a-z-]+\/)?examples\/(.+)$/,
   /^https?:\/\/raw\.githubusercontent\.com\/kubernetes\/website\/[^/]+\/content\/en\/examples\/(.+)$/,
 ];
 
-/** Files there that are no manifests. */
+/** The examples that are not manifests. */
 const texts: Readonly<Record<string, string>> = {
   'configmap/game.properties':
     'enemies=aliens\nlives=3\nenemies.cheat=true\nenemies.cheat.level=noGoodRotten\n' +
@@ -38,21 +38,21 @@ const texts: Readonly<Record<string, string>> = {
   'configmap/ui-env-file.properties': 'color=purple\ntextmode=true\nhow=fairlyNice\n',
 };
 
-/** What the documentation's init container fetches. */
+/** The page that the documentation's init container fetches. */
 const firstSite =
   '<html><head></head><body><header>\n<title>http://info.cern.ch</title>\n</header>\n\n' +
   '<h1>http://info.cern.ch - home of the first website</h1>\n</body></html>\n';
 
-/** What people ask to see whether a Pod reaches the world, and what it tells of them. */
+/** A page that users request to test a Pod's internet access. */
 const cloudflareTrace =
   'fl=432f123\nh=www.cloudflare.com\nip=203.0.113.7\nts=1767225600.000\nvisit_scheme=https\nuag=Wget\n' +
   'colo=FRA\nsliver=none\nhttp=http/1.1\nloc=DE\ntls=TLSv1.3\nsni=plaintext\nwarp=off\ngateway=off\n';
 
-/** Where flannel's own pages have its manifest. */
+/** Matches the URLs of flannel's manifest. */
 const isFlannel =
   /^https:\/\/(github\.com\/flannel-io\/flannel\/releases\/(latest\/download|download\/v[\d.]+)|raw\.githubusercontent\.com\/(flannel-io|coreos)\/flannel\/[^/]+\/Documentation)\/kube-flannel\.yml$/;
 
-/** Kubernetes' own downloads: the newest release, and its programs with their checksums. */
+/** Returns a file from dl.k8s.io: the newest version, a binary, or its checksum. */
 function download(url: string): string | undefined {
   const path = /^https:\/\/dl\.k8s\.io\/(?:release\/)?(.+)$/.exec(url)?.[1];
   if (/^stable(-1(\.33)?)?\.txt$/.test(path ?? '')) return versions.kubernetes;
@@ -62,11 +62,11 @@ function download(url: string): string | undefined {
   return ending === undefined ? executable(file) : hexDigest([...bytesOf(executable(file))]);
 }
 
-/** What is at an address; undefined where there is nothing. */
+/** Returns the content at a URL, or undefined if there is none. */
 export function webPage(url: string): string | undefined {
   if (/^http:\/\/info\.cern\.ch\/?$/.test(url)) return firstSite;
   if (/^https?:\/\/www\.cloudflare\.com\/cdn-cgi\/trace$/.test(url)) return cloudflareTrace;
-  // What the init container of a course fetches for images/nodejs-course.ts.
+  // A course's init container fetches this for images/nodejs-course.ts.
   if (/^https:\/\/raw\.githubusercontent\.com\/bmuschko\/ckad-.*\/config\.json$/.test(url))
     return `${JSON.stringify({ dbConfig: { host: 'localhost', port: 5432, dbName: 'customers' } }, null, 2)}\n`;
   if (isFlannel.test(url)) return flannelObjects.map((object) => yamlText(object)).join('---\n');
@@ -78,7 +78,9 @@ export function webPage(url: string): string | undefined {
     const manifest = addon.manifestAt(url);
     if (manifest !== undefined) return manifest;
   }
-  const path = places.map((place) => place.exec(url)?.[1]).find((found) => found !== undefined);
+  const path = exampleUrls
+    .map((place) => place.exec(url)?.[1])
+    .find((found) => found !== undefined);
   const text = texts[path ?? ''];
   if (text !== undefined) return text;
   const objects = path === undefined ? undefined : (examples[path] ?? moreExamples[path]);

@@ -1,10 +1,10 @@
 /** Converts what a learner typed or clicked to the `answer` variable of expressions. */
 import type { ApiObject } from '../api/object.ts';
-import type { ToldObject } from '../session/session-file.ts';
+import type { ClickedObject } from '../session/session-file.ts';
 import type { AnswerRule } from './lesson.ts';
 import { toCelObject } from './values.ts';
 
-export type Answer = string | ToldObject;
+export type Answer = string | ClickedObject;
 
 /** Validates an answer from a session file, which is untrusted. */
 export const isAnswer = (value: unknown): value is Answer =>
@@ -35,7 +35,7 @@ function numberIn(answer: string): number | bigint | undefined {
 
 /** Finds the clicked object. A machine stands for its Node, since the cluster view merges them. */
 function findClickedObject(
-  { kind, name, namespace }: ToldObject,
+  { kind, name, namespace }: ClickedObject,
   objectsOf: (kind: string) => Iterable<ApiObject>,
 ): unknown {
   for (const object of objectsOf(kind === 'machine' ? 'Node' : kind)) {

@@ -1,5 +1,5 @@
 /** Types for courses, the catalogue and the cheat sheet. */
-import type { ToldObject } from '../session/session-file.ts';
+import type { ClickedObject } from '../session/session-file.ts';
 import type { Difficulty, Lesson, LessonKind, Topic } from './lesson.ts';
 import type { LessonWords, Recap, Span, Term } from './words.ts';
 
@@ -32,7 +32,7 @@ export type LearnerAction =
   /** Answers a question of a question-only step. */
   | { readonly quiz: string; readonly choice: readonly string[] }
   /** Answers a goal, by typing or by clicking an object in the cluster view. */
-  | { readonly tell: string; readonly answer: string | ToldObject };
+  | { readonly tell: string; readonly answer: string | ClickedObject };
 
 /** A lesson's solutions, each with its actions by step. Fetched for "Show me". */
 export type Solutions = readonly Readonly<Record<string, readonly LearnerAction[]>>[];

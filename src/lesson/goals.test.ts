@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { ClusterState } from '../trace/cluster-state.ts';
 import { Player } from '../session/player.ts';
-import type { ToldObject } from '../session/session-file.ts';
+import type { ClickedObject } from '../session/session-file.ts';
 import type { Goal, GoalView, Lesson, Quiz, Step } from './lesson.ts';
 import { Progress } from './progress.ts';
 
@@ -167,7 +167,7 @@ describe('goals', () => {
       it({ answer: { type: 'text', cel: 'answer.lowerAscii() == "nginx"' } }, 'text'),
       it({ answer: { type: 'object', cel: 'answer == web' } }, 'object'),
     );
-    const tell = (id: string, answer: string | ToldObject) => {
+    const tell = (id: string, answer: string | ClickedObject) => {
       one.move(now(), { do: 'tell', goal: id, answer });
       return goal(one, id);
     };

@@ -1,16 +1,18 @@
-/** Somebody at the keyboard of a fresh cluster: types, waits for the prompt, reads what is printed. */
+/**
+ * A scripted user of a fresh cluster: types commands, waits for the prompt, and reads the output.
+ */
 import type { TraceSink } from '../kernel/index.ts';
 import { parseFault } from '../world/inputs/parse-fault.ts';
 import { type Input, type TimedInput, World, worldByName } from '../world/index.ts';
 import { parseInterruption } from './interruption.ts';
 import { parseGoDuration } from '../lib/go/duration.ts';
 
-/** The most that a command may take: simulated time after which it is said to be running. */
-const patienceMs = 20 * 60_000;
-/** What stands for the prompt that did not come. */
+/** The simulated time after which a command is reported as still running. */
+const commandTimeoutMs = 20 * 60_000;
+/** Appended to the output of a command that did not return to the prompt. */
 export const stillRunning = '(still running)\n';
 
-/** A shell's prompt, at the start of a line or behind what has printed no newline. */
+/** Matches a shell prompt, at the start of a line or after output without a final newline. */
 const prompt =
   /(learner@[\w-]+|root@(control-plane(-\d)?|load-balancer|worker-\d+|\w+-node)):[^\n$#]*[$#] /g;
 
@@ -19,14 +21,14 @@ export interface PlayerOptions {
   readonly seed: number;
   /** Milliseconds between 1970-01-01 UTC and the world's moment 0. */
   readonly epoch: number;
-  /** Takes the trace, too. */
+  /** Also receives the trace. */
   readonly sink?: TraceSink;
 }
 
-/** One cluster, its terminals, and what they print. */
+/** Drives one cluster through its terminals. */
 export class Player {
   readonly world: World;
-  /** All that it has done to the world. */
+  /** All inputs entered so far. */
   readonly inputs: TimedInput[] = [];
   private readonly printed = new Map<string, string>();
   private readonly prompts = new Map<string, boolean>();
@@ -54,7 +56,7 @@ export class Player {
     this.printed.clear();
   }
 
-  /** Lets an input happen, now or later. */
+  /** Schedules an input, now or later. */
   plan(timed: TimedInput): void {
     this.inputs.push(timed);
     this.world.enter(timed);
@@ -66,51 +68,52 @@ export class Player {
   }
 
   /**
-   * @param patience simulated ms after which it is left running.
-   * @returns what the terminal printed since the last command, the typed line and prompts aside.
+   * Types a command, and returns the terminal's output since the last one, without echo and
+   * prompts.
+   * @param timeoutMs the simulated ms after which the command is left running.
    */
-  command(terminal: string, typed: string, patience = patienceMs): string {
+  command(terminal: string, typed: string, timeoutMs = commandTimeoutMs): string {
     const { world } = this;
     const staying = /^(.*?)\s+# stays$/.exec(typed)?.[1];
     const { text, afterMs } = parseInterruption(staying ?? typed);
-    // What is printed meanwhile (by what runs in the background) stands before the answer.
+    // Output of background jobs in the meantime comes before the command's.
     this.advance(1000);
-    const before = this.take(terminal);
+    const before = this.takeOutput(terminal);
     this.plan({ at: world.now, input: { type: 'line', terminal, text } });
-    if (staying !== undefined) return before + this.said(terminal);
+    if (staying !== undefined) return before + this.readResponse(terminal);
     if (afterMs !== undefined) {
       const at = world.now + afterMs;
       this.plan({ at, input: { type: 'interrupt', terminal } });
     }
-    const end = this.untilPrompt(terminal, patience);
-    const output = this.take(terminal);
+    const end = this.untilPrompt(terminal, timeoutMs);
+    const output = this.takeOutput(terminal);
     const echoEnd = output.indexOf('\n') + 1;
     return `${before}${output.slice(echoEnd)}${end}`;
   }
 
-  /** A line for the program that has the terminal, and what it says within a second. */
+  /** Sends a line to the running program, and returns its output within one second. */
   answer(terminal: string, text: string): string {
-    const before = this.take(terminal);
+    const before = this.takeOutput(terminal);
     const isKey = text === '^C';
     const input = isKey
       ? ({ type: 'interrupt', terminal } as const)
       : ({ type: 'line', terminal, text } as const);
     this.plan({ at: this.world.now, input });
-    return before + this.said(terminal);
+    return before + this.readResponse(terminal);
   }
 
-  private said(terminal: string): string {
+  private readResponse(terminal: string): string {
     this.advance(1000);
-    const output = this.take(terminal);
+    const output = this.takeOutput(terminal);
     return output.slice(output.indexOf('\n') + 1);
   }
 
-  /** Breaks or mends something: `power-off worker-1`. */
+  /** Injects or repairs a fault: `power-off worker-1`. */
   fault(words: string): void {
     this.enter({ type: 'fault', fault: parseFault(words) });
   }
 
-  /** Saves a file in the editor; a path without `/` in front begins in the learner's home. */
+  /** Saves a file as the editor does. A relative path is in the learner's home directory. */
   write(path: string, text: string): void {
     this.enter({ type: 'file', path, text });
   }
@@ -120,9 +123,9 @@ export class Player {
     this.advance(1);
   }
 
-  private untilPrompt(terminal: string, patience: number): string {
+  private untilPrompt(terminal: string, timeoutMs: number): string {
     const { world } = this;
-    const latest = world.now + patience;
+    const latest = world.now + timeoutMs;
     this.prompts.set(terminal, false);
     world.runUntil(world.now);
     while (this.prompts.get(terminal) !== true) {
@@ -132,14 +135,14 @@ export class Player {
     return '';
   }
 
-  private take(terminal: string): string {
+  private takeOutput(terminal: string): string {
     const text = this.printed.get(terminal) ?? '';
     this.printed.set(terminal, '');
     return text.replace(prompt, '');
   }
 }
 
-/** `30s`, `5m`. */
+/** Parses a duration such as `30s` or `5m`. Throws if it is invalid. */
 export function durationMs(text: string): number {
   const ms = parseGoDuration(text);
   if (ms === undefined) throw new Error(`${text} is no duration`);

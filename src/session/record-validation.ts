@@ -1,4 +1,4 @@
-/** Checks what a session keeps of its history, when it comes from outside. */
+/** Validates the record in an untrusted session. */
 import { isObject } from '../lib/json.ts';
 
 const areTexts = (value: unknown): boolean =>
@@ -10,7 +10,7 @@ const isObjectRecord = (value: unknown): boolean =>
   isObject(value['metadata']) &&
   typeof value['metadata']['name'] === 'string';
 
-/** What is wrong with a session's or a branch's `record` and `book`, if anything is. */
+/** Returns an error message if the `record` or `book` of a session or branch is invalid. */
 export function recordProblem({ record, book }: Record<string, unknown>): string | undefined {
   if (book !== undefined && !areTexts(book)) return 'its book is damaged';
   if (record === undefined) return undefined;

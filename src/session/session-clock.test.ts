@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { asOpenedAt } from './session-clock.ts';
+import { shiftToOpening } from './session-clock.ts';
 import type { SessionFile } from './session-file.ts';
 
 const line = (at: number) =>
   ({ at, input: { type: 'line', terminal: 'console', text: 'kubectl get pods' } }) as const;
 const epoch = Date.UTC(2026, 0, 5, 8);
-/** Of a release in which worlds opened after two minutes, and no session said so. */
+/** A session from a release whose worlds opened after two minutes, which had no `openAt`. */
 const saved: SessionFile = {
   format: 'kubarium-session',
   version: 1,
@@ -19,8 +19,8 @@ const saved: SessionFile = {
   record: { mark: { at: 139_000, hash: 'x' }, book: {}, failed: [125_000] },
 };
 
-test('what was done comes as long after the opening as it did', () => {
-  const moved = asOpenedAt(saved, 90_000);
+test('shifts all times, so that inputs keep their distance from the opening', () => {
+  const moved = shiftToOpening(saved, 90_000);
   expect(moved).toEqual({
     ...saved,
     openAt: 90_000,
@@ -31,10 +31,10 @@ test('what was done comes as long after the opening as it did', () => {
     branches: [{ id: 'b1', forkedAt: 91_000, inputs: [line(92_000)], until: 93_000 }],
     record: { mark: { at: 109_000, hash: 'x' }, book: {}, failed: [95_000] },
   });
-  expect(asOpenedAt(moved, 90_000)).toBe(moved);
-  expect(asOpenedAt(moved, 120_000)).toEqual(saved);
+  expect(shiftToOpening(moved, 90_000)).toBe(moved);
+  expect(shiftToOpening(moved, 120_000)).toEqual(saved);
 });
 
-test('where nothing has changed it is the very same', () => {
-  expect(asOpenedAt(saved, 120_000)).toBe(saved);
+test('returns the same session if the opening time is unchanged', () => {
+  expect(shiftToOpening(saved, 120_000)).toBe(saved);
 });

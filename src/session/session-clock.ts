@@ -1,29 +1,29 @@
 /**
- * A session's moments count from the boot of its world, but what people did, they did to a world that
- * was open. When a later release opens it earlier or later, everything moves along.
+ * A session's times count from its world's boot, but the user acted after the world opened. If a
+ * later release opens the world earlier or later, all times are shifted with it.
  */
 import { worldByName } from '../world/definition.ts';
 import type { SavedBranch, SessionFile, SessionRecord, TimedMove } from './session-file.ts';
 import type { TimedInput } from '../world/inputs/input.ts';
 
-/** When worlds opened before sessions said so. */
-const firstOpenAt = 120_000;
+/** The opening time of sessions without `openAt`. */
+const defaultOpenAt = 120_000;
 
-/** Says when the world of a session opens, if that is news. */
+/** Returns a session's `openAt` field, which is omitted if it has the default value. */
 export const openingOf = (world: string): Pick<SessionFile, 'openAt'> =>
-  openingAt(worldByName(world)?.openAt ?? firstOpenAt);
+  openingAt(worldByName(world)?.openAt ?? defaultOpenAt);
 
-const openingAt = (openAt: number) => (openAt === firstOpenAt ? {} : { openAt });
+const openingAt = (openAt: number) => (openAt === defaultOpenAt ? {} : { openAt });
 
-/** The session as if it had been recorded in the world as it opens today. */
-export function asOpenedNow(session: SessionFile): SessionFile {
+/** Returns a session shifted to the time at which its world opens in this release. */
+export function shiftToCurrentOpening(session: SessionFile): SessionFile {
   const now = worldByName(session.world)?.openAt;
-  return now === undefined ? session : asOpenedAt(session, now);
+  return now === undefined ? session : shiftToOpening(session, now);
 }
 
-/** @param openAt when its world opens now. */
-export function asOpenedAt(session: SessionFile, openAt: number): SessionFile {
-  const { openAt: then = firstOpenAt, ...rest } = session;
+/** Returns a session shifted to a new opening time. */
+export function shiftToOpening(session: SessionFile, openAt: number): SessionFile {
+  const { openAt: then = defaultOpenAt, ...rest } = session;
   const shift = openAt - then;
   if (shift === 0) return session;
   const { epoch, until, at, branches, lesson } = session;
@@ -31,7 +31,7 @@ export function asOpenedAt(session: SessionFile, openAt: number): SessionFile {
     ...rest,
     ...openingAt(openAt),
     ...shiftedHistory(session, shift),
-    // The clock on the wall shows what it showed.
+    // Keep the wall-clock times unchanged.
     epoch: epoch - shift,
     until: until + shift,
     ...(at === undefined ? {} : { at: at + shift }),

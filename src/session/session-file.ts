@@ -1,31 +1,33 @@
-/** A session as data: the save, the share link, the undo and the bug report. */
+/** The session format, used for saves, share links, undo and bug reports. */
 
 import type { ApiObject } from '../api/object.ts';
 import { savedJson } from '../api/saved-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
 import { isObject } from '../lib/json.ts';
-import { asOpenedNow } from './session-clock.ts';
+import { shiftToCurrentOpening } from './session-clock.ts';
 import { recordProblem } from './record-validation.ts';
 import { type TimedInput, isInput } from '../world/inputs/input.ts';
 import { versionedWorldNames } from '../world/definition.ts';
 
-/** What a learner does in a lesson and not in the cluster. */
+/** A learner's action in a lesson that does not affect the cluster. */
 export type LessonMove =
   | { readonly do: 'begin'; readonly step: string }
   /** The inputs from this moment to the next `begin` are the step's setup, not the learner's. */
   | { readonly do: 'setup'; readonly step: string }
-  /** From here on the step is shown, not solved: what happens is nobody's merit. */
+  /** From here on "Show me" solves the step, which earns no credit. */
   | { readonly do: 'show' }
   | { readonly do: 'answer'; readonly prediction: string; readonly option: string }
-  /** The options chosen, in the order in which the quiz has its answer. */
+  /** The chosen options, in the same form as the quiz's answer. */
   | { readonly do: 'quiz'; readonly quiz: string; readonly answer: readonly string[] }
-  /** What a goal asks for: typed, or an object that was clicked. */
-  | { readonly do: 'tell'; readonly goal: string; readonly answer: string | ToldObject }
-  /** The lesson's own trouble has come, as the input beside this: the number in its step. */
+  /** An answer to a goal: typed text, or a clicked object. */
+  | { readonly do: 'tell'; readonly goal: string; readonly answer: string | ClickedObject }
+  /** Marks the accompanying input as the step's scripted fault with this index. */
   | { readonly do: 'fault'; readonly step: string; readonly fault: number };
 
-/** By name: uids are others in a later release. A machine has the kind `machine`. */
-export interface ToldObject {
+/**
+ * A clicked object, by name, since uids differ between releases. A machine has the kind `machine`.
+ */
+export interface ClickedObject {
   readonly kind: string;
   readonly name: string;
   readonly namespace?: string;
@@ -36,26 +38,26 @@ export interface TimedMove {
   readonly move: LessonMove;
 }
 
-/** The hash of a history up to and including a moment. */
-export interface Mark {
+/** The hash of a history up to and including a time. */
+export interface HistoryMark {
   readonly at: number;
   readonly hash: string;
 }
 
 /**
- * What a history was like when it was kept: a later program can tell whether it plays the same, and
- * is told what to choose where its chance draws other numbers.
+ * A record of a history when it was saved. With it, a later release checks whether its replay is
+ * the same, and replays the recorded random choices if not.
  */
 export interface SessionRecord {
-  readonly mark: Mark;
+  readonly mark: HistoryMark;
   readonly book: RecordedChoices;
-  /** The moments of commands that failed: all others worked. */
+  /** The times of the commands that failed. All others succeeded. */
   readonly failed: readonly number[];
-  /** What was there: left out where there is no room for it, as in a link. */
+  /** The final state. It is omitted where space is short, as in a link. */
   readonly end?: {
-    /** What the user had made, without what the cluster adds to it, as manifests. */
+    /** The user's objects as manifests, without the fields that the cluster adds. */
     readonly objects: readonly ApiObject[];
-    /** What the user had written, by path. */
+    /** The user's files, by path. */
     readonly files: Readonly<Record<string, string>>;
   };
 }
@@ -73,14 +75,14 @@ export interface SessionFile {
   readonly inputs: readonly TimedInput[];
   /** How far the history had been played when it was saved. */
   readonly until: number;
-  /** The moment that was shown, when it was an earlier one. */
+  /** The time that was shown, if it was before `until`. */
   readonly at?: number;
   /** Branches left behind by acting in the past; `inputs` above is the current one. */
   readonly branches?: readonly SavedBranch[];
-  /** The lesson that it is of, and what was done in it. The world knows nothing of it. */
+  /** The session's lesson and the learner's moves. They do not affect the world. */
   readonly lesson?: { readonly id: string; readonly moves: readonly TimedMove[] };
   readonly record?: SessionRecord;
-  /** What another program chose, whose history this is: this one plays it by the book. */
+  /** The random choices of the release that started this history, which this release replays. */
   readonly book?: RecordedChoices;
 }
 
@@ -94,38 +96,38 @@ export interface SavedBranch {
   readonly book?: RecordedChoices;
 }
 
-/** Refusals are values: `error` is one of these keys, with details in plain words. */
-export interface Refusal {
+/** The reason why a session cannot be opened. It is returned, not thrown. */
+export interface SessionProblem {
   readonly error: 'damaged' | 'other-version' | 'unknown-world' | 'too-large';
   readonly detail: string;
   /** For a world at an unknown version: its name at each version that exists. */
   readonly available?: readonly string[];
-  /** Where a text is damaged; counted from 1. */
+  /** The position of a syntax error, counted from 1. */
   readonly place?: { readonly line: number; readonly column: number };
 }
 
-/** The most that a session may hold: beyond it, it is not ours. */
-const mostInputs = 100_000;
+/** The maximum number of inputs in a session. */
+const maxInputs = 100_000;
 
-/** Checks what came from outside: a file, a link, a store. */
-export function readSession(value: unknown): SessionFile | Refusal {
+/** Validates an untrusted session from a file, a link or a store. */
+export function readSession(value: unknown): SessionFile | SessionProblem {
   if (!isObject(value)) return damaged('it is not a session');
   if (value['format'] !== 'kubarium-session') return damaged('it is not a Kubarium session');
-  // A program that writes texts may have written it.
+  // Accept the version as a string too; some tools write it that way.
   if (String(value['version']) !== '1') {
     const detail = `this is version 1, the session is version ${String(value['version'])}`;
     return { error: 'other-version', detail };
   }
   const problem = problemOf(value);
   if (problem !== undefined) return damaged(problem);
-  if ((value['inputs'] as unknown[]).length > mostInputs) {
-    return { error: 'too-large', detail: `more than ${mostInputs} inputs` };
+  if ((value['inputs'] as unknown[]).length > maxInputs) {
+    return { error: 'too-large', detail: `more than ${maxInputs} inputs` };
   }
-  return asOpenedNow({ ...value, version: 1 } as unknown as SessionFile);
+  return shiftToCurrentOpening({ ...value, version: 1 } as unknown as SessionFile);
 }
 
-/** Reads a session out of text. */
-export function parseSession(text: string): SessionFile | Refusal {
+/** Parses and validates a session from JSON text. */
+export function parseSession(text: string): SessionFile | SessionProblem {
   const found = savedJson(text);
   if ('value' in found) return readSession(found.value);
   const { line, column, problem } = found;
@@ -135,9 +137,10 @@ export function parseSession(text: string): SessionFile | Refusal {
   };
 }
 
-export const isRefusal = (value: SessionFile | Refusal): value is Refusal => 'error' in value;
+export const isSessionProblem = (value: SessionFile | SessionProblem): value is SessionProblem =>
+  'error' in value;
 
-const damaged = (detail: string): Refusal => ({ error: 'damaged', detail });
+const damaged = (detail: string): SessionProblem => ({ error: 'damaged', detail });
 
 function problemOf(value: Record<string, unknown>): string | undefined {
   if (typeof value['world'] !== 'string') return 'it names no world';
@@ -198,7 +201,7 @@ function inputsProblem(inputs: unknown): string | undefined {
 }
 
 /** Returns the refusal for a name that `worldByName` does not know. */
-export const unknownWorld = (name: string): Refusal => ({
+export const unknownWorld = (name: string): SessionProblem => ({
   error: 'unknown-world',
   detail: `there is no world named ${name}`,
   available: versionedWorldNames(name),

@@ -1,22 +1,24 @@
-/** What history tells of a machine's software, of which the API knows nothing: a fold over its records. */
+/**
+ * The state of a machine's software, which the API does not know, as a fold over its trace records.
+ */
 import type { HistoryRecord, RaftRecord } from './records.ts';
 import type { InventoryRecord, KubeadmRecord } from './setup-records.ts';
 
-/** What was never told is absent. */
+/** Facts that were never traced are absent. */
 export interface MachineFacts {
-  /** How often it has come up, as its inventories tell. */
+  /** The number of boots, according to its inventories. */
   readonly boots?: number;
-  /** It has told an inventory since it was last switched off. */
+  /** Whether it has traced an inventory since it was last switched off. */
   readonly isUp?: boolean;
   readonly inventory?: InventoryRecord;
-  /** As the last boot left it, before anybody could type. */
+  /** The inventory right after the last boot. */
   readonly atBoot?: InventoryRecord;
   /** The state of each of systemd's units. */
   readonly units?: Readonly<Record<string, string>>;
-  /** Programs that run for good, in containers or not, by pid. */
+  /** The running daemons, in containers or not, by pid. */
   readonly daemons?: Readonly<Record<number, string>>;
   readonly kubeadm?: KubeadmFacts;
-  /** What its member of etcd believes, while that runs. */
+  /** The Raft status of its etcd member, while that runs. */
   readonly raft?: Pick<RaftRecord, 'role' | 'term'> | undefined;
 }
 
@@ -27,11 +29,11 @@ export interface KubeadmFacts {
   readonly outcome?: string;
   readonly problem?: string;
   readonly waitsFor?: string;
-  /** Phases that have come to their end since the last reset, in whichever run. */
+  /** The phases completed since the last reset, by any run. */
   readonly done?: readonly string[];
 }
 
-/** @returns the same facts when the record says nothing new. */
+/** Applies a record. Returns the same object if nothing changes. */
 export function factsAfter(facts: MachineFacts, record: HistoryRecord): MachineFacts {
   switch (record.type) {
     case 'power':

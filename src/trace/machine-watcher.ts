@@ -32,10 +32,10 @@ export class MachineWatcher {
   private readonly sink: TraceSink;
   /** Stops watching each file tree: the machine's, its containers' and their volumes'. */
   private readonly trees = new Map<Files, () => void>();
-  /** The last report as JSON, to leave out those that change nothing. */
+  /** The last report as JSON, to skip reports without changes. */
   private reported = '';
 
-  /** Reports the present state at once, and then every change. */
+  /** Reports the current state at once, and then every change. */
   constructor(machine: Machine, watch: Watch, sink: TraceSink) {
     this.machine = machine;
     this.watch = watch;
@@ -51,8 +51,8 @@ export class MachineWatcher {
     this.watchTrees(new Set());
   }
 
-  /** Takes a trace entry of its machine: containers start and stop with these. */
-  take({ record: { type } }: TraceEntry): void {
+  /** Rescans after a trace entry with which containers may have started or stopped. */
+  handleEntry({ record: { type } }: TraceEntry): void {
     if (this.watch.hasContainers && (type === 'container' || type === 'power')) this.scan();
   }
 

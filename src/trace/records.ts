@@ -1,6 +1,6 @@
 /**
- * History's records as those who read them see them: what was written to the API, what became of
- * machines, and what came from outside. Who writes them is free to add fields.
+ * The types of trace records for their readers: API writes, machine events and external inputs.
+ * Writers may add further fields.
  */
 import type { ApiObject } from '../api/object.ts';
 import type { Reason } from '../k8s/client/reason.ts';
@@ -11,15 +11,15 @@ import type { SetupRecord } from './setup-records.ts';
 export interface WriteRecord {
   readonly type: 'write';
   readonly key: string;
-  /** `create`, `update`; `delete` is the object's last: it is no longer there. */
+  /** `create`, `update` or `delete`. After `delete` the object no longer exists. */
   readonly verb: string;
   /** The user's name: `system:kube-scheduler`, `kubernetes-admin`. */
   readonly user: string;
   /** The reason that the client gave, if any. */
   readonly because: Reason | undefined;
-  /** Number of the request. */
+  /** The id of the request. */
   readonly request: unknown;
-  /** As it is now; of a deletion that has come to its end, as it was. */
+  /** The new version; for a completed deletion, the last one. */
   readonly object: ApiObject;
 }
 
@@ -27,7 +27,7 @@ export interface PowerRecord {
   readonly type: 'power';
   readonly machine: string;
   readonly isOn: boolean;
-  /** While it boots: when its operating system will be up. */
+  /** During boot: when the operating system will be up. */
   readonly dueAt?: number;
 }
 
@@ -43,26 +43,26 @@ export interface InputRecord {
   readonly what: string;
 }
 
-/** A shell waits for a command on a terminal, or has got one. */
+/** A terminal's shell shows its prompt, or has received a command. */
 export interface PromptRecord {
   readonly type: 'prompt';
   readonly terminal: string;
   readonly isAtPrompt: boolean;
   readonly last: {
-    /** With what the command before ended. */
+    /** The exit status of the previous command. */
     readonly status: number;
-    /** What has ended since the prompt before, also inside scripts. */
+    /** The programs that have ended since the previous prompt, including those in scripts. */
     readonly programs: readonly EndedProgram[];
   };
 }
 
 export interface EndedProgram {
-  /** As the shell gave them: without quotes, with the values of variables. */
+  /** The arguments after shell expansion. */
   readonly args: readonly string[];
   readonly code: number;
 }
 
-/** Something that was done to a machine from outside: `power off worker-1`. */
+/** A fault that was injected into a machine: `power off worker-1`. */
 export interface FaultRecord {
   readonly type: 'fault';
   readonly what: string;
@@ -103,11 +103,11 @@ export interface PullRecord {
   readonly state: string;
   readonly startedAt: number;
   readonly dueAt: number;
-  /** 0 when the machine has it already, and only asks whether it is still the same. */
+  /** 0 if the machine already has the image, and only checks that it is up to date. */
   readonly sizeBytes: number;
 }
 
-/** A kubelet waits before it starts a container again. */
+/** A kubelet waits before it restarts a container. */
 export interface BackOffRecord {
   readonly type: 'back-off';
   readonly machine: string;
@@ -118,7 +118,7 @@ export interface BackOffRecord {
   readonly dueAt: number;
 }
 
-/** A program that runs for good: `kubelet`, `etcd`. */
+/** A daemon such as `kubelet` or `etcd` has started or stopped. */
 export interface DaemonRecord {
   readonly type: 'daemon';
   readonly machine: string;
@@ -138,31 +138,31 @@ export interface RaftPeer {
 }
 
 /**
- * What a member of etcd believes, whenever that changes. A member that has been alone since it
- * started writes none. It holds until the next one, or until its `daemon` has ended.
+ * An etcd member's Raft status, traced whenever it changes. A member that has always been alone
+ * traces none. It is valid until the next one, or until the member's `daemon` stops.
  */
 export interface RaftRecord {
   readonly type: 'raft';
   readonly machine: string;
-  /** The cluster's id. A restore from a snapshot may begin anew under the same one. */
+  /** The cluster's id. A restore from a snapshot may start a new log under the same id. */
   readonly cluster: string;
-  /** Its own id. */
+  /** The member's id. */
   readonly member: string;
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'learner';
   readonly term: number;
-  /** The id of whom it follows, or its own; empty while it knows of no leader. */
+  /** The leader's id, which may be its own; empty if it knows no leader. */
   readonly leader: string;
-  /** The id of whom it has voted for in this term; may be empty. */
+  /** The id of the member that it voted for in this term; may be empty. */
   readonly vote: string;
-  /** The end of its log, and the term of that entry. */
+  /** The index and term of its last log entry. */
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Up to here it knows that a quorum has the log; and the term of that entry. */
+  /** The index and term of the last entry that it knows to be committed. */
   readonly commitIndex: number;
   readonly commitTerm: number;
-  /** Its database's, with all that is committed. */
+  /** The revision of its database, with all committed entries applied. */
   readonly revision: number;
-  /** More than half of them are a quorum. */
+  /** The voting members. More than half of them are a quorum. */
   readonly voters: readonly RaftPeer[];
   readonly learners: readonly RaftPeer[];
 }
@@ -201,6 +201,6 @@ const types: ReadonlySet<string> = new Set<HistoryRecord['type']>([
   'kubeadm',
 ]);
 
-/** An entry's record with its type; undefined when it is none of these. */
+/** Returns an entry's record with its type, or undefined if it is none of these. */
 export const recordOf = ({ record }: TraceEntry): HistoryRecord | undefined =>
   types.has(record.type) ? (record as unknown as HistoryRecord) : undefined;

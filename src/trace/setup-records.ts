@@ -1,4 +1,4 @@
-/** History's records of how machines are made a cluster: what they have, and what kubeadm does. */
+/** The trace records of building a cluster: each machine's prerequisites, and kubeadm's steps. */
 
 /** An installed package. */
 export interface InventoryPackage {
@@ -7,7 +7,7 @@ export interface InventoryPackage {
   readonly isHeld: boolean;
 }
 
-/** What a machine has of all that a node needs. Told after its boot, and whenever it changes. */
+/** A machine's state regarding a node's prerequisites. Traced after boot and on every change. */
 export interface InventoryRecord {
   readonly type: 'inventory';
   readonly machine: string;
@@ -15,12 +15,12 @@ export interface InventoryRecord {
   readonly system: string;
   readonly hostname: string;
   readonly hasSwap: boolean;
-  /** /etc/fstab names swap. */
+  /** Whether /etc/fstab lists swap. */
   readonly hasSwapAtBoot: boolean;
   readonly isForwarding: boolean;
-  /** Absent where the kernel has no SELinux. */
+  /** Absent if the kernel has no SELinux. */
   readonly selinux?: 'enforcing' | 'permissive';
-  /** containerd's config.toml leaves the plugin on that answers kubelets. */
+  /** Whether containerd's config.toml leaves the CRI plugin enabled. */
   readonly hasCri: boolean;
   readonly modules: readonly string[];
   readonly packages: readonly InventoryPackage[];
@@ -34,43 +34,43 @@ export interface DownloadRecord {
   readonly dueAt: number;
 }
 
-/** A unit of systemd has come into another state. */
+/** A systemd unit has changed state. */
 export interface UnitRecord {
   readonly type: 'unit';
   readonly machine: string;
   /** `kubelet`. */
   readonly unit: string;
   readonly state: string;
-  /** When it is started again, after it has ended. */
+  /** When it will be restarted, after it has exited. */
   readonly dueAt?: number;
-  /** Then, too: the last line that it has written to the journal. */
+  /** Set with `dueAt`: the last line that it wrote to the journal. */
   readonly lastLine?: { readonly text: string };
 }
 
-/** What kubeadm may have to wait for. */
-export type Awaited =
+/** The things that kubeadm waits for. */
+export type KubeadmWaitTarget =
   'images' | 'kubelet' | 'control-plane' | 'cluster-info' | 'certificate' | 'etcd';
 
 /** One step of a run of kubeadm. */
 export type KubeadmEvent =
-  /** The phases that it is going to run, without those below them. */
+  /** The top-level phases that it is going to run. */
   | { readonly event: 'plan'; readonly phases: readonly string[] }
   /** A phase is named by its path: `certs`, `certs/ca`. */
   | { readonly event: 'begin' | 'done'; readonly phase: string }
   | { readonly event: 'file'; readonly path: string }
   | { readonly event: 'object'; readonly kind: string; readonly name: string; readonly uid: string }
-  /** Lasts until the next step; at `dueAt` it gives up. */
-  | { readonly event: 'wait'; readonly for: Awaited; readonly dueAt?: number }
+  /** The wait lasts until the next event, and times out at `dueAt`. */
+  | { readonly event: 'wait'; readonly for: KubeadmWaitTarget; readonly dueAt?: number }
   /** Discovery is over. `isPinned`: the CA was compared with a hash. */
   | { readonly event: 'trust'; readonly server: string; readonly isPinned: boolean }
   | {
       readonly event: 'end';
       readonly outcome: 'done' | 'failed' | 'interrupted';
-      /** As it was printed. */
+      /** The error, as it was printed. */
       readonly problem?: string;
     };
 
-/** A step, and whose it is. */
+/** An event, with the machine and process that it belongs to. */
 export type KubeadmRecord = KubeadmEvent & {
   readonly type: 'kubeadm';
   readonly machine: string;
@@ -81,6 +81,6 @@ export type KubeadmRecord = KubeadmEvent & {
 
 export type SetupRecord = InventoryRecord | DownloadRecord | UnitRecord | KubeadmRecord;
 
-/** Whether a phase of `kubeadm reset` has come to its end: the last one, if none is named. */
+/** Whether a record ends a phase of `kubeadm reset`; by default the last phase. */
 export const isResetDone = (record: KubeadmRecord, phase = 'cleanup-node'): boolean =>
   record.command === 'reset' && record.event === 'done' && record.phase === phase;

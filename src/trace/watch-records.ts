@@ -1,4 +1,4 @@
-/** What a lesson asks `MachineWatcher` to watch, and the records in which it reports. */
+/** The things that a lesson asks `MachineWatcher` to watch, and the records that it reports. */
 import type { TraceEntry } from '../kernel/index.ts';
 
 export interface Watch {
@@ -19,7 +19,7 @@ export interface WatchedContainer {
   readonly name: string;
   readonly pod: string;
   readonly namespace: string;
-  /** The Pod's. */
+  /** The Pod's uid. */
   readonly uid: string;
   readonly env: Readonly<Record<string, string>>;
   readonly files: WatchedFiles;
@@ -28,7 +28,7 @@ export interface WatchedContainer {
 export interface WatchedMachine {
   readonly name: string;
   readonly files: WatchedFiles;
-  /** Those that are running. */
+  /** The running containers. */
   readonly containers: readonly WatchedContainer[];
 }
 
@@ -36,7 +36,7 @@ export interface WatchedRequest {
   readonly method: string;
   /** The Host header without its port. */
   readonly host: string;
-  /** Without the query. */
+  /** The path without the query. */
   readonly path: string;
   readonly isBrowser: boolean;
 }

@@ -4,7 +4,7 @@
  */
 import { type TraceEntry, timeResolution } from '../kernel/index.ts';
 import { defaultWorld, worldByName } from '../world/bare.ts';
-import { isRefusal, readSession, unknownWorld } from '../session/session-file.ts';
+import { isSessionProblem, readSession, unknownWorld } from '../session/session-file.ts';
 import { Queries } from './queries/queries.ts';
 import { hitBreakpoint } from './playback/breakpoints.ts';
 import { type ShardWorkers, shardWorkersFor } from './shards/shard-workers.ts';
@@ -31,11 +31,11 @@ import type {
   Lesson,
   LessonMove,
   UpdateListener,
-  Mark,
+  HistoryMark,
   OpenRequest,
   Pace,
   Playback,
-  Refusal,
+  SessionProblem,
   SessionFile,
   UndoneInput,
   ReplayProgress,
@@ -88,13 +88,13 @@ export class SessionDirector extends Queries implements Director {
     environment.every(frameMs, () => this.tick());
   }
 
-  async open(opening: OpenRequest): Promise<Refusal | undefined> {
+  async open(opening: OpenRequest): Promise<SessionProblem | undefined> {
     const { session, lesson } = opening;
     const { environment } = this;
     const { world = lesson?.world.name ?? defaultWorld, seed = lesson?.world.seed ?? 1 } = opening;
     if (session || lesson || world !== defaultWorld) await this.deferredCode.fetched();
     const checked = session === undefined ? undefined : readSession(session);
-    if (checked !== undefined && isRefusal(checked)) return checked;
+    if (checked !== undefined && isSessionProblem(checked)) return checked;
     const name = checked?.world ?? world;
     const definition = worldByName(name);
     if (definition === undefined) return unknownWorld(name);
@@ -348,7 +348,7 @@ export class SessionDirector extends Queries implements Director {
   }
 
   /** Shards that are on their way come to rest first, and nothing sets them going meanwhile. */
-  private async markOf(engine: Engine): Promise<Mark | undefined> {
+  private async markOf(engine: Engine): Promise<HistoryMark | undefined> {
     if (engine instanceof InlineEngine) return engine.mark();
     while (this.advancing !== undefined) await this.advancing;
     const marked = engine.mark();

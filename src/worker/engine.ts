@@ -18,7 +18,7 @@ import {
 } from './queries/machine-query.ts';
 import { Observer } from './observer/observer.ts';
 import { CommandOutcomes } from '../session/migration/command-outcomes.ts';
-import type { Mark, TimedMove } from './protocol.ts';
+import type { HistoryMark, TimedMove } from './protocol.ts';
 
 /** Conditions that stop an advance early. */
 export interface AdvanceLimits {
@@ -62,7 +62,7 @@ export interface Engine {
   setInputs(inputs: readonly TimelineEntry[]): void;
   queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
   /** Returns the time and hash of the trace, or undefined if events at this time are pending. */
-  mark(): Promise<Mark | undefined>;
+  mark(): Promise<HistoryMark | undefined>;
 }
 
 export interface EngineOptions {
@@ -269,7 +269,7 @@ export class InlineEngine implements Engine {
     return found === undefined ? undefined : runMachineQuery(found, request);
   }
 
-  async mark(): Promise<Mark | undefined> {
+  async mark(): Promise<HistoryMark | undefined> {
     const { shard, hash, now } = this.world;
     return this.isWhole && shard.queue.nextAt > now ? { at: now, hash } : undefined;
   }

@@ -1,8 +1,8 @@
 /** The page's view of a machine: its Node, its setup state and its etcd member. */
 import type { RaftRecord } from '../trace/records.ts';
-import type { Awaited } from '../trace/setup-records.ts';
+import type { KubeadmWaitTarget } from '../trace/setup-records.ts';
 
-export type { Awaited };
+export type { KubeadmWaitTarget };
 
 /** Requested and allocatable amounts, in the same unit: millicores or bytes. */
 export interface ResourceLevel {
@@ -108,7 +108,7 @@ export interface KubeadmRun {
   readonly changedAt: number;
   /** Whether the machine's Node has been Ready since the run ended. */
   readonly isSettled: boolean;
-  readonly awaited?: Awaited | undefined;
+  readonly awaited?: KubeadmWaitTarget | undefined;
   /** kubeadm times out at the end of this wait. */
   readonly wait?: Wait | undefined;
   readonly problem?: string | undefined;

@@ -4,7 +4,7 @@
  */
 import type { Reason } from '../k8s/client/reason.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson/lesson.ts';
-import type { Refusal, SessionFile } from '../session/session-file.ts';
+import type { SessionProblem, SessionFile } from '../session/session-file.ts';
 import type { Input } from '../world/inputs/input.ts';
 import type { BrowserView } from './queries/browser-view.ts';
 import type { Activity } from './activity.ts';
@@ -37,8 +37,8 @@ export type * from '../lesson/words.ts';
 export { plainText, sentencesIn, textOfSpan } from '../lesson/plain-text.ts';
 
 export type {
-  Mark,
-  Refusal,
+  HistoryMark,
+  SessionProblem,
   SavedBranch,
   SessionFile,
   SessionRecord,
@@ -411,7 +411,7 @@ export interface StuckObject {
 
 export interface Director {
   /** Opens a world or a session. Resumes playing, unless it was saved while showing the past. */
-  open(opening: OpenRequest): Promise<Refusal | undefined>;
+  open(opening: OpenRequest): Promise<SessionProblem | undefined>;
   /** Returns how the open session differs from its saved state. */
   differences(): Promise<readonly SessionDifference[]>;
   /** Calls the listener at most 60 times a second, when the state or the time has changed. */

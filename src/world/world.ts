@@ -16,35 +16,37 @@ import { inputAddress } from './inputs/input-handler.ts';
 import { MachineWatcher } from '../trace/machine-watcher.ts';
 import type { Input, TimedInput } from './inputs/input.ts';
 import type { Watch } from '../trace/watch-records.ts';
-import { Writes } from '../trace/writes.ts';
+import { WriteNormalizer } from '../trace/write-normalizer.ts';
 
 export interface WorldOptions {
   readonly definition: WorldDefinition;
   readonly seed: number;
   /** Milliseconds between 1970-01-01 UTC and the world's moment 0. */
   readonly epoch: number;
-  /** Takes the trace; the machines' hashes are kept without it. */
+  /** Receives the trace. The history hash is computed even without it. */
   readonly sink?: TraceSink;
-  /** Which machines this shard runs; all, when not given. */
+  /** Selects the machines that this shard runs. Defaults to all. */
   readonly mine?: (machine: string) => boolean;
-  /** Takes what the API server answers to real clients. */
+  /** Receives the API server's responses to real clients. */
   readonly answer?: ApiResponder;
-  /** What `kubectl explain` says of fields; it must be there before anybody asks. */
+  /**
+   * Returns the field descriptions for `kubectl explain`. They must be loaded before the first use.
+   */
   readonly descriptions?: () => Descriptions | undefined;
-  /** What this history chose when another program played it. */
+  /** The random choices to replay, from the release that started this history. */
   readonly book?: RecordedChoices | undefined;
 }
 
-/** The world outside causes inputs: before everything that a site causes at the same moment. */
+/** The origin of external inputs, which sorts them before the sites' events at the same time. */
 const outside = -1;
 
 export class World {
   readonly definition: WorldDefinition;
   readonly plan: ShardPlan;
   readonly shard: Shard;
-  /** Those of this shard. */
+  /** The machines of this shard. */
   machines: ReadonlyMap<string, Machine>;
-  /** What is reported beside the trace. */
+  /** The things that are reported in addition to the trace. */
   watched: Watch | undefined;
   private inputs = 0;
   private readonly sink: TraceSink;
@@ -61,10 +63,10 @@ export class World {
       epoch,
       ...(book === undefined ? {} : { book }),
     };
-    this.sink = sink ? new Writes(sink).sink : () => undefined;
+    this.sink = sink ? new WriteNormalizer(sink).sink : () => undefined;
     this.shard = new Shard(this.plan, mine ?? (() => true), (entry) => {
       this.sink(entry);
-      if (this.watched !== undefined) this.watchers[entry.site]?.take(entry);
+      if (this.watched !== undefined) this.watchers[entry.site]?.handleEntry(entry);
     });
     this.machines = assemble(definition, this.shard, {
       answer: answer ?? (() => undefined),
@@ -78,12 +80,12 @@ export class World {
   }
 
   /**
-   * Lets an input happen at a moment that is yet to come. Every shard of a world is told every
-   * input, in the same order: what concerns none of its machines is counted and left.
+   * Schedules an input at a future time. Every shard gets every input in the same order, and only
+   * counts those that are not for its machines.
    */
   enter({ at, input }: TimedInput): void {
     this.inputs += 1;
-    for (const machine of this.concerned(input)) {
+    for (const machine of this.targetsOf(input)) {
       const site = this.plan.sites.indexOf(machine);
       if (!this.shard.sites.has(site)) continue;
       const event = { type: 'input', input };
@@ -101,12 +103,12 @@ export class World {
     }
   }
 
-  /** Runs up to and including a moment. */
+  /** Runs up to and including a time. */
   runUntil(at: Ms): void {
     this.shard.runUntil(at);
   }
 
-  /** Keeps these machines only: other shards, which have come just as far, have the others. */
+  /** Drops all other machines. Other shards, which have reached the same time, run those. */
   narrow(isMine: (machine: string) => boolean): void {
     this.shard.retainSites(isMine);
     this.machines = new Map([...this.machines].filter(([name]) => isMine(name)));
@@ -116,8 +118,8 @@ export class World {
     return historyHash(this.shard.hashes);
   }
 
-  /** Names of the machines that an input is for. */
-  private concerned(input: Input): readonly string[] {
+  /** Returns the names of the machines that an input is for. */
+  private targetsOf(input: Input): readonly string[] {
     const { machines } = this.definition;
     if (input.type === 'fault') {
       const { fault } = input;
@@ -128,7 +130,7 @@ export class World {
     if (input.type === 'api') return [apiEndpointMachine(this.definition)?.name ?? ''];
     if (input.type === 'edited') return [input.machine];
     if (input.type === 'file' && input.machine !== undefined) return [input.machine];
-    // `worker-1/1` is a terminal on that machine; every other one is the workstation's.
+    // `worker-1/1` is a terminal on that machine. All others are on the workstation.
     const named = 'terminal' in input ? input.terminal.split('/')[0] : undefined;
     return [machines.some(({ name }) => name === named) ? (named as string) : first('workstation')];
   }

@@ -1,7 +1,11 @@
 /** A recorded session, and what of it must come out again. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { isRefusal, parseSession, type SessionFile } from '../../src/session/session-file.ts';
+import {
+  isSessionProblem,
+  parseSession,
+  type SessionFile,
+} from '../../src/session/session-file.ts';
 import { type Outcome, readState } from '../../tools/sessions/outcome.ts';
 
 /** Folders of releases. */
@@ -24,7 +28,7 @@ export function readRecorded(release: string, name: string): Recorded {
   const read = (end: string) =>
     readFileSync(join(import.meta.dirname, release, `${name}.${end}`), 'utf8');
   const session = parseSession(read('json'));
-  if (isRefusal(session)) throw new Error(session.detail);
+  if (isSessionProblem(session)) throw new Error(session.detail);
   const commands = read('commands.txt').trimEnd().split('\n');
   return { session, outcome: { commands, ...readState(read('state.txt')) } };
 }

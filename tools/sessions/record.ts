@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { isRefusal, parseSession } from '../../src/session/session-file.ts';
+import { isSessionProblem, parseSession } from '../../src/session/session-file.ts';
 import { toFragment } from '../../src/app/session/share.ts';
 import { playScript } from './play-script.ts';
 import { playOnPage } from './play-on-page.ts';
@@ -39,7 +39,7 @@ export async function record({ checkout, scenarios, folder, names }: RecordOptio
     const scenario = readScenario(readFileSync(join(scenarios, `${name}.txt`), 'utf8'));
     const text = await played(scenario, checkout);
     const session = parseSession(text);
-    if (isRefusal(session)) throw new Error(session.detail);
+    if (isSessionProblem(session)) throw new Error(session.detail);
     const outcome = outcomeOf(session);
     writeFileSync(path, text);
     const commands = outcome.commands.map((line) => `${line}\n`).join('');

@@ -1,6 +1,6 @@
 /**
- * local-path-provisioner as a manifest: our own wording of github.com/rancher/local-path-provisioner
- * deploy/local-path-storage.yaml, v0.0.31, without what its helper Pods need.
+ * The manifest of local-path-provisioner, written after github.com/rancher/local-path-provisioner
+ * deploy/local-path-storage.yaml, v0.0.31. It omits the settings for helper Pods.
  */
 const name = 'local-path-provisioner';
 const namespace = 'local-path-storage';

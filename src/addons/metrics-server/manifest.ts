@@ -1,8 +1,7 @@
 /**
- * metrics-server as a manifest: its account and rights, its Service, its Deployment, and the
- * APIService by which the API server finds it. Our own wording of
- * github.com/kubernetes-sigs/metrics-server components.yaml, v0.7.2; certificates are not looked at
- * here, so `--kubelet-insecure-tls` is not needed.
+ * The manifest of metrics-server: its ServiceAccount and RBAC, Service, Deployment and APIService.
+ * Written after github.com/kubernetes-sigs/metrics-server components.yaml, v0.7.2. Kubelet
+ * certificates are not verified here, so `--kubelet-insecure-tls` is not needed.
  */
 const labels = (indent: string): string => `${indent}labels:\n${indent}  k8s-app: metrics-server\n`;
 
@@ -177,7 +176,7 @@ export const metricsServerManifest = [
   apiService,
 ].join('---\n');
 
-/** `…/releases/latest/download/components.yaml`, or a release's by its number. */
+/** Whether a URL is `…/releases/latest/download/components.yaml`, or that of a numbered release. */
 export const isManifestUrl = (url: string): boolean =>
   /^https:\/\/github\.com\/kubernetes-sigs\/metrics-server\/releases\/(latest\/download|download\/v[\d.]+)\/components\.yaml$/.test(
     url,

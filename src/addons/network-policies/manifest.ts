@@ -1,6 +1,7 @@
 /**
- * kube-network-policies as a manifest: our own wording of github.com/kubernetes-sigs/kube-network-policies
- * install.yaml, v0.9.1, without what its queue needs of the node.
+ * The manifest of kube-network-policies, written after
+ * github.com/kubernetes-sigs/kube-network-policies install.yaml, v0.9.1. It omits the node settings
+ * for its packet queue.
  */
 const name = 'kube-network-policies';
 

@@ -1,14 +1,15 @@
 /** Whether something read from a file, a link or the browser's store is a session of ours. */
 import { isObject } from '../../lib/json.ts';
-import type { Refusal, SessionFile } from '../../worker/protocol.ts';
+import type { SessionProblem, SessionFile } from '../../worker/protocol.ts';
 
-export const isRefusal = (result: SessionFile | Refusal): result is Refusal => 'error' in result;
+export const isRefusal = (result: SessionFile | SessionProblem): result is SessionProblem =>
+  'error' in result;
 
 /**
  * Refuses what is not ours, what is damaged, and what another version wrote: before the session
  * that is open is let go of. The director looks into the inputs themselves.
  */
-export function checkSession(value: unknown): SessionFile | Refusal {
+export function checkSession(value: unknown): SessionFile | SessionProblem {
   if (!isObject(value) || value['format'] !== 'kubarium-session') {
     return { error: 'damaged', detail: 'it does not say that it is a Kubarium session' };
   }
@@ -55,7 +56,7 @@ function areInputs(value: unknown): boolean {
 }
 
 /** Reads a session out of text that a program wrote. */
-export function parseSession(text: string): SessionFile | Refusal {
+export function parseSession(text: string): SessionFile | SessionProblem {
   try {
     return checkSession(JSON.parse(text));
   } catch {

@@ -1,7 +1,7 @@
 /** A session in a link: `#s=` and a version, then the deflated file in URL-safe letters. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { fnv1aOfBytes } from '../../kernel/fnv.ts';
-import type { Refusal, SavedBranch, SessionFile } from '../../worker/protocol.ts';
+import type { SessionProblem, SavedBranch, SessionFile } from '../../worker/protocol.ts';
 import { parseSession } from './check.ts';
 
 const MARK = '#s=';
@@ -37,7 +37,7 @@ function fragmentOf(session: SessionFile): string | undefined {
   return fragment.length > LINK_MAX ? undefined : fragment;
 }
 
-export function fromFragment(hash: string): SessionFile | Refusal {
+export function fromFragment(hash: string): SessionFile | SessionProblem {
   const packing = hash.slice(MARK.length, MARK.length + 1);
   if (packing !== PACKING) return { error: 'other-version', detail: `packing “${packing}”` };
   try {

@@ -14,7 +14,7 @@ import type {
   OpenRequest,
   Pace,
   Playback,
-  Refusal,
+  SessionProblem,
   UpdateMessage,
   SessionFile,
   ViewUpdate,
@@ -186,7 +186,7 @@ class World {
   }
 
   /** A session, with the lesson that it is of; says so when it is not quite what it was. */
-  async #openKept(session: SessionFile): Promise<Refusal | undefined> {
+  async #openKept(session: SessionFile): Promise<SessionProblem | undefined> {
     const id = lessonOf(session);
     const found = id === undefined ? undefined : await fetchLesson(id);
     if (id && !found) return { error: 'damaged', detail: `there is no lesson ${id}` };
@@ -294,7 +294,7 @@ class World {
     this.#saveSoon();
   }
 
-  async #open(opening: OpenRequest): Promise<Refusal | undefined> {
+  async #open(opening: OpenRequest): Promise<SessionProblem | undefined> {
     const { lessonId } = this;
     this.isOpening = true;
     this.isNew = opening.session === undefined;
@@ -459,7 +459,10 @@ class World {
       this.say(words.now.sessionBegun, 'good');
   }
 
-  async #replace(open: () => Promise<Refusal | undefined>, world?: string): Promise<boolean> {
+  async #replace(
+    open: () => Promise<SessionProblem | undefined>,
+    world?: string,
+  ): Promise<boolean> {
     await this.#saver.now();
     const refusal = await open();
     if (refusal === undefined) await this.#startAnother();

@@ -1,9 +1,9 @@
 /** Why a session could not be opened, in the reader's language. */
-import type { Refusal } from '../../worker/protocol.ts';
+import type { SessionProblem } from '../../worker/protocol.ts';
 import type { Words } from './en.ts';
 import { words } from './index.svelte.ts';
 
-export function refusalText(refusal: Refusal, from: 'link' | 'file', world = ''): string {
+export function refusalText(refusal: SessionProblem, from: 'link' | 'file', world = ''): string {
   const now: Words = words.now;
   if (refusal.error === 'unknown-world') {
     const { available = [] } = refusal;

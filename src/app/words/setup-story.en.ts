@@ -1,5 +1,10 @@
 /** The narration of cluster setup and of etcd's elections, in English. */
-import type { Activity, Awaited, NotReadyReason, PackageView } from '../../worker/protocol.ts';
+import type {
+  Activity,
+  KubeadmWaitTarget,
+  NotReadyReason,
+  PackageView,
+} from '../../worker/protocol.ts';
 import {
   actor,
   fact,
@@ -61,7 +66,7 @@ export const setupStory: SetupStory = {
     return { what: say`${who(activity)} ${deed[0]}`, why: [deed[1]] };
   },
   awaiting: (activity) => {
-    const [what, why] = waits[fact<Awaited>(activity, 'awaited')];
+    const [what, why] = waits[fact<KubeadmWaitTarget>(activity, 'awaited')];
     return { what: say`${who(activity)} waits for ${what}`, why: [why] };
   },
   trusted: (activity) => ({

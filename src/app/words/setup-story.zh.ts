@@ -1,5 +1,10 @@
 /** 搭建集群和 etcd 选举的中文讲解。 */
-import type { Activity, Awaited, NotReadyReason, PackageView } from '../../worker/protocol.ts';
+import type {
+  Activity,
+  KubeadmWaitTarget,
+  NotReadyReason,
+  PackageView,
+} from '../../worker/protocol.ts';
 import {
   actor,
   fact,
@@ -57,7 +62,7 @@ export const setupStory: SetupStory = {
     return { what: say`${who(activity)} ${deed[0]}`, why: [deed[1]] };
   },
   awaiting: (activity) => {
-    const [what, why] = waits[fact<Awaited>(activity, 'awaited')];
+    const [what, why] = waits[fact<KubeadmWaitTarget>(activity, 'awaited')];
     return { what: say`${who(activity)} 在等待${what}`, why: [why] };
   },
   trusted: (activity) => ({

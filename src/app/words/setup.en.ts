@@ -1,7 +1,7 @@
 /** English strings for cluster setup and for etcd's elections, in the cluster view and the inspector. */
 import type { OverlayMessages } from '../../scene/overlay/messages.ts';
 import type {
-  Awaited,
+  KubeadmWaitTarget,
   KubeadmStep,
   NotReadyReason,
   PackageView,
@@ -109,7 +109,7 @@ export const deedOf = (command: string, step: string): Deed | undefined =>
   deeds[`${command}/${step}`] ?? deeds[step];
 
 /** What kubeadm waits for, and why. */
-export const waits: Readonly<Record<Awaited, Deed>> = {
+export const waits: Readonly<Record<KubeadmWaitTarget, Deed>> = {
   images: ['the images of the control plane', 'containerd pulls them one by one'],
   kubelet: ['a healthy kubelet', 'without it no Pod starts'],
   'control-plane': ['the control plane to answer', 'the kubelet starts it from the manifests'],

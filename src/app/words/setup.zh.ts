@@ -1,5 +1,5 @@
 /** 搭建集群和 Raft 的用词，中文：集群视图和详情面板共用。 */
-import type { Awaited } from '../../worker/protocol.ts';
+import type { KubeadmWaitTarget } from '../../worker/protocol.ts';
 import type { Deed, SetupWords } from './setup.en.ts';
 
 /** 以 kubeadm 的阶段名和 `join` 的步骤名为键。 */
@@ -42,7 +42,7 @@ export const deedOf = (command: string, step: string): Deed | undefined =>
   deeds[`${command}/${step}`] ?? deeds[step];
 
 /** kubeadm 在等什么，为什么。 */
-export const waits: Readonly<Record<Awaited, Deed>> = {
+export const waits: Readonly<Record<KubeadmWaitTarget, Deed>> = {
   images: ['控制平面的镜像', 'containerd 正在逐个拉取'],
   kubelet: ['本机的 kubelet 正常运行', '没有它，任何 Pod 都起不来'],
   'control-plane': ['控制平面应答', 'kubelet 会照着清单启动它'],

@@ -24,7 +24,7 @@ import type {
   UpdateListener,
   Pace,
   Playback,
-  Refusal,
+  SessionProblem,
   SessionFile,
   StuckObject,
   ViewUpdate,
@@ -56,7 +56,7 @@ export class LiveDirector implements Director {
   }
 
   /** Does nothing: the served world is already open and cannot be replaced. */
-  async open(): Promise<Refusal | undefined> {
+  async open(): Promise<SessionProblem | undefined> {
     return undefined;
   }
 

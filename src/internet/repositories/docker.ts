@@ -1,6 +1,6 @@
 /**
- * Docker's packages. Its containerd is the one that nodes have, with a configuration that keeps
- * kubelets out. Of Docker itself only the service is here: it makes a machine forward, and nothing else.
+ * Docker's packages. Its containerd is the one that nodes use, but is configured with the CRI
+ * plugin disabled. Docker itself is only a service that turns on IP forwarding.
  */
 import { executable, type FileTable } from '../../host/index.ts';
 import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd-default.ts';
@@ -46,7 +46,7 @@ RestartSec=2
 WantedBy=multi-user.target
 `;
 
-/** Docker's daemon, whoever packs it. */
+/** The files of Docker's daemon, shared by docker-ce and docker.io. */
 export const dockerdFiles = (): FileTable => ({
   '/usr/bin/dockerd': executable('dockerd'),
   '/usr/lib/systemd/system/docker.service': service(),
@@ -101,16 +101,21 @@ export function dockerPackages(isRpm: boolean): Repository {
   };
 }
 
-/** What `dnf config-manager --add-repo` fetches. @param place `download.docker.com/linux/rhel`. */
-export const dockerRepoFile = (place: string): string => `[docker-ce-stable]
+/**
+ * Returns the file that `dnf config-manager --add-repo` fetches.
+ * @param location `download.docker.com/linux/rhel`.
+ */
+export const dockerRepoFile = (location: string): string => `[docker-ce-stable]
 name=Docker CE Stable - $basearch
-baseurl=https://${place}/$releasever/$basearch/stable
+baseurl=https://${location}/$releasever/$basearch/stable
 enabled=1
 gpgcheck=1
-gpgkey=https://${place}/gpg
+gpgkey=https://${location}/gpg
 `;
 
-/** The adapter between kubelets and Docker; it comes as a file, out of no repository. */
+/**
+ * The adapter between the kubelet and Docker. It is downloaded as a file, not from a repository.
+ */
 export const criDockerd = (release: string): Package => ({
   name: 'cri-dockerd',
   version: `${release}~3-0~ubuntu-jammy`,

@@ -1,6 +1,6 @@
 /**
- * Repositories of packages, under the addresses that they have: `apt` and `dnf` fetch from here what
- * they fetch elsewhere, lists, keys and archives.
+ * Package repositories at their real URLs. `apt` and `dnf` fetch lists, keys and archives from
+ * them.
  */
 import { toAsciiArmor } from '../../shell/commands/packages/machine/keys.ts';
 import { criDockerd, dockerPackages, dockerRepoFile } from './docker.ts';
@@ -9,13 +9,13 @@ import { archiveText, controlText, fileNameOf, type Repository } from './package
 import { rockyPackages } from './rocky.ts';
 import { ubuntuPackages } from './ubuntu.ts';
 
-/** An address without its scheme, as a pattern, and what lies there by what the pattern caught. */
-type Place<T> = readonly [pattern: string, read: (...caught: string[]) => T];
+/** A pattern for URLs without their scheme, and a function from its captures to the content. */
+type UrlRoute<T> = readonly [pattern: string, read: (...caught: string[]) => T];
 
 const mirror = String.raw`mirrors\.(?:aliyun\.com|(?:tuna\.tsinghua|ustc)\.edu\.cn)`;
 const docker = String.raw`(?:download\.docker\.com|${mirror}/docker-ce)/linux`;
 
-function repositories(): readonly Place<Repository>[] {
+function repositories(): readonly UrlRoute<Repository>[] {
   const kubernetes = String.raw`(?:(?:pkgs\.k8s\.io|mirrors\.(?:tuna\.tsinghua|ustc)\.edu\.cn/kubernetes)/core:/stable:|mirrors\.aliyun\.com/kubernetes-new/core/stable)`;
   const suite = '(?:pool|dists/(?:jammy|noble)(?:-updates|-security|-backports)?)';
   return [
@@ -38,8 +38,8 @@ function repositories(): readonly Place<Repository>[] {
   ];
 }
 
-/** Files that lie beside repositories. */
-const singleFiles = (url: string): readonly Place<string>[] => [
+/** Files outside the repositories, such as keys and mirror lists. */
+const singleFiles = (url: string): readonly UrlRoute<string>[] => [
   [
     String.raw`(?:packages\.cloud\.google\.com|${mirror}/kubernetes)/(apt|yum)/doc/(?:apt|yum|rpm-package)-key\.gpg`,
     (kind) => toAsciiArmor(googleKey(kind === 'yum')),
@@ -59,7 +59,7 @@ const singleFiles = (url: string): readonly Place<string>[] => [
   ],
 ];
 
-/** What is at an address of a repository; undefined where there is nothing. */
+/** Returns the file at a repository URL, or undefined if there is none. */
 export function repositoryFile(url: string): string | undefined {
   const address = url.replace(/^https?:\/\//, '').replaceAll('%3A', ':');
   for (const [pattern, read] of singleFiles(url)) {

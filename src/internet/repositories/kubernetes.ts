@@ -1,12 +1,12 @@
-/** Kubernetes' own packages, at pkgs.k8s.io and its mirrors, and what is left of those before them. */
+/** Kubernetes' packages at pkgs.k8s.io and its mirrors, and the frozen legacy repositories. */
 import { executable } from '../../host/index.ts';
 import { kubernetesReleases } from '../../k8s/client/index.ts';
 import type { SigningKey } from '../../shell/commands/packages/machine/keys.ts';
 import { kubeadmPackage, kubeletPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
 
-/** The packages of one release, `1.33.1`. */
-function ofRelease(release: string, ending: string, isRpm: boolean): readonly Package[] {
+/** Returns the packages of one release, such as `1.33.1`. */
+function releasePackages(release: string, ending: string, isRpm: boolean): readonly Package[] {
   const version = release + ending;
   const own = `v${release}` === kubernetesReleases.at(-1) ? undefined : `v${release}`;
   const settings = isRpm ? '/etc/sysconfig/kubelet' : '/etc/default/kubelet';
@@ -36,8 +36,8 @@ function ofRelease(release: string, ending: string, isRpm: boolean): readonly Pa
   ];
 }
 
-/** What they need, and has releases of its own. */
-function companions(criTools: string, cni: string, isRpm: boolean): readonly Package[] {
+/** Returns their dependencies, which have their own versions. */
+function dependencyPackages(criTools: string, cni: string, isRpm: boolean): readonly Package[] {
   const plugins =
     'bandwidth bridge dhcp dummy firewall host-device host-local ipvlan loopback macvlan portmap ' +
     'ptp sbr static tap tuning vlan vrf';
@@ -61,15 +61,15 @@ function companions(criTools: string, cni: string, isRpm: boolean): readonly Pac
 
 const absent = (one: Package): Package => ({ ...one, isAbsent: true });
 
-/** @param minor `1.33`; of other releases only the names are here. */
+/** @param minor such as `1.33`. The packages of releases that are not simulated have only names. */
 export function kubernetesPackages(minor: string, isRpm: boolean): Repository {
   const ours = kubernetesReleases.filter((release) => release.startsWith(`v${minor}.`));
   const ending = isRpm ? '-150500.1.1' : '-1.1';
   const packages = [
-    ...companions(`${minor}.0${ending}`, `1.6.0${ending}`, isRpm),
+    ...dependencyPackages(`${minor}.0${ending}`, `1.6.0${ending}`, isRpm),
     ...(ours.length === 0
-      ? ofRelease(`${minor}.0`, ending, isRpm).map(absent)
-      : ours.flatMap((release) => ofRelease(release.slice(1), ending, isRpm))),
+      ? releasePackages(`${minor}.0`, ending, isRpm).map(absent)
+      : ours.flatMap((release) => releasePackages(release.slice(1), ending, isRpm))),
   ];
   const key = {
     id: '234654DA9A296436',
@@ -80,7 +80,9 @@ export function kubernetesPackages(minor: string, isRpm: boolean): Repository {
   return { key, sizes: [1.2, 9.8], packages };
 }
 
-/** Google's repositories of Kubernetes are gone; other packages of Google's are signed with these. */
+/**
+ * Google's signing keys. Its Kubernetes repositories are gone, but other packages still use them.
+ */
 export const googleKey = (isRpm: boolean): SigningKey =>
   isRpm
     ? {
@@ -96,12 +98,12 @@ export const googleKey = (isRpm: boolean): SigningKey =>
         kind: 'rsa2048 2021-05-04 [SC]',
       };
 
-/** A mirror's copy of Google's repositories: it ends where they were frozen, in September 2023. */
+/** A mirror of Google's repositories, which were frozen in September 2023. */
 export function frozenPackages(isRpm: boolean): Repository {
   const ending = isRpm ? '-0' : '-00';
   const packages = [
-    ...companions(`1.26.0${ending}`, `1.2.0${ending}`, isRpm),
-    ...ofRelease('1.28.2', ending, isRpm).map(absent),
+    ...dependencyPackages(`1.26.0${ending}`, `1.2.0${ending}`, isRpm),
+    ...releasePackages('1.28.2', ending, isRpm).map(absent),
   ];
   return { key: googleKey(isRpm), sizes: [9, 182], packages };
 }

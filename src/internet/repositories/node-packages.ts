@@ -1,9 +1,9 @@
-/** What the packages of a node put on its disk: programs, and their units for systemd. */
+/** The files that a node's packages install: programs and their systemd units. */
 import { executable, type FileTable } from '../../host/index.ts';
 import { packagedUnits } from '../../host/systemd.ts';
 import { zoneText } from '../../shell/commands/machine/firewalld.ts';
 
-/** Of containerd.io, without Docker's config.toml. */
+/** The files of containerd.io, without Docker's config.toml. */
 export const containerdPackage = (release?: string): FileTable => ({
   '/usr/bin/containerd': executable('containerd', release),
   [`${packagedUnits}/containerd.service`]: `[Unit]
@@ -30,10 +30,10 @@ WantedBy=multi-user.target
 `,
 });
 
-/** Where an administrator gives the kubelet more flags. */
+/** The file for extra kubelet flags. */
 const debianSettings = '/etc/default/kubelet';
 
-/** Of kubelet: the unit alone knows nothing of a cluster. */
+/** The files of the kubelet package. Its unit has no cluster configuration. */
 export const kubeletPackage = (release?: string, settings = debianSettings): FileTable => ({
   '/usr/bin/kubelet': executable('kubelet', release),
   [settings]: 'KUBELET_EXTRA_ARGS=\n',
@@ -54,7 +54,9 @@ WantedBy=multi-user.target
 `,
 });
 
-/** Of kubeadm: how the kubelet learns what `init` and `join` have written. */
+/**
+ * The files of the kubeadm package. Its drop-in points the kubelet to what `init` and `join` write.
+ */
 export const kubeadmPackage = (release?: string, settings = debianSettings): FileTable => ({
   '/usr/bin/kubeadm': executable('kubeadm', release),
   [`${packagedUnits}/kubelet.service.d/10-kubeadm.conf`]: `# Note: This dropin only works with kubeadm and kubelet v1.11+
@@ -71,7 +73,7 @@ ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELE
 `,
 });
 
-/** Of openssh-server. */
+/** The files of openssh-server. */
 export const sshPackage: FileTable = {
   '/usr/sbin/sshd': executable('sshd'),
   '/etc/default/ssh': '# Default settings for openssh-server.\nSSHD_OPTS=\n',

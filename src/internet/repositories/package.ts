@@ -1,56 +1,59 @@
-/** A package as its repository has it. Lists and archives have one form for apt and for dnf. */
+/** A package in a repository. Lists and archives have the same format for apt and dnf. */
 import type { FileTable } from '../../host/index.ts';
 import type { SigningKey } from '../../shell/commands/packages/machine/keys.ts';
 
 export interface Package {
   readonly name: string;
   readonly version: string;
-  /** kB to fetch, and on the disk. */
+  /** The download size and the installed size, in kB. */
   readonly size: readonly [download: number, installed: number];
   readonly depends?: readonly string[];
-  /** Other names under which it may be asked for. */
+  /** Other names under which it can be installed. */
   readonly provides?: readonly string[];
-  /** Packages that cannot be on a machine with it. */
+  /** Packages that cannot be installed together with it. */
   readonly conflicts?: readonly string[];
   readonly files?: FileTable;
-  /** Its services. Debian's way is to start them, Red Hat's to leave that to the administrator. */
+  /** Its services. Debian starts them on installation; Red Hat does not. */
   readonly units?: readonly string[];
-  /** Files that somebody may have changed: they stay as they are. */
+  /** Configuration files, which are not overwritten since the user may have changed them. */
   readonly settings?: readonly string[];
-  /** There is such a package, and it does nothing here. */
+  /** Set for a package that exists in reality but is not simulated. */
   readonly isAbsent?: boolean;
 }
 
-/** What a client of packages finds at an address. */
+/** The contents of a repository. */
 export interface Repository {
-  /** Who signs it. */
+  /** The key that signs it. */
   readonly key: SigningKey;
-  /** Sizes of its first file and of its list, in kB. */
+  /** The sizes of its release file and of its package list, in kB. */
   readonly sizes: readonly [release: number, list: number];
   readonly packages: readonly Package[];
 }
 
-/** What its archive is called. */
+/** Returns the file name of a package's archive. */
 export const fileNameOf = ({ name, version }: Package, isRpm: boolean): string =>
   isRpm ? `${name}-${version}.x86_64.rpm` : `${name}_${version}_amd64.deb`;
 
-/** One paragraph, as `Packages` files have it. */
-export function controlText(one: Package, isRpm: boolean): string {
+/** Returns a package's paragraph in a `Packages` file. */
+export function controlText(entry: Package, isRpm: boolean): string {
   const names = (field: string, list: readonly string[] = []) =>
     list.length === 0 ? '' : `${field}: ${list.join(', ')}\n`;
   return (
-    `Package: ${one.name}\nVersion: ${one.version}\nArchitecture: amd64\n` +
-    names('Depends', one.depends) +
-    names('Provides', one.provides) +
-    names('Conflicts', one.conflicts) +
-    `Installed-Size: ${one.size[1]}\nSize: ${one.size[0]}\nFilename: ${fileNameOf(one, isRpm)}\n` +
-    (one.isAbsent === true ? 'Simulated: no\n' : '')
+    `Package: ${entry.name}\nVersion: ${entry.version}\nArchitecture: amd64\n` +
+    names('Depends', entry.depends) +
+    names('Provides', entry.provides) +
+    names('Conflicts', entry.conflicts) +
+    `Installed-Size: ${entry.size[1]}\nSize: ${entry.size[0]}\nFilename: ${fileNameOf(entry, isRpm)}\n` +
+    (entry.isAbsent === true ? 'Simulated: no\n' : '')
   );
 }
 
-/** What is in a package's archive. @param url where it lies. */
-export function archiveText(one: Package, url: string): string {
-  const { files = {}, units = [], settings = [] } = one;
-  const control = controlText(one, false).replace(/^Filename: .*/m, () => `Filename: ${url}`);
+/**
+ * Returns the contents of a package's archive.
+ * @param url the archive's URL.
+ */
+export function archiveText(entry: Package, url: string): string {
+  const { files = {}, units = [], settings = [] } = entry;
+  const control = controlText(entry, false).replace(/^Filename: .*/m, () => `Filename: ${url}`);
   return JSON.stringify({ control, files, units, settings });
 }

@@ -1,4 +1,6 @@
-/** What Rocky Linux 9's own repositories have for a node. A container runtime is not among it. */
+/**
+ * The packages of Rocky Linux 9's repositories that a node needs. There is no container runtime.
+ */
 import { executable } from '../../host/index.ts';
 import { firewalldPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';

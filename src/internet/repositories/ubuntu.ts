@@ -1,6 +1,7 @@
 /**
- * What Ubuntu's own archive has for a node. Simplified: its newest containerd is the same as Docker's,
- * so that nodes are alike; the real archive is a release behind. Its etcdctl is that of etcd's image.
+ * The packages of Ubuntu's archive that a node needs. Simplified: the newest containerd in Ubuntu's
+ * package archive has the same version as Docker's, while the real archive is a release behind. Its
+ * etcdctl is the one from etcd's image.
  */
 import { executable } from '../../host/index.ts';
 import { containerdRelease, earlierContainerd } from '../../host/runtime/containerd-default.ts';

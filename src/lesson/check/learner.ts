@@ -2,7 +2,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson.ts';
-import type { ToldObject, SessionFile } from '../../session/session-file.ts';
+import type { ClickedObject, SessionFile } from '../../session/session-file.ts';
 import { type PlacedAction, namesIn, withNames, actionText } from '../read/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
@@ -200,7 +200,7 @@ export class Learner {
     this.wait(pageLoadMs);
   }
 
-  private submitAnswer(goal: string, answer: string | ToldObject): void {
+  private submitAnswer(goal: string, answer: string | ClickedObject): void {
     const { names } = this.view;
     const details =
       typeof answer === 'string'

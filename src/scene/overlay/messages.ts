@@ -1,6 +1,6 @@
 /** The overlay's texts, in the user's language. */
 import type {
-  Awaited,
+  KubeadmWaitTarget,
   NotReadyReason,
   PackageView,
   RaftView,
@@ -17,7 +17,7 @@ export interface OverlayMessages {
   readonly joinSteps: Readonly<Record<string, string>>;
   /** Describes a step's purpose in one sentence. */
   readonly step: (command: string, name: string) => string;
-  readonly waitingFor: (awaited: Awaited) => string;
+  readonly waitingFor: (awaited: KubeadmWaitTarget) => string;
   readonly made: (files: number, objects: number) => string;
   readonly interrupted: string;
   readonly roles: Readonly<Record<RaftView['role'] | 'down', string>>;

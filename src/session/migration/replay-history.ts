@@ -5,7 +5,7 @@
  */
 import { type RecordedChoices, type Ms, timeResolution } from '../../kernel/index.ts';
 import { inputsOf, isMove, type TimelineEntry } from '../timeline-entry.ts';
-import type { Mark } from '../session-file.ts';
+import type { HistoryMark } from '../session-file.ts';
 import { InputAdapter } from './input-adapter.ts';
 import { NameAssignment } from './name-assignment.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
@@ -50,7 +50,7 @@ interface Round<Engine> {
 export function* replayHistory<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   until: Ms,
-  mark?: Mark,
+  mark?: HistoryMark,
 ): Generator<Ms, ReplayedHistory<Engine>> {
   const kept = driver.book;
   if (mark !== undefined && mark.at <= until) {

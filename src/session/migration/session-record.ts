@@ -2,7 +2,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { RecordedChoices } from '../../kernel/index.ts';
 import { homeOf } from '../../host/home.ts';
-import type { Mark, SessionRecord } from '../session-file.ts';
+import type { HistoryMark, SessionRecord } from '../session-file.ts';
 import type { SessionDifference } from './difference.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import { describeInput } from '../../world/inputs/input.ts';
@@ -19,7 +19,7 @@ const maxFileChars = 200_000;
 export function recordOf(
   engine: ObservedWorld,
   inputs: readonly TimelineEntry[],
-  mark: Mark,
+  mark: HistoryMark,
 ): SessionRecord {
   return {
     mark,

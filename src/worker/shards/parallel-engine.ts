@@ -20,7 +20,7 @@ import {
 } from '../queries/machine-query.ts';
 import type { Observer } from '../observer/observer.ts';
 import { type TimelineEntry, isMove } from '../../session/timeline-entry.ts';
-import type { Mark, TimedMove } from '../protocol.ts';
+import type { HistoryMark, TimedMove } from '../protocol.ts';
 
 /** A shard that has taken over its machines. */
 export interface ActiveShard {
@@ -161,7 +161,7 @@ export class ParallelEngine implements Engine {
    * Runs all shards to the furthest time reached, and returns the hash. Nothing else may run
    * meanwhile.
    */
-  async mark(): Promise<Mark | undefined> {
+  async mark(): Promise<HistoryMark | undefined> {
     if (this.isClosed) return undefined;
     const at = this.reached;
     await this.coordinator.runUntil(at);

@@ -1,4 +1,4 @@
-/** A machine that has an operating system and nothing else: what Rocky Linux 9's installer leaves. */
+/** The disk of a bare machine after a fresh installation of Rocky Linux 9. */
 import { executable, type FileTable } from '../../host/index.ts';
 import { bootFiles } from '../../host/kernel-facts/index.ts';
 import { packagedUnits } from '../../host/systemd.ts';
@@ -17,15 +17,15 @@ gpgkey=file://${keyPath}
 `;
 
 /**
- * @param system what every bare machine has.
- * @param key with which the distribution signs its packages.
+ * @param system the files of every bare machine.
+ * @param key the distribution's signing key.
  */
 export function rockyDisk(system: FileTable, key: string): FileTable {
-  const ofUbuntu = /\/(apt|add-apt|dpkg|ufw|lsb_release|update-grub|debian_version)[\w-]*$/;
+  const ubuntuOnly = /\/(apt|add-apt|dpkg|ufw|lsb_release|update-grub|debian_version)[\w-]*$/;
   const programs = 'dnf yum rpm getenforce setenforce sestatus grubby'.split(' ');
   const release = 'Rocky Linux release 9.6 (Blue Onyx)\n';
   return {
-    ...Object.fromEntries(Object.entries(system).filter(([path]) => !ofUbuntu.test(path))),
+    ...Object.fromEntries(Object.entries(system).filter(([path]) => !ubuntuOnly.test(path))),
     ...Object.fromEntries(programs.map((name) => [`/usr/bin/${name}`, executable(name)])),
     ...firewalldPackage(),
     ...bootFiles('5.14.0-570.17.1.el9_6.x86_64', 'root=/dev/mapper/rl-root ro'),

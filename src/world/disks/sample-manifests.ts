@@ -1,4 +1,4 @@
-/** Manifests that lie in the learner's home directory from the start. */
+/** The manifests that are in the learner's home directory from the start. */
 export interface SampleManifest {
   readonly name: string;
   readonly text: string;

@@ -1,6 +1,6 @@
 /**
- * Scripts from outside: one bash for each, without a terminal, on the console's machine. What
- * they print is in the trace, piece by piece, and so is their end. For the command line.
+ * Runs scripts from the command line on the console's machine, each in its own bash without a
+ * terminal. Their output and exit codes go to the trace.
  */
 import {
   Inbox,
@@ -11,14 +11,14 @@ import {
 } from '../../host/index.ts';
 import { homeOf } from '../../host/home.ts';
 
-/** A script to run. `run` is the outside's name for it; `stdin` is all that it can read. */
+/** A script to run. `run` is the caller's id for it; `stdin` is its entire input. */
 export interface ScriptInput {
   readonly run: number;
   readonly script: string;
   readonly stdin?: string;
 }
 
-/** Trace: `output {run, stream, text}` for what is printed, `ran {run, code}` at the end. */
+/** Traces `output {run, stream, text}` for each write, and `ran {run, code}` at the end. */
 export class ScriptRuns {
   private readonly machine: Machine;
   private readonly running = new Map<number, Process>();
@@ -54,12 +54,12 @@ export class ScriptRuns {
     });
   }
 
-  /** Ctrl-C for a script and everything that it has started. */
+  /** Sends SIGINT to a script and all its descendants. */
   interrupt(run: number): void {
     const script = this.running.get(run);
     if (script === undefined) return;
     for (const process of [...this.machine.processes.values()]) {
-      if (isBelow(process, script)) process.kill('SIGINT');
+      if (isDescendant(process, script)) process.kill('SIGINT');
     }
     script.kill('SIGINT');
   }
@@ -85,7 +85,7 @@ export class ScriptRuns {
   }
 }
 
-function isBelow(process: Process, ancestor: Process): boolean {
+function isDescendant(process: Process, ancestor: Process): boolean {
   for (let at = process.parent; at !== undefined; at = at.parent) if (at === ancestor) return true;
   return false;
 }

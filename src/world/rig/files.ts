@@ -1,8 +1,8 @@
-/** What is on the disk of the rig's one machine: how its programs reach the API server. */
+/** The files on the rig's only machine: the credentials with which its programs reach the API. */
 import type { FileTable } from '../../host/index.ts';
 import { writeKubeconfig } from '../../k8s/client/index.ts';
 
-/** The token that upstream's API tests show (their `auth-tokens.csv`), and whose it is. */
+/** The token that upstream's API tests use (their `auth-tokens.csv`), and its user. */
 export const rigToken = 'admin-token';
 const owner = { name: 'admin', group: 'system:masters' };
 
@@ -11,7 +11,7 @@ export const rigPaths = {
   kubeconfig: '/etc/kubernetes/admin.conf',
 } as const;
 
-/** @param server the API server's address, as kubeconfigs name it. */
+/** @param server the API server's URL. */
 export function rigFiles(server: string): FileTable {
   const kubeconfig = writeKubeconfig({
     clusterName: 'local',

@@ -1,7 +1,6 @@
 /**
- * The rig's services: what upstream's tests of the API start by hand (hack/make-rules/test-cmd.sh),
- * with the flags that mean something here. Nothing schedules and nothing runs Pods; the one Node
- * is an object that nobody reports for.
+ * The rig's services: those that upstream's API tests start (hack/make-rules/test-cmd.sh), with the
+ * flags that are simulated. There is no scheduler and no kubelet; the only Node is a plain object.
  */
 import type { Program } from '../../host/index.ts';
 import type { Unit } from '../../host/systemd.ts';
@@ -9,7 +8,7 @@ import { kubeControllerManager } from '../../k8s/controllers/kube-controller-man
 import { bootstrapProgram } from '../../programs/kubeadm/addons-program.ts';
 import { rigPaths } from './files.ts';
 
-/** The admission plugins that upstream's rig does without. */
+/** The admission plugins that upstream's rig disables. */
 const disabledPlugins = [
   'ServiceAccount',
   'PersistentVolumeLabel',
@@ -20,7 +19,7 @@ const disabledPlugins = [
   'StorageObjectInUseProtection',
 ];
 
-/** The annotation is upstream's: an object with nothing in it would have no field managers. */
+/** The annotation comes from upstream: an empty object would have no field managers. */
 const node = {
   apiVersion: 'v1',
   kind: 'Node',

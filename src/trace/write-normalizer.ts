@@ -1,23 +1,22 @@
 /**
- * Readers of history get one `write` for each change of an object, also where no API server can tell
- * of it.
+ * Gives readers of the trace exactly one `write` for each change of an object, even if no API
+ * server can report it.
  *
- * The server that asked for a write may never hear that it has happened: it may be dead by then.
- * So etcd's leader traces each `commit`, with the note that came with it; and a new leader
- * may do so again, not knowing how far the old one got. And a database that is `restored` from a
- * snapshot changes objects without anybody having asked.
+ * The server that requested a write may die before it is committed. So etcd's leader traces each
+ * `commit` with the request's note, and a new leader may trace it again. A database that is
+ * `restored` from a snapshot changes objects without any request.
  */
 import type { ApiObject } from '../api/object.ts';
 import { type WriteNote, writeRecord } from '../k8s/apiserver/index.ts';
 import type { KeyValue } from '../k8s/etcd/index.ts';
 import type { TraceEntry, TraceSink } from '../kernel/index.ts';
 
-/** Far more than a leader can be behind in knowing what is committed. */
+/** The number of proposals remembered to drop duplicates; far more than a leader can lag behind. */
 const remembered = 4_096;
 
-export class Writes {
+export class WriteNormalizer {
   private readonly reader: TraceSink;
-  /** What the reader takes to be there, by key. */
+  /** The objects that exist according to the writes so far, by key. */
   private readonly objects = new Map<string, ApiObject>();
   private recent = new Set<unknown>();
   private earlier = this.recent;
@@ -48,24 +47,24 @@ export class Writes {
 
   private restored({ at, site, record }: TraceEntry): void {
     const found = new Map((record['kvs'] as readonly KeyValue[]).map((kv) => [kv.key, kv]));
-    const tell = (verb: string, key: string, object: ApiObject, revision: number) => {
+    const emit = (verb: string, key: string, object: ApiObject, revision: number) => {
       const note = { site, key, verb, object, user: 'etcd', because: undefined, request: 0 };
       this.sink({ at, site, record: writeRecord(note, revision) });
     };
     for (const [key, known] of this.objects) {
       if (objectIn(found.get(key))?.metadata.uid === known.metadata.uid) continue;
-      tell('delete', key, known, record['revision'] as number);
+      emit('delete', key, known, record['revision'] as number);
     }
     for (const [key, kv] of found) {
       const object = objectIn(kv);
       const version = this.objects.get(key)?.metadata.resourceVersion;
       if (object === undefined || !isLasting(object) || version === `${kv.modRevision}`) continue;
-      tell(version === undefined ? 'create' : 'update', key, object, kv.modRevision);
+      emit(version === undefined ? 'create' : 'update', key, object, kv.modRevision);
     }
   }
 }
 
-/** Events end with their leases, of which history says nothing. */
+/** Events expire with their etcd leases, which the trace does not record. */
 const isLasting = ({ kind }: ApiObject): boolean => kind !== 'Event';
 
 const objectIn = (kv: KeyValue | undefined): ApiObject | undefined =>
